@@ -124,7 +124,7 @@ export {
   serversMax,
 } from "./zookeeper-ensemble/layout.ts";
 export {
-  ensembleStatus,
+  fetchEnsembleStatus,
   launchEnsemble,
   type ServerSelection,
   selectServers,

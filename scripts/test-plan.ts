@@ -81,11 +81,11 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   const missing = [...longFiles, ...Object.values(gateFiles)].filter((file) => !allFiles.includes(file));
   if (missing.length > 0) throw new Error(`scripts/test-plan.ts names files that are missing: ${missing.join(", ")}`);
   const known = [...nodeKinds, ...furtherKinds];
-  const asked = kinds?.split(",") ?? (set === "gate" || set === "all" ? known : nodeKinds);
-  const unknown = asked.filter((kind) => !known.includes(kind));
+  const requested = kinds?.split(",") ?? (set === "gate" || set === "all" ? known : nodeKinds);
+  const unknown = requested.filter((kind) => !known.includes(kind));
   if (unknown.length > 0) throw new Error(`no such kind: ${unknown.join(", ")}; there are ${known.join(", ")}`);
 
-  const reached = kinds === undefined && filters.some((filter) => filter.startsWith("test/")) ? known : asked;
+  const reached = kinds === undefined && filters.some((filter) => filter.startsWith("test/")) ? known : requested;
   const byKind = known.flatMap((kind) => allFiles.filter((file) => getKind(file) === kind).sort());
   const isNamed = kinds !== undefined || filters.length > 0;
   const sets = {
@@ -97,7 +97,7 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   const files = sets[set]
     .filter((file) => reached.includes(getKind(file)))
     .filter((file) => filters.length === 0 || filters.some((filter) => file.includes(filter)));
-  const enabledKinds = furtherKinds.filter((kind) => asked.includes(kind));
+  const enabledKinds = furtherKinds.filter((kind) => requested.includes(kind));
   return { files, enabledKinds, leftOut: set === "quick" && !isNamed ? longFiles.length : 0 };
 }
 

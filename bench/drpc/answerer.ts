@@ -5,7 +5,7 @@ import { DistributedRPCInvocations } from "../../src/platform/wire/thrift/index.
 import { createRealRuntime } from "../../src/runtime/index.ts";
 
 const functionName = "exclamation";
-const [port = "", way = "push"] = process.argv.slice(2);
+const [port = "", mode = "push"] = process.argv.slice(2);
 const runtime = createRealRuntime({ name: "answerer", self: { command: [] } });
 const { calls } = await connectThrift({
   runtime,
@@ -14,7 +14,7 @@ const { calls } = await connectThrift({
   service: DistributedRPCInvocations,
 });
 process.stdout.write("ready\n");
-if (way === "push") await push();
+if (mode === "push") await push();
 else await poll();
 
 async function push(): Promise<never> {

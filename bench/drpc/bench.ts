@@ -28,13 +28,13 @@ const loads: ReadonlyArray<readonly [clients: number, calls: number]> = [
   [32, 200_000 * scale],
   [1000, 200_000 * scale],
 ];
-const ways = ["pushed", "asked for, as Storm's spout"] as const;
+const modes = ["pushed", "asked for, as Storm's spout"] as const;
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const answerer = fileURLToPath(new URL("answerer.ts", import.meta.url));
 
 print(describeMachine());
 const found = new Map<string, Figures[]>();
-for (let round = 0; round < Number(values.rounds); round++) for (const way of ways) await measure(way);
+for (let round = 0; round < Number(values.rounds); round++) for (const mode of modes) await measure(mode);
 print(`\n${"".padEnd(46)}${"calls/s".padStart(10)}${"p50 ms".padStart(10)}${"p99 ms".padStart(10)}`);
 for (const [name, figures] of found) {
   const formatCell = (figure: keyof Figures, digits: number) =>
@@ -45,7 +45,7 @@ for (const [name, figures] of found) {
 }
 print(JSON.stringify(Object.fromEntries(found)));
 
-async function measure(way: (typeof ways)[number]): Promise<void> {
+async function measure(mode: (typeof modes)[number]): Promise<void> {
   const conf = ["drpc.port=0", "drpc.invocations.port=0", "drpc.http.port=-1"].flatMap((setting) => ["-c", setting]);
   const server = start([program, "drpc", "--standalone", "-o", "json", ...conf]);
   const { port, invocationsPort } = JSON.parse(await readFirstLine(server)) as Record<string, number>;
@@ -53,7 +53,7 @@ async function measure(way: (typeof ways)[number]): Promise<void> {
     "--conditions=storm-lab-source",
     answerer,
     String(invocationsPort),
-    way === "pushed" ? "push" : "ask",
+    mode === "pushed" ? "push" : "ask",
   ]);
   try {
     await readFirstLine(answering);
@@ -62,7 +62,7 @@ async function measure(way: (typeof ways)[number]): Promise<void> {
       const figures = JSON.parse(
         await readFirstLine(start([program, "drpc", "bench", "-o", "json", ...args])),
       ) as Figures;
-      const name = `${way}, ${clients} client${clients === 1 ? "" : "s"}`;
+      const name = `${mode}, ${clients} client${clients === 1 ? "" : "s"}`;
       found.set(name, [...(found.get(name) ?? []), figures]);
     }
   } finally {

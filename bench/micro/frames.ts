@@ -44,8 +44,8 @@ function createRoundTripCase(all: Rows): MicroCase {
 function createWriter(all: Rows): () => Uint8Array {
   const writer = new FrameWriter({ topology: 1, session: 2, sender: 3 });
   return () => {
-    const way = { targetTask: 2, sourceTask: 1, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };
-    for (let i = 0; i < all.length; i++) writer.append({ ...way, values: all[i] as readonly unknown[] });
+    const header = { targetTask: 2, sourceTask: 1, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };
+    for (let i = 0; i < all.length; i++) writer.append({ ...header, values: all[i] as readonly unknown[] });
     return writer.finish();
   };
 }

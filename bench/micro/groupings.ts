@@ -43,10 +43,10 @@ function createPickCase(route: Route, values = rows): MicroCase {
   return createSumCase(values, (row) => route.pick(row));
 }
 
-function createSumCase<T>(items: readonly T[], numberOf: (item: T) => number): MicroCase {
+function createSumCase<T>(items: readonly T[], toNumber: (item: T) => number): MicroCase {
   const run = () => {
     let sum = 0;
-    for (let i = 0; i < batch; i++) sum = (sum + numberOf(items[i] as T)) | 0;
+    for (let i = 0; i < batch; i++) sum = (sum + toNumber(items[i] as T)) | 0;
     return sum;
   };
   return { operations: batch, run };

@@ -136,8 +136,8 @@ export class ApacheStorm implements ComparedCluster {
 
   async stop(): Promise<void> {
     // The supervisor ends first; otherwise it would replace its workers.
-    for (const wanted of ["supervisor", ""]) {
-      const chosen = (await this.processes()).filter(({ role }) => role.includes(wanted));
+    for (const rolePart of ["supervisor", ""]) {
+      const chosen = (await this.processes()).filter(({ role }) => role.includes(rolePart));
       signalProcesses(chosen, "SIGKILL");
     }
     await this.#parts.zooKeeper.stop();

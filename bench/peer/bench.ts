@@ -126,7 +126,7 @@ function listColumns({ tuned }: TopologyCase): Column[] {
   return columns.filter((column) => column !== "Storm, tuned" || tuned !== undefined);
 }
 
-async function measureTopology(each: TopologyCase, sideOf: (column: Column) => ComparedCluster): Promise<void> {
+async function measureTopology(each: TopologyCase, getCluster: (column: Column) => ComparedCluster): Promise<void> {
   const { name, topology, perTuple, tuned = {} } = each;
   if (entries.some((entry) => entry.name === name)) return;
   // storm-lab starts last, since it starts fastest, and the others wait for it.
@@ -134,7 +134,7 @@ async function measureTopology(each: TopologyCase, sideOf: (column: Column) => C
     .reverse()
     .map((column) => ({
       column,
-      side: sideOf(column),
+      side: getCluster(column),
       conf: column === "Storm, tuned" ? tuned : {},
       warmUpMs: warmUpMs[topology.isJar ? "Apache Storm" : column],
     }));

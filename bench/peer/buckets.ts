@@ -16,9 +16,9 @@ export function computeQuantileMs(readings: readonly { before: Buckets; after: B
   const counts = new Array<number>(bucketCount).fill(0);
   for (const { before, after } of readings)
     for (const [index, count] of Object.entries(after)) counts[Number(index)]! += count - (before[index] ?? 0);
-  const wanted = counts.reduce((sum, count) => sum + count, 0) * share;
-  if (wanted === 0) return Number.NaN;
+  const rank = counts.reduce((sum, count) => sum + count, 0) * share;
+  if (rank === 0) return Number.NaN;
   let [bucket, sum] = [0, counts[0]!];
-  while (sum < wanted && bucket < bucketCount - 1) sum += counts[++bucket]!;
+  while (sum < rank && bucket < bucketCount - 1) sum += counts[++bucket]!;
   return 2 ** ((bucket + 0.5) / perDoubling) / 1000;
 }

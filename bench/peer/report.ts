@@ -77,11 +77,11 @@ export function formatCosts(names: readonly string[], entries: readonly Entry[])
  */
 export function withOutput(results: string, title: string, command: string, text: string): string {
   const fence = "```";
-  const asked = `${fence}\n${command}\n${fence}\n\n${fence}\n`;
-  const start = results.indexOf(asked);
-  if (start < 0) return `${results.trimEnd()}\n\n## ${title}\n\n${asked}${text.trimEnd()}\n${fence}\n`;
-  const end = results.indexOf(`\n${fence}\n`, start + asked.length);
-  return `${results.slice(0, start + asked.length)}${text.trimEnd()}${results.slice(end)}`;
+  const heading = `${fence}\n${command}\n${fence}\n\n${fence}\n`;
+  const start = results.indexOf(heading);
+  if (start < 0) return `${results.trimEnd()}\n\n## ${title}\n\n${heading}${text.trimEnd()}\n${fence}\n`;
+  const end = results.indexOf(`\n${fence}\n`, start + heading.length);
+  return `${results.slice(0, start + heading.length)}${text.trimEnd()}${results.slice(end)}`;
 }
 
 function formatLine(

@@ -96,11 +96,11 @@ function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly n
 }
 
 /** Returns the numbers of the next tasks; fewer when they do not come. */
-export function pullTasks(zeromq: Library, address: string, wanted: number): Promise<number[]> {
+export function pullTasks(zeromq: Library, address: string, count: number): Promise<number[]> {
   return withSocket(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
     socket.connect(address);
     const numbers: number[] = [];
-    while (numbers.length < wanted) {
+    while (numbers.length < count) {
       const [number] = parseNumbers(await next(socket, numbers.length === 0 ? firstMs : nextMs));
       if (number === undefined) break;
       numbers.push(number);

@@ -17,13 +17,13 @@ export function isUpset(context: FolderCheckContext): Promise<Evidence> {
 async function checkLeader(
   context: FolderCheckContext,
   file: string,
-  wanted: number,
+  serverCount: number,
   leader: string | null,
 ): Promise<Evidence> {
   const where = `storm-lab simulate --step election --steps ${file}`;
   const expected = {
-    en: `${leader ?? "one server"} is LEADING, ${wanted} servers serve clients`,
-    zh: `${leader === null ? "有一个服务器" : `${leader} `}处于 LEADING，${wanted} 个服务器在服务客户端`,
+    en: `${leader ?? "one server"} is LEADING, ${serverCount} servers serve clients`,
+    zh: `${leader === null ? "有一个服务器" : `${leader} `}处于 LEADING，${serverCount} 个服务器在服务客户端`,
   };
   const walked = await walkIn(context, file, "election");
   if (walked?.scene.name !== "election") return createMissingFileEvidence(file, expected, where);
@@ -32,7 +32,7 @@ async function checkLeader(
   const leading = serving.find(({ standing }) => standing?.state === "LEADING");
   const describeStates = (down: string) =>
     servers.map(({ name, standing }) => `${name} ${standing?.state ?? down}`).join(", ");
-  const met = leading !== undefined && serving.length >= wanted && (leader === null || leading.name === leader);
+  const met = leading !== undefined && serving.length >= serverCount && (leader === null || leading.name === leader);
   return {
     met,
     expected,

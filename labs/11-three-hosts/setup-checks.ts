@@ -76,17 +76,17 @@ export function areConfigured({ runtime }: FolderCheckContext): Promise<Evidence
   );
 }
 
-/** Returns the first machine with a mistake, in the words of `mistakeOf`. */
+/** Returns the first machine with a mistake, in the words of `findMistake`. */
 async function checkEachMachine(
   runtime: FolderCheckContext["runtime"],
   script: string,
   expected: Text,
   where: string,
-  mistakeOf: (answer: SshResult) => Text | null,
+  findMistake: (answer: SshResult) => Text | null,
 ): Promise<Evidence> {
   const answers = await runOnAll(runtime, script);
   let mistake = findSshProblem(answers);
-  for (const answer of answers) mistake ??= mistakeOf(answer);
+  for (const answer of answers) mistake ??= findMistake(answer);
   const right = { en: `right on ${all.en}`, zh: `${all.zh} 上都对` };
   return { met: mistake === null, expected, seen: mistake ?? right, where };
 }

@@ -88,7 +88,7 @@ export const realThing: ClusterLab = {
   ],
 };
 
-async function checkEngine(cluster: LabCluster, wanted: "storm-lab" | "apache-storm"): Promise<Evidence> {
+async function checkEngine(cluster: LabCluster, expected: "storm-lab" | "apache-storm"): Promise<Evidence> {
   const { engine } = cluster.layout.spec;
   const running = await cluster.findTopology(wordsTopology);
   const counted = running === null ? 0 : await cluster.sumPublished("counted", running.id);
@@ -96,10 +96,10 @@ async function checkEngine(cluster: LabCluster, wanted: "storm-lab" | "apache-st
   const answer = (await cluster.findTopology(shouting)) === null ? null : await cluster.call("exclamation", "hello");
   const isAnswered = answer === "hello!";
   return {
-    met: engine === wanted && counted > 0 && isAnswered,
+    met: engine === expected && counted > 0 && isAnswered,
     expected: {
-      en: `engine ${wanted}; topology words counts, exclamation answers hello!`,
-      zh: `引擎是 ${wanted}；单词有计数，exclamation 回答 hello!`,
+      en: `engine ${expected}; topology words counts, exclamation answers hello!`,
+      zh: `引擎是 ${expected}；单词有计数，exclamation 回答 hello!`,
     },
     seen: {
       en: `engine ${engine}; ${counted || "no"} words counted; exclamation ${isAnswered ? "answers hello!" : "does not answer"}`,

@@ -70,8 +70,8 @@ const refusedByServer = 22;
 /** Apache writes the checksum in one line before the name, or in groups after it. */
 async function checkSum(runtime: Runtime, software: ApacheSoftware, archive: string, file: string): Promise<void> {
   const text = Buffer.from(await runtime.fs.readFile(file)).toString("latin1");
-  const wanted = /[0-9a-f]{128}/i.exec(text.replaceAll(/\s/g, ""))?.[0]?.toLowerCase();
-  if (wanted !== (await computeChecksum(runtime, archive, "sha512")))
+  const expected = /[0-9a-f]{128}/i.exec(text.replaceAll(/\s/g, ""))?.[0]?.toLowerCase();
+  if (expected !== (await computeChecksum(runtime, archive, "sha512")))
     throw archiveError(software, { en: "its checksum differs from .sha512", zh: "它的校验和与 .sha512 不符" });
 }
 

@@ -25,8 +25,8 @@ export async function fetchNode(runtime: Runtime, system: string): Promise<Fetch
   const name = must(findNodePackage(system), `a Node for ${system}`);
   const { path: work, [Symbol.asyncDispose]: remove } = await createTemporaryFolder(runtime, "storm-lab-");
   // `npm install` would refuse a package of another system.
-  const wanted = `${name}@${versions[name]}`;
-  let run = await runTool(runtime, "npm", ["pack", wanted, "--pack-destination", work, "--loglevel=error"]);
+  const packageSpec = `${name}@${versions[name]}`;
+  let run = await runTool(runtime, "npm", ["pack", packageSpec, "--pack-destination", work, "--loglevel=error"]);
   if (run?.code === 0)
     run = await runTool(runtime, "tar", ["-xzf", join(work, `${name}-${versions[name]}.tgz`), "-C", work]);
   if (run?.code === 0) return { name, folder: join(work, "package"), [Symbol.asyncDispose]: remove };

@@ -70,7 +70,7 @@ export interface ExportResult {
 
 /** Writes a bundle. Throws SL-BUNDLE-NEEDLESS, SL-BUNDLE-EXISTS, SL-BUNDLE-INCOMPLETE and SL-APACHE-MAVEN. */
 export async function exportBundle(
-  place: ProvisionContext,
+  context: ProvisionContext,
   installation: Installation,
   options: ExportOptions,
 ): Promise<ExportResult> {
@@ -79,13 +79,13 @@ export async function exportBundle(
   if (singleFile !== null) throw bundleNotNeededError(singleFile);
   if ((await fs.stat(file)) !== null) throw pathOccupiedError(file);
   const packs = new Map<string, string>();
-  const partial = `${file}.${place.runtime.processes.pid}`;
+  const partial = `${file}.${context.runtime.processes.pid}`;
   try {
-    await using node = system === installation.system ? null : await fetchNode(place.runtime, system);
-    if (clusterFile !== null) await packFor(place, clusterFile, packs);
+    await using node = system === installation.system ? null : await fetchNode(context.runtime, system);
+    if (clusterFile !== null) await packFor(context, clusterFile, packs);
     if (java) options.onJavaDownload?.();
-    const forMaven = java ? await listMavenFiles(place, packageFolder) : [];
-    if (java) await packStorm(place, clusterFile, packs);
+    const forMaven = java ? await listMavenFiles(context, packageFolder) : [];
+    if (java) await packStorm(context, clusterFile, packs);
     const paths = new Map([...(await listBundleFiles(installation, node)), ...packs, ...forMaven]);
     const sizes = await writeArchive(fs, partial, paths, options.signal);
     await fs.rename(partial, file);

@@ -33,7 +33,7 @@ export interface ImportResult {
 
 /** Checks a bundle and unpacks it. Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, in both cases before it writes anything. */
 export async function importBundle(
-  place: ProvisionContext,
+  context: ProvisionContext,
   installation: Installation,
   { file, folder }: ImportOptions,
 ): Promise<ImportResult> {
@@ -41,10 +41,10 @@ export async function importBundle(
   if ((await fs.stat(folder)) !== null && !(await isEmpty(fs, folder))) throw pathOccupiedError(folder);
   const archive = await fs.readFile(file).catch((error: Error) => Promise.reject(bundleUnreadableError(file, error)));
   const carried = readVerifiedFiles(file, archive);
-  const software = await installSoftware(place, carried);
-  const maven = await installMavenFiles(place, installation, carried);
+  const software = await installSoftware(context, carried);
+  const maven = await installMavenFiles(context, installation, carried);
   const files = excludeSoftware(carried);
-  const partial = `${folder}.${place.runtime.processes.pid}`;
+  const partial = `${folder}.${context.runtime.processes.pid}`;
   try {
     for (const { path, isExecutable, bytes } of files) {
       const target = join(partial, path);

@@ -213,11 +213,11 @@ function checkScheduler({ engine, storm }: ClusterSpec): readonly SchemaIssue[] 
 }
 
 function checkHosts(spec: ClusterSpec): readonly SchemaIssue[] | null {
-  const [wanted, there] = [countNodes(spec), spec.hosts.length];
-  if (spec.target !== "ssh" || there >= wanted) return null;
+  const [needed, there] = [countNodes(spec), spec.hosts.length];
+  if (spec.target !== "ssh" || there >= needed) return null;
   const message = {
-    en: `has ${there} hosts, and the cluster needs ${wanted}: one for nimbus, one for each supervisor`,
-    zh: `有 ${there} 台主机，集群需要 ${wanted} 台：一台给 nimbus，每个 supervisor 一台`,
+    en: `has ${there} hosts, and the cluster needs ${needed}: one for nimbus, one for each supervisor`,
+    zh: `有 ${there} 台主机，集群需要 ${needed} 台：一台给 nimbus，每个 supervisor 一台`,
   };
   return [{ path: ["hosts"], message }];
 }

@@ -5,12 +5,12 @@ import type { ClusterSpec } from "./cluster-spec.ts";
  * Measured on Linux as proportional set size during a word count, and rounded up: ZooKeeper 26, nimbus 35, supervisor 32, DRPC 28, UI 27,
  * worker 102 MB. Memory that all processes share counts once.
  */
-const mbOf = { shared: 50, zookeeper: 30, nimbus: 40, supervisor: 35, drpc: 30, ui: 30, worker: 110 };
+const memoryMb = { shared: 50, zookeeper: 30, nimbus: 40, supervisor: 35, drpc: 30, ui: 30, worker: 110 };
 /**
  * The same for Apache's programs. A worker in Java has further processes: one that writes its log, and one for each component in
  * TypeScript.
  */
-const apacheMbOf = { ...mbOf, zookeeper: 200, nimbus: 300, supervisor: 200, worker: 600 };
+const apacheMemoryMb = { ...memoryMb, zookeeper: 200, nimbus: 300, supervisor: 200, worker: 600 };
 
 export interface Footprint {
   /** The number of processes without workers. */
@@ -23,12 +23,12 @@ export interface Footprint {
 
 /** `slots`: those of each supervisor. */
 export function estimateFootprint(
-  counts: Readonly<Record<Exclude<keyof typeof mbOf, "shared" | "worker">, number>>,
+  counts: Readonly<Record<Exclude<keyof typeof memoryMb, "shared" | "worker">, number>>,
   slots: number,
   { engine, zookeeper }: Pick<ClusterSpec, "engine" | "zookeeper">,
 ): Footprint {
-  const ofStorm = engine === "apache-storm" ? apacheMbOf : mbOf;
-  const mb = { ...ofStorm, zookeeper: (zookeeper.engine === "apache" ? apacheMbOf : mbOf).zookeeper };
+  const ofStorm = engine === "apache-storm" ? apacheMemoryMb : memoryMb;
+  const mb = { ...ofStorm, zookeeper: (zookeeper.engine === "apache" ? apacheMemoryMb : memoryMb).zookeeper };
   const roles = ["zookeeper", "nimbus", "supervisor", "drpc", "ui"] as const;
   const idleMb = roles.reduce((sum, role) => sum + counts[role] * mb[role], mb.shared);
   return {

@@ -201,8 +201,8 @@ export function countNodes(spec: ClusterSpec): number {
 }
 
 /** In a block P, the ensemble uses the ports P+1 to P+29, like `zookeeper ensemble --port-base P`. */
-function resolvePorts(wanted: ClusterSpec["ports"]): Ports {
-  return wanted === "classic"
+function resolvePorts(requested: ClusterSpec["ports"]): Ports {
+  return requested === "classic"
     ? {
         nimbus: 6627,
         supervisor: 6628,
@@ -219,18 +219,18 @@ function resolvePorts(wanted: ClusterSpec["ports"]): Ports {
         prometheus: 7090,
       }
     : {
-        nimbus: wanted + 31,
-        supervisor: wanted + 41,
-        firstSlot: wanted + 100,
-        drpc: wanted + 91,
-        drpcInvocations: wanted + 92,
-        drpcHttp: wanted + 93,
-        ui: wanted + 94,
-        logviewer: wanted + 95,
-        zooKeeperMetrics: wanted + 31,
-        nimbusMetrics: wanted + 96,
-        supervisorMetrics: wanted + 74,
-        prometheus: wanted + 97,
+        nimbus: requested + 31,
+        supervisor: requested + 41,
+        firstSlot: requested + 100,
+        drpc: requested + 91,
+        drpcInvocations: requested + 92,
+        drpcHttp: requested + 93,
+        ui: requested + 94,
+        logviewer: requested + 95,
+        zooKeeperMetrics: requested + 31,
+        nimbusMetrics: requested + 96,
+        supervisorMetrics: requested + 74,
+        prometheus: requested + 97,
       };
 }
 
@@ -368,8 +368,8 @@ function listPlannedPorts(
 }
 
 /** Returns the nodes that have a daemon of this role. */
-export function listNodesWithRole({ nodes, daemons }: ClusterLayout, wanted: Role): Node[] {
-  return nodes.filter(({ name }) => daemons.some(({ role, node }) => role === wanted && node === name));
+export function listNodesWithRole({ nodes, daemons }: ClusterLayout, targetRole: Role): Node[] {
+  return nodes.filter(({ name }) => daemons.some(({ role, node }) => role === targetRole && node === name));
 }
 
 /** Returns the URLs for a browser. */

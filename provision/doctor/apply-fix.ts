@@ -4,12 +4,12 @@ import { createSite, loadCluster, type ProvisionContext, removeStalePidFile, wit
 import type { SafeFix } from "./finding.ts";
 
 /** Applies one safe fix. It takes the cluster's lock if the fix concerns a process. */
-export async function applyFix(place: ProvisionContext, one: SafeFix): Promise<void> {
-  const { fs } = place.runtime;
-  if (one.kind === "remove-pid-file") await removeStalePidFile(place.runtime, one.path);
-  else if (one.kind === "write-file") await writeNew(place, one.path, Buffer.from(one.text));
-  else if (one.kind === "copy-file") await writeNew(place, one.path, await fs.readFile(one.from));
-  else await wake(place, one);
+export async function applyFix(context: ProvisionContext, one: SafeFix): Promise<void> {
+  const { fs } = context.runtime;
+  if (one.kind === "remove-pid-file") await removeStalePidFile(context.runtime, one.path);
+  else if (one.kind === "write-file") await writeNew(context, one.path, Buffer.from(one.text));
+  else if (one.kind === "copy-file") await writeNew(context, one.path, await fs.readFile(one.from));
+  else await wake(context, one);
 }
 
 /** Creates a new file, and never overwrites one that somebody has written meanwhile. */
@@ -24,12 +24,12 @@ async function writeNew({ runtime: { fs } }: ProvisionContext, path: string, byt
 }
 
 async function wake(
-  place: ProvisionContext,
+  context: ProvisionContext,
   { kind, cluster, process: id }: Extract<SafeFix, { kind: "start" | "resume" }>,
 ): Promise<void> {
-  const layout = await loadCluster(place, cluster);
-  await withClusterLock(place, cluster, async () => {
-    const site = createSite(place, layout);
+  const layout = await loadCluster(context, cluster);
+  await withClusterLock(context, cluster, async () => {
+    const site = createSite(context, layout);
     const rows = (await site.list()).filter((row) => row.id === id);
     if (kind === "start") await site.start(rows);
     else await site.signal(rows, "SIGCONT");

@@ -45,21 +45,21 @@ const clusterFile = /^(?:target|pace|supervisors):/m;
 
 /** Examines the named files. For a cluster.yaml it checks whether its machines could run that cluster. */
 export async function examineFiles(
-  place: ProvisionContext,
+  context: ProvisionContext,
   machine: LocalMachine,
   files: readonly string[],
 ): Promise<ExamineResult> {
   const plans: ClusterSpec[] = [];
   const others: string[] = [];
   for (const file of files) {
-    const isYaml = /\.ya?ml$/.test(file) && (await place.runtime.fs.stat(file))?.kind === "file";
-    const text = isYaml ? await readClusterFileText(place.runtime, file) : "";
+    const isYaml = /\.ya?ml$/.test(file) && (await context.runtime.fs.stat(file))?.kind === "file";
+    const text = isYaml ? await readClusterFileText(context.runtime, file) : "";
     if (clusterFile.test(text)) plans.push(await parseClusterFile(text, file));
     else others.push(file);
   }
-  const planned = await Promise.all(plans.map((spec) => examinePlan(place, machine, spec)));
+  const planned = await Promise.all(plans.map((spec) => examinePlan(context, machine, spec)));
   const { findings, configurations } =
-    others.length === 0 ? { findings: [], configurations: [] } : await checkFiles(place.runtime, machine, others);
+    others.length === 0 ? { findings: [], configurations: [] } : await checkFiles(context.runtime, machine, others);
   const hosts = planned.flatMap((one) => one.hosts);
   return {
     findings: [...planned.flatMap((one) => one.findings), ...findings],
@@ -73,34 +73,34 @@ export async function examineFiles(
 
 /** Checks whether the machines that the file names could run this cluster. */
 async function examinePlan(
-  place: ProvisionContext,
+  context: ProvisionContext,
   machine: LocalMachine,
   spec: ClusterSpec,
 ): Promise<Pick<ExamineResult, "findings" | "hosts">> {
-  const layout = await resolveClusterLayout(place, spec);
-  const site = createSite(place, layout);
+  const layout = await resolveClusterLayout(context, spec);
+  const site = createSite(context, layout);
   if (getTraits(spec).usesHostList) {
-    const hosts = await examineHosts(place, layout);
+    const hosts = await examineHosts(context, layout);
     return { findings: hosts.findings, hosts: [hosts] };
   }
   // Containers have ports of their own. They are not made just to be examined.
   const needed = site.localLayout === null ? [] : [site.localLayout];
-  return { findings: checkMachine(await gatherMachineFacts(place, machine, needed, [])), hosts: [] };
+  return { findings: checkMachine(await gatherMachineFacts(context, machine, needed, [])), hosts: [] };
 }
 
 /** Examines this machine and the `named` cluster, or all clusters. `withFiles`: for a report. Rejects with SL-CLUSTER-NONE. */
 export async function examineAll(
-  place: ProvisionContext,
+  context: ProvisionContext,
   machine: LocalMachine,
   named: string | null,
   withFiles: boolean,
 ): Promise<ExamineResult> {
-  if (named !== null) await requireCluster(place, named);
+  if (named !== null) await requireCluster(context, named);
   const broken: Finding[] = [];
   const loaded = await Promise.all(
-    (await listClusterNames(place)).map((name) =>
-      loadCluster(place, name).catch((cause: unknown) => {
-        const file = getClusterFilePath(place, name);
+    (await listClusterNames(context)).map((name) =>
+      loadCluster(context, name).catch((cause: unknown) => {
+        const file = getClusterFilePath(context, name);
         broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: getErrorMessage(cause) }, file));
         return null;
       }),
@@ -108,13 +108,13 @@ export async function examineAll(
   );
   const known = loaded.filter((layout) => layout !== null);
   const layouts = known.filter(({ spec }) => named === null || spec.name === named);
-  const here = layouts.flatMap((layout) => createSite(place, layout).localLayout ?? []);
-  const needed = layouts.length > 0 ? here : [await resolveClusterLayout(place, defaultSpec)];
+  const here = layouts.flatMap((layout) => createSite(context, layout).localLayout ?? []);
+  const needed = layouts.length > 0 ? here : [await resolveClusterLayout(context, defaultSpec)];
   const away = layouts.filter((layout) => !here.includes(layout));
   const [local, hosts, clusters] = await Promise.all([
-    gatherMachineFacts(place, machine, needed, known),
-    Promise.all(away.map((layout) => examineAway(place, machine, layout, withFiles))),
-    Promise.all(here.map((layout) => gatherClusterFacts(place, machine, layout))),
+    gatherMachineFacts(context, machine, needed, known),
+    Promise.all(away.map((layout) => examineAway(context, machine, layout, withFiles))),
+    Promise.all(here.map((layout) => gatherClusterFacts(context, machine, layout))),
   ]);
   const findings = [
     ...checkMachine(local),
@@ -131,14 +131,14 @@ export async function examineAll(
 
 /** Examines a cluster's other machines, and the files on them. */
 async function examineAway(
-  place: ProvisionContext,
+  context: ProvisionContext,
   machine: LocalMachine,
   layout: ClusterLayout,
   withFiles: boolean,
 ): Promise<ExaminedHosts & ExaminedParts> {
   const [machines, parts] = await Promise.all([
-    examineHosts(place, layout),
-    examineParts(place, machine, layout, withFiles),
+    examineHosts(context, layout),
+    examineParts(context, machine, layout, withFiles),
   ]);
   const isKnown = (node: string) => machines.lost.some((one) => one.node === node);
   return {

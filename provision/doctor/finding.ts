@@ -70,8 +70,8 @@ export function localizeFinding(finding: Finding, language: Language): Localized
 }
 
 /** Makes a finding of the error that kept the doctor away from a machine, with the error's own text. */
-export function localizeError({ code, words }: StormLabError, on: string, language: Language): LocalizedFinding {
-  const [what, why, fix] = [words.what, words.why, words.hint].map((text) => localize(language, text));
+export function localizeError({ code, messages }: StormLabError, on: string, language: Language): LocalizedFinding {
+  const [what, why, fix] = [messages.what, messages.why, messages.hint].map((text) => localize(language, text));
   return {
     code,
     severity: "error",

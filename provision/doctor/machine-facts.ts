@@ -12,23 +12,23 @@ import type { MachineFacts, TakenPort } from "./machine-checks.ts";
 
 /** `needed` are clusters whose stopped daemons will need their ports. */
 export async function gatherMachineFacts(
-  place: ProvisionContext,
+  context: ProvisionContext,
   machine: LocalMachine,
   needed: readonly ClusterLayout[],
   known: readonly ClusterLayout[],
 ): Promise<MachineFacts> {
   // Nodes in containers use this machine's Java.
   const software = [...needed, ...known].flatMap((layout) =>
-    createSite(place, layout).javaSource === "host" ? [] : layout.software,
+    createSite(context, layout).javaSource === "host" ? [] : layout.software,
   );
-  const local = known.flatMap((layout) => createSite(place, layout).localLayout ?? []);
+  const local = known.flatMap((layout) => createSite(context, layout).localLayout ?? []);
   return {
-    ...(await machine.readSystemFacts(place.home)),
-    ...(software.length === 0 ? { java: "unneeded" } : await readLocalJavaFacts(place.runtime, software)),
-    nowMs: place.runtime.clock.nowMs(),
-    takenPorts: (await Promise.all(needed.map((layout) => findTakenPorts(place, machine, layout)))).flat(),
-    leftPidFiles: (await Promise.all(local.map((layout) => listStalePidFiles(place, layout)))).flat(),
-    leftProcesses: findOrphanProcesses(machine, place.home, known),
+    ...(await machine.readSystemFacts(context.home)),
+    ...(software.length === 0 ? { java: "unneeded" } : await readLocalJavaFacts(context.runtime, software)),
+    nowMs: context.runtime.clock.nowMs(),
+    takenPorts: (await Promise.all(needed.map((layout) => findTakenPorts(context, machine, layout)))).flat(),
+    leftPidFiles: (await Promise.all(local.map((layout) => listStalePidFiles(context, layout)))).flat(),
+    leftProcesses: findOrphanProcesses(machine, context.home, known),
   };
 }
 
@@ -42,11 +42,11 @@ async function listStalePidFiles(
 }
 
 async function findTakenPorts(
-  place: ProvisionContext,
+  context: ProvisionContext,
   machine: LocalMachine,
   layout: ClusterLayout,
 ): Promise<TakenPort[]> {
-  const rows = await createSite(place, layout).list();
+  const rows = await createSite(context, layout).list();
   const own = new Set(
     rows
       .filter(({ state }) => state !== "stopped")
@@ -56,12 +56,12 @@ async function findTakenPorts(
   const found: TakenPort[] = [];
   for (const { id, node, ports } of layout.daemons) {
     for (const { host, port, use } of stopped.has(id) ? ports : []) {
-      if (own.has(`${node}:${port}`) || (await probePort(place.runtime, host, port)) === null) continue;
+      if (own.has(`${node}:${port}`) || (await probePort(context.runtime, host, port)) === null) continue;
       found.push({
         host,
         port,
         use,
-        holder: await place.portHolder(host, port),
+        holder: await context.portHolder(host, port),
         isAdminServer: await machine.isAdminServer(host, port),
       });
     }

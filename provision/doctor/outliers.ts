@@ -6,11 +6,11 @@ export interface Outlier<T> {
 }
 
 /** If no value is more frequent than another, the first one counts as usual. */
-export function findOutliers<T>(all: readonly T[], textOf: (one: T) => string): Outlier<T>[] {
+export function findOutliers<T>(all: readonly T[], getText: (one: T) => string): Outlier<T>[] {
   const counts = new Map<string, number>();
-  for (const one of all) counts.set(textOf(one), (counts.get(textOf(one)) ?? 0) + 1);
+  for (const one of all) counts.set(getText(one), (counts.get(getText(one)) ?? 0) + 1);
   const most = Math.max(...counts.values());
-  const usual = all.find((one) => counts.get(textOf(one)) === most);
+  const usual = all.find((one) => counts.get(getText(one)) === most);
   if (usual === undefined) return [];
-  return all.filter((one) => textOf(one) !== textOf(usual)).map((odd) => ({ odd, usual }));
+  return all.filter((one) => getText(one) !== getText(usual)).map((odd) => ({ odd, usual }));
 }

@@ -22,13 +22,13 @@ import type { Finding } from "./finding.ts";
 const loadChecks = async () => ({
   checkJava: (await import("./machine-checks.ts")).checkJava,
   examineHosts: (await import("./examine-hosts.ts")).examineHosts,
-  tellFinding: (await import("./finding.ts")).localizeFinding,
+  localizeFinding: (await import("./finding.ts")).localizeFinding,
 });
 
 /** `onWarning` gets each finding that does not keep the cluster from working, with its code. */
 export function createPreflight(onWarning: (code: string, what: Text) => void): Preflight {
   return {
-    check: (place, prepared, file) => requireFitHosts(place, prepared, file, onWarning),
+    check: (context, prepared, file) => requireFitHosts(context, prepared, file, onWarning),
     diagnose: throwWithCause,
   };
 }
@@ -38,7 +38,7 @@ export function createPreflight(onWarning: (code: string, what: Text) => void): 
  * is the cluster's file.
  */
 async function requireFitHosts(
-  place: ProvisionContext,
+  context: ProvisionContext,
   { layout, plan }: PreparedUp,
   file: string,
   onWarning: (code: string, what: Text) => void,
@@ -51,16 +51,16 @@ async function requireFitHosts(
   );
   const checksHosts = getTraits(layout.spec).usesHostList;
   if (!(checksHosts ? isNew : needsJava)) return;
-  const { checkJava, examineHosts, tellFinding } = await loadChecks();
+  const { checkJava, examineHosts, localizeFinding } = await loadChecks();
   const { findings, lost } = checksHosts
-    ? await examineHosts(place, layout)
-    : { findings: checkJava(await readLocalJavaFacts(place.runtime, layout.software)), lost: [] };
+    ? await examineHosts(context, layout)
+    : { findings: checkJava(await readLocalJavaFacts(context.runtime, layout.software)), lost: [] };
   if (lost[0] !== undefined) throw lost[0].error;
   const errors = findings.filter(({ severity }) => severity === "error");
   const [first] = errors;
   if (first !== undefined) throw await preflightError(first, errors.length - 1, file);
   for (const finding of findings)
-    onWarning(finding.code, { en: tellFinding(finding, "en").what, zh: tellFinding(finding, "zh").what });
+    onWarning(finding.code, { en: localizeFinding(finding, "en").what, zh: localizeFinding(finding, "zh").what });
 }
 
 /**
@@ -68,14 +68,16 @@ async function requireFitHosts(
  * 127.0.1.1. Otherwise throws `error`.
  */
 async function throwWithCause(
-  place: ProvisionContext,
+  context: ProvisionContext,
   layout: ClusterLayout,
   file: string,
   error: unknown,
 ): Promise<never> {
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
   const { examineHosts } = await loadChecks();
-  const [first, ...others] = (await examineHosts(place, layout)).findings.filter(({ code }) => networkCodes.has(code));
+  const [first, ...others] = (await examineHosts(context, layout)).findings.filter(({ code }) =>
+    networkCodes.has(code),
+  );
   throw first === undefined ? error : await preflightError(first, others.length, file);
 }
 
@@ -100,8 +102,8 @@ export async function requireJava({ runtime }: ProvisionContext): Promise<void> 
 }
 
 async function preflightError(finding: Finding, others: number, file: string): Promise<StormLabError> {
-  const { tellFinding } = await loadChecks();
-  const [en, zh] = [tellFinding(finding, "en"), tellFinding(finding, "zh")];
+  const { localizeFinding } = await loadChecks();
+  const [en, zh] = [localizeFinding(finding, "en"), localizeFinding(finding, "zh")];
   const toText = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
   const { en: fix, zh: fixZh } = toText("fix");
   const seeAll = `storm-lab doctor ${quoteShellArg(file)}`;

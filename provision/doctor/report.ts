@@ -76,10 +76,10 @@ export function maskTexts({ configs, logs }: ClusterTexts, homes: readonly strin
 async function read(
   { runtime }: ProvisionContext,
   paths: readonly string[],
-  nameOf: (path: string) => string,
+  getName: (path: string) => string,
 ): Promise<NamedText[]> {
   const texts = await Promise.all(paths.map((path) => readTail(runtime, path, logBytesMax)));
-  return texts.flatMap((text, index) => (text === null ? [] : [{ name: nameOf(paths[index] ?? ""), text }]));
+  return texts.flatMap((text, index) => (text === null ? [] : [{ name: getName(paths[index] ?? ""), text }]));
 }
 
 function listConfigFiles({ folder, clientYaml, nodes, ensemble }: ClusterLayout): string[] {

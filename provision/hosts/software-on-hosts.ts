@@ -13,11 +13,11 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 /** Returns the home folders of programs that the host has. storm-lab itself may be missing there, so a plain command asks. */
 export async function listInstalledSoftware(
   host: Host,
-  wanted: readonly ApacheSoftware[],
+  required: readonly ApacheSoftware[],
 ): Promise<ReadonlySet<string>> {
-  if (wanted.length === 0) return new Set();
+  if (required.length === 0) return new Set();
   const script = 'for home; do if [ -d "$home/lib" ]; then echo "$home"; fi; done';
-  const { stdout } = await host.run(["sh", "-c", script, "sh", ...wanted.map(({ home }) => home)]);
+  const { stdout } = await host.run(["sh", "-c", script, "sh", ...required.map(({ home }) => home)]);
   return new Set(stdout.split("\n"));
 }
 
@@ -31,9 +31,9 @@ export async function planSoftwareHere(context: ProvisionContext, parts: readonl
     const nodes = puts.filter(({ software }) => software.home === own.software.home).map(({ node }) => node);
     throw softwareMissingError(own.software, nodes);
   }
-  const wanted = new Map(puts.map(({ software }) => [software.home, toLocalSoftware(context, software)]));
+  const required = new Map(puts.map(({ software }) => [software.home, toLocalSoftware(context, software)]));
   const missing: ApacheSoftware[] = [];
-  for (const software of wanted.values())
+  for (const software of required.values())
     if (!(await isSoftwareInstalled(context.runtime, software))) missing.push(software);
   const folder = missing.find(({ source }) => getSoftwareKind(source) === "folder");
   if (folder !== undefined) throw softwareMissingError(folder);

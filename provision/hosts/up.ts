@@ -46,9 +46,16 @@ export async function planUpOnHosts(
   const within = toInternalLayout(layout);
   const parts = await Promise.all(
     listClusterParts(layout).map(async (part) => {
-      const wanted = buildClusterFiles(within, readCopy(clusterFile).text, buildProgramArgs(layout.spec), part.layout);
+      const desiredFiles = buildClusterFiles(
+        within,
+        readCopy(clusterFile).text,
+        buildProgramArgs(layout.spec),
+        part.layout,
+      );
       const machine = missing.find(({ node }) => node === part.name);
-      return machine === undefined ? planNode(context, part, wanted, program) : planMachine(part, machine, wanted);
+      return machine === undefined
+        ? planNode(context, part, desiredFiles, program)
+        : planMachine(part, machine, desiredFiles);
     }),
   );
   const verify: Action = { kind: "verify", what: verifyText(layout) };

@@ -62,12 +62,12 @@ export async function endProcess(runtime: Runtime, target: ManagedProcess, timeo
   const deadlineMs = runtime.clock.monotonicMs() + timeoutMs;
   let sent: "SIGTERM" | "SIGKILL" | null = null;
   while (runtime.processes.getIdentity(target.pid) === target.identity) {
-    const wanted = runtime.clock.monotonicMs() < deadlineMs ? "SIGTERM" : "SIGKILL";
-    if (sent !== wanted) {
-      runtime.processes.signal(target.pid, wanted);
+    const signal = runtime.clock.monotonicMs() < deadlineMs ? "SIGTERM" : "SIGKILL";
+    if (sent !== signal) {
+      runtime.processes.signal(target.pid, signal);
       // A stopped process gets SIGTERM only after it continues.
       runtime.processes.signal(target.pid, "SIGCONT");
-      sent = wanted;
+      sent = signal;
     }
     await pause(runtime.timers, stopPollMs);
   }

@@ -18,15 +18,15 @@ export async function executeMigration(
   migration: Migration,
   running: readonly RunningTopology[] | null,
 ): Promise<void> {
-  const { operations, place, layout, from, to, formerFile, clusterFile } = migration;
+  const { operations, context, layout, from, to, formerFile, clusterFile } = migration;
   // The hosts may have an older version of the program, which does not know all requests.
   if (operations.site.installsProgram && from !== to && from === layout.spec.engine)
     await operations.converge(formerFile, { yes: true, skipIfUnchanged: true });
   await withSteps(migration, async (step) => {
     // Missing programs are downloaded first, while nothing is lost yet.
     for (const software of listRequiredSoftware(migration, running ?? []))
-      if (!(await isSoftwareInstalled(place.runtime, software)))
-        await step(getText(software), () => getSoftware(place.runtime, software));
+      if (!(await isSoftwareInstalled(context.runtime, software)))
+        await step(getText(software), () => getSoftware(context.runtime, software));
     if (from === to) return;
     if (running !== null) await saveAndKillTopologies(migration, running, step);
     await step(getMigrateText("daemons"), () => changeHands(migration));
@@ -72,7 +72,10 @@ const goneMs = 60_000;
 const pollMs = 200;
 
 /** Waits until nimbus has removed the topologies, which it does after their wait time. */
-async function waitUntilGone({ progress: { up }, place: { runtime } }: Migration, state: ClusterState): Promise<void> {
+async function waitUntilGone(
+  { progress: { up }, context: { runtime } }: Migration,
+  state: ClusterState,
+): Promise<void> {
   const sinceMs = runtime.clock.monotonicMs();
   for (;;) {
     const ids = await state.listTopologyIds();

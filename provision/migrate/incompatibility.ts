@@ -47,12 +47,12 @@ export async function findIncompatibility(
 
 /** Storm 3 may run with a newer Java than a node's usual one, which storm-lab's supervisors take. */
 async function requireJavaOnNodes(migration: Migration, { id, base }: RunningTopology): Promise<void> {
-  const { place, layout, kept } = migration;
-  const { fs } = place.runtime;
+  const { context, layout, kept } = migration;
+  const { fs } = context.runtime;
   const facts =
-    createSite(place, layout).javaSource === "host"
-      ? (await inspectHosts(place, layout)).flatMap(({ found }) => (isStormLabError(found) ? [] : [found]))
-      : [await readLocalJavaFacts(place.runtime, [])];
+    createSite(context, layout).javaSource === "host"
+      ? (await inspectHosts(context, layout)).flatMap(({ found }) => (isStormLabError(found) ? [] : [found]))
+      : [await readLocalJavaFacts(context.runtime, [])];
   const versions = facts.flatMap(({ java, usualJava = java }) =>
     typeof usualJava === "string" ? [] : [usualJava.version],
   );

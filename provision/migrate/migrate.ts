@@ -65,18 +65,18 @@ async function migrate(
   options: MigrateOptions,
   callbacks: MigrateCallbacks,
 ): Promise<MigrateResult> {
-  const { place, from, to, layout, desiredLayout, kept, clusterFile } = migration;
+  const { context, from, to, layout, desiredLayout, kept, clusterFile } = migration;
   const isOpen = from !== to || (await kept.listTopologies()).length + (await kept.listBlobs()).length > 0;
   if (!isOpen && layout.spec.zookeeper.engine === desiredLayout.spec.zookeeper.engine) return { outcome: "unchanged" };
   // Looks for problems on the new engine while the old one still runs.
   const fileName = clusterFile.source ?? "cluster.yaml";
   requireOwnKeys(desiredLayout.spec, fileName);
   await callbacks.up.preflight.check(
-    place,
-    await prepareChange(place, desiredLayout.spec, formatClusterFileCopy(clusterFile)),
+    context,
+    await prepareChange(context, desiredLayout.spec, formatClusterFileCopy(clusterFile)),
     fileName,
   );
-  await createSite(place, layout).requireNewPorts(desiredLayout);
+  await createSite(context, layout).requireNewPorts(desiredLayout);
   const running = from === to ? null : await runningNow(migration);
   await requireRunnable(migration, running ?? []);
   const copy = await updateUserFile(migration);
@@ -87,31 +87,31 @@ async function migrate(
     callbacks.up.onWarning(getMigrateText("broken", { to, from: to === "storm-lab" ? "apache-storm" : "storm-lab" }));
     throw error;
   });
-  if (copy !== null) await place.runtime.fs.writeFile(copy.path, Buffer.from(copy.text));
+  if (copy !== null) await context.runtime.fs.writeFile(copy.path, Buffer.from(copy.text));
   return { outcome: "migrated" };
 }
 
 async function loadMigration(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
   options: MigrateOptions,
   progress: MigrationProgress,
 ): Promise<Migration> {
   const { engine: to, zookeeper = to === "storm-lab" ? to : "apache", waitSecs } = options;
-  const layout = await loadCluster(place, name);
-  const formerFile = await readRunningFile(place, name);
+  const layout = await loadCluster(context, name);
+  const formerFile = await readRunningFile(context, name);
   const clusterFile = { ...formerFile, text: withEngines(formerFile.text, to, zookeeper) };
-  const desiredLayout = await resolveClusterLayout(place, {
+  const desiredLayout = await resolveClusterLayout(context, {
     ...(await parseClusterFile(clusterFile.text, "cluster.yaml")),
     name,
   });
-  const from = (await readDeployedEngine(place, name)) ?? layout.spec.engine;
-  const kept = new MigrationStore(place.runtime, dirname(getClusterFilePath(place, name)));
-  const operations = createOperations(place, layout, progress);
+  const from = (await readDeployedEngine(context, name)) ?? layout.spec.engine;
+  const kept = new MigrationStore(context.runtime, dirname(getClusterFilePath(context, name)));
+  const operations = createOperations(context, layout, progress);
   return {
     progress,
     operations,
-    place,
+    context,
     name,
     layout,
     from,
@@ -137,7 +137,7 @@ async function runningNow({ operations }: Migration): Promise<RunningTopology[] 
 }
 
 /** Returns the new text of the person's own file, from which the cluster was made. Null: there is none. */
-async function updateUserFile({ place, name, to, desiredLayout }: Migration): Promise<UserClusterFile | null> {
-  const { text, source } = await readEditableFile(place, name);
+async function updateUserFile({ context, name, to, desiredLayout }: Migration): Promise<UserClusterFile | null> {
+  const { text, source } = await readEditableFile(context, name);
   return source === null ? null : { path: source, text: withEngines(text, to, desiredLayout.spec.zookeeper.engine) };
 }

@@ -48,7 +48,7 @@ export interface ClusterOperations {
 export interface Migration {
   readonly progress: MigrationProgress;
   readonly operations: ClusterOperations;
-  readonly place: ProvisionContext;
+  readonly context: ProvisionContext;
   readonly name: string;
   /** The cluster before the migration. */
   readonly layout: ClusterLayout;
@@ -91,7 +91,7 @@ async function connect(
   const { runtime } = context;
   const conf = await prepareClient(context, layout, onWarning);
   const client = new NimbusClient({ runtime, conf, signal });
-  const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: patienceMs });
+  const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: connectionTimeoutMs });
   return {
     client,
     state,
@@ -102,4 +102,4 @@ async function connect(
 }
 
 /** Servers that have just started must elect a leader first, and Java's take longer. */
-const patienceMs = 60_000;
+const connectionTimeoutMs = 60_000;

@@ -21,14 +21,14 @@ import { getMigrateText } from "./texts.ts";
 
 /** Returns Apache's programs that this machine needs after the migration. */
 export function listRequiredSoftware(
-  { place, desiredLayout, to }: Migration,
+  { context, desiredLayout, to }: Migration,
   running: readonly RunningTopology[],
 ): ApacheSoftware[] {
   const hasWorkers = to === "storm-lab" && running.some(({ topology }) => isJavaTopology(topology));
   const ofWorkers = hasWorkers
-    ? [resolveSoftware(place.home, "apache-storm", getWorkerStormVersion(desiredLayout.spec))]
+    ? [resolveSoftware(context.home, "apache-storm", getWorkerStormVersion(desiredLayout.spec))]
     : [];
-  return [...createSite(place, desiredLayout).software, ...ofWorkers];
+  return [...createSite(context, desiredLayout).software, ...ofWorkers];
 }
 
 /** Throws SL-MIGRATE-LACKS, which names all topologies that cannot run. */
@@ -43,7 +43,8 @@ export async function requireRunnable(migration: Migration, running: readonly Ru
   const formatReasons = (language: Language) =>
     lacks
       .map(
-        ({ name, lack: { words } }) => `${name}: ${localize(language, words.what)}: ${localize(language, words.why)}`,
+        ({ name, lack: { messages } }) =>
+          `${name}: ${localize(language, messages.what)}: ${localize(language, messages.why)}`,
       )
       .join("; ");
   throw cannotRunError(
@@ -78,17 +79,17 @@ export async function describeMigration(
   running: readonly RunningTopology[],
   own: UserClusterFile | null,
 ): Promise<MigrationPlan> {
-  const { place, name, layout, desiredLayout, from, to, kept } = migration;
+  const { context, name, layout, desiredLayout, from, to, kept } = migration;
   const engine = titles[to];
   const software = await Promise.all(
     listRequiredSoftware(migration, running).map(async (one) =>
-      (await isSoftwareInstalled(place.runtime, one)) ? [] : [one],
+      (await isSoftwareInstalled(context.runtime, one)) ? [] : [one],
     ),
   );
   const names = running.map(({ base }) => base.name);
   const all = [...new Set([...(await kept.listTopologies()), ...names])].join(", ");
   const zookeeper = desiredLayout.spec.zookeeper.engine;
-  const file = `${getClusterFilePath(place, name)}${own === null ? "" : `, ${own.path}`}`;
+  const file = `${getClusterFilePath(context, name)}${own === null ? "" : `, ${own.path}`}`;
   const lines: Text[] = [
     ...software.flat().map(getText),
     ...(names.length === 0 ? [] : [getMigrateText("keep", { names: names.join(", ") })]),
@@ -108,6 +109,6 @@ export async function describeMigration(
     drpcAddresses: layout.nodes
       .slice(0, layout.spec.drpc.count)
       .map(({ address }) => `${address}:${layout.ports.drpc}`),
-    lacksExecutable: to === "apache-storm" && place.executable === null && running.some(needsExecutable),
+    lacksExecutable: to === "apache-storm" && context.executable === null && running.some(needsExecutable),
   };
 }

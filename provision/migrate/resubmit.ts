@@ -20,8 +20,8 @@ export async function storeAgain({ kept }: Migration, client: NimbusClient): Pro
 
 /** Resolves when the topology has its slots. If a topology of this name already runs, an earlier attempt has submitted it. */
 export async function submitAgain(migration: Migration, client: NimbusClient, name: string): Promise<void> {
-  const { progress, place, kept } = migration;
-  const { runtime } = place;
+  const { progress, context, kept } = migration;
+  const { runtime } = context;
   const isFree = await client.calls.isTopologyNameAllowed({ name });
   if (isFree) {
     const topology = await kept.readTopology(name);
@@ -36,19 +36,19 @@ export async function submitAgain(migration: Migration, client: NimbusClient, na
 }
 
 async function prepareForTargetEngine(
-  { progress, place, to, desiredLayout }: Migration,
+  { progress, context, to, desiredLayout }: Migration,
   client: NimbusClient,
   kept: SavedTopology,
 ) {
   const { archive, conf, topology } = kept;
-  const { runtime } = place;
+  const { runtime } = context;
   if (isJavaTopology(topology)) {
     if (to === "storm-lab") {
       // Apache's daemons may have had another version, and nodes have no Maven.
       const version = getWorkerStormVersion(desiredLayout.spec);
-      const java = { runtime, labHome: place.home, onEvent: progress.onJavaEvent };
-      const { home } = await installStorm(java, resolveStorm(place.home, version));
-      if (!createSite(place, desiredLayout).sharesDownloads) await uploadStorm(java, client, home, version);
+      const java = { runtime, labHome: context.home, onEvent: progress.onJavaEvent };
+      const { home } = await installStorm(java, resolveStorm(context.home, version));
+      if (!createSite(context, desiredLayout).sharesDownloads) await uploadStorm(java, client, home, version);
     }
     // Storm 3 refuses a topology that names Storm 2. Each nimbus takes one without a version for its own.
     const { storm_version: _, ...anyVersion } = topology;
@@ -65,6 +65,6 @@ async function prepareForTargetEngine(
   const onEvent = progress.onSubmitEvent;
   return prepareForApacheStorm(
     { runtime, client, onEvent },
-    { description, packed, conf, executable: place.executable },
+    { description, packed, conf, executable: context.executable },
   );
 }

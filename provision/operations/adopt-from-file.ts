@@ -39,13 +39,13 @@ export async function adoptFromFile(
 
 /** Returns the file with its hosts in the order of their nodes, and warns if they had another. The caller holds the lock. */
 export async function adoptBeforeUp(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
   file: ClusterFile,
   onWarning: (warning: Text) => void,
 ): Promise<ClusterFile> {
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
-  const hosts = await adoptCluster(place, { ...spec, name }, { source: file.source, allowsLostHosts: false });
+  const hosts = await adoptCluster(context, { ...spec, name }, { source: file.source, allowsLostHosts: false });
   if (hosts === null) return file;
   const order = hosts.map(({ host }) => host).join(", ");
   onWarning({

@@ -35,51 +35,51 @@ export interface ClusterRequest {
 
 /** Creates the cluster, or changes it to what the request describes. See `converge` for the errors. */
 export async function up(
-  place: ProvisionContext,
+  context: ProvisionContext,
   request: ClusterRequest,
   options: UpOptions,
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
-  const { name, file } = await resolveRequest(place, request);
+  const { name, file } = await resolveRequest(context, request);
   const fileName = request.file ?? "cluster.yaml";
-  return withClusterLock(place, name, () => converge(place, name, file, { fileName, ...options }, callbacks));
+  return withClusterLock(context, name, () => converge(context, name, file, { fileName, ...options }, callbacks));
 }
 
 /** Starts what is stopped in a cluster. If there is none of this name, it creates one of the default size on free ports. */
-export function ensureUp(place: ProvisionContext, name: string, callbacks: UpCallbacks): Promise<UpResult> {
-  return withClusterLock(place, name, async () => {
-    const exists = (await listClusterNames(place)).includes(name);
+export function ensureUp(context: ProvisionContext, name: string, callbacks: UpCallbacks): Promise<UpResult> {
+  return withClusterLock(context, name, async () => {
+    const exists = (await listClusterNames(context)).includes(name);
     const file = exists
-      ? await readRunningFile(place, name)
+      ? await readRunningFile(context, name)
       : {
-          text: formatClusterFile({ ...defaultSpec, name, ports: await findFreePortBlock(place.runtime) }),
+          text: formatClusterFile({ ...defaultSpec, name, ports: await findFreePortBlock(context.runtime) }),
           source: null,
         };
-    return converge(place, name, file, { yes: !exists, skipIfUnchanged: true }, callbacks);
+    return converge(context, name, file, { yes: !exists, skipIfUnchanged: true }, callbacks);
   });
 }
 
 /** Applies the edits in an existing cluster's file. Rejects with SL-CLUSTER-NONE. */
 export function reload(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
   options: UpOptions,
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
-  return withExistingCluster(place, name, async () =>
-    converge(place, name, await readEditableFile(place, name), options, callbacks),
+  return withExistingCluster(context, name, async () =>
+    converge(context, name, await readEditableFile(context, name), options, callbacks),
   );
 }
 
 /** Restarts the nodes one by one with this program. Edits in the person's file wait for the next `up`. Rejects with SL-CLUSTER-NONE. */
 export function upgrade(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
   options: UpOptions,
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
-  return withExistingCluster(place, name, async () =>
-    converge(place, name, await readRunningFile(place, name), { ...options, upgrade: true }, callbacks),
+  return withExistingCluster(context, name, async () =>
+    converge(context, name, await readRunningFile(context, name), { ...options, upgrade: true }, callbacks),
   );
 }
 
@@ -101,55 +101,59 @@ export interface ScaleChange {
 
 /** Writes new counts into an existing cluster's file, and applies it. Rejects with SL-CLUSTER-NONE, and with the file's errors. */
 export function createScale(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
   changes: readonly ScaleChange[],
   options: UpOptions,
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
-  return withExistingCluster(place, name, async () => {
-    const file = await readEditableFile(place, name);
+  return withExistingCluster(context, name, async () => {
+    const file = await readEditableFile(context, name);
     const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
     let { text } = file;
     for (const { role, count, isRelative } of changes)
       text = editClusterFile(text, counts[role].path, isRelative ? counts[role].read(spec) + count : count);
     await parseClusterFile(text, null);
-    return converge(place, name, { ...file, text, isEdited: true }, options, callbacks);
+    return converge(context, name, { ...file, text, isEdited: true }, options, callbacks);
   });
 }
 
 /** Gives nimbus Storm's scheduler, and changes nothing else. Other edits in the person's file wait for the next `up`. */
-export function useDefaultScheduler(place: ProvisionContext, name: string, callbacks: UpCallbacks): Promise<UpResult> {
+export function useDefaultScheduler(
+  context: ProvisionContext,
+  name: string,
+  callbacks: UpCallbacks,
+): Promise<UpResult> {
   const edit = ({ text }: ClusterFile) => editClusterFile(text, schedulerKey, defaultScheduler);
-  return withClusterLock(place, name, async () => {
-    const [running, own] = [await readRunningFile(place, name), await readEditableFile(place, name)];
-    const result = await converge(place, name, { ...running, text: edit(running) }, { mayRestart: true }, callbacks);
-    if (own.source !== null) await place.runtime.fs.writeFile(own.source, Buffer.from(edit(own)));
+  return withClusterLock(context, name, async () => {
+    const [running, own] = [await readRunningFile(context, name), await readEditableFile(context, name)];
+    const result = await converge(context, name, { ...running, text: edit(running) }, { mayRestart: true }, callbacks);
+    if (own.source !== null) await context.runtime.fs.writeFile(own.source, Buffer.from(edit(own)));
     return result;
   });
 }
 
 async function withExistingCluster(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
   work: () => Promise<UpResult>,
 ): Promise<UpResult> {
-  await requireCluster(place, name);
-  return withClusterLock(place, name, work);
+  await requireCluster(context, name);
+  return withClusterLock(context, name, work);
 }
 
 async function resolveRequest(
-  place: ProvisionContext,
+  context: ProvisionContext,
   request: ClusterRequest,
 ): Promise<{ name: string; file: ClusterFile }> {
   const { pace, ports, supervisors, zooKeeperServers, scheduler, prometheus } = request;
-  const base = await findClusterFile(place, request.name, request.file === null ? null : resolve(request.file));
+  const base = await findClusterFile(context, request.name, request.file === null ? null : resolve(request.file));
   const spec = await parseClusterFile(base.text, base.source ?? request.file ?? "cluster.yaml");
   const name = request.name ?? spec.name;
   const edits: Array<[readonly string[], unknown]> = [];
   if (name !== spec.name) edits.push([["name"], name]);
   if (pace !== undefined) edits.push([["pace"], pace]);
-  if (ports !== undefined) edits.push([["ports"], ports === "free" ? await findFreePortBlock(place.runtime) : ports]);
+  if (ports !== undefined) edits.push([["ports"], ports === "free" ? await findFreePortBlock(context.runtime) : ports]);
   if (supervisors !== undefined) edits.push([counts.supervisors.path, supervisors]);
   if (zooKeeperServers !== undefined) edits.push([counts.zookeeper.path, zooKeeperServers]);
   if (scheduler !== undefined)
@@ -162,23 +166,23 @@ async function resolveRequest(
 }
 
 async function findClusterFile(
-  place: ProvisionContext,
+  context: ProvisionContext,
   named: string | null,
   path: string | null,
 ): Promise<ClusterFile> {
-  const file = path ?? (named === null ? await findLocalClusterFile(place) : null);
+  const file = path ?? (named === null ? await findLocalClusterFile(context) : null);
   if (file !== null) {
-    const text = await readClusterFileText(place.runtime, file);
+    const text = await readClusterFileText(context.runtime, file);
     const { name, storm } = await parseClusterFile(text, String(path ?? "cluster.yaml"));
     const meant =
-      named === null || named === name ? await resolveClusterFile(place, name, file, text) : { text, source: null };
+      named === null || named === name ? await resolveClusterFile(context, name, file, text) : { text, source: null };
     const scheduler = findSchedulerFile(storm);
     if (meant.source !== null || scheduler === null) return meant;
     // The cluster will not remember where a template was.
     return { text: editClusterFile(meant.text, schedulerKey, resolve(dirname(file), scheduler)), source: null };
   }
-  const names = await listClusterNames(place);
+  const names = await listClusterNames(context);
   const existing = named ?? (names.length === 1 ? (names[0] ?? null) : null);
-  if (existing !== null && names.includes(existing)) return readEditableFile(place, existing);
+  if (existing !== null && names.includes(existing)) return readEditableFile(context, existing);
   return { text: formatClusterFile(named === null ? defaultSpec : { ...defaultSpec, name: named }), source: null };
 }

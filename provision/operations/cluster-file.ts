@@ -45,12 +45,12 @@ export async function resolveClusterFile(
 
 /** Adds to the plan that the person's own file is written, if it was edited. */
 export async function withSource(
-  place: ProvisionContext,
+  context: ProvisionContext,
   plan: Plan,
   { text, source, isEdited = false }: ClusterFile,
 ): Promise<Plan> {
   if (source === null || !isEdited) return plan;
-  const before = await readText(place, source);
+  const before = await readText(context, source);
   if (before === text) return plan;
   return { ...plan, actions: [{ kind: "file", path: source, text, before }, ...plan.actions] };
 }

@@ -33,9 +33,9 @@ export interface UpOptions {
 /** The checks of the doctor, which `provision` cannot import. */
 export interface Preflight {
   /** Rejects with the first problem that would make the plan fail. */
-  check(place: ProvisionContext, prepared: PreparedUp, fileName: string): Promise<void>;
+  check(context: ProvisionContext, prepared: PreparedUp, fileName: string): Promise<void>;
   /** Rejects with the cause of `error` if it finds one, and otherwise with `error`. */
-  diagnose(place: ProvisionContext, layout: ClusterLayout, fileName: string, error: unknown): Promise<never>;
+  diagnose(context: ProvisionContext, layout: ClusterLayout, fileName: string, error: unknown): Promise<never>;
 }
 
 export interface UpCallbacks {
@@ -64,24 +64,24 @@ export interface UpResult {
 }
 
 /**
- * Changes only what differs from `wanted`, and waits until the cluster works. The caller holds the cluster's lock. Rejects with the errors
+ * Changes only what differs from `desired`, and waits until the cluster works. The caller holds the cluster's lock. Rejects with the errors
  * of the file, of `preflight` and of hosts, and with SL-CLUSTER-MOVED, SL-PORT-BUSY, SL-DAEMON-ENDED and SL-UP-DEADLINE.
  */
 export async function converge(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
-  wanted: ClusterFile,
+  desired: ClusterFile,
   options: UpOptions,
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
   const { upgrade = false, retain = false, fileName = "cluster.yaml" } = options;
   const { signal, preflight, onStep, onWarning } = callbacks;
-  const { clock } = place.runtime;
+  const { clock } = context.runtime;
   const startedMs = clock.monotonicMs();
-  const file = await adoptBeforeUp(place, name, wanted, onWarning);
+  const file = await adoptBeforeUp(context, name, desired, onWarning);
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
-  const planned = await prepareUp(place, { ...spec, name }, formatClusterFileCopy(file), upgrade);
-  const prepared = { ...planned, plan: await withSource(place, planned.plan, file) };
+  const planned = await prepareUp(context, { ...spec, name }, formatClusterFileCopy(file), upgrade);
+  const prepared = { ...planned, plan: await withSource(context, planned.plan, file) };
   const { layout, plan } = prepared;
   const finish = (outcome: UpResult["outcome"]) => ({
     outcome,
@@ -89,14 +89,14 @@ export async function converge(
     plan,
     elapsedMs: clock.monotonicMs() - startedMs,
   });
-  await preflight.check(place, prepared, fileName);
+  await preflight.check(context, prepared, fileName);
   if (options.dryRun === true) return finish("planned");
   const steps = listSteps(plan);
   if (options.skipIfUnchanged === true && steps.length === 0) return finish("skipped");
-  const site = createSite(place, layout);
+  const site = createSite(context, layout);
   // Daemons that run need not work, and "is up" must be true.
   if (steps.every(({ action }) => action.kind === "left"))
-    await site.verify(signal).catch((error: unknown) => preflight.diagnose(place, layout, fileName, error));
+    await site.verify(signal).catch((error: unknown) => preflight.diagnose(context, layout, fileName, error));
   const { all, forGood } = listDestructiveSteps(plan);
   if (options.yes !== true && all.length > 0) {
     const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : forGood;
@@ -111,9 +111,9 @@ export async function converge(
     await site.applyUp(prepared, { onStep, interrupted: signal, retain: retain || upgrade });
   } catch (error) {
     callbacks.onStepsEnd(error);
-    return preflight.diagnose(place, layout, fileName, error);
+    return preflight.diagnose(context, layout, fileName, error);
   }
   callbacks.onStepsEnd();
-  if (spec.engine === "apache-storm") await removeOldHeartbeats(place, layout, onWarning);
+  if (spec.engine === "apache-storm") await removeOldHeartbeats(context, layout, onWarning);
   return finish("up");
 }

@@ -35,20 +35,20 @@ const zooKeeperTimeoutMs = 10_000;
 
 /** Takes the cluster's lock, and returns the plan that was carried out. Rejects with SL-CLUSTER-NONE, SL-CLUSTER-BUSY and SL-HOST-LEFT. */
 export async function down(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
   options: DownOptions,
   callbacks: DownCallbacks,
 ): Promise<Plan> {
   const { keepData = false, forget = false, dryRun = false, yes = false } = options;
-  await requireCluster(place, name);
-  return withClusterLock(place, name, async () => {
-    await adoptBeforeDown(place, name);
-    const site = await loadSiteForRemoval(place, name);
+  await requireCluster(context, name);
+  return withClusterLock(context, name, async () => {
+    await adoptBeforeDown(context, name);
+    const site = await loadSiteForRemoval(context, name);
     const plan = await site.planDown(keepData);
     if (dryRun) return plan;
     if (!keepData && !yes) await callbacks.confirmRemoval(plan);
-    const removeRoot = keepData ? null : await prepareRootRemoval(place, name, callbacks);
+    const removeRoot = keepData ? null : await prepareRootRemoval(context, name, callbacks);
     await site.applyDown(plan, { onStep: callbacks.onStep, forget }).finally(callbacks.onStepsEnd);
     await removeRoot?.();
     return plan;
@@ -60,11 +60,11 @@ export async function down(
  * address is read now, while the cluster's files still exist. Null: there is nothing to delete.
  */
 async function prepareRootRemoval(
-  place: ProvisionContext,
+  context: ProvisionContext,
   name: string,
   { openClientContext, onWarning }: DownCallbacks,
 ): Promise<(() => Promise<void>) | null> {
-  const layout = await loadCluster(place, name).catch(() => null);
+  const layout = await loadCluster(context, name).catch(() => null);
   if (layout === null || layout.spec.zookeeper.existing.length === 0) return null;
   const client = openClientContext();
   const conf = await prepareClient(client, await loadCluster(client, name), onWarning);

@@ -24,16 +24,16 @@ export interface AddedFault {
 export async function addNetworkFault(
   context: ProvisionContext,
   layout: ClusterLayout,
-  wanted: Pick<NetworkFault, "kind" | "a" | "b" | "delayMs">,
+  request: Pick<NetworkFault, "kind" | "a" | "b" | "delayMs">,
 ): Promise<AddedFault> {
-  for (const name of [...wanted.a, ...wanted.b]) requireNode(layout, name);
+  for (const name of [...request.a, ...request.b]) requireNode(layout, name);
   const site = createSite(context, layout);
-  requireFaultSupport(layout, site, wanted.kind);
+  requireFaultSupport(layout, site, request.kind);
   const names = layout.nodes.map(({ name }) => name);
-  const b = wanted.b.length > 0 ? wanted.b : names.filter((name) => !wanted.a.includes(name));
+  const b = request.b.length > 0 ? request.b : names.filter((name) => !request.a.includes(name));
   const before = await readNetworkFaults(context, layout);
   const id = Math.max(0, ...before.map((fault) => fault.id)) + 1;
-  const fault = { ...wanted, b, id };
+  const fault = { ...request, b, id };
   const walled = await site.setFaults([...before, fault]);
   return { fault, isForAll: [fault.a, fault.b].some((side) => side.every((name) => walled.has(name))) };
 }

@@ -19,43 +19,43 @@ export interface InitRequest {
 }
 
 /** Writes the file, and starts nothing. Unless the cluster `exists`, it also writes its folder with start-all.sh and stop-all.sh. */
-export async function saveCluster(place: ProvisionContext, request: InitRequest, exists: boolean): Promise<void> {
+export async function saveCluster(context: ProvisionContext, request: InitRequest, exists: boolean): Promise<void> {
   const spec = await parseClusterFile(request.text, "cluster.yaml");
-  const file = await writeClusterFile(place, request);
+  const file = await writeClusterFile(context, request);
   if (!exists)
-    await withClusterLock(place, request.name, () => writeClusterFolder(place, spec, formatClusterFileCopy(file)));
+    await withClusterLock(context, request.name, () => writeClusterFolder(context, spec, formatClusterFileCopy(file)));
 }
 
 /** Writes the file, and brings the cluster up. See `converge` for the errors. */
 export async function saveAndStartCluster(
-  place: ProvisionContext,
+  context: ProvisionContext,
   request: InitRequest,
   options: UpOptions,
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
-  const file = await writeClusterFile(place, request);
-  return withClusterLock(place, request.name, () => converge(place, request.name, file, options, callbacks));
+  const file = await writeClusterFile(context, request);
+  return withClusterLock(context, request.name, () => converge(context, request.name, file, options, callbacks));
 }
 
 /** Reads a cluster.yaml that will be changed. Rejects with the file's errors, and with SL-INIT-FOLDER. */
-export async function readForEditing(place: ProvisionContext, file: string) {
+export async function readForEditing(context: ProvisionContext, file: string) {
   const path = resolve(file);
-  const text = await readClusterFileText(place.runtime, path);
+  const text = await readClusterFileText(context.runtime, path);
   const spec = await parseClusterFile(text, file);
-  await requireWritable(place, path);
+  await requireWritable(context, path);
   return { text, spec };
 }
 
 /** Checks that a new file can be created at `path`. Rejects with SL-CLUSTER-FILE-EXISTS and SL-INIT-FOLDER. */
-export async function requireCreatable(place: ProvisionContext, path: string): Promise<void> {
-  if ((await place.runtime.fs.stat(path)) !== null) throw fileExistsError(path);
-  await requireWritable(place, dirname(path));
+export async function requireCreatable(context: ProvisionContext, path: string): Promise<void> {
+  if ((await context.runtime.fs.stat(path)) !== null) throw fileExistsError(path);
+  await requireWritable(context, dirname(path));
 }
 
-async function writeClusterFile(place: ProvisionContext, { name, text, path }: InitRequest): Promise<ClusterFile> {
+async function writeClusterFile(context: ProvisionContext, { name, text, path }: InitRequest): Promise<ClusterFile> {
   if (path === null) return { text, source: null };
-  await place.runtime.fs.writeFile(path, Buffer.from(text));
-  return resolveClusterFile(place, name, path, text);
+  await context.runtime.fs.writeFile(path, Buffer.from(text));
+  return resolveClusterFile(context, name, path, text);
 }
 
 function requireWritable({ runtime }: ProvisionContext, path: string): Promise<void> {

@@ -10,12 +10,12 @@ const timeoutMs = 60_000;
 
 /** Does nothing on Storm 2. It runs after every `up`, so the next one makes up for one that has failed. */
 export async function removeOldHeartbeats(
-  place: ProvisionContext,
+  context: ProvisionContext,
   layout: ClusterLayout,
   onWarning: (warning: string) => void,
 ): Promise<void> {
-  const leader = await callAnyNimbus(place.runtime, layout, (calls) => calls.getLeader());
+  const leader = await callAnyNimbus(context.runtime, layout, (calls) => calls.getLeader());
   if ((parseStormMajorFromName(leader?.version ?? "") ?? 0) < 3) return;
-  const conf = await prepareClient(place, layout, onWarning);
-  await withClusterState(place, conf, timeoutMs, (state) => state.forgetOldBeats());
+  const conf = await prepareClient(context, layout, onWarning);
+  await withClusterState(context, conf, timeoutMs, (state) => state.forgetOldBeats());
 }

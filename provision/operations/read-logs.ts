@@ -44,13 +44,13 @@ export interface LogsResult {
 
 /** Calls `onEntry` for each entry, oldest first. Rejects with SL-CLUSTER-TARGET, and with a host's error if the logs may be there. */
 export async function readLogs(
-  place: ProvisionContext,
+  context: ProvisionContext,
   layout: ClusterLayout,
   query: LogQuery,
   onEntry: OnLogEntry,
 ): Promise<LogsResult> {
-  const result = await readOnHosts(createSite(place, layout), query, onEntry);
-  if (result === null) await readLocally(place, layout, query, onEntry);
+  const result = await readOnHosts(createSite(context, layout), query, onEntry);
+  if (result === null) await readLocally(context, layout, query, onEntry);
   return result ?? { lostNodes: [], hostError: null };
 }
 
@@ -90,17 +90,17 @@ async function readOnHosts(site: Site, query: LogQuery, onEntry: OnLogEntry): Pr
 }
 
 async function readLocally(
-  place: ProvisionContext,
+  context: ProvisionContext,
   layout: ClusterLayout,
   query: LogQuery,
   onEntry: OnLogEntry,
 ): Promise<void> {
   const { source, count, follow, signal } = query;
-  const { fs, clock, timers } = place.runtime;
+  const { fs, clock, timers } = context.runtime;
   const admits = createFilter(query);
   const readers = new Map<string, { readonly name: string; readonly reader: LogReader }>();
   const addNewLogs = async (): Promise<void> => {
-    for (const { name, path } of await logSources(place, layout, source))
+    for (const { name, path } of await logSources(context, layout, source))
       if (!readers.has(path)) readers.set(path, { name, reader: new LogReader(fs, path) });
   };
   /** Reports the last `max` of the entries that `read` finds in all logs. */

@@ -118,8 +118,8 @@ export async function fetchNewestError(
   names: readonly string[],
 ): Promise<string | null> {
   const all = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
-  const wanted = all.filter(({ name, status }) => names.includes(name) && status !== "KILLED");
-  const infos = await Promise.all(wanted.map(({ id }) => fetchTopologyInfo(runtime, layout, id)));
+  const desired = all.filter(({ name, status }) => names.includes(name) && status !== "KILLED");
+  const infos = await Promise.all(desired.map(({ id }) => fetchTopologyInfo(runtime, layout, id)));
   const errors = infos.flatMap((info) => (info === null ? [] : listRecentErrors(info, runtime.clock.nowMs() / 1000)));
   const [newest] = errors.sort((a, b) => a.secondsAgo - b.secondsAgo);
   if (newest === undefined) return null;
@@ -246,12 +246,12 @@ function checkSupervisors({ spec }: ClusterLayout, summary: ClusterSummary | nul
   const supervisors = summary?.supervisors ?? [];
   const slots = supervisors.reduce((sum, { num_workers }) => sum + num_workers, 0);
   const used = supervisors.reduce((sum, { num_used_workers }) => sum + num_used_workers, 0);
-  const [there, wanted] = [supervisors.length, spec.supervisors.count];
+  const [there, desired] = [supervisors.length, spec.supervisors.count];
   const text = {
-    en: `supervisors: ${there} of ${wanted}, ${used} of ${slots} slots used`,
-    zh: `supervisor：${there}/${wanted} 在线，${slots} 个 slot 用了 ${used} 个`,
+    en: `supervisors: ${there} of ${desired}, ${used} of ${slots} slots used`,
+    zh: `supervisor：${there}/${desired} 在线，${slots} 个 slot 用了 ${used} 个`,
   };
-  return { well: there === wanted && supervisors.every(({ problem }) => problem === undefined), text };
+  return { well: there === desired && supervisors.every(({ problem }) => problem === undefined), text };
 }
 
 function listSupervisorProblems(summary: ClusterSummary | null): StatusPart[] {

@@ -7,13 +7,13 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 
 /** Reads the storm.yaml of the cluster's clients, and logs in to the jump host if the cluster is behind one. */
 export async function prepareClient(
-  place: ProvisionContext,
+  context: ProvisionContext,
   { spec, clientYaml }: ClusterLayout,
   onWarning: (warning: string) => void,
 ): Promise<StormConf> {
-  const { conf, warnings } = await readStormConf(place.runtime, { file: clientYaml, candidates: [], overrides: [] });
+  const { conf, warnings } = await readStormConf(context.runtime, { file: clientYaml, candidates: [], overrides: [] });
   for (const warning of warnings) onWarning(warning);
-  await place.hosts.enter(spec);
+  await context.hosts.enter(spec);
   return conf;
 }
 

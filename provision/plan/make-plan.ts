@@ -52,12 +52,12 @@ export function planUp(
     return before === file.text ? [] : [{ kind: "file" as const, ...file, before }];
   });
   const changed = new Set(writes.map(({ path }) => path));
-  const wanted = new Map(layout.daemons.map((daemon) => [daemon.id, daemon]));
+  const desiredDaemons = new Map(layout.daemons.map((daemon) => [daemon.id, daemon]));
   const replaced = layout.daemons.filter((daemon) =>
     hasOtherApache(daemon, observed.files.get(`${layout.folder}/start-all.sh`)),
   );
   const stops = [...observed.running.values()].flatMap((process) => {
-    const daemon = wanted.get(process.id);
+    const daemon = desiredDaemons.get(process.id);
     if (daemon === undefined)
       return stopWithWorkers(observed, process, reasons.gone).map((action) => ({ ...action, isForGood: true }));
     if (program === "other") return stopWithWorkers(observed, process, reasons.program);

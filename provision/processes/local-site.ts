@@ -104,8 +104,8 @@ export class LocalSite implements Site {
     return this.list();
   }
 
-  requireNewPorts(wanted: ClusterLayout): Promise<void> {
-    return requireNewPorts(this.#context, this.#layout, wanted);
+  requireNewPorts(desired: ClusterLayout): Promise<void> {
+    return requireNewPorts(this.#context, this.#layout, desired);
   }
 
   /** No node has a machine of its own. */
@@ -115,8 +115,8 @@ export class LocalSite implements Site {
 
   async start(rows: readonly ProcessRow[]): Promise<string[]> {
     const { runtime } = this.#context;
-    const wanted = new Set(rows.flatMap(({ id, state }) => (state === "stopped" ? [id] : [])));
-    const daemons = this.#layout.daemons.filter(({ id }) => wanted.has(id));
+    const selectedIds = new Set(rows.flatMap(({ id, state }) => (state === "stopped" ? [id] : [])));
+    const daemons = this.#layout.daemons.filter(({ id }) => selectedIds.has(id));
     await requireFreePorts(this.#context, daemons, (await observeProcesses(runtime, this.#layout.folder)).workers);
     return (await Promise.all(daemons.map((daemon) => launchDaemon(runtime, daemon)))).map(({ id }) => id);
   }
@@ -166,8 +166,8 @@ export class LocalSite implements Site {
   /** The processes are looked up again, so that none gets a signal that has ended since. */
   async #findRunning(rows: readonly ProcessRow[]): Promise<ManagedProcess[]> {
     const { running, workers } = await observeProcesses(this.#context.runtime, this.#layout.folder);
-    const wanted = new Set(rows.map(({ id }) => id));
-    return [...running.values(), ...[...workers.values()].flat()].filter(({ id }) => wanted.has(id));
+    const selectedIds = new Set(rows.map(({ id }) => id));
+    return [...running.values(), ...[...workers.values()].flat()].filter(({ id }) => selectedIds.has(id));
   }
 }
 

@@ -25,13 +25,13 @@ export async function observe(
     layout.software.map(async (one) => ((await isSoftwareInstalled(runtime, one)) ? one.home : "")),
   );
   const nodeNames = await listExistingNodes(runtime, layout.folder);
-  const wanted = new Set(layout.nodes.map(({ name }) => name));
+  const desiredNames = new Set(layout.nodes.map(({ name }) => name));
   return {
     ...(await observeProcesses(runtime, layout.folder)),
     files: new Map(texts),
     folders: new Set(stats.flatMap(([path, stat]) => (stat?.kind === "directory" ? [path] : []))),
     software: new Set(software),
-    spareNodes: nodeNames.filter((name) => !wanted.has(name)).map((name) => `${layout.folder}/${name}`),
+    spareNodes: nodeNames.filter((name) => !desiredNames.has(name)).map((name) => `${layout.folder}/${name}`),
     isPrivate: (((await runtime.fs.stat(layout.folder))?.mode ?? 0) & groupAndOthers) === 0,
     atOldAddress: await findStuckDaemons(runtime, layout),
   };

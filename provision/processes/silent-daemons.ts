@@ -10,10 +10,10 @@ const probeRequest = "GET /metrics HTTP/1.1\r\nHost: storm-lab\r\nConnection: cl
 export async function findSilentDaemons(
   runtime: Runtime,
   layout: ClusterLayout,
-  wanted: "drpc" | "ui" | "prometheus",
+  service: "drpc" | "ui" | "prometheus",
 ): Promise<string[]> {
-  const port = wanted === "drpc" ? layout.ports.drpcHttp : layout.ports[wanted];
-  const hosts = listNodesWithRole(layout, wanted);
+  const port = service === "drpc" ? layout.ports.drpcHttp : layout.ports[service];
+  const hosts = listNodesWithRole(layout, service);
   const answers = await Promise.all(hosts.map(({ address }) => isResponding(runtime, address, port)));
   return hosts.flatMap(({ address }, index) => (answers[index] === true ? [] : [`${address}:${port}`]));
 }

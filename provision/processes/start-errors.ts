@@ -12,10 +12,10 @@ import type { PortHolder, ProvisionContext } from "../site/provision-context.ts"
 export async function requireNewPorts(
   context: ProvisionContext,
   now: ClusterLayout,
-  wanted: ClusterLayout,
+  desired: ClusterLayout,
 ): Promise<void> {
   const own = new Set(now.daemons.flatMap(({ ports }) => ports.map(({ port }) => port)));
-  const fresh = wanted.daemons.map((daemon) => ({
+  const fresh = desired.daemons.map((daemon) => ({
     ...daemon,
     ports: daemon.ports.filter(({ port }) => !own.has(port)),
   }));

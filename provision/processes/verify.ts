@@ -58,9 +58,9 @@ async function findUnmetCondition(
   const summary = await fetchClusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return "a nimbus that leads";
-  const wanted = layout.daemons.filter(({ role }) => role === "supervisor").length;
+  const expected = layout.daemons.filter(({ role }) => role === "supervisor").length;
   const { length } = summary.supervisors;
-  if (length < wanted) return `${wanted} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`;
+  if (length < expected) return `${expected} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`;
   const [drpc, ui] = await Promise.all([
     findSilentDaemons(runtime, layout, "drpc"),
     findSilentDaemons(runtime, layout, "ui"),

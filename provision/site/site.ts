@@ -40,8 +40,8 @@ export interface Site {
   list(): Promise<ProcessRow[]>;
   /** Returns the processes that can hold ports of this machine. It contacts no other machine. */
   listPortHolders(): Promise<ProcessRow[]>;
-  /** Rejects with SL-PORT-BUSY if `wanted` needs a further port that is taken. Nodes on other machines check when their daemons start. */
-  requireNewPorts(wanted: ClusterLayout): Promise<void>;
+  /** Rejects with SL-PORT-BUSY if `desired` needs a further port that is taken. Nodes on other machines check when their daemons start. */
+  requireNewPorts(desired: ClusterLayout): Promise<void>;
   /** Runs the doctor on each node's own machine. An unreachable one has its error as the answer. `withFiles`: for a report. */
   examineNodes(withFiles: boolean): Promise<{ readonly node: string; readonly answer: unknown }[]>;
   /** Starts the stopped daemons among `rows`, and returns their ids. Supervisors start their workers themselves. */

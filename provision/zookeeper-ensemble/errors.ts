@@ -5,10 +5,10 @@ import { readExitReason } from "../machine/last-output.ts";
 import { connectString, type EnsembleLayout, type EnsembleServer } from "./layout.ts";
 import type { ServerStatus } from "./servers.ts";
 
-export function requireSame(found: EnsembleLayout, wanted: EnsembleLayout): void {
+export function requireSame(found: EnsembleLayout, expected: EnsembleLayout): void {
   const listPorts = (layout: EnsembleLayout) =>
     JSON.stringify(layout.seats.map((server) => [server.clientPort, server.quorumPort, server.electionPort]));
-  if (listPorts(found) === listPorts(wanted)) return;
+  if (listPorts(found) === listPorts(expected)) return;
   throw new StormLabError({
     code: "SL-ZK-ENSEMBLE-EXISTS",
     what: {

@@ -39,12 +39,12 @@ export interface EnsembleOptions {
  */
 export async function launchEnsemble(
   runtime: Runtime,
-  wanted: EnsembleLayout,
+  expected: EnsembleLayout,
   options: EnsembleOptions,
 ): Promise<void> {
-  const found = await readEnsemble(runtime, wanted.dir);
-  if (found !== null) requireSame(found, wanted);
-  const layout = found ?? wanted;
+  const found = await readEnsemble(runtime, expected.dir);
+  if (found !== null) requireSame(found, expected);
+  const layout = found ?? expected;
   const idle = await listStoppedServers(runtime, layout.seats);
   await requireFreePorts(runtime, idle);
   if (found === null) await writeEnsemble(runtime, layout, options.program);
@@ -52,7 +52,7 @@ export async function launchEnsemble(
   for (const server of idle) await startEnsembleServer(runtime, server, options.background);
   try {
     await awaitQuorum(runtime, layout, layout.seats, options.signal);
-    const states = await ensembleStatus(runtime, layout);
+    const states = await fetchEnsembleStatus(runtime, layout);
     options.onReady(layout, states);
     if (!options.background) await watchRoles(runtime, layout, idle, states, options);
   } catch (error) {
@@ -98,7 +98,7 @@ export async function stopServers(
 }
 
 /** Returns the role of each server, in the order of their ids. */
-export function ensembleStatus(runtime: Runtime, { seats }: EnsembleLayout): Promise<ServerStatus[]> {
+export function fetchEnsembleStatus(runtime: Runtime, { seats }: EnsembleLayout): Promise<ServerStatus[]> {
   return Promise.all(seats.map((server) => fetchServerStatus(runtime, server)));
 }
 
@@ -111,7 +111,7 @@ async function awaitQuorum(
 ): Promise<void> {
   const deadlineMs = runtime.clock.monotonicMs() + quorumTimeoutMs;
   for (;;) {
-    const states = await ensembleStatus(runtime, layout);
+    const states = await fetchEnsembleStatus(runtime, layout);
     const ended = servers.find((server) => states.some(({ id, role }) => role === "stopped" && server.id === id));
     if (ended !== undefined) throw await startFailed(runtime, ended);
     const running = states.filter(({ role }) => role !== "stopped").length;
@@ -137,7 +137,7 @@ async function watchRoles(
   let before = initial;
   while (!signal.aborted) {
     await pause(runtime.timers, frontPollMs, signal);
-    const now = await ensembleStatus(runtime, layout);
+    const now = await fetchEnsembleStatus(runtime, layout);
     for (const [index, server] of now.entries()) if (server.role !== before[index]?.role) onRoleChange(server);
     before = now;
     if (now.every(({ role }) => role === "stopped")) return;

@@ -42,8 +42,8 @@ async function fetchOnce(
 ): Promise<string> {
   const folder = join(tmpdir(), `storm-lab-${name}`);
   const first = artifacts[0];
-  const wanted = `${first?.artifact}-${first?.version}.jar`;
-  const isPresent = async () => (await readdir(folder).catch((): string[] => [])).includes(wanted);
+  const jarName = `${first?.artifact}-${first?.version}.jar`;
+  const isPresent = async () => (await readdir(folder).catch((): string[] => [])).includes(jarName);
   if (await isPresent()) return folder;
   const work = await mkdtemp(`${folder}-`);
   try {

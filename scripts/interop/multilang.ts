@@ -10,8 +10,8 @@ import { installPythonPackages } from "./python-packages.ts";
 /** Writes `storm.py`, `storm.rb` and `storm.js` into `<directory>/resources/`, as in a topology's jar. */
 export async function unpackStormAdapters(directory: string): Promise<void> {
   const artifacts = ["python", "ruby", "javascript"].map((language) => `multilang-${language}`);
-  const wanted = artifacts.map((artifact) => ({ group: "org.apache.storm", artifact, version }));
-  const jars = await fetchMavenJars(`apache-storm-multilang-${version}`, wanted);
+  const coordinates = artifacts.map((artifact) => ({ group: "org.apache.storm", artifact, version }));
+  const jars = await fetchMavenJars(`apache-storm-multilang-${version}`, coordinates);
   const { fs } = createRealRuntime({ name: "multilang", self: { command: [] } });
   for (const jar of await readdir(jars)) await unpackCode(fs, await readFile(join(jars, jar)), directory);
 }

@@ -13,7 +13,7 @@ const playground = new Playground();
   (order.order === "walk" ? playground.walk(order) : playground.handleCluster(order)).then(
     (snapshot) => ports[0].postMessage({ snapshot }),
     (error: unknown) => {
-      const texts = isStormLabError(error) ? Object.values(error.words) : [getErrorMessage(error)];
+      const texts = isStormLabError(error) ? Object.values(error.messages) : [getErrorMessage(error)];
       ports[0].postMessage({ texts });
     },
   );

@@ -8,9 +8,9 @@ export function canUseFullScreen({ stdout }: CommandContext): boolean {
 }
 
 /** Returns `plain` if the user wants no colours. */
-export function resolveTheme<Wanted extends string>(wanted: Wanted): Wanted | "plain" {
+export function resolveTheme<Wanted extends string>(theme: Wanted): Wanted | "plain" {
   const { NO_COLOR: noColour = "" } = process.env;
-  return noColour !== "" || process.argv.includes("--no-color") ? "plain" : wanted;
+  return noColour !== "" || process.argv.includes("--no-color") ? "plain" : theme;
 }
 
 /** Restores the terminal however the process ends, so that a last error appears on the person's own screen. */

@@ -59,7 +59,7 @@ interface LocalizedError extends Readonly<Record<"code" | "what" | "why" | "hint
 
 function localizeError(error: unknown, language: Language): LocalizedError {
   const known = isStormLabError(error) ? error : toShortageError(error);
-  const { code, what, why, hint } = known === null ? describeBug(error) : { code: known.code, ...known.words };
+  const { code, what, why, hint } = known === null ? describeBug(error) : { code: known.code, ...known.messages };
   const toReaderLanguage = (message: ErrorParts["what"]): string => localize(language, message);
   const explained = language === "zh" && typeof what === "string" ? explanations?.[code] : undefined;
   if (explained === undefined)

@@ -67,11 +67,11 @@ export async function assertAcksUnderKills(
     const startMs = runtime.clock.monotonicMs();
     await acked.poll();
     // Tuples that were pending at the kill may still be acked. So this waits for more than can be pending.
-    const wanted = Math.min(sentences, acked.sentences.size + 2 * pendingMax + 100);
+    const target = Math.min(sentences, acked.sentences.size + 2 * pendingMax + 100);
     if (strike.includes("all zookeepers"))
       await new Promise<void>((resolve) => runtime.timers.after(outageMs, resolve));
     await lab.run(["start"]);
-    await acked.reach(wanted, `sentences to be acked again after the end of ${what} (seed ${seed})`);
+    await acked.reach(target, `sentences to be acked again after the end of ${what} (seed ${seed})`);
     const tookSeconds = (runtime.clock.monotonicMs() - startMs) / 1000;
     if (tookSeconds > slowest.seconds) slowest = { seconds: tookSeconds, what };
   }

@@ -80,11 +80,11 @@ describe("the doctor's checks of configuration files", () => {
     await writeFile(directory.join("data", "version-2", "snapshot.old"), "");
     await truncate(directory.join("data", "version-2", "snapshot.old"), 2 * 1024 ** 3);
     // Clients that were killed do not count as lost sessions.
-    const wanted = ["ZK-PURGE", "ZK-REFUSED"];
+    const expected = ["ZK-PURGE", "ZK-REFUSED"];
     await eventually(
-      async () => ((await fetchFindingCodes(zooKeeper.config)).sort().join() === wanted.join() ? true : undefined),
+      async () => ((await fetchFindingCodes(zooKeeper.config)).sort().join() === expected.join() ? true : undefined),
       timeouts.process,
-      `the server to tell of ${wanted}`,
+      `the server to tell of ${expected}`,
     );
   });
 

@@ -46,7 +46,7 @@ export default () => process.env.KIND === "broken"
   : topology("careless", ["slow", "forgetful", "careless"], 3);
 `;
 
-const wanted = [
+const expected = [
   "COMPONENT-ERROR",
   "DRPC-FUNCTION",
   "FILE-MISSING",
@@ -87,10 +87,10 @@ describe("the doctor's checks of topologies", () => {
     await eventually(
       async () => {
         for (const one of await readFindings(lab.start(["doctor", "-o", "json"]))) found.set(one.code, one);
-        return wanted.every((code) => found.has(`SL-DOCTOR-${code}`)) ? true : undefined;
+        return expected.every((code) => found.has(`SL-DOCTOR-${code}`)) ? true : undefined;
       },
       timeouts.cluster,
-      `all of ${wanted}`,
+      `all of ${expected}`,
     ).catch((error: unknown) => assert.fail(`${String(error)}; it found ${[...found.keys()]}`));
     assert.ok(!found.has("SL-DOCTOR-ZNODE"), "what it said to do has mended it");
     const getMessage = (code: string) => found.get(`SL-DOCTOR-${code}`)?.what ?? "";

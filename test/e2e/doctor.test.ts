@@ -138,8 +138,8 @@ function listCodes(found: readonly ReportedFinding[]): string[] {
 }
 
 /** Waits until the doctor finds exactly these codes, in any order. */
-async function waitForFinding(lab: ClusterHome, wanted: string): Promise<ReportedFinding[]> {
-  const list = wanted.split(" ").sort().join(" ");
+async function waitForFinding(lab: ClusterHome, expected: string): Promise<ReportedFinding[]> {
+  const list = expected.split(" ").sort().join(" ");
   let last = "";
   return eventually(
     async () => {

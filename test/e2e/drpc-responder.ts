@@ -13,7 +13,7 @@ const retryMs = 20;
 export function startResponder(
   invocationsPort: number,
   functionName: string,
-  resultOf: (args: string) => string,
+  getResult: (args: string) => string,
 ): Responder {
   const over = new AbortController();
   let current: { close(): Promise<void> } | null = null;
@@ -25,7 +25,7 @@ export function startResponder(
     for (;;) {
       const requests = await calls.fetchRequests({ functionName, max: 1024, waitMs: 30_000 });
       for (const results of toBatches(
-        requests.map(({ request_id, func_args }) => ({ request_id, result: resultOf(func_args) })),
+        requests.map(({ request_id, func_args }) => ({ request_id, result: getResult(func_args) })),
       ))
         calls.results({ results }).catch(() => {});
     }

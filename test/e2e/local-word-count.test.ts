@@ -87,9 +87,9 @@ describe("the repaired word count equals the independent count", () => {
       const path = directory.join("input.txt");
       await writeFile(path, bytes);
       const { counts } = countWords(bytes);
-      const wanted = new Map([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
+      const expected = new Map([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
       const runs = ["1", "2"].map((workers) => runLocalJson([solution, "--input", path, "--workers", workers]));
-      for (const { result } of await Promise.all(runs)) assert.deepEqual(toMap(result.counts), wanted);
+      for (const { result } of await Promise.all(runs)) assert.deepEqual(toMap(result.counts), expected);
     });
   }
 

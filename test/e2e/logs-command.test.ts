@@ -44,14 +44,14 @@ describe("storm-lab logs", () => {
     assert.match(await lab.run(["logs", "nobody"], 2), /SL-CLUSTER-TARGET/);
     assert.match(await lab.run(["logs", "--grep", "["], 2), /SL-COMMAND-VALUE/);
 
-    await using following = lab.start(["logs", "-f", "printer", "-n", "0"]);
-    await following.waitForLine(/tick \d+/m, timeouts.cluster);
+    await using tail = lab.start(["logs", "-f", "printer", "-n", "0"]);
+    await tail.waitForLine(/tick \d+/m, timeouts.cluster);
     await lab.run(["fault", "kill", "worker"]);
-    await following.waitForLine(/has finished loading/m, timeouts.cluster);
-    await following.waitForLine(/ tick 0$/m, timeouts.cluster);
-    following.signal("SIGINT");
-    await following.assertExit(130, timeouts.cluster);
-    assert.equal(following.stderr, "");
+    await tail.waitForLine(/has finished loading/m, timeouts.cluster);
+    await tail.waitForLine(/ tick 0$/m, timeouts.cluster);
+    tail.signal("SIGINT");
+    await tail.assertExit(130, timeouts.cluster);
+    assert.equal(tail.stderr, "");
 
     // A name means the topology that was submitted last, once it has a log. An earlier one needs its id.
     await lab.run(["kill", "printer", "-w", "0"]);

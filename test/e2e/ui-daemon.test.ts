@@ -69,12 +69,12 @@ describe("the ui daemon", () => {
     assert.equal((await ui.get(`topology/${id}`)).encodedId, id.replace(" ", "+"));
     const seen = new Set<unknown>();
     for (const [path, fields] of Object.entries(stormUiFields)) {
-      const asked = path.replace("ID", id).replace("OWNER", userInfo().username);
-      const answer = await ui.get(asked);
-      assert.deepEqual(findMissingFields(answer, fields), [], asked);
-      const found = routeFor("GET", asked.replace(/\?.*/, "").split("/"));
-      assert.ok(!Array.isArray(found), asked);
-      assert.equal(findSchemaError(found.route.answer, answer, asked), null);
+      const requested = path.replace("ID", id).replace("OWNER", userInfo().username);
+      const answer = await ui.get(requested);
+      assert.deepEqual(findMissingFields(answer, fields), [], requested);
+      const found = routeFor("GET", requested.replace(/\?.*/, "").split("/"));
+      assert.ok(!Array.isArray(found), requested);
+      assert.equal(findSchemaError(found.route.answer, answer, requested), null);
       seen.add(found.route);
     }
     const own = [
@@ -100,8 +100,8 @@ describe("the ui daemon", () => {
       [...new Set(routes.map(({ path }) => `${apiRoot}${path}`))].sort(),
     );
     const znodes = [`storms/${id}`, `assignments/${id}`].map((path) => `storm-lab/znode?path=/storm/${path}`);
-    const asked = Object.keys(stormUiFields).map((path) => path.replace("ID", id));
-    await assertSecretNotLeaked(lab, ui.url, [...asked, ...own, ...znodes]);
+    const requested = Object.keys(stormUiFields).map((path) => path.replace("ID", id));
+    await assertSecretNotLeaked(lab, ui.url, [...requested, ...own, ...znodes]);
     await assertLikeStormUi(ui.url);
     await checkLogs(ui, id);
     await checkActions(ui, id);

@@ -134,8 +134,8 @@ describe("storm-lab zk", () => {
   it("sends four-letter commands and prints their responses", async () => {
     assert.equal(await runText("four-letter", "ruok"), "imok\n");
     assert.match(await runText("four-letter", "srvr"), /^Zookeeper version: .*\n(.*\n)*Mode: standalone\n/);
-    const { server: asked, word, answer } = await runJson("four-letter", "isro");
-    assert.deepEqual([asked, word, answer], [address, "isro", "rw"]);
+    const { server: queried, word, answer } = await runJson("four-letter", "isro");
+    assert.deepEqual([queried, word, answer], [address, "isro", "rw"]);
   });
 
   it("reports which of several servers does not respond", async () => {

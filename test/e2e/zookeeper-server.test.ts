@@ -42,7 +42,7 @@ describe("storm-lab zookeeper", () => {
       await using child = await zookeeper.waitUntilServing();
       await using client = zookeeper.createClient();
       let running = true;
-      const wanted = acknowledged.length + 150;
+      const target = acknowledged.length + 150;
       const writers = Array.from({ length: 8 }, async (_, writer) => {
         for (let count = 0; running; count++) {
           const path = `/r${round}-${writer}-${count}`;
@@ -52,14 +52,14 @@ describe("storm-lab zookeeper", () => {
             return;
           }
           acknowledged.push(path);
-          if (acknowledged.length >= wanted && running) {
+          if (acknowledged.length >= target && running) {
             running = false;
             await child.kill();
           }
         }
       });
       await withDeadline(Promise.all(writers), timeouts.process, "the writers");
-      assert.ok(acknowledged.length >= wanted);
+      assert.ok(acknowledged.length >= target);
     }
     await using last = await zookeeper.waitUntilServing();
     await using client = zookeeper.createClient();

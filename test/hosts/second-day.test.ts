@@ -52,7 +52,7 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
   /** Waits until no total is below the truth, Java acks again, and all workers run. `status` may not be green while nothing flows. */
   async function waitUntilCounted(): Promise<void> {
     await acked.poll();
-    const wanted = acked.sentences.size + 2 * javaPerSecond;
+    const target = acked.sentences.size + 2 * javaPerSecond;
     file.forgetTotals();
     file.append(linesInBatch);
     let greenSinceMs: number | null = null;
@@ -60,7 +60,7 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
     const isCounted = async () => {
       status = await outages.run("status");
       await acked.poll();
-      const flows = file.compare().missing === 0 && acked.sentences.size >= wanted;
+      const flows = file.compare().missing === 0 && acked.sentences.size >= target;
       greenSinceMs = status.includes("✗") ? null : (greenSinceMs ?? clock.monotonicMs());
       const greenMs = clock.monotonicMs() - (greenSinceMs ?? clock.monotonicMs());
       assert.ok(flows || greenMs < timeouts.process, `status is green, but no tuple flows:\n${status}`);

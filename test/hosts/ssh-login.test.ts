@@ -88,17 +88,17 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
 
   it("asks for a password when no key works, and again when it was wrong", async () => {
     forgetKeys();
-    const asked: unknown[] = [];
+    const prompts: unknown[] = [];
     const answers = ["wrong", password];
     await using host = await open({
       askSecret: async (secret) => {
-        asked.push(secret);
+        prompts.push(secret);
         return answers.shift() ?? null;
       },
     });
     assert.equal((await host.run(["id", "-un"])).stdout, `${user}\n`);
     const of = `${user}@${node1.address}`;
-    assert.deepEqual(asked, [
+    assert.deepEqual(prompts, [
       { kind: "password", of, attempt: 1 },
       { kind: "password", of, attempt: 2 },
     ]);
@@ -209,15 +209,15 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
   it("needs no password after key setup, and fails again once the key is removed from the host", async () => {
     forgetKeys();
     rmSync(join(node1.disk, "home", user, ".ssh"), { recursive: true });
-    let asked = 0;
+    let prompts = 0;
     const askSecret = async () => {
-      asked += 1;
+      prompts += 1;
       return password;
     };
     const { isNew, publicKey } = await setUpKeys(buildOptions({ askSecret }));
-    assert.deepEqual([isNew, asked], [true, 1]);
+    assert.deepEqual([isNew, prompts], [true, 1]);
     assert.deepEqual(await setUpKeys(buildOptions({ askSecret })), { isNew: false, publicKey });
-    assert.equal(asked, 1);
+    assert.equal(prompts, 1);
     const keys = join(node1.disk, "home", user, ".ssh", "authorized_keys");
     assert.equal(readFileSync(keys, "utf8"), `${publicKey}\n`);
     assert.equal(statSync(keys).mode & 0o777, 0o600);

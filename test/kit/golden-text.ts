@@ -23,14 +23,14 @@ export interface GoldenBlock extends Block {
 }
 
 /** Returns the output. */
-export type Verb<S> = (stage: S, block: Block) => Promise<string> | string;
+export type Verb<S> = (fixture: S, block: Block) => Promise<string> | string;
 
 const divider = "----";
 
 /** Returns the whole text with the new outputs. It equals `text` if nothing has changed. */
 export async function replayGolden<S>(
   text: string,
-  stage: S,
+  fixture: S,
   verbs: Readonly<Record<string, Verb<S>>>,
 ): Promise<string> {
   const lines: string[] = [];
@@ -42,7 +42,7 @@ export async function replayGolden<S>(
     const verb = Object.hasOwn(verbs, part.verb) ? verbs[part.verb] : undefined;
     if (verb === undefined)
       throw new Error(`line ${part.line}: no verb ${part.verb}; there are ${Object.keys(verbs).join(", ")}`);
-    const output = (await verb(stage, part))
+    const output = (await verb(fixture, part))
       .replaceAll(/\n{2,}/g, "\n")
       .replaceAll(/[ \t]+$/gm, "")
       .trimEnd();

@@ -118,9 +118,9 @@ function buildImports(example: string, entry: string, all: readonly Exported[]):
   const used = new Set(example.match(/\b[A-Za-z]\w*/g));
   const inOrder = all.toSorted((one, other) => Number(other.entry === entry) - Number(one.entry === entry));
   const first = inOrder.filter(({ name }, index) => inOrder.findIndex((each) => each.name === name) === index);
-  const wanted = first.filter(({ name }) => used.has(name) && !own.has(name));
+  const missing = first.filter(({ name }) => used.has(name) && !own.has(name));
   const formatSpecifier = ({ name, isValue }: Exported) => (isValue ? name : `type ${name}`);
-  return wanted.map((each) => `import { ${formatSpecifier(each)} } from ${JSON.stringify(each.entry)};\n`).join("");
+  return missing.map((each) => `import { ${formatSpecifier(each)} } from ${JSON.stringify(each.entry)};\n`).join("");
 }
 
 /** Compiles texts that are in no file. */

@@ -25,14 +25,14 @@ export function findFolderCycles(files: readonly SourceFile[], modulePath: strin
 function findCycles(edges: ReadonlyMap<string, readonly string[]>): string[][] {
   const circles: string[][] = [];
   const done = new Set<string>();
-  const visit = (path: string, way: readonly string[]): void => {
-    const start = way.indexOf(path);
+  const visit = (path: string, trail: readonly string[]): void => {
+    const start = trail.indexOf(path);
     if (start >= 0) {
-      circles.push([...way.slice(start), path]);
+      circles.push([...trail.slice(start), path]);
       return;
     }
     if (done.has(path)) return;
-    for (const next of edges.get(path) ?? []) visit(next, [...way, path]);
+    for (const next of edges.get(path) ?? []) visit(next, [...trail, path]);
     done.add(path);
   };
   for (const path of edges.keys()) visit(path, []);

@@ -105,16 +105,16 @@ async function onPhone(browser: TestBrowser, url: string): Promise<void> {
 }
 
 async function checkFewRequests(page: Page): Promise<void> {
-  const asked = countRequests(page);
+  const requestCounts = countRequests(page);
   await waitForRequests(page, "/supervisor/summary", 3);
-  assert.deepEqual([...asked.keys()].sort(), [
+  assert.deepEqual([...requestCounts.keys()].sort(), [
     "/api/v1/cluster/summary",
     "/api/v1/nimbus/summary",
     "/api/v1/storm-lab/ensemble",
     "/api/v1/supervisor/summary",
     "/api/v1/topology/summary",
   ]);
-  const most = Math.max(...asked.values());
+  const most = Math.max(...requestCounts.values());
   // While the page waits for a slow response, it goes on to refresh the quick ones.
   assert.ok(most <= 5 * timeoutFactor, `${most} times the same in three refreshes`);
 }

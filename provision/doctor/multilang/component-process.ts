@@ -56,9 +56,9 @@ export class ComponentProcess implements AsyncDisposable {
   ): Promise<ComponentProcess> {
     const [program = "", ...args] = argv;
     const child = await runtime.processes.spawn({ program, args, cwd, output: "talk" });
-    const talk = new ComponentProcess(runtime, child, must(child.pipe, "the pipe of a child that talks"));
-    talk.send(first);
-    return talk;
+    const component = new ComponentProcess(runtime, child, must(child.pipe, "the pipe of a child that talks"));
+    component.send(first);
+    return component;
   }
 
   /** The last lines of standard error. */

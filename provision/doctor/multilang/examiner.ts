@@ -63,10 +63,10 @@ export class Examiner {
 
   /** Returns false if it does not answer in this role, and may have the other one. */
   async examine(role: ComponentRole): Promise<boolean> {
-    await using talk = await this.#start();
-    if (talk === null) return true;
-    if (!(await this.#shakeHands(talk))) return true;
-    const isRole = role === "bolt" ? await this.#testBolt(talk) : await this.#testSpout(talk);
+    await using child = await this.#start();
+    if (child === null) return true;
+    if (!(await this.#shakeHands(child))) return true;
+    const isRole = role === "bolt" ? await this.#testBolt(child) : await this.#testSpout(child);
     for (const text of this.#errors) {
       const { message, location } = findError(text) ?? { message: text, location: null };
       const values = { command: this.#command, error: truncateText(message, shownMax) };
@@ -86,21 +86,23 @@ export class Examiner {
     }
   }
 
-  async #shakeHands(talk: ComponentProcess): Promise<boolean> {
+  async #shakeHands(child: ComponentProcess): Promise<boolean> {
     const timeoutMs = this.#component.timeoutMs * startTimeoutFactor;
-    const received = await talk.next(timeoutMs);
+    const received = await child.next(timeoutMs);
     const values = { command: this.#command };
     switch (received.kind) {
       case "ended":
-        this.#find(error("SL-DOCTOR-SHELL-START", { ...values, status: received.status }, this.#describeError(talk)));
+        this.#find(error("SL-DOCTOR-SHELL-START", { ...values, status: received.status }, this.#describeError(child)));
         return false;
       case "noise":
-        this.#reportNoise(talk, received.text);
+        this.#reportNoise(child, received.text);
         return false;
       case "silence":
-        if (received.rest !== "") this.#reportUnfinished(talk, received.rest);
+        if (received.rest !== "") this.#reportUnfinished(child, received.rest);
         else
-          this.#find(error("SL-DOCTOR-SHELL-PID", { ...values, seconds: timeoutMs / 1000 }, this.#describeError(talk)));
+          this.#find(
+            error("SL-DOCTOR-SHELL-PID", { ...values, seconds: timeoutMs / 1000 }, this.#describeError(child)),
+          );
         return false;
       case "message": {
         const { pid } = received.message as { readonly pid?: unknown };
@@ -110,7 +112,7 @@ export class Examiner {
             error(
               "SL-DOCTOR-SHELL-FIRST",
               { ...values, text: formatValue(received.message) },
-              this.#describeError(talk),
+              this.#describeError(child),
             ),
           );
         return typeof pid === "number";
@@ -118,80 +120,80 @@ export class Examiner {
     }
   }
 
-  async #testBolt(talk: ComponentProcess): Promise<boolean> {
+  async #testBolt(child: ComponentProcess): Promise<boolean> {
     const { tuple, timeoutMs } = this.#component;
-    const alive = await this.#sendHeartbeat(talk);
+    const alive = await this.#sendHeartbeat(child);
     if (alive !== "given") return alive === "noise";
     this.#open.add(tupleId);
-    this.#send(talk, { id: tupleId, comp: "source", stream: "default", task: 2, tuple } satisfies TupleMessage);
-    const settled = await this.#waitForResponse(talk, () => this.#open.size === 0);
+    this.#send(child, { id: tupleId, comp: "source", stream: "default", task: 2, tuple } satisfies TupleMessage);
+    const settled = await this.#waitForResponse(child, () => this.#open.size === 0);
     const values = { command: this.#command, tuple: formatValue(tuple), seconds: timeoutMs / 1000 };
-    if (settled === "silence") this.#find(warning("SL-DOCTOR-SHELL-ACK", values, this.#describeError(talk)));
+    if (settled === "silence") this.#find(warning("SL-DOCTOR-SHELL-ACK", values, this.#describeError(child)));
     // The component may first send other messages about the tuple.
-    if (settled === "given") await this.#sendHeartbeat(talk);
+    if (settled === "given") await this.#sendHeartbeat(child);
     return true;
   }
 
-  async #sendHeartbeat(talk: ComponentProcess): Promise<WaitResult> {
-    this.#send(talk, { id: "0", comp: null, stream: heartbeatStream, task: -1, tuple: [] } satisfies TupleMessage);
-    const alive = await this.#waitForResponse(talk, ({ command }) => command === "sync");
+  async #sendHeartbeat(child: ComponentProcess): Promise<WaitResult> {
+    this.#send(child, { id: "0", comp: null, stream: heartbeatStream, task: -1, tuple: [] } satisfies TupleMessage);
+    const alive = await this.#waitForResponse(child, ({ command }) => command === "sync");
     const values = { command: this.#command, seconds: this.#component.timeoutMs / 1000 };
-    if (alive === "silence") this.#find(error("SL-DOCTOR-SHELL-HEARTBEAT", values, this.#describeError(talk)));
+    if (alive === "silence") this.#find(error("SL-DOCTOR-SHELL-HEARTBEAT", values, this.#describeError(child)));
     return alive;
   }
 
-  async #testSpout(talk: ComponentProcess): Promise<boolean> {
+  async #testSpout(child: ComponentProcess): Promise<boolean> {
     const commands = ["activate", "next", "ack"] as const;
     const unanswered: string[] = [];
     for (const command of commands) {
       const [id] = this.#open;
       if (command === "ack" && id === undefined) continue;
-      this.#send(talk, { command, id: command === "ack" ? id : "" });
-      const answer = await this.#waitForResponse(talk, (message) => message.command === "sync");
+      this.#send(child, { command, id: command === "ack" ? id : "" });
+      const answer = await this.#waitForResponse(child, (message) => message.command === "sync");
       if (answer === "silence") unanswered.push(command);
       else if (answer !== "given") return answer === "noise" || command !== "activate";
     }
     const isSpout = unanswered.length < commands.length - 1 || this.emitted.length > 0;
     const values = { command: this.#command, commands: unanswered.join(", ") };
     const make = unanswered.includes("next") ? error : warning;
-    if (unanswered.length > 0) this.#find(make("SL-DOCTOR-SHELL-SYNC", values, this.#describeError(talk)));
+    if (unanswered.length > 0) this.#find(make("SL-DOCTOR-SHELL-SYNC", values, this.#describeError(child)));
     return isSpout;
   }
 
-  #send(talk: ComponentProcess, message: unknown): void {
+  #send(child: ComponentProcess, message: unknown): void {
     this.#lastSent = formatValue(message);
-    talk.send(message);
+    child.send(message);
   }
 
   /** Handles all messages until the wanted one comes. */
-  async #waitForResponse(talk: ComponentProcess, isGiven: (message: ChildMessage) => boolean): Promise<WaitResult> {
+  async #waitForResponse(child: ComponentProcess, isGiven: (message: ChildMessage) => boolean): Promise<WaitResult> {
     const { clock } = this.#runtime;
     const endMs = clock.monotonicMs() + this.#component.timeoutMs;
     for (;;) {
-      const received = await talk.next(endMs - clock.monotonicMs());
+      const received = await child.next(endMs - clock.monotonicMs());
       switch (received.kind) {
         case "message":
-          this.#take(talk, received.message);
+          this.#take(child, received.message);
           if (isGiven(received.message)) return "given";
           break;
         case "noise":
-          this.#reportNoise(talk, received.text);
+          this.#reportNoise(child, received.text);
           return "noise";
         case "silence":
           if (received.rest === "") return "silence";
-          this.#reportUnfinished(talk, received.rest);
+          this.#reportUnfinished(child, received.rest);
           return "noise";
         case "ended": {
           const values = { command: this.#command, status: received.status, message: this.#lastSent };
           // The last reported error is the reason for the end.
-          this.#find(error("SL-DOCTOR-SHELL-ENDED", values, this.#describeError(talk, this.#errors.pop())));
+          this.#find(error("SL-DOCTOR-SHELL-ENDED", values, this.#describeError(child, this.#errors.pop())));
           return "ended";
         }
       }
     }
   }
 
-  #take(talk: ComponentProcess, message: ChildMessage): void {
+  #take(child: ComponentProcess, message: ChildMessage): void {
     const { command, id, tuple, anchors = [], task, need_task_ids, msg } = message;
     const unknown = [anchors].flat().some((anchor) => !this.#open.has(anchor));
     switch (command) {
@@ -199,7 +201,7 @@ export class Examiner {
         if (!Array.isArray(tuple) || unknown) break;
         this.emitted.push(tuple);
         if (id !== undefined && id !== null) this.#open.add(id);
-        if (need_task_ids !== false && (task ?? 0) === 0) talk.send(taskIds);
+        if (need_task_ids !== false && (task ?? 0) === 0) child.send(taskIds);
         return;
       case "ack":
       case "fail":
@@ -218,25 +220,25 @@ export class Examiner {
     );
   }
 
-  #reportNoise(talk: ComponentProcess, text: string): void {
+  #reportNoise(child: ComponentProcess, text: string): void {
     const [line = ""] = text.trimStart().split("\n");
     this.#find(
       error(
         "SL-DOCTOR-SHELL-NOISE",
         { command: this.#command, text: truncateText(line, shownMax) },
-        this.#describeError(talk),
+        this.#describeError(child),
       ),
     );
   }
 
-  #reportUnfinished(talk: ComponentProcess, text: string): void {
-    if (!/^[{[]/.test(text)) this.#reportNoise(talk, text);
+  #reportUnfinished(child: ComponentProcess, text: string): void {
+    if (!/^[{[]/.test(text)) this.#reportNoise(child, text);
     else
       this.#find(
         error(
           "SL-DOCTOR-SHELL-END",
           { command: this.#command, text: truncateText(text, shownMax) },
-          this.#describeError(talk),
+          this.#describeError(child),
         ),
       );
   }
@@ -256,7 +258,7 @@ export class Examiner {
   }
 
   /** Returns the component's error message and its place. */
-  #describeError(talk: ComponentProcess, text = talk.printed): string {
+  #describeError(child: ComponentProcess, text = child.printed): string {
     const { message, location } = findError(text) ?? { message: this.#component.folder, location: null };
     return location === null ? message : `${message} (${location})`;
   }

@@ -76,11 +76,11 @@ function checkOnlyHost(
 }
 
 function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAccess): Finding[] {
-  const { name, status, wantedWorkers: wanted, workers, errors, spouts, messageSecs } = topology;
+  const { name, status, wantedWorkers: desired, workers, errors, spouts, messageSecs } = topology;
   const found: Finding[] = [];
-  if (status === "ACTIVE" && workers < wanted) {
+  if (status === "ACTIVE" && workers < desired) {
     const more = reach.isOurs ? on(reach, "scale supervisor=+1") : null;
-    found.push(warning("SL-DOCTOR-SLOTS", { topology: name, workers, wanted, free }, on(reach, "list"), more));
+    found.push(warning("SL-DOCTOR-SLOTS", { topology: name, workers, wanted: desired, free }, on(reach, "list"), more));
   }
   for (const { component, worker, secondsAgo, text } of errors) {
     if (component === "__system" && !topology.hasStarted) {

@@ -48,12 +48,12 @@ function reportWrongId(
   owners: ReadonlyMap<string, ConfiguredServer>,
 ): Finding {
   const free = config.servers.map(({ id }) => String(id)).filter((id) => !owners.has(id));
-  const wanted = ownId !== null && free.includes(String(ownId)) ? [String(ownId)] : free;
-  const [id] = wanted;
+  const candidateIds = ownId !== null && free.includes(String(ownId)) ? [String(ownId)] : free;
+  const [id] = candidateIds;
   const file = `${config.dataDir}/myid`;
-  const isSure = id !== undefined && wanted.length === 1;
+  const isSure = id !== undefined && candidateIds.length === 1;
   const write = isSure ? `echo ${id} > ${file}` : null;
-  const values = { file, id: wanted.join(" / "), found: myid ?? "" };
+  const values = { file, id: candidateIds.join(" / "), found: myid ?? "" };
   if (myid === null) {
     const safe = isSure ? ({ kind: "write-file", path: file, text: `${id}\n` } as const) : null;
     return error("SL-DOCTOR-MYID-MISSING", values, file, write, safe);

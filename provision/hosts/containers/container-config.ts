@@ -51,8 +51,8 @@ const nanoseconds = 1e9;
 export const stopSeconds = 20;
 const logFiles = { "max-size": "10m", "max-file": "2" };
 
-export function buildContainerConfig(wanted: DesiredContainer, image: string): ContainerConfig {
-  const { cluster, node, home, needsJava, javaVersion = "yes" } = wanted;
+export function buildContainerConfig(desired: DesiredContainer, image: string): ContainerConfig {
+  const { cluster, node, home, needsJava, javaVersion = "yes" } = desired;
   const name = getContainerName(cluster, node.name);
   return {
     name,
@@ -70,7 +70,7 @@ export function buildContainerConfig(wanted: DesiredContainer, image: string): C
       Timeout: 10 * nanoseconds,
       Retries: 2,
     },
-    HostConfig: buildHostConfig(wanted),
+    HostConfig: buildHostConfig(desired),
     NetworkingConfig: { EndpointsConfig: { [getNetworkName(cluster)]: { Aliases: [node.name] } } },
   };
 }
@@ -92,20 +92,20 @@ function buildHostConfig({ cluster, node, home, limits }: DesiredContainer): Hos
  * volume.
  */
 export function listConfigDifferences(
-  wanted: DesiredContainer,
+  desired: DesiredContainer,
   { Config, HostConfig, NetworkSettings }: ContainerFacts,
 ): Text[] {
-  const [config, java] = [buildHostConfig(wanted), Config.Labels[javaLabel]];
+  const [config, java] = [buildHostConfig(desired), Config.Labels[javaLabel]];
   const compared: readonly [what: Text, is: string | number | boolean, shall: string | number | boolean][] = [
     [{ en: "ports", zh: "端口" }, formatPortBindings(HostConfig), formatPortBindings(config)],
     [{ en: "memory", zh: "内存" }, HostConfig.Memory ?? 0, config.Memory ?? 0],
     [{ en: "processors", zh: "处理器" }, HostConfig.NanoCpus ?? 0, config.NanoCpus ?? 0],
     [
       { en: "Java", zh: "Java" },
-      wanted.needsJava && (java === undefined || `${wanted.javaVersion ?? java}` !== java),
+      desired.needsJava && (java === undefined || `${desired.javaVersion ?? java}` !== java),
       false,
     ],
-    [{ en: "network", zh: "网络" }, getNetworkName(wanted.cluster) in NetworkSettings.Networks, true],
+    [{ en: "network", zh: "网络" }, getNetworkName(desired.cluster) in NetworkSettings.Networks, true],
   ];
   return compared.flatMap(([what, is, shall]) => (is === shall ? [] : [what]));
 }

@@ -94,9 +94,9 @@ export async function findMissingContainers(options: ContainersOptions): Promise
 }
 
 /** Null: there is nothing to do. */
-function describePendingAction(wanted: DesiredContainer, container: ContainerFacts | null): Text | null {
+function describePendingAction(desired: DesiredContainer, container: ContainerFacts | null): Text | null {
   if (container === null) return { en: "make its container", zh: "创建它的容器" };
-  const changes = listConfigDifferences(wanted, container);
+  const changes = listConfigDifferences(desired, container);
   const names = { en: changes.map(({ en }) => en).join(", "), zh: changes.map(({ zh }) => zh).join("、") };
   if (changes.length > 0)
     return {
@@ -159,15 +159,15 @@ async function ensureImage(
 async function ensureContainer(
   runtime: Runtime,
   engine: Engine,
-  wanted: DesiredContainer,
+  desired: DesiredContainer,
   image: () => Promise<string>,
 ): Promise<void> {
-  const { cluster, node } = wanted;
+  const { cluster, node } = desired;
   const name = getContainerName(cluster, node.name);
   const container = await pollUntilFound(runtime, `the container ${name}`, async () => {
     const found = await engine.inspectContainer(name);
-    if (found !== null && listConfigDifferences(wanted, found).length === 0) return found;
-    const config = buildContainerConfig(wanted, await image());
+    if (found !== null && listConfigDifferences(desired, found).length === 0) return found;
+    const config = buildContainerConfig(desired, await image());
     // Everything that must be kept is in the volume.
     if (found !== null) await endContainer(engine, found.Id);
     await engine.createVolume(name, buildLabels(cluster, node.name));

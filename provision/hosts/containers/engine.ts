@@ -178,8 +178,8 @@ export class Engine {
   /** Works like `createContainer`. Engines allow two networks of the same name, but not two bridges. */
   async createNetwork(name: string, bridge: string, labels: Labels): Promise<void> {
     const options = { "com.docker.network.bridge.name": bridge };
-    const wanted = { Name: name, Driver: "bridge", CheckDuplicate: true, Labels: labels, Options: options };
-    await ignoreNameConflict(this.#docker.createNetwork(wanted));
+    const networkConfig = { Name: name, Driver: "bridge", CheckDuplicate: true, Labels: labels, Options: options };
+    await ignoreNameConflict(this.#docker.createNetwork(networkConfig));
   }
 
   async removeNetwork(id: string): Promise<void> {

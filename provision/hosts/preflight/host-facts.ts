@@ -81,7 +81,7 @@ export function inspectHosts(
 }
 
 function estimateNeeds({ spec }: ClusterLayout, daemons: readonly Daemon[]): Footprint {
-  const count = (wanted: Daemon["role"]) => daemons.filter(({ role }) => role === wanted).length;
+  const count = (targetRole: Daemon["role"]) => daemons.filter(({ role }) => role === targetRole).length;
   const [zookeeper, nimbus, supervisor] = [count("zookeeper"), count("nimbus"), count("supervisor")];
   const counts = { zookeeper, nimbus, supervisor, drpc: count("drpc"), ui: count("ui") };
   return estimateFootprint(counts, spec.supervisors.slots, spec);

@@ -26,12 +26,12 @@ export async function readText(fs: FileSystem, path: string): Promise<string> {
 async function readConfig(fs: FileSystem, file: string, home: string, host: string): Promise<SshConfig> {
   const text = await readText(fs, file);
   const included = new Map<string, readonly string[]>();
-  const wanted = listIncludes(text);
-  for (const pattern of wanted) {
+  const includes = listIncludes(text);
+  for (const pattern of includes) {
     if (included.has(pattern) || included.size > includedFilesMax) continue;
     const texts = await readMatchingFiles(fs, expandHome(pattern, home), dirname(file));
     included.set(pattern, texts);
-    wanted.push(...texts.flatMap(listIncludes));
+    includes.push(...texts.flatMap(listIncludes));
   }
   return readSshConfig(text, host, included);
 }

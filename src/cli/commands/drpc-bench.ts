@@ -70,19 +70,19 @@ export const drpcBenchCommand = defineCommand({
       onConnected: () =>
         context.stderr.write(`${translate("answers", { name: functionName, clients: clientCount })}\n`),
     });
-    printResult(context, report, textOf(report, translate));
+    printResult(context, report, formatReport(report, translate));
     return Object.keys(report.failed).length === 0 ? exitCodes.done : exitCodes.partlyDone;
   },
 });
 
-function textOf(
+function formatReport(
   { calls, callsPerSecond, p50Ms, p99Ms, maxMs, failed }: DRPCBenchmarkReport,
-  say: CommandTranslator,
+  t: CommandTranslator,
 ): string {
   const lines = [
-    say("calls", { calls, rate: callsPerSecond }),
-    say("latencies", { p50: p50Ms, p99: p99Ms, max: maxMs }),
-    ...Object.entries(failed).map(([why, count]) => say("callsFailed", { count, why })),
+    t("calls", { calls, rate: callsPerSecond }),
+    t("latencies", { p50: p50Ms, p99: p99Ms, max: maxMs }),
+    ...Object.entries(failed).map(([why, count]) => t("callsFailed", { count, why })),
   ];
   return lines.map((line) => `${line}\n`).join("");
 }

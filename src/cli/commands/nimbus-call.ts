@@ -47,7 +47,7 @@ export function createRetryReporter(context: CommandContext): (error: Error, del
   let isReported = false;
   return (error, delayMs) => {
     const seconds = (delayMs / 1000).toFixed(1);
-    const what = isStormLabError(error) ? localize(context.globals.language, error.words.what) : error.message;
+    const what = isStormLabError(error) ? localize(context.globals.language, error.messages.what) : error.message;
     if (!isReported) context.stderr.write(`${getCommandTranslator(context)("askingAgain", { what, seconds })}\n`);
     isReported = true;
   };

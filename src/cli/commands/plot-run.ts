@@ -23,8 +23,8 @@ export async function runPlot(context: CommandContext, input: CommandInput<typeo
   const curves = await fetchCurves(new UiClient({ runtime: provisionContext.runtime, url }), name, minutes * 60_000);
   if (context.globals.output === "text") {
     await requireNewFile(file, new RegExp(madeBy));
-    const picture = await renderPlot(curves, /\.svg$/i.test(file) ? "svg" : "png", context.globals.language);
-    await writeFile(file, picture).catch((error: unknown) => {
+    const image = await renderPlot(curves, /\.svg$/i.test(file) ? "svg" : "png", context.globals.language);
+    await writeFile(file, image).catch((error: unknown) => {
       throw wrongOptionError("--file", `${file} (${getErrorMessage(error)})`, `${name}.png`);
     });
   }

@@ -206,7 +206,7 @@ async function findClientConfFile(
   const names = named !== null ? [named] : existsSync(clusters) ? readdirSync(clusters) : [];
   const [only, ...others] = names.map(getClientYamlPath).filter(existsSync);
   if (only !== undefined && others.length === 0) return only;
-  if (named === null && (only === undefined || conf.some((word) => addressKeys.test(word)))) return null;
+  if (named === null && (only === undefined || conf.some((arg) => addressKeys.test(arg)))) return null;
   const { requireCluster } = await import("../../../provision/index.ts");
   const provisionContext = createProvisionContext(context, runtime);
   const name = await resolveCluster(provisionContext, named, null);

@@ -85,7 +85,7 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
 
 /** Others read it: arguments of the program may hold secrets. */
 async function describePortHolder(host: string, port: number): Promise<string | null> {
-  const { holderOf } = await import("../../runtime/real/machine.ts");
-  const holder = holderOf(host, port);
+  const { findPortHolder } = await import("../../runtime/real/machine.ts");
+  const holder = findPortHolder(host, port);
   return holder === null ? null : `${basename(holder.command.split(" ")[0] ?? "")} (process ${holder.pid})`;
 }

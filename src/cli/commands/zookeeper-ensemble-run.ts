@@ -4,7 +4,7 @@ import { resolve as absolute } from "node:path";
 import {
   connectString,
   type EnsembleLayout,
-  ensembleStatus,
+  fetchEnsembleStatus,
   launchEnsemble,
   layoutEnsemble,
   type ServerSelection,
@@ -50,7 +50,7 @@ export async function runEnsembleStart(
   const runtime = openRuntime(context);
   const selection = await parseSelection(runtime, input.options.dir, input.args.server);
   await startServers(runtime, selection, context.interrupted);
-  report(context, selection.layout, await ensembleStatus(runtime, selection.layout));
+  report(context, selection.layout, await fetchEnsembleStatus(runtime, selection.layout));
 }
 
 export async function runEnsembleStop(
@@ -63,7 +63,7 @@ export async function runEnsembleStop(
     printMessage(context, ran ? "serverStopped" : "serverDidNotRun", { id }),
   );
   if (context.globals.output !== "text")
-    report(context, selection.layout, await ensembleStatus(runtime, selection.layout));
+    report(context, selection.layout, await fetchEnsembleStatus(runtime, selection.layout));
 }
 
 export async function runEnsembleStatus(
@@ -72,7 +72,7 @@ export async function runEnsembleStatus(
 ): Promise<void> {
   const runtime = openRuntime(context);
   const { layout } = await parseSelection(runtime, input.options.dir);
-  report(context, layout, await ensembleStatus(runtime, layout));
+  report(context, layout, await fetchEnsembleStatus(runtime, layout));
 }
 
 function openRuntime(context: CommandContext): Runtime {

@@ -41,7 +41,7 @@ export function fluxClassError({ location, what, why }: Problem, hint: string | 
 
 /** Adds the place in the file to an error from other code. */
 export function locateError(location: string, error: StormLabError): StormLabError {
-  const { what, why, hint } = error.words;
+  const { what, why, hint } = error.messages;
   const { code, exitCode, trace, cause } = error;
   const message = typeof what === "string" ? `${location} ${what}` : withLocation(location, what);
   return new StormLabError({ code, what: message, why, hint, exitCode, trace, cause });

@@ -16,7 +16,7 @@ import {
   type VertexDef,
 } from "./definition.ts";
 import { fluxFileError, type Problem } from "./flux-errors.ts";
-import { anything, className, flag, listOf, map, oneOf, record, type Shape, text, whole } from "./shapes.ts";
+import { anything, boolean, className, integer, listOf, map, oneOf, record, type Shape, string } from "./shapes.ts";
 import type { Locate, SourceLocations } from "./source-locations.ts";
 import { checkUnresolvedVariables, unresolvedVariableError } from "./unresolved-variables.ts";
 import { fillVariables, listVariables, type VariableSources } from "./variables.ts";
@@ -85,27 +85,27 @@ function invalidYamlError(location: string, message: string): StormLabError {
 const object = {
   className,
   constructorArgs: listOf(anything),
-  factory: text,
+  factory: string,
   factoryArgs: listOf(anything),
   properties: listOf(
-    record<PropertyDef>({ en: "a property", zh: "property" }, { name: text, value: anything, ref: text }, ["name"]),
+    record<PropertyDef>({ en: "a property", zh: "property" }, { name: string, value: anything, ref: string }, ["name"]),
   ),
   configMethods: listOf(
-    record<ConfigMethodDef>({ en: "a config method", zh: "config method" }, { name: text, args: listOf(anything) }, [
+    record<ConfigMethodDef>({ en: "a config method", zh: "config method" }, { name: string, args: listOf(anything) }, [
       "name",
     ]),
   ),
 };
 
-const bean = { id: text, ...object };
+const bean = { id: string, ...object };
 
 const vertex = {
   ...bean,
-  parallelism: whole,
-  numTasks: whole,
-  onHeapMemoryLoad: whole,
-  offHeapMemoryLoad: whole,
-  cpuLoad: whole,
+  parallelism: integer,
+  numTasks: integer,
+  onHeapMemoryLoad: integer,
+  offHeapMemoryLoad: integer,
+  cpuLoad: integer,
   config: map,
 };
 
@@ -114,15 +114,15 @@ const beanNeeds = ["id", "className"] as const;
 const stream = record<StreamDef>(
   { en: "a stream", zh: "stream" },
   {
-    name: text,
-    from: text,
-    to: text,
+    name: string,
+    from: string,
+    to: string,
     grouping: record<GroupingDef>(
       { en: "a grouping", zh: "grouping" },
       {
         type: oneOf(groupingTypes),
-        streamId: text,
-        args: listOf(text),
+        streamId: string,
+        args: listOf(string),
         customClass: record<ObjectDef>({ en: "a custom class", zh: "customClass" }, object, ["className"]),
       },
       ["type"],
@@ -134,10 +134,12 @@ const stream = record<StreamDef>(
 const topology = record<TopologyDef>(
   { en: "a Flux file", zh: "Flux 文件" },
   {
-    name: text,
+    name: string,
     config: map,
     includes: listOf(
-      record<IncludeDef>({ en: "an include", zh: "include" }, { file: text, resource: flag, override: flag }, ["file"]),
+      record<IncludeDef>({ en: "an include", zh: "include" }, { file: string, resource: boolean, override: boolean }, [
+        "file",
+      ]),
     ),
     components: withIds(record<BeanDef>({ en: "a component", zh: "component" }, bean, beanNeeds)),
     spouts: withIds(record<VertexDef>({ en: "a spout", zh: "spout" }, vertex, beanNeeds)),
@@ -145,7 +147,7 @@ const topology = record<TopologyDef>(
     streams: listOf(stream),
     topologySource: record<TopologySourceDef>(
       { en: "a topology source", zh: "topologySource" },
-      { ...object, methodName: text },
+      { ...object, methodName: string },
       ["className"],
     ),
     workerHooks: withIds(record<BeanDef>({ en: "a worker hook", zh: "worker hook" }, bean, beanNeeds)),

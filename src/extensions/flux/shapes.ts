@@ -23,22 +23,22 @@ export interface Spot {
 
 export type Shape<T> = (value: unknown, spot: Spot) => T;
 
-export const text: Shape<string> = (value, spot) =>
+export const string: Shape<string> = (value, spot) =>
   typeof value === "string" || typeof value !== "object" || value instanceof Date
     ? (spot.getRawText(spot.path) ?? String(value))
     : wrong(spot, value, { en: "a string", zh: "文本" });
 
-export const className: Shape<string> = (value, spot) => spot.classNameHere(text(value, spot));
+export const className: Shape<string> = (value, spot) => spot.classNameHere(string(value, spot));
 
-export const whole: Shape<number> = (value, spot) => {
+export const integer: Shape<number> = (value, spot) => {
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
   return Number.isInteger(number) ? (number as number) : wrong(spot, value, { en: "a whole number", zh: "整数" });
 };
 
-export const flag: Shape<boolean> = (value, spot) => {
-  const word = String(value).toLowerCase();
-  if (["true", "yes", "on"].includes(word)) return true;
-  if (["false", "no", "off"].includes(word)) return false;
+export const boolean: Shape<boolean> = (value, spot) => {
+  const lowerCase = String(value).toLowerCase();
+  if (["true", "yes", "on"].includes(lowerCase)) return true;
+  if (["false", "no", "off"].includes(lowerCase)) return false;
   return wrong(spot, value, { en: "true or false", zh: "true 或 false" });
 };
 
@@ -50,12 +50,12 @@ export const map: Shape<Readonly<Record<string, unknown>>> = (value, spot) => {
   return value;
 };
 
-export function oneOf<T extends string>(words: readonly T[]): Shape<T> {
+export function oneOf<T extends string>(choices: readonly T[]): Shape<T> {
   return (value, spot) => {
-    const known = words.find((word) => word === value);
+    const known = choices.find((choice) => choice === value);
     if (known !== undefined) return known;
-    const near = findNearest(String(value), words, 2);
-    const list = words.join(", ");
+    const near = findNearest(String(value), choices, 2);
+    const list = choices.join(", ");
     const meant = near === null ? { en: "", zh: "" } : { en: `; is ${near} meant?`, zh: `；是不是 ${near}？` };
     return wrong(spot, value, { en: `one of ${list}${meant.en}`, zh: `${list} 之一${meant.zh}` });
   };

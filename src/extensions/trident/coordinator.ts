@@ -146,14 +146,14 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   }
 
   /** Records a commit, begins a batch, or does both in one write. No task is told before the write is done. */
-  private async step(wanted: number | null): Promise<void> {
+  private async step(requestedTxid: number | null): Promise<void> {
     const { committed } = this;
     if (committed !== null) {
       this.current = committed.txid + 1;
       for (const txid of this.attempts.keys()) if (txid < this.current) this.attempts.delete(txid);
       for (const txid of this.metadata.keys()) if (txid < committed.txid) this.metadata.delete(txid);
     }
-    const txid = wanted ?? this.nextToBegin();
+    const txid = requestedTxid ?? this.nextToBegin();
     const isBegun = txid !== null && (await this.initialize(txid));
     if (committed === null && !isBegun) {
       if (this.active.size === 0 && this.isOver) this.collector.exhausted();

@@ -36,9 +36,9 @@ export function withRepartition(flow: Flow, repartition: Repartition): Flow {
 }
 
 /** Throws SL-FIELD-UNKNOWN. */
-export function select({ node }: Flow, wanted: readonly string[]): Selection {
-  const unknown = wanted.find((field) => !node.fields.includes(field));
-  if (unknown === undefined) return new Selection(node.fields, wanted);
+export function select({ node }: Flow, selected: readonly string[]): Selection {
+  const unknown = selected.find((field) => !node.fields.includes(field));
+  if (unknown === undefined) return new Selection(node.fields, selected);
   const near = findNearest(unknown, [...node.fields], 2);
   throw new StormLabError({
     code: "SL-FIELD-UNKNOWN",

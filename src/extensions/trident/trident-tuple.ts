@@ -32,11 +32,11 @@ export class Selection {
   /** The index of the only selected field, which is the usual case; otherwise -1. */
   private readonly only: number;
 
-  /** `given` contains all of `wanted`. */
-  constructor(given: readonly string[], wanted: readonly string[]) {
-    this.fields = new Fields(...wanted);
-    this.indexes = wanted.map((name) => given.indexOf(name));
-    this.isIdentity = wanted.length === given.length && this.indexes.every((index, at) => index === at);
+  /** `given` contains all of `selected`. */
+  constructor(given: readonly string[], selected: readonly string[]) {
+    this.fields = new Fields(...selected);
+    this.indexes = selected.map((name) => given.indexOf(name));
+    this.isIdentity = selected.length === given.length && this.indexes.every((index, at) => index === at);
     this.only = this.indexes.length === 1 ? (this.indexes[0] as number) : -1;
   }
 

@@ -71,13 +71,13 @@ export class StormLabError extends Error {
   /** The stack frames of the user's code that led to the error. Default: none. */
   readonly trace: readonly string[];
   /** The texts in every language in which they were given. */
-  readonly words: Pick<ErrorParts, "what" | "why" | "hint">;
+  readonly messages: Pick<ErrorParts, "what" | "why" | "hint">;
 
   /** Makes an error from its code, what happened, why, and what to try. */
   constructor(parts: ErrorParts) {
     super(toEnglish(parts.what), parts.cause === undefined ? undefined : { cause: parts.cause });
     const { what, why, hint } = parts;
-    this.words = { what, why, hint };
+    this.messages = { what, why, hint };
     this.code = parts.code;
     this.why = toEnglish(why);
     this.hint = toEnglish(hint);
@@ -105,7 +105,7 @@ export function toErrorData(error: StormLabError): ErrorData {
   const cause = error.cause instanceof Error ? error.cause : undefined;
   return {
     code: error.code,
-    ...error.words,
+    ...error.messages,
     exitCode: error.exitCode,
     retriable: error.retriable,
     trace: error.trace,

@@ -43,7 +43,7 @@ export function wrapText(
 ): string[] {
   const lines: string[] = [];
   let line = first;
-  for (const part of partsOf(text, width - displayWidth(indent))) {
+  for (const part of splitByWidth(text, width - displayWidth(indent))) {
     if (line.trim() !== "" && displayWidth(line + part.trimEnd()) > width) {
       lines.push(line.trimEnd());
       line = indent;
@@ -54,7 +54,7 @@ export function wrapText(
 }
 
 /** Cuts parts that are longer than a line. */
-function partsOf(text: string, width: number): string[] {
+function splitByWidth(text: string, width: number): string[] {
   return (text.match(piece) ?? []).flatMap((part) =>
     part.length <= width ? [part] : (part.match(new RegExp(`.{1,${Math.max(1, width)}}`, "gsu")) ?? []),
   );

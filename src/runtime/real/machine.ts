@@ -88,15 +88,15 @@ async function isAdminServer(host: string, port: number): Promise<boolean> {
  * Which process listens there; `0.0.0.0`: on any address. Processes of other users are not seen.
  * Source: proc(5): /proc/net/tcp names a socket's inode, /proc/PID/fd whose it is.
  */
-export function holderOf(host: string, port: number): { readonly pid: number; readonly command: string } | null {
-  const wanted = port.toString(16).toUpperCase().padStart(4, "0");
+export function findPortHolder(host: string, port: number): { readonly pid: number; readonly command: string } | null {
+  const portHex = port.toString(16).toUpperCase().padStart(4, "0");
   const address = Buffer.from(host.split(".").map(Number).reverse()).toString("hex").toUpperCase();
   const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/gm;
   const rows = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap((file) => [...readTextOrEmpty(file).matchAll(listening)]);
   const inodes = rows
     .filter(
       ([, local = "", number]) =>
-        number === wanted && (local === address || /^0+$/.test(local) || local.endsWith(address)),
+        number === portHex && (local === address || /^0+$/.test(local) || local.endsWith(address)),
     )
     .map(([, , , inode]) => `socket:[${inode}]`);
   for (const pid of processIds()) {

@@ -32,7 +32,7 @@ export function createRealProcesses(options: ProcessesOptions): Processes {
   return {
     pid: process.pid,
     environment: options.environment.inherited,
-    spawn: (wanted) => spawn(options, wanted),
+    spawn: (spawnOptions) => spawn(options, spawnOptions),
     isAlive: (pid) => sendSignal(pid, 0),
     getIdentity: processIdentity,
     getCpuMs: processCpuMs,
@@ -59,52 +59,57 @@ function killDependantsAtExit(): void {
   });
 }
 
-async function spawn(options: ProcessesOptions, wanted: SpawnOptions): Promise<Child> {
-  const isSelf = wanted.program === selfProgram;
-  const [executable, ...prefix] = isSelf ? buildSelfCommand(options, wanted) : [wanted.program];
-  if (executable === undefined) throw spawnError(wanted.program, "ENOENT");
-  const lifeline = !isSelf || wanted.detached === true ? null : wanted.channel === true ? "channel" : "pipe";
-  const pipes = wanted.output === "talk" ? await openNamedPipes() : null;
+async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Promise<Child> {
+  const isSelf = spawnOptions.program === selfProgram;
+  const [executable, ...prefix] = isSelf ? buildSelfCommand(options, spawnOptions) : [spawnOptions.program];
+  if (executable === undefined) throw spawnError(spawnOptions.program, "ENOENT");
+  const lifeline =
+    !isSelf || spawnOptions.detached === true ? null : spawnOptions.channel === true ? "channel" : "pipe";
+  const pipes = spawnOptions.output === "talk" ? await openNamedPipes() : null;
   let output: OutputTargets;
   try {
-    output = openOutput(wanted.output ?? "inherit", pipes);
+    output = openOutput(spawnOptions.output ?? "inherit", pipes);
   } catch (error) {
-    throw spawnError(wanted.program, getErrorCode(error), error);
+    throw spawnError(spawnOptions.program, getErrorCode(error), error);
   }
   // Another program has no lifeline, but its input ends when this process ends.
-  const talks = wanted.output === "talk" || !(isSelf || wanted.detached === true);
-  const input = wanted.output === "terminal" ? "inherit" : talks ? "pipe" : "ignore";
-  const stdio: StdioOptions = [pipes?.childInput ?? input, output.stdout, wanted.pipesErrors ? "pipe" : output.stderr];
-  if (wanted.channel === true) stdio.push("ipc");
+  const talks = spawnOptions.output === "talk" || !(isSelf || spawnOptions.detached === true);
+  const input = spawnOptions.output === "terminal" ? "inherit" : talks ? "pipe" : "ignore";
+  const stdio: StdioOptions = [
+    pipes?.childInput ?? input,
+    output.stdout,
+    spawnOptions.pipesErrors ? "pipe" : output.stderr,
+  ];
+  if (spawnOptions.channel === true) stdio.push("ipc");
   else if (lifeline === "pipe") stdio.push("pipe");
-  const child = spawnProcess(executable, [...prefix, ...wanted.args], {
-    ...(wanted.cwd === undefined ? {} : { cwd: wanted.cwd }),
+  const child = spawnProcess(executable, [...prefix, ...spawnOptions.args], {
+    ...(spawnOptions.cwd === undefined ? {} : { cwd: spawnOptions.cwd }),
     env: {
       ...(isSelf ? oneArena : {}),
       ...options.environment.inherited,
-      ...wanted.env,
+      ...spawnOptions.env,
       ...(lifeline === null ? {} : { [lifelineVariable]: lifeline }),
     },
     // Ctrl-C reaches every process of the terminal's group. A child that talks is kept out of it, so that this process can end it in good
     // order.
-    detached: wanted.detached === true || (wanted.output === "talk" && wanted.inSession !== true),
+    detached: spawnOptions.detached === true || (spawnOptions.output === "talk" && spawnOptions.inSession !== true),
     serialization: "advanced",
     stdio,
   });
   for (const descriptor of output.opened) fs.closeSync(descriptor);
-  if (wanted.output === "talk" && child.pid !== undefined) lowerPriority(child.pid);
+  if (spawnOptions.output === "talk" && child.pid !== undefined) lowerPriority(child.pid);
   return new Promise((resolve, reject) => {
     child.once("error", (error) => {
       if (pipes !== null) for (const descriptor of [pipes.input, pipes.output]) fs.closeSync(descriptor);
-      reject(spawnError(wanted.program, getErrorCode(error), error));
+      reject(spawnError(spawnOptions.program, getErrorCode(error), error));
     });
     child.once("spawn", () => {
       child.removeAllListeners("error");
       // The message or signal came too late; the exit status says the rest.
       child.on("error", () => {});
-      if (wanted.detached !== true) keepWithParent(child);
+      if (spawnOptions.detached !== true) keepWithParent(child);
       else child.unref();
-      resolve(new RealChild(child, wanted, pipes));
+      resolve(new RealChild(child, spawnOptions, pipes));
     });
   });
 }
@@ -181,7 +186,7 @@ class RealChild implements Child {
   #onMessage: ((message: unknown) => void) | null = null;
   #onOutput: ((stream: "stdout" | "stderr", line: string) => void) | null = null;
 
-  constructor(child: ChildProcess, wanted: SpawnOptions, pipes: NamedPipes | null) {
+  constructor(child: ChildProcess, spawnOptions: SpawnOptions, pipes: NamedPipes | null) {
     this.#child = child;
     this.pid = child.pid ?? 0;
     const { stderr } = child;
@@ -190,12 +195,13 @@ class RealChild implements Child {
     // Node does the same with its own pipes.
     if (pipes !== null) child.once("exit", () => stdin?.destroy());
     this.exited = stderr === null ? waitForExit(child) : exitWithOutput(child, stdout);
-    this.pipe = wanted.output === "talk" && stdin !== null && stdout !== null ? new RealPipe(stdout, stdin) : null;
+    this.pipe =
+      spawnOptions.output === "talk" && stdin !== null && stdout !== null ? new RealPipe(stdout, stdin) : null;
     child.on("message", (message) => {
       if (this.#onMessage !== null) this.#onMessage(message);
       else if (!this.#early.push(message)) child.disconnect();
     });
-    if (wanted.detached === true) child.channel?.unref();
+    if (spawnOptions.detached === true) child.channel?.unref();
     if (stdout !== null && this.pipe === null) readLines(stdout, (line) => this.#onOutput?.("stdout", line));
     if (stderr !== null) readLines(stderr, (line) => this.#onOutput?.("stderr", line));
   }

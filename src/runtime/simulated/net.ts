@@ -124,24 +124,24 @@ function bindListener(
   onConnection: (socket: Socket) => void,
 ): SimulatedListener | NetError {
   const { host } = process;
-  const wanted = options.host;
-  if (wanted !== undefined && !isWildcard(wanted) && !host.isOwn(wanted)) {
-    const known = kernel.findHost(wanted) !== undefined || /^[\d.]+$|:/.test(wanted);
+  const bindHost = options.host;
+  if (bindHost !== undefined && !isWildcard(bindHost) && !host.isOwn(bindHost)) {
+    const known = kernel.findHost(bindHost) !== undefined || /^[\d.]+$|:/.test(bindHost);
     const code = known ? "EADDRNOTAVAIL" : "ENOTFOUND";
-    return new NetError(code, `listen ${code}: ${wanted}:${options.port}`);
+    return new NetError(code, `listen ${code}: ${bindHost}:${options.port}`);
   }
   const boundAddress =
-    wanted === undefined || isWildcard(wanted) ? null : isLoopback(wanted) ? loopbackAddress : host.address;
+    bindHost === undefined || isWildcard(bindHost) ? null : isLoopback(bindHost) ? loopbackAddress : host.address;
   const port = options.port === 0 ? host.allocateEphemeralPort() : options.port;
   const listener = new SimulatedListener(
     process,
-    boundAddress ?? (wanted === "0.0.0.0" ? wanted : "::"),
+    boundAddress ?? (bindHost === "0.0.0.0" ? bindHost : "::"),
     boundAddress,
     port,
     onConnection,
   );
   if (!host.bind(port, listener))
-    return new NetError("EADDRINUSE", `listen EADDRINUSE: address already in use ${wanted ?? "::"}:${port}`);
+    return new NetError("EADDRINUSE", `listen EADDRINUSE: address already in use ${bindHost ?? "::"}:${port}`);
   process.hold(listener);
   return listener;
 }

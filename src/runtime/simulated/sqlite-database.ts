@@ -13,7 +13,7 @@ import { DiskFile } from "./disk-file.ts";
 import type { SimulatedFileSystem } from "./file-system.ts";
 
 /** Each file has its connection: a database is removed with its file, and moves with it. */
-const connectionOf = new WeakMap<DiskFile, SqliteConnection>();
+const connectionByFile = new WeakMap<DiskFile, SqliteConnection>();
 
 /** How every file of SQLite begins. */
 const firstBytes = new TextEncoder().encode("SQLite format 3\0");
@@ -35,8 +35,8 @@ export class SimulatedSqliteDatabase implements Database {
     const { SqliteConnection } = await import("../real/sqlite-connection.ts");
     const connection = await change(address, files, "open", () => {
       const file = ensureFile(disk, address.path);
-      const connection = connectionOf.get(file) ?? new SqliteConnection(":memory:");
-      connectionOf.set(file, connection);
+      const connection = connectionByFile.get(file) ?? new SqliteConnection(":memory:");
+      connectionByFile.set(file, connection);
       return connection;
     });
     return new SimulatedSqliteDatabase(address, files, disk, connection);
@@ -99,7 +99,7 @@ function ensureFile(disk: Disk, path: string): DiskFile {
   disk.makeDirectory(posix.dirname(path));
   const file = disk.find(path) ?? disk.createFile(path);
   if (!(file instanceof DiskFile)) throw new FsError("EISDIR", path, "unable to open database file");
-  if (connectionOf.has(file)) return file;
+  if (connectionByFile.has(file)) return file;
   if (file.size > 0) throw new FsError("EINVAL", path, "file is not a database");
   disk.reserve(path, firstBytes.length);
   file.write(firstBytes, 0);

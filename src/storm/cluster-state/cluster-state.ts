@@ -331,9 +331,9 @@ export class ClusterState implements AsyncDisposable {
   async #filterReadable<T>(
     type: StructType<T>,
     names: readonly string[],
-    pathOf: (name: string) => string,
+    getPath: (name: string) => string,
   ): Promise<Map<string, T>> {
-    const found = await this.#structs.getAll(type, names, pathOf);
+    const found = await this.#structs.getAll(type, names, getPath);
     return new Map([...found].flatMap(([name, value]) => (value === null ? [] : [[name, value] as const])));
   }
 }

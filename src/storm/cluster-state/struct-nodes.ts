@@ -49,10 +49,10 @@ export class StructNodes {
   async getAll<T>(
     type: StructType<T>,
     names: readonly string[],
-    pathOf: (name: string) => string,
+    getPath: (name: string) => string,
     watch?: () => void,
   ): Promise<Map<string, T | null>> {
-    const found = await Promise.all(names.map((name) => this.find(type, pathOf(name), watch)));
+    const found = await Promise.all(names.map((name) => this.find(type, getPath(name), watch)));
     return new Map(names.flatMap((name, index) => (found[index] == null ? [] : [[name, found[index].value] as const])));
   }
 

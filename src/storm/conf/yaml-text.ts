@@ -108,15 +108,15 @@ function keepExact(node: Scalar): void {
   node.value = BigInt(text);
 }
 
-/** `lineOf` finds the line of the file for a line of the text. */
+/** `toFileLine` finds the line of the file for a line of the text. */
 export function listRepeatedKeyWarnings(
   yaml: YamlText,
   file: string,
-  lineOf = (line: number): number => line,
+  toFileLine = (line: number): number => line,
 ): string[] {
   return yaml.repeated.map(
     ({ key, line, earlierLine }) =>
-      `${file}:${lineOf(line)} ${key} is in line ${lineOf(earlierLine)}, too; the last one counts, as in Storm`,
+      `${file}:${toFileLine(line)} ${key} is in line ${toFileLine(earlierLine)}, too; the last one counts, as in Storm`,
   );
 }
 

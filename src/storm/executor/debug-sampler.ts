@@ -39,13 +39,13 @@ export class DebugSampler {
     this.#options = options;
   }
 
-  /** `percentOf` gives the share by component id. It is the same in all workers. */
-  sample(percentOf: (componentId: string) => number, executors: readonly DebugTarget[]): void {
+  /** `getPercent` gives the share by component id. It is the same in all workers. */
+  sample(getPercent: (componentId: string) => number, executors: readonly DebugTarget[]): void {
     const { runtime, plan, sightings } = this.#options;
     if (sightings === null) return;
     const spouts = [...plan.components.values()].filter(({ kind }) => kind === "spout");
     const tracedShare = readTracingConf(plan.conf)?.share ?? 0;
-    if (tracedShare === 0 && !spouts.some(({ id }) => percentOf(id) > 0)) this.#tracer = null;
+    if (tracedShare === 0 && !spouts.some(({ id }) => getPercent(id) > 0)) this.#tracer = null;
     else
       this.#tracer ??= new TupleTracer({
         clock: runtime.clock,
@@ -55,9 +55,9 @@ export class DebugSampler {
         onStep: sightings.step,
       });
     if (this.#tracer !== null)
-      this.#tracer.includesValues = [...plan.components.keys()].some((id) => percentOf(id) > 0);
+      this.#tracer.includesValues = [...plan.components.keys()].some((id) => getPercent(id) > 0);
     for (const { componentId, tasks } of executors) {
-      const percent = percentOf(componentId);
+      const percent = getPercent(componentId);
       const sampler = percent > 0 && plan.components.has(eventLoggerId) ? this.#createSampler(percent) : null;
       for (const task of tasks) {
         task.outputs.tracer = this.#tracer;

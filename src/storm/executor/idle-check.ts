@@ -13,7 +13,7 @@ export interface IdleCheckOptions {
 
 export class IdleCheck {
   readonly #options: IdleCheckOptions;
-  #depthOf: ReadonlyMap<string, number> | null = null;
+  #depths: ReadonlyMap<string, number> | null = null;
 
   constructor(options: IdleCheckOptions) {
     this.#options = options;
@@ -47,7 +47,7 @@ export class IdleCheck {
   }
 
   #getDepth({ componentId }: Executor): number {
-    this.#depthOf ??= computeDepths(this.#options.plan);
-    return this.#depthOf.get(componentId) ?? 0;
+    this.#depths ??= computeDepths(this.#options.plan);
+    return this.#depths.get(componentId) ?? 0;
   }
 }

@@ -48,8 +48,8 @@ export class LoadAwareShuffleRoute extends Route {
     return index;
   }
 
-  override refreshLoad(loadOf: LoadLookup, busy: number): void {
-    const loads = this.targets.map((target) => loadOf(target.taskId));
+  override refreshLoad(getLoad: LoadLookup, busy: number): void {
+    const loads = this.targets.map((target) => getLoad(target.taskId));
     this.#moveScope(loads, busy);
     const lowest = Math.min(...this.#scope.map((index) => loads[index] as number));
     for (const index of this.#scope) {

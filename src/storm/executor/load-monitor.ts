@@ -13,7 +13,7 @@ export interface LoadMonitorOptions {
   /** The tasks elsewhere that take no more tuples. */
   readonly held: ReadonlySet<number>;
   readonly remote: RemoteOutlet;
-  readonly executorOf: (taskId: number) => Executor | undefined;
+  readonly findExecutor: (taskId: number) => Executor | undefined;
 }
 
 const refreshMs = 1000;
@@ -49,12 +49,12 @@ export class LoadMonitor {
   }
 
   #refresh(executors: readonly (SpoutExecutor | BoltExecutor)[]): void {
-    const { remote, held, calls, executorOf } = this.#options;
+    const { remote, held, calls, findExecutor } = this.#options;
     const busy = this.#takeBusyShare();
     const getLoad: LoadLookup = (taskId) => {
-      const executor = executorOf(taskId);
+      const executor = findExecutor(taskId);
       if (executor !== undefined) return Math.min(1, executor.queue.load);
-      return held.has(taskId) ? 1 : remote.loadOf(taskId);
+      return held.has(taskId) ? 1 : remote.getLoad(taskId);
     };
     // The tasks of one component share routes.
     const done = new Set<Route>();

@@ -25,7 +25,7 @@ export interface RemoteOutlet extends RemoteTasks {
   /** Called at the end of a turn. What was sent leaves now. */
   flush(): void;
   /** The last known load of a task in another worker, from 0 to 1. */
-  loadOf: LoadLookup;
+  getLoad: LoadLookup;
 }
 
 /** One stream that the task may emit to. */

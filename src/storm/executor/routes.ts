@@ -40,7 +40,7 @@ export abstract class Route {
   abstract pick(values: readonly unknown[]): number;
 
   /** Called once a second. `busy` is the share of time that this worker was busy. */
-  refreshLoad(_loadOf: LoadLookup, _busy: number): void {}
+  refreshLoad(_getLoad: LoadLookup, _busy: number): void {}
 }
 
 export class FieldsRoute extends Route {
@@ -137,18 +137,18 @@ export class PartialKeyRoute extends Route {
 export class CustomRoute extends Route {
   readonly #grouping: CustomStreamGrouping;
   readonly #taskId: number;
-  readonly #indexOf = new Map<number, number>();
+  readonly #indexByTask = new Map<number, number>();
 
   constructor(targets: readonly Target[], grouping: CustomStreamGrouping, taskId: number) {
     super(targets, false);
     this.#grouping = grouping;
     this.#taskId = taskId;
-    for (const [index, target] of targets.entries()) this.#indexOf.set(target.taskId, index);
+    for (const [index, target] of targets.entries()) this.#indexByTask.set(target.taskId, index);
   }
 
   pick(values: readonly unknown[]): number {
     this.picked = this.#grouping.chooseTasks(this.#taskId, values).map((taskId) => {
-      const index = this.#indexOf.get(taskId);
+      const index = this.#indexByTask.get(taskId);
       if (index === undefined)
         throw new RangeError(`the custom grouping chose task ${taskId}, which is not a target of the stream`);
       return index;
@@ -156,8 +156,8 @@ export class CustomRoute extends Route {
     return -1;
   }
 
-  override refreshLoad(loadOf: LoadLookup): void {
-    this.#grouping.refreshLoad?.({ load: loadOf });
+  override refreshLoad(getLoad: LoadLookup): void {
+    this.#grouping.refreshLoad?.({ load: getLoad });
   }
 }
 

@@ -114,7 +114,7 @@ export class TaskRunner {
       calls: this.#calls,
       held: this.#held,
       remote,
-      executorOf: findExecutor,
+      findExecutor: findExecutor,
     });
     this.idleCheck = new IdleCheck({ plan, acks, spouts, bolts, systemBolts });
     this.#environment = {
@@ -136,8 +136,8 @@ export class TaskRunner {
     const executors = plan.executors.filter((executor) => executor.tasks.every((taskId) => mine.has(taskId)));
     try {
       for (const executor of executors) this.#addExecutor(executor);
-      const depthOf = computeDepths(plan);
-      this.#bolts.sort((a, b) => (depthOf.get(a.componentId) ?? 0) - (depthOf.get(b.componentId) ?? 0));
+      const depths = computeDepths(plan);
+      this.#bolts.sort((a, b) => (depths.get(a.componentId) ?? 0) - (depths.get(b.componentId) ?? 0));
       // Routes need all queues, so they are made after all executors.
       acks.setAckers(plan.ackerTasks.map((taskId) => wiring.getTarget(taskId)));
       this.#wire(wiring);
@@ -234,8 +234,8 @@ export class TaskRunner {
   }
 
   /** Sets the share of each component's emits that is sampled, in percent. */
-  setDebug(percentOf: (componentId: string) => number): void {
-    this.#debugging.sample(percentOf, this.executors);
+  setDebug(getPercent: (componentId: string) => number): void {
+    this.#debugging.sample(getPercent, this.executors);
   }
 
   /** Takes a tuple from another worker. False: its task is not here. */

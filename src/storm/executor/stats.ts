@@ -43,13 +43,13 @@ export function computeMeanMs(latency: LatencySnapshot): number {
 
 /** `quantile` is from 0 to 1. The result is within 7 % of the true value, which is the width of a bucket. */
 export function computeQuantileMs(latency: LatencySnapshot, quantile: number): number {
-  const wanted = Math.ceil(latency.count * quantile);
+  const targetCount = Math.ceil(latency.count * quantile);
   let seen = 0;
   for (const bucket of Object.keys(latency.buckets)
     .map(Number)
     .sort((a, b) => a - b)) {
     seen += latency.buckets[bucket] ?? 0;
-    if (seen >= wanted) return getUpperBoundUs(bucket) / 1000;
+    if (seen >= targetCount) return getUpperBoundUs(bucket) / 1000;
   }
   return 0;
 }
@@ -139,8 +139,8 @@ export class Sampler {
   /** Called once a second. */
   adapt(): void {
     if (this.#everyMin === 1) return;
-    const wanted = Math.ceil((this.#every * this.#samples) / samplesPerSecondMax);
-    this.#every = Math.max(this.#everyMin, wanted);
+    const targetCount = Math.ceil((this.#every * this.#samples) / samplesPerSecondMax);
+    this.#every = Math.max(this.#everyMin, targetCount);
     this.#samples = 0;
   }
 

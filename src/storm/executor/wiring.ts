@@ -33,15 +33,15 @@ export class Wiring {
   readonly #options: WiringOptions;
   readonly #targets = new Map<number, Target>();
   /** The targets by component id. */
-  readonly #targetsOf = new Map<string, readonly Target[]>();
+  readonly #targetsByComponent = new Map<string, readonly Target[]>();
   readonly #shared = new Map<string, Route>();
-  readonly #cycleOf = new Map<string, number>();
+  readonly #cycleByComponent = new Map<string, number>();
 
   constructor(options: WiringOptions) {
     this.#options = options;
     const components = [...options.topology.description.components];
     for (const [number, cycle] of findCycles(components).entries())
-      for (const id of cycle) this.#cycleOf.set(id, number);
+      for (const id of cycle) this.#cycleByComponent.set(id, number);
   }
 
   getTarget(taskId: number): Target {
@@ -91,8 +91,8 @@ export class Wiring {
   }
 
   #getAllTargets({ id, tasks }: PlannedComponent): readonly Target[] {
-    const targets = this.#targetsOf.get(id) ?? tasks.map((taskId) => this.getTarget(taskId));
-    this.#targetsOf.set(id, targets);
+    const targets = this.#targetsByComponent.get(id) ?? tasks.map((taskId) => this.getTarget(taskId));
+    this.#targetsByComponent.set(id, targets);
     return targets;
   }
 
@@ -114,8 +114,8 @@ export class Wiring {
   }
 
   #onOneCycle(a: string, b: string): boolean {
-    const cycle = this.#cycleOf.get(a);
-    return cycle !== undefined && cycle === this.#cycleOf.get(b);
+    const cycle = this.#cycleByComponent.get(a);
+    return cycle !== undefined && cycle === this.#cycleByComponent.get(b);
   }
 
   #listSubscriptions(info: StreamInfo) {

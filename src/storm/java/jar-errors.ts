@@ -141,11 +141,11 @@ export function stormTooOldError(home: string, version: string): StormLabError {
 }
 
 /** Finds a class with the same name in another package, or else the most similar name. */
-function suggestClass(wanted: string, classes: ReadonlySet<string>): string | undefined {
-  const simple = getSimpleName(wanted);
+function suggestClass(className: string, classes: ReadonlySet<string>): string | undefined {
+  const simple = getSimpleName(className);
   const all = [...classes];
   const same = all.find((name) => getSimpleName(name).toLowerCase() === simple.toLowerCase());
-  return same ?? findNearest(wanted, all, Math.max(1, Math.floor(wanted.length / 5))) ?? undefined;
+  return same ?? findNearest(className, all, Math.max(1, Math.floor(className.length / 5))) ?? undefined;
 }
 
 /** Finds a class with a typical name for a program that submits a topology. */

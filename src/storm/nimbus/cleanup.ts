@@ -17,18 +17,18 @@ export interface CleanupContext extends Pick<NimbusContext, "runtime" | "state" 
 }
 
 export class Cleanup {
-  readonly #parts: CleanupContext;
+  readonly #context: CleanupContext;
   /** When each topology was first found dead (monotonic). */
   readonly #deadSinceMs = new Map<string, number>();
   #running = false;
 
-  constructor(parts: CleanupContext) {
-    this.#parts = parts;
+  constructor(context: CleanupContext) {
+    this.#context = context;
   }
 
   begin(term: Term): void {
     this.#deadSinceMs.clear();
-    const timer: Timer = this.#parts.runtime.timers.every(this.#parts.everyMs, () => void this.#sweep(term));
+    const timer: Timer = this.#context.runtime.timers.every(this.#context.everyMs, () => void this.#sweep(term));
     term.over.addEventListener("abort", () => timer.cancel(), { once: true });
   }
 
@@ -37,19 +37,19 @@ export class Cleanup {
     this.#running = true;
     try {
       for (const id of await this.#listDue()) {
-        this.#parts.runtime.log.info(`Cleaning up ${id}`);
+        this.#context.runtime.log.info(`Cleaning up ${id}`);
         await this.#clean(term, id);
       }
     } catch (error) {
-      if (!term.over.aborted) this.#parts.runtime.log.warn(`Could not clean up: ${getErrorMessage(error)}`);
+      if (!term.over.aborted) this.#context.runtime.log.warn(`Could not clean up: ${getErrorMessage(error)}`);
     } finally {
       this.#running = false;
     }
   }
 
   async #listDue(): Promise<string[]> {
-    const { runtime, state, blobs, heartbeats, delayMs } = this.#parts;
-    const coming = [...this.#parts.inFlight()];
+    const { runtime, state, blobs, heartbeats, delayMs } = this.#context;
+    const coming = [...this.#context.inFlight()];
     const found = new Set([...(await state.listIdsWithData()), ...blobs.topologyIds, ...heartbeats.topologies]);
     // Another nimbus may have announced a blob again just after it was deleted.
     for (const key of await state.listBlobKeys()) found.add(findBlobTopologyId(key) ?? "");
@@ -63,7 +63,7 @@ export class Cleanup {
   }
 
   async #clean(term: Term, id: string): Promise<void> {
-    const { blobs, store, heartbeats } = this.#parts;
+    const { blobs, store, heartbeats } = this.#context;
     await term.writes.removeRemains(id);
     for (const key of Object.values(getTopologyBlobKeys(id))) {
       if (blobs.has(key)) await blobs.delete(key, term.writes);

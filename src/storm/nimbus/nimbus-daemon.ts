@@ -32,7 +32,7 @@ export class NimbusDaemon {
   readonly #runtime: Runtime;
   readonly #servers: string;
   readonly #push: AssignmentPush;
-  readonly #parts: NimbusContext;
+  readonly #context: NimbusContext;
   readonly #sync: BlobSync;
   readonly #blobService: BlobService;
   readonly #cleanup: Cleanup;
@@ -53,24 +53,24 @@ export class NimbusDaemon {
       ended: () => this.#startWatching(),
     });
     this.#push = new AssignmentPush(runtime);
-    this.#parts = createNimbusContext({ options, settings, info, state, leader, push: this.#push });
-    this.#sync = new BlobSync(runtime, state, this.#parts.blobs, {
+    this.#context = createNimbusContext({ options, settings, info, state, leader, push: this.#push });
+    this.#sync = new BlobSync(runtime, state, this.#context.blobs, {
       nimbusId: formatNimbusInfo(info),
       pollMs: settings.codeSyncMs,
       onEqual: () => this.#rejoinElection(),
     });
-    this.#blobService = new BlobService(this.#parts);
-    this.#reading = new ClusterCollector(this.#parts);
+    this.#blobService = new BlobService(this.#context);
+    this.#reading = new ClusterCollector(this.#context);
     this.#cleanup = new Cleanup({
-      ...this.#parts,
-      inFlight: () => this.#parts.submissions.inFlight,
+      ...this.#context,
+      inFlight: () => this.#context.submissions.inFlight,
       delayMs: settings.blobDeletionDelayMs,
       everyMs: Math.max(settings.monitorMs, cleanupEveryMinMs),
     });
   }
 
   get leads(): boolean {
-    return this.#parts.leader.term !== null;
+    return this.#context.leader.term !== null;
   }
 
   collectFamilies(): Promise<MetricFamily[]> {
@@ -80,7 +80,7 @@ export class NimbusDaemon {
   /** Runs until it is stopped or cannot go on. */
   async run(readiness: Readiness): Promise<void> {
     const failed = this.#waitForConnectionFailure();
-    const inboxTimer = this.#runtime.timers.every(this.#parts.settings.inboxCleanMs, () => void this.#cleanInbox());
+    const inboxTimer = this.#runtime.timers.every(this.#context.settings.inboxCleanMs, () => void this.#cleanInbox());
     try {
       await Promise.race([this.#start(readiness), failed, this.#stopping.promise]);
       await Promise.race([failed, this.#stopping.promise]);
@@ -100,21 +100,21 @@ export class NimbusDaemon {
   async #start(readiness: Readiness): Promise<void> {
     await this.#waitForZooKeeper();
     if (this.#stopped) return;
-    this.#parts.heartbeats.recordStart();
-    await this.#parts.blobs.load();
-    const { host, port, tlsPort } = this.#parts.info;
-    const uptime_secs = nowSecs(this.#parts);
+    this.#context.heartbeats.recordStart();
+    await this.#context.blobs.load();
+    const { host, port, tlsPort } = this.#context.info;
+    const uptime_secs = nowSecs(this.#context);
     const summary = { host, port, uptime_secs, isLeader: false, version: stormVersion, tlsPort };
-    this.#parts.state.keepNimbus(`${host}:${port}`, summary);
+    this.#context.state.keepNimbus(`${host}:${port}`, summary);
     readiness.set({
-      ...createTopologyCalls(this.#parts),
-      ...createQueryCalls(this.#parts),
-      ...createPageCalls(this.#parts),
-      ...createWorkerCalls(this.#parts),
+      ...createTopologyCalls(this.#context),
+      ...createQueryCalls(this.#context),
+      ...createPageCalls(this.#context),
+      ...createWorkerCalls(this.#context),
       ...this.#blobService.calls,
     });
     if (this.#stopped) return;
-    this.#parts.leader.start();
+    this.#context.leader.start();
     this.#startWatching();
   }
 
@@ -122,8 +122,8 @@ export class NimbusDaemon {
   async #waitForZooKeeper(): Promise<void> {
     for (let attempt = 1; !this.#stopped; attempt++) {
       try {
-        await this.#parts.state.makeBaseNodes();
-        await this.#parts.state.takeOver();
+        await this.#context.state.makeBaseNodes();
+        await this.#context.state.takeOver();
         return;
       } catch (error) {
         if (!isStormLabError(error) || !error.retriable || this.#stopped) throw error;
@@ -140,23 +140,23 @@ export class NimbusDaemon {
       const [[key, why] = ["", ""]] = missing;
       return `code for all active topologies not available locally: ${key} (${why}), and ${missing.size - 1} more`;
     }
-    for (const key of this.#parts.blobs.keys) await this.#parts.blobs.holdAsNewest(key);
+    for (const key of this.#context.blobs.keys) await this.#context.blobs.holdAsNewest(key);
     return null;
   }
 
   async #listCodeKeys(): Promise<string[]> {
-    const bases = await readTopologyBases(this.#parts.state);
+    const bases = await readTopologyBases(this.#context.state);
     return [...bases.keys()].flatMap((id) => Object.values(getTopologyBlobKeys(id)));
   }
 
   /** Storm's nimbus waits `nimbus.code.sync.freq.secs`, two minutes. Nobody could take over in that time. */
   async #rejoinElection(): Promise<void> {
-    const { leader, blobs } = this.#parts;
+    const { leader, blobs } = this.#context;
     if (leader.isBack && (await this.#listCodeKeys()).every((key) => blobs.has(key))) leader.rejoinElection();
   }
 
   #begin(term: Term): void {
-    const { heartbeats, scheduling } = this.#parts;
+    const { heartbeats, scheduling } = this.#context;
     heartbeats.begin();
     scheduling.begin(term);
     this.#cleanup.begin(term);
@@ -165,7 +165,7 @@ export class NimbusDaemon {
 
   /** Repeated until it succeeds: a topology whose kill is not scheduled again would run for ever. */
   #armDelays(term: Term): void {
-    this.#parts.actions.begin(term).catch((error: unknown) => {
+    this.#context.actions.begin(term).catch((error: unknown) => {
       if (term.over.aborted) return;
       this.#runtime.log.warn(`Could not arm the delays of the leader before: ${getErrorMessage(error)}`);
       this.#runtime.timers.after(retryMs, () => {
@@ -176,12 +176,12 @@ export class NimbusDaemon {
 
   /** Copies the other nimbuses' blobs while this one does not lead. */
   #startWatching(): void {
-    if (!this.#stopped && this.#parts.leader.term === null) this.#sync.start();
+    if (!this.#stopped && this.#context.leader.term === null) this.#sync.start();
   }
 
   async #cleanInbox(): Promise<void> {
     try {
-      await this.#parts.inbox.clean(this.#parts.settings.inboxExpirationMs);
+      await this.#context.inbox.clean(this.#context.settings.inboxExpirationMs);
     } catch (error) {
       this.#runtime.log.warn(`Could not clean the inbox: ${getErrorMessage(error)}`);
     }
@@ -189,7 +189,7 @@ export class NimbusDaemon {
 
   #waitForConnectionFailure(): Promise<never> {
     return new Promise((_, reject) => {
-      this.#parts.state.onConnection((connection) => {
+      this.#context.state.onConnection((connection) => {
         this.#runtime.log.info(`Zookeeper connection state has changed to ${connection}`);
         if (connection === "failed") reject(zooKeeperRefusedError(this.#servers));
       });
@@ -199,9 +199,9 @@ export class NimbusDaemon {
   /** Calls that wait for ZooKeeper end when the connection closes, so they are awaited after that. */
   async #close(): Promise<void> {
     this.#push.stop();
-    const parts = [this.#parts.leader, this.#sync, this.#blobService, this.#parts.inbox];
+    const parts = [this.#context.leader, this.#sync, this.#blobService, this.#context.inbox];
     const stopped = Promise.allSettled(parts.map((part) => part.stop()));
-    await this.#parts.state.close();
+    await this.#context.state.close();
     await stopped;
     this.#runtime.log.info("Shut down master");
   }

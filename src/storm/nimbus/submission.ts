@@ -57,14 +57,14 @@ export interface SubmitRequest {
 const replicationPollMs = 250;
 
 export class Submissions {
-  readonly #parts: SubmissionContext;
+  readonly #context: SubmissionContext;
   /** The names of the topologies that are being submitted. */
   readonly #names = new Set<string>();
   readonly #ids = new Set<string>();
   #count = 0;
 
-  constructor(parts: SubmissionContext) {
-    this.#parts = parts;
+  constructor(context: SubmissionContext) {
+    this.#context = context;
   }
 
   /** The ids of topologies that are being submitted. */
@@ -77,7 +77,7 @@ export class Submissions {
    * a corrected submit, or another topology, can name it again.
    */
   async submit(request: SubmitRequest): Promise<void> {
-    const { conf, leader } = this.#parts;
+    const { conf, leader } = this.#context;
     const { name } = request;
     const term = await leader.require();
     validateName(name);
@@ -85,9 +85,9 @@ export class Submissions {
     const isJava = isJavaTopology(request.topology);
     const submittedConf = validateConfText(request.jsonConf, isJava);
     validateTopology(request.topology, { ...conf.values, ...submittedConf }, conf);
-    validateBlobs(submittedConf, this.#parts.blobs);
-    if (isJava) validateStormVersion(request.topology, this.#parts.stormVersion);
-    const noJava = isJava ? explainNoJava(await this.#parts.state.getSupervisorInfos()) : null;
+    validateBlobs(submittedConf, this.#context.blobs);
+    if (isJava) validateStormVersion(request.topology, this.#context.stormVersion);
+    const noJava = isJava ? explainNoJava(await this.#context.state.getSupervisorInfos()) : null;
     if (noJava !== null)
       throw invalidTopologyError(`Java topologies need a node with Java 17 or later, and there is none (${noJava})`);
     if (this.#names.has(name)) throw alreadyAliveError(name, "it is being submitted at this moment");
@@ -97,28 +97,28 @@ export class Submissions {
     } finally {
       this.#names.delete(name);
     }
-    this.#parts.submitted();
+    this.#context.submitted();
   }
 
   /** Throws AlreadyAliveException. */
   async assertFree(name: string): Promise<void> {
-    const id = await findTopology(this.#parts.state, name);
+    const id = await findTopology(this.#context.state, name);
     if (id === null) return;
-    const base = await this.#parts.state.getStormBase(id);
+    const base = await this.#context.state.getStormBase(id);
     const waitSecs = base?.topology_action_options?.kill_options?.wait_secs ?? 0;
     const killed = `it is being killed and will be gone within ${waitSecs} s; submit it then`;
     throw alreadyAliveError(name, base?.status === "KILLED" ? killed : "kill it first, or submit with another name");
   }
 
   async #start(request: SubmitRequest, submittedConf: ConfObject, term: Term): Promise<void> {
-    const { runtime, conf, actions } = this.#parts;
+    const { runtime, conf, actions } = this.#context;
     const { name } = request;
     const second = Math.floor(runtime.clock.nowMs() / 1000);
     const id = await this.#findFreeId(name, second);
-    const submission = { id, name, owner: this.#parts.user, conf: submittedConf, topology: request.topology };
+    const submission = { id, name, owner: this.#context.user, conf: submittedConf, topology: request.topology };
     const topologyConf = normalizeConf(conf, submission);
     const merged: ConfObject = { ...conf.values, ...topologyConf };
-    const topology = normalizeTopology(merged, request.topology, this.#parts.stormVersion);
+    const topology = normalizeTopology(merged, request.topology, this.#context.stormVersion);
     runtime.log.info(`Received topology submission for ${name} with conf ${writeJson(redactConf(submittedConf))}`);
     let known = false;
     this.#ids.add(id);
@@ -146,13 +146,13 @@ export class Submissions {
   /** A cleanup removes later what cannot be removed now. */
   async #discard(id: string, term: Term): Promise<void> {
     for (const key of Object.values(getTopologyBlobKeys(id))) {
-      await this.#parts.blobs.delete(key, term.writes).catch(() => undefined);
+      await this.#context.blobs.delete(key, term.writes).catch(() => undefined);
     }
   }
 
   /** The counter in ids starts again with each leader, so the id may be taken already. */
   async #findFreeId(name: string, second: number): Promise<string> {
-    const { blobs, state } = this.#parts;
+    const { blobs, state } = this.#context;
     const known = new Set([...blobs.topologyIds, ...(await state.listIdsWithData())]);
     for (;;) {
       const id = `${name}-${++this.#count}-${second}`;
@@ -161,7 +161,7 @@ export class Submissions {
   }
 
   async #storeCode(id: string, location: string, conf: ConfObject, topology: StormTopology, term: Term): Promise<void> {
-    const { blobs, inbox, store, runtime } = this.#parts;
+    const { blobs, inbox, store, runtime } = this.#context;
     runtime.log.info(`uploadedJar ${location} for ${id}`);
     const { jar } = getTopologyBlobKeys(id);
     const draft = await blobs.create(jar, defaultBlobMeta);
@@ -179,19 +179,19 @@ export class Submissions {
 
   /** Waits until enough nimbuses have the code, or for as long as the topology allows. */
   async #awaitReplication(id: string, conf: ConfObject, term: Term): Promise<void> {
-    const { runtime, blobs } = this.#parts;
-    const wanted = getConfNumber(conf, "topology.min.replication.count", 1);
+    const { runtime, blobs } = this.#context;
+    const required = getConfNumber(conf, "topology.min.replication.count", 1);
     const waitSecs = getConfNumber(conf, "topology.max.replication.wait.time.sec", 60);
     const sinceMs = runtime.clock.monotonicMs();
     const keys = Object.values(getTopologyBlobKeys(id));
     for (;;) {
       const counts = await Promise.all(keys.map((key) => blobs.countReplicas(key)));
       const reached = Math.min(...counts);
-      if (reached >= wanted) return;
-      if (term.over.aborted) await this.#parts.leader.require();
+      if (reached >= required) return;
+      if (term.over.aborted) await this.#context.leader.require();
       if (waitSecs >= 0 && runtime.clock.monotonicMs() - sinceMs >= waitSecs * 1000) {
         runtime.log.info(
-          `desired replication count of ${wanted} not achieved for ${id} but we have hit the max wait time ${waitSecs} ` +
+          `desired replication count of ${required} not achieved for ${id} but we have hit the max wait time ${waitSecs} ` +
             `so moving on with ${reached}`,
         );
         return;
@@ -213,7 +213,7 @@ export class Submissions {
       num_workers: getConfNumber(conf, "topology.workers", 1),
       component_executors: startExecutors(conf, topology),
       launch_time_secs: second,
-      owner: this.#parts.user,
+      owner: this.#context.user,
       principal: "",
       component_debug: new Map(),
       ...(typeof version === "string" ? { topology_version: version } : {}),

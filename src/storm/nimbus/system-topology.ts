@@ -85,13 +85,13 @@ export function computeExecutors(
   counts: ReadonlyMap<string, number>,
   components: ReadonlyMap<number, string>,
 ): Executor[] {
-  const tasksOf = new Map<string, number[]>();
+  const tasksByComponent = new Map<string, number[]>();
   for (const [task, id] of components) {
-    const tasks = tasksOf.get(id);
-    if (tasks === undefined) tasksOf.set(id, [task]);
+    const tasks = tasksByComponent.get(id);
+    if (tasks === undefined) tasksByComponent.set(id, [task]);
     else tasks.push(task);
   }
-  return [...tasksOf].flatMap(([id, tasks]) =>
+  return [...tasksByComponent].flatMap(([id, tasks]) =>
     partitionFixed(tasks, counts.get(id) ?? 0).map((part): Executor => [part[0] ?? 0, part.at(-1) ?? 0]),
   );
 }

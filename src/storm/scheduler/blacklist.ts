@@ -88,11 +88,11 @@ export class BlacklistScheduler<Result = Schedule> implements Scheduler<Result> 
 export function nextBlacklist(rules: BlacklistRules, before: Blacklist, snapshot: ClusterSnapshot): Blacklist {
   const cluster = buildCluster({ ...snapshot, blacklistedHosts: new Set() }, 0);
   const here = new Map<string, Ports>();
-  const hostOf = new Map<string, string>();
+  const hostById = new Map<string, string>();
   for (const { id, supervisor, ports } of cluster.nodes) {
     if (supervisor === undefined) continue;
     here.set(id, new Set(ports));
-    hostOf.set(id, supervisor.host);
+    hostById.set(id, supervisor.host);
   }
   const known = new Map(before.known);
   const window = [...before.window, findMissing(rules, known, here)].slice(-rules.windowRounds);
@@ -100,10 +100,10 @@ export function nextBlacklist(rules: BlacklistRules, before: Blacklist, snapshot
   for (const [id, rounds] of before.avoided) if (rounds > 1) avoided.set(id, rounds - 1);
   for (const [id, count] of countFailures(window))
     if (count >= rules.toleranceCount && !avoided.has(id)) avoided.set(id, rules.resumeRounds);
-  const greylisted = selectToRelease(cluster, [...avoided.keys()].sort(), hostOf);
+  const greylisted = selectToRelease(cluster, [...avoided.keys()].sort(), hostById);
   for (const id of greylisted) avoided.delete(id);
   forgetTheGone(rules, known, window);
-  const hosts = new Set([...avoided.keys()].flatMap((id) => hostOf.get(id) ?? []));
+  const hosts = new Set([...avoided.keys()].flatMap((id) => hostById.get(id) ?? []));
   return { known, window, avoided, hosts, greylisted };
 }
 
@@ -136,14 +136,14 @@ function countFailures(window: Blacklist["window"]): Map<string, number> {
 function selectToRelease(
   cluster: Cluster,
   avoided: readonly string[],
-  hostOf: ReadonlyMap<string, string>,
+  hostById: ReadonlyMap<string, string>,
 ): Set<string> {
   const released = new Set<string>();
   let short = 0;
   for (const topology of cluster.topologies)
     if (cluster.needsScheduling(topology)) short += topology.details.numWorkers - cluster.getWorkers(topology).length;
   for (const node of cluster.nodes) if (!avoided.includes(node.id)) short -= node.free.length;
-  const present = avoided.filter((id) => hostOf.has(id));
+  const present = avoided.filter((id) => hostById.has(id));
   for (const topology of cluster.topologies) {
     // Free slots do not help a topology that cannot run on their nodes.
     if (topology.details.closedNodes === undefined || cluster.listUnassigned(topology).length === 0) continue;
@@ -151,9 +151,9 @@ function selectToRelease(
     if (cluster.countFreeSlots(usable.filter(({ id }) => !avoided.includes(id))) > 0) continue;
     for (const { id } of usable) if (present.includes(id)) released.add(id);
   }
-  for (const host of [...new Set(present.map((id) => hostOf.get(id) ?? ""))].sort()) {
+  for (const host of [...new Set(present.map((id) => hostById.get(id) ?? ""))].sort()) {
     if (short <= 0) break;
-    for (const id of present.filter((one) => hostOf.get(one) === host)) {
+    for (const id of present.filter((one) => hostById.get(one) === host)) {
       released.add(id);
       short -= cluster.getNode(id).free.length;
     }

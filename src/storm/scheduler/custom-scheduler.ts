@@ -54,8 +54,8 @@ export async function scheduleByFunction(
   }
   applyOutput(cluster, response.answer as SchedulerOutput);
   const lacks = cluster.topologies.flatMap((topology) => {
-    const [got, wanted] = [cluster.getWorkers(topology).length, topology.usefulWorkers];
-    return got < wanted ? [[topology.id, `The scheduler gave it ${got} of ${wanted} slots`] as const] : [];
+    const [got, desired] = [cluster.getWorkers(topology).length, topology.usefulWorkers];
+    return got < desired ? [[topology.id, `The scheduler gave it ${got} of ${desired} slots`] as const] : [];
   });
   return { ...buildSchedule(cluster, new Map(lacks)), fault };
 }

@@ -34,13 +34,13 @@ const normalName: Readonly<Record<string, string>> = {
 
 /** Returns what one executor of this component asks for: the component's own values, or else the topology's. */
 export function readRequest(component: Pick<ComponentDetails, "id" | "conf">, topologyConf: Conf): Request {
-  const wanted = normalizeResources(topologyConf["topology.component.resources.map"]);
-  for (const [key, name] of getSystemKeys(component.id)) put(wanted, name, topologyConf[key]);
-  for (const [key, name] of componentKeys) if (!wanted.has(name)) put(wanted, name, topologyConf[key]);
-  for (const [key, name] of componentKeys) put(wanted, name, component.conf[key]);
+  const requested = normalizeResources(topologyConf["topology.component.resources.map"]);
+  for (const [key, name] of getSystemKeys(component.id)) put(requested, name, topologyConf[key]);
+  for (const [key, name] of componentKeys) if (!requested.has(name)) put(requested, name, topologyConf[key]);
+  for (const [key, name] of componentKeys) put(requested, name, component.conf[key]);
   for (const [name, amount] of normalizeResources(component.conf["topology.component.resources.map"]))
-    wanted.set(name, amount);
-  const { onHeap, offHeap, cpu, generic } = split(wanted);
+    requested.set(name, amount);
+  const { onHeap, offHeap, cpu, generic } = split(requested);
   return { onHeap, offHeap, cpu, generic };
 }
 

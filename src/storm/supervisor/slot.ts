@@ -68,7 +68,7 @@ const stepsMax = 10;
 export class Slot {
   readonly port: number;
   desired: LocalAssignment | null = null;
-  readonly #parts: SlotContext;
+  readonly #context: SlotContext;
   #state: SlotState = { name: "EMPTY" };
   #failures = 0;
   /** The failures belong to this topology. Another one starts at once in the same slot. */
@@ -86,9 +86,9 @@ export class Slot {
   #again = false;
   #stopped = false;
 
-  constructor(port: number, parts: SlotContext) {
+  constructor(port: number, context: SlotContext) {
     this.port = port;
-    this.#parts = parts;
+    this.#context = context;
   }
 
   get state(): SlotState {
@@ -105,17 +105,17 @@ export class Slot {
    * so the supervisor sends them.
    */
   get isRestarting(): boolean {
-    const { clock, times } = this.#parts;
+    const { clock, times } = this.#context;
     const lastSeenMs = this.#seen?.atMs ?? Number.NEGATIVE_INFINITY;
     return this.#state.name === "WAITING_FOR_WORKER_START" && clock.monotonicMs() - lastSeenMs < times.startTimeoutMs;
   }
 
   /** Takes over a worker of the supervisor's previous process, with the assignment that it was launched with. */
   adopt(workerId: string, assignment: LocalAssignment): void {
-    const sinceMs = this.#parts.clock.monotonicMs();
+    const sinceMs = this.#context.clock.monotonicMs();
     this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     this.#launched = null;
-    this.#generation = this.#parts.code.getGeneration(assignment.topology_id);
+    this.#generation = this.#context.code.getGeneration(assignment.topology_id);
   }
 
   /** Takes steps until nothing is left to do now. A call while it works makes it check once more. */
@@ -139,10 +139,10 @@ export class Slot {
       try {
         await this.#stepOnce();
       } catch (error) {
-        this.#parts.onError(error);
+        this.#context.onError(error);
         // The Runtime has logged the shortage once for all slots.
         if (toShortageError(error) !== null) return;
-        this.#parts.runtime.log.error(`Error when processing the slot ${this.port}: ${getErrorMessage(error)}`, {
+        this.#context.runtime.log.error(`Error when processing the slot ${this.port}: ${getErrorMessage(error)}`, {
           error,
         });
       }
@@ -152,12 +152,13 @@ export class Slot {
   async #stepOnce(): Promise<void> {
     const facts = await this.#gatherFacts();
     const before = this.#state;
-    const { times, files } = this.#parts;
+    const { times, files } = this.#context;
     const isLate = "forced" in before && facts.alive && facts.nowMs - before.sinceMs >= times.shutdownMs;
     const shutdownMs = times.shutdownMs + (isLate ? await files.readGraceMs(before.worker.workerId) : 0);
     const { state, actions } = nextStep(before, facts, { ...times, shutdownMs });
     this.#state = state;
-    if (state.name !== before.name) this.#parts.runtime.log.info(`SLOT ${this.port}: ${before.name} -> ${state.name}`);
+    if (state.name !== before.name)
+      this.#context.runtime.log.info(`SLOT ${this.port}: ${before.name} -> ${state.name}`);
     if (state.name === "RUNNING" && facts.nowMs - state.worker.sinceMs > provenMs) this.#failures = 0;
     for (const action of actions) {
       this.#count(before, action);
@@ -169,12 +170,12 @@ export class Slot {
   }
 
   async #reportHang({ workerId, assignment }: SlotWorker): Promise<void> {
-    const report = await this.#parts.files.takeHang(workerId);
-    if (report !== null) this.#parts.reportError(assignment.topology_id, this.port, report);
+    const report = await this.#context.files.takeHang(workerId);
+    if (report !== null) this.#context.reportError(assignment.topology_id, this.port, report);
   }
 
   #count({ name }: SlotState, action: SlotAction): void {
-    const { counts } = this.#parts;
+    const { counts } = this.#context;
     const isKilled = name === "KILL" || name === "KILL_AND_RELAUNCH";
     if (action.do === "terminate") counts.recordKill(action.reason);
     else if (action.do === "kill") counts.forceKilled++;
@@ -184,7 +185,7 @@ export class Slot {
   }
 
   async #gatherFacts(): Promise<SlotFacts> {
-    const { clock, code, files } = this.#parts;
+    const { clock, code, files } = this.#context;
     const nowMs = clock.monotonicMs();
     const { worker, desired } = this;
     const beat = worker === null ? null : await files.readHeartbeat(worker.workerId);
@@ -205,7 +206,7 @@ export class Slot {
   /** A topology may allow a longer silence, but no shorter one. Source: Slot.getHbTimeoutMs of Storm 2.8. */
   async #readTimeoutMs({ workerId, assignment }: SlotWorker): Promise<number> {
     if (this.#timeout?.workerId === workerId) return this.#timeout.ms;
-    const { runtime, code, workerTimeoutMs } = this.#parts;
+    const { runtime, code, workerTimeoutMs } = this.#context;
     const conf = await readTopologyConf(runtime, code.getDirectory(assignment.topology_id));
     const own = Number(conf["topology.worker.timeout.secs"] ?? 0) * 1000;
     this.#timeout = { workerId, ms: Math.max(workerTimeoutMs, Number.isFinite(own) ? own : 0) };
@@ -231,18 +232,18 @@ export class Slot {
   }
 
   async #readCpuMs(workerId: string): Promise<number | null> {
-    const [found] = await this.#parts.files.listRunning(workerId);
-    return found === undefined || found.isComponent ? null : this.#parts.runtime.processes.getCpuMs(found.pid);
+    const [found] = await this.#context.files.listRunning(workerId);
+    return found === undefined || found.isComponent ? null : this.#context.runtime.processes.getCpuMs(found.pid);
   }
 
   async #isAlive({ workerId, sinceMs }: SlotWorker, nowMs: number): Promise<boolean> {
     if (this.#launched !== null) return !this.#launched.ended;
-    if ((await this.#parts.files.listRunning(workerId))[0]?.isComponent === false) return true;
-    return nowMs - sinceMs < numberWithinMs && !(await this.#parts.files.hasRecord(workerId));
+    if ((await this.#context.files.listRunning(workerId))[0]?.isComponent === false) return true;
+    return nowMs - sinceMs < numberWithinMs && !(await this.#context.files.hasRecord(workerId));
   }
 
   async #perform(action: SlotAction): Promise<void> {
-    const { runtime, launcher } = this.#parts;
+    const { runtime, launcher } = this.#context;
     switch (action.do) {
       case "fetch code":
         return this.#fetch(action.assignment.topology_id);
@@ -256,7 +257,7 @@ export class Slot {
         return launcher.kill(action.worker.workerId);
       case "bury":
         if (action.failed) this.#recordFailure(action.worker.assignment.topology_id);
-        this.#parts.ended(action.worker.assignment.topology_id, this.port);
+        this.#context.ended(action.worker.assignment.topology_id, this.port);
         // A worker that hangs for too long writes its report, and ends itself.
         if (this.#seen?.cpuMs != null || action.failed) await this.#reportHang(action.worker);
         await launcher.cleanUp(action.worker.workerId);
@@ -268,7 +269,7 @@ export class Slot {
   }
 
   async #launch(assignment: LocalAssignment): Promise<void> {
-    const { runtime, clock, code, launcher } = this.#parts;
+    const { runtime, clock, code, launcher } = this.#context;
     this.#generation = code.getGeneration(assignment.topology_id);
     this.#timeout = null;
     try {
@@ -277,21 +278,21 @@ export class Slot {
         assignment,
         code.getDirectory(assignment.topology_id),
       );
-      this.#parts.counts.launched++;
+      this.#context.counts.launched++;
       const launched = { ended: false };
       this.#launched = launched;
       ended
         .then((error) => {
           launched.ended = true;
           if (error !== null)
-            this.#parts.reportError(assignment.topology_id, this.port, { componentId: "__system", error });
+            this.#context.reportError(assignment.topology_id, this.port, { componentId: "__system", error });
           return this.step();
         })
         .catch(() => {});
       const sinceMs = clock.monotonicMs();
       this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     } catch (error) {
-      this.#parts.onError(error);
+      this.#context.onError(error);
       this.#recordFailure(assignment.topology_id);
       runtime.log.error(`SLOT ${this.port}: could not launch a worker: ${getErrorMessage(error)}`, { error });
     }
@@ -299,11 +300,11 @@ export class Slot {
 
   /** Downloads while the slot takes further steps: it may get another topology meanwhile. */
   async #fetch(topologyId: string): Promise<void> {
-    const { runtime, code } = this.#parts;
+    const { runtime, code } = this.#context;
     code
       .fetch(topologyId)
       .catch((error: unknown) => {
-        this.#parts.onError(error);
+        this.#context.onError(error);
         this.#recordFailure(topologyId);
         runtime.log.warn(downloadFailure(topologyId, error));
       })
@@ -316,6 +317,6 @@ export class Slot {
     this.#failedTopology = topologyId;
     const delayMs = backoffMs[Math.min(this.#failures, backoffMs.length - 1)] as number;
     this.#failures++;
-    this.#notBeforeMs = this.#parts.clock.monotonicMs() + delayMs;
+    this.#notBeforeMs = this.#context.clock.monotonicMs() + delayMs;
   }
 }

@@ -35,7 +35,7 @@ import { Slot, type SlotContext } from "./slot.ts";
 import { SlotCounts } from "./slot-counts.ts";
 import { loadSupervisorId, requireUniqueId } from "./supervisor-id.ts";
 import type { FileTools } from "./topology-blobs.ts";
-import { WorkerBeats } from "./worker-beats.ts";
+import { WorkerHeartbeats } from "./worker-beats.ts";
 import { WorkerFiles } from "./worker-files.ts";
 import { WorkerLauncher } from "./worker-launcher.ts";
 
@@ -84,7 +84,7 @@ class SupervisorDaemon implements RunningDaemon {
   readonly #localState: LocalState;
   readonly #state: ClusterState;
   readonly #nimbus: NimbusClient;
-  readonly #beats: WorkerBeats;
+  readonly #beats: WorkerHeartbeats;
   readonly #code: CodeStore;
   readonly #files: WorkerFiles;
   readonly #health: NodeHealth;
@@ -121,7 +121,7 @@ class SupervisorDaemon implements RunningDaemon {
     this.#nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
     this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
     this.#files = new WorkerFiles(runtime, localDir);
-    this.#beats = new WorkerBeats(runtime, conf, this.#files);
+    this.#beats = new WorkerHeartbeats(runtime, conf, this.#files);
     this.#health = new NodeHealth(runtime, this.#settings, () => this.#onHealthChange());
     this.#state = openClusterState(runtime, getZooKeeperSettings(conf));
   }
@@ -172,7 +172,7 @@ class SupervisorDaemon implements RunningDaemon {
       state: this.#state,
     });
     this.#javaRoutes = new JavaRoutes({ runtime: this.#runtime, code: this.#code, launcher });
-    const parts: SlotContext = {
+    const context: SlotContext = {
       runtime: this.#runtime,
       clock: new RunningClock(this.#runtime.clock, this.#settings.monitorMs),
       code: this.#code,
@@ -191,21 +191,21 @@ class SupervisorDaemon implements RunningDaemon {
         void this.#state.reportError(topologyId, componentId, info).catch(() => {});
       },
     };
-    for (const port of slotPorts) this.#slots.set(port, new Slot(port, parts));
+    for (const port of slotPorts) this.#slots.set(port, new Slot(port, context));
     const saved = await this.#localState.get(assignmentsKey, LSSupervisorAssignments);
     for (const [port, assignment] of saved?.assignments ?? []) {
       const slot = this.#slots.get(port);
       if (slot !== undefined && this.#settings.enabled) slot.desired = assignment;
     }
-    for (const [workerId, port] of await launcher.open()) await this.#adopt(workerId, port, parts);
+    for (const [workerId, port] of await launcher.open()) await this.#adopt(workerId, port, context);
   }
 
-  async #adopt(workerId: string, port: number, parts: SlotContext): Promise<void> {
+  async #adopt(workerId: string, port: number, context: SlotContext): Promise<void> {
     const beat = await this.#files.readHeartbeat(workerId);
     // A worker on a port that is no slot any more must still be ended.
-    const slot = this.#slots.get(port) ?? new Slot(port, parts);
+    const slot = this.#slots.get(port) ?? new Slot(port, context);
     this.#slots.set(port, slot);
-    if (slot.worker !== null) return parts.launcher.kill(workerId);
+    if (slot.worker !== null) return context.launcher.kill(workerId);
     // A worker that has not reached ZooKeeper yet does not know its executors.
     const isKnown = beat !== null && beat.executors.length > 0;
     const assignment = isKnown
@@ -294,15 +294,15 @@ class SupervisorDaemon implements RunningDaemon {
 
   async #onAssignments(assignments: ReadonlyMap<string, Assignment>): Promise<void> {
     this.#assignments = assignments;
-    const wanted =
+    const desired =
       this.#settings.enabled && this.#health.passesScripts ? computeAssignedSlots(this.#id, assignments) : new Map();
     let changed = false;
     for (const [port, slot] of this.#slots) {
-      const next = wanted.get(port) ?? null;
+      const next = desired.get(port) ?? null;
       changed ||= JSON.stringify(next) !== JSON.stringify(slot.desired);
       slot.desired = next;
     }
-    if (changed) await this.#localState.put(assignmentsKey, LSSupervisorAssignments, { assignments: wanted });
+    if (changed) await this.#localState.put(assignmentsKey, LSSupervisorAssignments, { assignments: desired });
     this.#stepAll();
   }
 

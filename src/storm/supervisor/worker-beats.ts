@@ -11,7 +11,7 @@ import type { WorkerFiles } from "./worker-files.ts";
 /** A heartbeat comes every second, so one without an answer must not hold up the next ones for long. */
 const responseTimeoutMs = 5000;
 
-export class WorkerBeats {
+export class WorkerHeartbeats {
   readonly #runtime: Runtime;
   /** Heartbeats have their own connection, which is closed when one gets no answer. */
   readonly #nimbus: NimbusClient;

@@ -184,6 +184,6 @@ export class WorkerLauncher {
 }
 
 function buildEnvironment(topologyConf: Readonly<Record<string, unknown>>): Record<string, string> {
-  const wanted = (topologyConf["topology.environment"] ?? {}) as Readonly<Record<string, unknown>>;
-  return Object.fromEntries(Object.entries(wanted).map(([name, value]) => [name, String(value)]));
+  const variables = (topologyConf["topology.environment"] ?? {}) as Readonly<Record<string, unknown>>;
+  return Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, String(value)]));
 }

@@ -93,8 +93,8 @@ function foldBytes(bytes: Uint8Array): number {
   return hash;
 }
 
-function foldSum<T>(items: Iterable<T>, hashOf: (item: T) => number): number {
+function foldSum<T>(items: Iterable<T>, getHash: (item: T) => number): number {
   let hash = 0;
-  for (const item of items) hash = (hash + hashOf(item)) | 0;
+  for (const item of items) hash = (hash + getHash(item)) | 0;
   return hash;
 }

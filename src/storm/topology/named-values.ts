@@ -115,21 +115,21 @@ export abstract class NamedValues {
     return fields.names.map((field) => this.getValueByField(field));
   }
 
-  private noFieldError(wanted: string): StormLabError {
+  private noFieldError(expected: string): StormLabError {
     return new StormLabError({
       code: "SL-TUPLE-FIELD",
-      what: `${this.describe()} has no ${wanted}`,
+      what: `${this.describe()} has no ${expected}`,
       why: `it has these fields: ${this.getFields().names.join(", ") || "none"}`,
       hint: "correct the field's name or index",
       exitCode: exitCodes.refused,
     });
   }
 
-  private wrongTypeError(where: string, wanted: string, got: unknown): StormLabError {
+  private wrongTypeError(where: string, expected: string, got: unknown): StormLabError {
     const kind = got === null ? "null" : Array.isArray(got) ? "a list" : `of type ${typeof got}`;
     return new StormLabError({
       code: "SL-TUPLE-TYPE",
-      what: `${where} of ${this.describe()} is ${kind}, not ${wanted}`,
+      what: `${where} of ${this.describe()} is ${kind}, not ${expected}`,
       why: "a typed getter returns only values of its type",
       hint: "use getValue, or emit the value in the type that is read",
       exitCode: exitCodes.refused,

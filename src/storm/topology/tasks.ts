@@ -6,9 +6,9 @@ import type { Conf } from "./config.ts";
 
 /** `conf` is the topology's conf, overridden by the component's. `hint` is the number of executors at the start. */
 export function countTasks(hint: number, conf: Conf): number {
-  const wanted = (conf["topology.tasks"] as number | null | undefined) ?? hint;
-  const max = (conf["topology.max.task.parallelism"] as number | null | undefined) ?? wanted;
-  return Math.min(wanted, max);
+  const requested = (conf["topology.tasks"] as number | null | undefined) ?? hint;
+  const max = (conf["topology.max.task.parallelism"] as number | null | undefined) ?? requested;
+  return Math.min(requested, max);
 }
 
 /** The larger parts come first. There are never more parts than items, since every executor needs a task. */

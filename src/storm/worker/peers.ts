@@ -115,7 +115,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     this.#bridged?.endpoint?.flush();
   }
 
-  loadOf = (taskId: number): number => (this.#isHeld(taskId) ? 1 : 0);
+  getLoad = (taskId: number): number => (this.#isHeld(taskId) ? 1 : 0);
 
   onTuple({ targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values }: AddressedTuple): void {
     const info = this.#plan.streams[stream];

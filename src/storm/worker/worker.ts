@@ -213,10 +213,10 @@ export class Worker {
   }
 
   /** Sets the share of each component's emits that is sampled, in percent. */
-  setDebug(percentOf: (componentId: string) => number): void {
-    this.runner.setDebug(percentOf);
+  setDebug(getPercent: (componentId: string) => number): void {
+    this.runner.setDebug(getPercent);
     this.#threads?.update({
-      debug: new Map([...this.#options.plan.components.keys()].map((id) => [id, percentOf(id)])),
+      debug: new Map([...this.#options.plan.components.keys()].map((id) => [id, getPercent(id)])),
     });
   }
 

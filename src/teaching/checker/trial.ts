@@ -67,7 +67,7 @@ const stackLinesMax = 3;
 export class Trial {
   readonly #part: Part;
   readonly #file: string;
-  readonly #linesOf: StackLineFinder;
+  readonly #findStackLines: StackLineFinder;
   readonly #onRun: () => void;
   /** The present run. */
   #processes: readonly string[] = [];
@@ -76,10 +76,10 @@ export class Trial {
   #tries = 0;
 
   /** `file`: the name of the student's file. `onRun` is called before each run. */
-  constructor(part: Part, file = part.file, linesOf: StackLineFinder = () => [], onRun: () => void = () => {}) {
+  constructor(part: Part, file = part.file, findStackLines: StackLineFinder = () => [], onRun: () => void = () => {}) {
     this.#part = part;
     this.#file = file;
-    this.#linesOf = linesOf;
+    this.#findStackLines = findStackLines;
     this.#onRun = onRun;
   }
 
@@ -195,7 +195,7 @@ export class Trial {
   }
 
   #describeLocation(thrown: unknown): Text {
-    const [line, ...callers] = [...new Set(this.#linesOf(thrown))].slice(0, stackLinesMax);
+    const [line, ...callers] = [...new Set(this.#findStackLines(thrown))].slice(0, stackLinesMax);
     const file = this.#file;
     if (line === undefined) return { en: file, zh: `${file} 里` };
     const [en, zh] = [`${file}, line ${line}`, `${file} 第 ${line} 行`];
@@ -206,7 +206,7 @@ export class Trial {
   #createLoadViolation(thrown: unknown): Violation {
     if (!isStormLabError(thrown)) return this.#toViolation("throws", thrown);
     if (thrown.trace.length > 0) return this.#toViolation("throws", thrown.cause);
-    const { what, hint } = thrown.words;
+    const { what, hint } = thrown.messages;
     const describe = (language: keyof Text, stop: string) =>
       escapeControls(
         `${localize(language, what).replace(/^\/.*?\/(?=[^/]+\.[jt]s\b)/, "")}${stop}${localize(language, hint)}`,

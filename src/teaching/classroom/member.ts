@@ -101,9 +101,9 @@ export class ClassMember implements AsyncDisposable {
   /** A student who was in the class before gets the same row again. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
   static async join(
     context: MemberContext,
-    wanted: Pick<Membership, "meeting" | "name" | "takesFaults">,
+    requested: Pick<Membership, "meeting" | "name" | "takesFaults">,
   ): Promise<ClassMember> {
-    const { meeting, name, takesFaults } = wanted;
+    const { meeting, name, takesFaults } = requested;
     const identity = await loadIdentity(context);
     const member = new ClassMember(context, { meeting, name, takesFaults, ...identity, note: 0 });
     const reply = await member.#request({ ask: "join", name, takesFaults }, joinMs);
@@ -118,7 +118,7 @@ export class ClassMember implements AsyncDisposable {
     if (reply.why !== "unknown") throw refusedError(reply.why, name);
     // The teacher has removed this student's row, so joining begins a new one.
     await context.runtime.fs.remove(context.folder);
-    return ClassMember.join(context, wanted);
+    return ClassMember.join(context, requested);
   }
 
   get membership(): Membership {

@@ -9,8 +9,8 @@ import { ClassMember, type MemberContext } from "./member.ts";
 
 /** Throws SL-CLASS-NONE. */
 export async function openServedClass(runtime: Runtime, folder: string): Promise<ClassStore> {
-  const book = await ClassStore.open(runtime, folder);
-  if (book !== null) return book;
+  const store = await ClassStore.open(runtime, folder);
+  if (store !== null) return store;
   throw noClassError({ en: "no class was served on this machine", zh: "本机没有开放过课堂" }, "storm-lab class serve");
 }
 

@@ -52,16 +52,16 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
   if (former?.isServed === true) throw isServed(former);
   const isNew = former === null || options.startNew;
   if (isNew) await archiveFormerClass(runtime, folder);
-  const book = isNew ? await ClassStore.create(runtime, folder, options.port ?? usualPort) : former;
+  const store = isNew ? await ClassStore.create(runtime, folder, options.port ?? usualPort) : former;
   const served = new AbortController();
   using _watching = { [Symbol.dispose]: () => served.abort() };
-  const link = await listen(runtime, book, address ?? "0.0.0.0", options.port, {
-    onJoin: ({ name }) => options.onJoin(name, book.students.length),
+  const link = await listen(runtime, store, address ?? "0.0.0.0", options.port, {
+    onJoin: ({ name }) => options.onJoin(name, store.students.length),
     perAddress,
     whileServed: served.signal,
   });
   try {
-    const { port } = book.facts;
+    const { port } = store.facts;
     const { pid } = runtime.processes;
     for (let announced = ""; !signal.aborted; await pause(runtime.timers, addressesEveryMs, signal)) {
       const hosts = address === null ? listReachableAddresses(options.networkInterfaces()) : [address];
@@ -70,8 +70,8 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
       if (first === announced) continue;
       announced = first;
       const isAlone = address === null && isLoopback(hosts[0] ?? "");
-      const hasMoved = book.students.length > 0 && !book.facts.words.includes(first);
-      await book.keep({ words: joinCodes, server: `${pid} ${runtime.processes.getIdentity(pid)}` });
+      const hasMoved = store.students.length > 0 && !store.facts.words.includes(first);
+      await store.keep({ words: joinCodes, server: `${pid} ${runtime.processes.getIdentity(pid)}` });
       options.onOpen({ joinCodes, port, isAlone, hasMoved });
     }
   } finally {
@@ -88,8 +88,8 @@ export async function forgetClasses(
   folder: string,
   confirm: (folders: readonly string[]) => Promise<void>,
 ): Promise<string[]> {
-  const book = await ClassStore.open(runtime, folder);
-  if (book?.isServed === true) throw isServed(book);
+  const store = await ClassStore.open(runtime, folder);
+  if (store?.isServed === true) throw isServed(store);
   const [parent, prefix] = [dirname(folder), basename(folder)];
   const folders = (await listFolderIfExists(runtime.fs, parent))
     .filter((name) => name === prefix || name.startsWith(`${prefix}-until-`))
@@ -104,15 +104,15 @@ async function listen(
   runtime: Runtime,
   store: ClassStore,
   host: string,
-  wanted: number | null,
+  requestedPort: number | null,
   answering: ClassHandlerOptions,
 ): Promise<ReplyLink> {
   const bind = (port: number): Promise<ReplyLink> =>
     runtime.links.reply(`tcp://${host}:${port}`, createClassHandler(runtime, store, answering), messageBytes);
-  const port = wanted ?? store.facts.port;
+  const port = requestedPort ?? store.facts.port;
   const link = await bind(port).catch((error: unknown) => {
     if (!(error instanceof NetError)) throw error;
-    const isFree = error.code === "EADDRINUSE" && wanted === null && store.students.length === 0;
+    const isFree = error.code === "EADDRINUSE" && requestedPort === null && store.students.length === 0;
     if (isFree) return bind(0);
     throw listenError(host, port, error);
   });

@@ -18,17 +18,17 @@ const head = [
   "last_seen",
 ];
 
-/** Has a line for each student, and columns for each lab that somebody has begun. `nameOf` returns the student's name on the board. */
+/** Has a line for each student, and columns for each lab that somebody has begun. `getName` returns the student's name on the board. */
 export function formatResultsCsv(
   students: readonly Student[],
   labs: readonly BoardLab[],
-  nameOf: (student: Student) => string,
+  getName: (student: Student) => string,
 ): string {
   const begun = labs.filter(({ id }) => students.some(({ progress }) => progress.labs.has(id)));
   const getTitles = ({ number, steps }: BoardLab) =>
     [`steps_done_of_${steps.length}`, "minutes", "hints", "solutions_shown"].map((title) => `lab${number}_${title}`);
   const rows = students.map((student) => [
-    nameOf(student),
+    getName(student),
     ...begun.flatMap(({ id }): (string | number)[] => {
       if (!student.progress.labs.has(id)) return ["", "", "", ""];
       const steps = [...(student.progress.labs.get(id)?.steps.values() ?? [])];
@@ -49,7 +49,7 @@ export function formatResultsCsv(
 export function formatStepsCsv(
   students: readonly Student[],
   labs: readonly BoardLab[],
-  nameOf: (student: Student) => string,
+  getName: (student: Student) => string,
 ): string {
   const rows = students.flatMap((student) =>
     labs.flatMap((lab) =>
@@ -60,7 +60,7 @@ export function formatStepsCsv(
         const seconds = doneMs === null ? "" : Math.round((doneMs - begunMs) / 1000);
         const times = [begunMs, doneMs].map((ms) => (ms === null ? "" : new Date(ms).toISOString()));
         const rest = [checks, hints, solutionShown ? "yes" : "no", prediction ?? "", reality ?? "", seen ?? ""];
-        return [[nameOf(student), lab.id, id, title, ...times, seconds, ...rest]];
+        return [[getName(student), lab.id, id, title, ...times, seconds, ...rest]];
       }),
     ),
   );

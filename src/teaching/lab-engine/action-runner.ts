@@ -141,10 +141,10 @@ export class ActionRunner implements AsyncDisposable {
   }
 
   /** Returns false when it takes longer. */
-  async #withTimeout(limitMs: number, wanted: Promise<boolean>): Promise<boolean> {
+  async #withTimeout(limitMs: number, promise: Promise<boolean>): Promise<boolean> {
     const isOver = new AbortController();
     const tooLong = pause(this.#context.runtime.timers, limitMs, isOver.signal).then(() => false);
-    const came = await Promise.race([wanted, tooLong]);
+    const came = await Promise.race([promise, tooLong]);
     isOver.abort();
     return came;
   }

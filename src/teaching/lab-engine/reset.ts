@@ -38,14 +38,14 @@ export interface ResetResult {
 export async function resetLab(runtime: Runtime, session: LabSession, options: ResetOptions): Promise<ResetResult> {
   const { lab, progress } = session;
   const { folder = "", move = 0 } = progress ?? {};
-  const isWhole = options.scope === "lab";
+  const isFullReset = options.scope === "lab";
   const healed = await healCluster(lab, options.openCluster);
-  const killed = isWhole ? await killOwn(lab, options.openCluster) : [];
-  const schedulerRemoved = isWhole && (await removeScheduler(runtime, lab, folder, options));
+  const killed = isFullReset ? await killOwn(lab, options.openCluster) : [];
+  const schedulerRemoved = isFullReset && (await removeScheduler(runtime, lab, folder, options));
   const files = await readLabFiles(runtime, options.root, lab, "starter", move);
-  const added = isWhole ? await clearFolder(runtime, files, folder) : [];
+  const added = isFullReset ? await clearFolder(runtime, files, folder) : [];
   const kept = [...added, ...(await installFiles(runtime, files, folder))];
-  if (isWhole) await session.resetLab();
+  if (isFullReset) await session.resetLab();
   else await session.resetStep();
   return { healed, killed, schedulerRemoved, kept };
 }

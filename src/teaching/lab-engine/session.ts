@@ -177,15 +177,15 @@ function withError(evidence: Evidence, error: string | null): Evidence {
 }
 
 /** The cluster could not be asked; the error says why. */
-function toErrorEvidence({ needs }: Lab, { code, message, words, hint }: StormLabError): Evidence {
+function toErrorEvidence({ needs }: Lab, { code, message, messages, hint }: StormLabError): Evidence {
   const expected =
     needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
   const seen =
     code === "SL-UI-AWAY"
       ? {
           en: `${message}; is the cluster restarting?`,
-          zh: `集群没有应答，可能正在重启（${localize("zh", words.what)}）`,
+          zh: `集群没有应答，可能正在重启（${localize("zh", messages.what)}）`,
         }
-      : { en: message, zh: localize("zh", words.what) };
+      : { en: message, zh: localize("zh", messages.what) };
   return { met: false, expected, seen, where: hint };
 }

@@ -63,7 +63,7 @@ export async function requireCapacity(lab: ClusterLab, cluster: LabCluster): Pro
 }
 
 function clusterTooSmallError(
-  { needs: wanted, number }: ClusterLab,
+  { needs, number }: ClusterLab,
   name: string,
   supervisors: number,
   slots: number,
@@ -71,7 +71,7 @@ function clusterTooSmallError(
   return new StormLabError({
     code: "SL-LAB-NEEDS",
     what:
-      `lab ${number} needs ${wanted.supervisors} supervisors and ${wanted.freeSlots} free slots, ` +
+      `lab ${number} needs ${needs.supervisors} supervisors and ${needs.freeSlots} free slots, ` +
       `but the cluster ${name} has ${supervisors} and ${slots}`,
     why: "other topologies have the slots, or supervisors are down",
     hint: `storm-lab scale supervisor=+1 --cluster ${name}   makes room; or: storm-lab lab start ${number} --cluster another`,

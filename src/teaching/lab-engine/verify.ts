@@ -130,7 +130,7 @@ async function runStage(
   step: LabStep,
   given: () => Promise<CheckContext>,
   name: StageReport["stage"],
-  wanted: (evidence: Evidence) => boolean,
+  isExpected: (evidence: Evidence) => boolean,
   limitMs = stageTimeoutMs,
 ): Promise<boolean> {
   const { clock, timers } = runtime;
@@ -138,7 +138,7 @@ async function runStage(
   let metPolls = 0;
   for (;;) {
     const evidence = await runCheck(step, given);
-    const ok = wanted(evidence);
+    const ok = isExpected(evidence);
     metPolls = evidence.met ? metPolls + 1 : 0;
     const isOver = ok || metPolls > metPollsMax || interrupted.aborted || clock.monotonicMs() >= deadlineMs;
     if (isOver) {

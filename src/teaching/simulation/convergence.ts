@@ -44,15 +44,15 @@ function findUnassigned({ tracker }: Observer): string | null {
 
 /** Finds a topology whose workers do not match its assignment, or whose tuples do not flow. */
 function findWorkerMismatch(cluster: SimulatedCluster, { tracker, acked }: Observer): string | null {
-  const wanted = new Set<string>();
+  const expected = new Set<string>();
   for (const [id, assignment] of tracker.assignments)
     for (const slot of listSlots(assignment)) {
       const at = slot.lastIndexOf(":");
-      wanted.add(`${id} on ${tracker.getHost(slot.slice(0, at))}${slot.slice(at)}`);
+      expected.add(`${id} on ${tracker.getHost(slot.slice(0, at))}${slot.slice(at)}`);
     }
   const running = new Set(cluster.workers.map(({ topologyId, host, port }) => `${topologyId} on ${host}:${port}`));
-  for (const each of wanted) if (!running.has(each)) return `no worker runs ${each}`;
-  for (const each of running) if (!wanted.has(each)) return `a worker runs ${each} and is not assigned`;
+  for (const each of expected) if (!running.has(each)) return `no worker runs ${each}`;
+  for (const each of running) if (!expected.has(each)) return `a worker runs ${each} and is not assigned`;
   for (const id of tracker.topologies.keys()) if (!acked.has(id)) return `no sentence of ${id} was acked`;
   return null;
 }

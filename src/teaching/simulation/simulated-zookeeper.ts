@@ -8,7 +8,7 @@ export interface SimulatedZooKeeperOptions {
   /** The servers' tickTime. Sessions last 2 to 20 ticks. Default 200. */
   readonly tickMs?: number;
   /** Replaces the runtime that a server gets from its host. */
-  readonly runtimeOf?: (runtime: Runtime, host: string) => Runtime;
+  readonly wrapRuntime?: (runtime: Runtime, host: string) => Runtime;
 }
 
 interface Member {
@@ -28,12 +28,12 @@ export class SimulatedZooKeeper {
   readonly hosts: readonly string[];
   readonly #members: readonly Member[];
   readonly #tickMs: number;
-  readonly #runtimeOf: (runtime: Runtime, host: string) => Runtime;
+  readonly #wrapRuntime: (runtime: Runtime, host: string) => Runtime;
 
   constructor(world: SimulatedWorld, options: SimulatedZooKeeperOptions = {}) {
     this.world = world;
     this.#tickMs = options.tickMs ?? 200;
-    this.#runtimeOf = options.runtimeOf ?? ((runtime) => runtime);
+    this.#wrapRuntime = options.wrapRuntime ?? ((runtime) => runtime);
     this.hosts = Array.from({ length: options.size ?? 1 }, (_, index) => `zk${index + 1}`);
     this.#members = this.hosts.map((host) => ({ host, process: null, running: null }));
     this.servers = this.hosts.map((host) => `${host}:${clientPort}`).join(",");
@@ -78,7 +78,7 @@ export class SimulatedZooKeeper {
     member.process = this.world.start({
       host,
       name: host,
-      program: (runtime) => this.#serve(this.#runtimeOf(runtime, host), member),
+      program: (runtime) => this.#serve(this.#wrapRuntime(runtime, host), member),
     });
   }
 

@@ -19,7 +19,7 @@ export interface StateListener {
 const root = "/storm";
 /** Only the leading nimbus may write these. */
 const fenced = ["storms", "assignments"] as const;
-const counterOf = 2 ** 32;
+const zxidsPerEpoch = 2 ** 32;
 
 export class StateTracker {
   readonly topologies = new Map<string, StormBase>();
@@ -57,7 +57,7 @@ export class StateTracker {
 
   #take(proposal: Proposal): void {
     const { zxid, clientId } = proposal.header;
-    const isNext = zxid === this.#lastZxid + 1 || zxid % counterOf === 1;
+    const isNext = zxid === this.#lastZxid + 1 || zxid % zxidsPerEpoch === 1;
     if (!isNext && this.#lastZxid > 0)
       this.#listener.onViolation(`transactions before ${zxid.toString(16)} were not seen`);
     this.#lastZxid = zxid;

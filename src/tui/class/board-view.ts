@@ -20,14 +20,14 @@ const marks: Readonly<Record<StepState, readonly [mark: string, style: Style]>> 
 export interface BoardViewContext {
   readonly t: BoardTranslator;
   /** Returns the name of a student on the board. */
-  readonly nameOf: (row: BoardRow) => string;
+  readonly getName: (row: BoardRow) => string;
   /** The word by which students join the class. */
   readonly joinCode: string;
 }
 
 export function buildBoardView(
   { lab, rows, histogram, medianMs }: Board,
-  { t, nameOf, joinCode }: BoardViewContext,
+  { t, getName, joinCode }: BoardViewContext,
 ): View {
   return {
     crumbs: [t("class"), `${lab.number} ${lab.title}`],
@@ -47,13 +47,13 @@ export function buildBoardView(
         medianMs.map((ms) => (ms === null ? "" : ms < minuteMs ? "<1" : String(Math.round(ms / minuteMs)))),
       ),
     ],
-    rows: rows.map((row) => buildStudentRow(row, { t, nameOf, joinCode })),
+    rows: rows.map((row) => buildStudentRow(row, { t, getName, joinCode })),
     empty: t("nobody", { word: joinCode }),
   };
 }
 
 /** Shows a student's work step by step, with the evidence of the last check. */
-export function buildStudentView({ lab }: Board, row: BoardRow, { t, nameOf }: BoardViewContext): View {
+export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName }: BoardViewContext): View {
   const progress = row.student.progress.labs.get(lab.id);
   const rows = lab.steps.map(({ id, title }, index): Row => {
     const step = progress?.steps.get(id);
@@ -73,7 +73,7 @@ export function buildStudentView({ lab }: Board, row: BoardRow, { t, nameOf }: B
     };
   });
   return {
-    crumbs: [t("class"), `${lab.number} ${lab.title}`, nameOf(row)],
+    crumbs: [t("class"), `${lab.number} ${lab.title}`, getName(row)],
     top: progress === undefined ? [[span(` ${t("notBegun")}`, "dim")], []] : [],
     columns: [
       { title: t("step") },
@@ -95,7 +95,7 @@ export function renderCounts({ rows, stuck, finished }: Board, t: BoardTranslato
   return counts;
 }
 
-function buildStudentRow(row: BoardRow, { t, nameOf }: BoardViewContext): Row {
+function buildStudentRow(row: BoardRow, { t, getName }: BoardViewContext): Row {
   const { student, cells, atStepMs, isFinished, isStuck, broken, concern } = row;
   const checked = t.language === "zh" ? row.seenZh : row.seen;
   const seen = broken === null ? checked : `${t("breaks", { promise: broken })} ${checked}`;
@@ -105,7 +105,7 @@ function buildStudentRow(row: BoardRow, { t, nameOf }: BoardViewContext): Row {
   return {
     target: { to: "student", id: student.id },
     cells: [
-      cell(nameOf(row), isStuck ? "bold" : student.hasLeft ? "dim" : "plain"),
+      cell(getName(row), isStuck ? "bold" : student.hasLeft ? "dim" : "plain"),
       ...cells.map((each) => cell(...marks[each])),
       cell(atStepMs === null ? "" : formatMinutes(atStepMs, t), isStuck ? "bad" : "plain"),
       cell(state, student.hasLeft || isFinished ? "dim" : concern === null ? "plain" : "warn"),

@@ -18,7 +18,7 @@ export function buildClassViews(snapshot: ClassSnapshot | null, t: BoardTranslat
   }
   const state = createBoardState({ lab: null, order: "stuck", isAnonymous: false });
   const board = computeBoard(snapshot, state);
-  const names = { t, nameOf: createNameFormatter(snapshot, state, t), joinCode: snapshot.joinCode };
+  const names = { t, getName: createNameFormatter(snapshot, state, t), joinCode: snapshot.joinCode };
   const students = board.rows.map((row) => [row.student.id, buildStudentView(board, row, names)] as const);
   return { board: buildBoardView(board, names), students: new Map(students) };
 }

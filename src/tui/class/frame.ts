@@ -32,7 +32,7 @@ export function renderBoardFrame(
   const width = Math.max(20, size.columns);
   const height = Math.max(1, size.rows - reservedRows);
   const board = computeBoard(snapshot, state);
-  const names = { t, nameOf: createNameFormatter(snapshot, state, t), joinCode: snapshot.joinCode };
+  const names = { t, getName: createNameFormatter(snapshot, state, t), joinCode: snapshot.joinCode };
   const chosen = getSelectedIndex(board, state);
   const row = state.isOpen ? board.rows[chosen] : undefined;
   const view = row === undefined ? buildBoardView(board, names) : buildStudentView(board, row, names);
@@ -68,7 +68,7 @@ export function renderBoardLines(
   const board = computeBoard(snapshot, state);
   const view = buildBoardView(board, {
     t,
-    nameOf: createNameFormatter(snapshot, state, t),
+    getName: createNameFormatter(snapshot, state, t),
     joinCode: snapshot.joinCode,
   });
   const lines = renderView(view, { chosen: 0 }, columns, board.rows.length + reservedRows);

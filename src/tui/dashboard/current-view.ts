@@ -22,8 +22,8 @@ export function buildCurrentView(model: ClusterModel, state: UiState, t: Dashboa
 }
 
 export function matchesFilter({ cells }: Row, filter: string): boolean {
-  const wanted = filter.toLowerCase();
-  return wanted === "" || cells.some(({ text }) => text.toLowerCase().includes(wanted));
+  const requested = filter.toLowerCase();
+  return requested === "" || cells.some(({ text }) => text.toLowerCase().includes(requested));
 }
 
 /**
@@ -31,8 +31,8 @@ export function matchesFilter({ cells }: Row, filter: string): boolean {
  * first.
  */
 export function getSelectedRowIndex(view: View, state: UiState): number {
-  const wanted = state.rows[state.view] ?? view.proposed ?? (view.isTail === true ? view.rows.length - 1 : 0);
-  return Math.max(0, Math.min(wanted, view.rows.length - 1));
+  const requested = state.rows[state.view] ?? view.proposed ?? (view.isTail === true ? view.rows.length - 1 : 0);
+  return Math.max(0, Math.min(requested, view.rows.length - 1));
 }
 
 /** Returns the chosen row and the sorted column, for the table. */

@@ -15,7 +15,7 @@ export interface LabSource {
   readonly labs: readonly Lab[];
   loadText(lab: Lab): Promise<LabText>;
   /** Reads the student's progress. */
-  read(): Promise<{ readonly current: LabSession | null; readonly sessionOf: (lab: Lab) => LabSession }>;
+  read(): Promise<{ readonly current: LabSession | null; readonly getSession: (lab: Lab) => LabSession }>;
 }
 
 export interface LabSnapshot {
@@ -72,9 +72,9 @@ export function createLabPoller(source: LabSource, language: Language): () => Pr
     return newest?.of === id && (session.isWatched || newest.evidence.met) ? newest.evidence : null;
   };
   return async () => {
-    const { current, sessionOf } = await source.read();
+    const { current, getSession } = await source.read();
     const labs = source.labs.map(async (lab) => {
-      const { isFinished, progress } = sessionOf(lab);
+      const { isFinished, progress } = getSession(lab);
       const state = isFinished ? ("finished" as const) : progress === null ? ("new" as const) : ("working" as const);
       return { number: lab.number, title: (await source.loadText(lab)).title, minutes: lab.minutes, state };
     });

@@ -30,9 +30,9 @@ export function moveSelection(state: UiState, key: string, around: KeyContext): 
   return step === undefined ? null : selectRow(state, around, chosen + step);
 }
 
-export function selectRow(state: UiState, { model, t }: KeyContext, wanted: number): UiState {
+export function selectRow(state: UiState, { model, t }: KeyContext, requested: number): UiState {
   const view = buildCurrentView(model, state, t);
-  const row = Math.max(0, Math.min(wanted, view.rows.length - 1));
+  const row = Math.max(0, Math.min(requested, view.rows.length - 1));
   const { [state.view]: _, ...others } = state.rows;
   // At the end of a view that grows, the newest row stays chosen.
   return {

@@ -27,7 +27,7 @@ export async function checkProgram(context: ProvisionContext, language: Language
     return null;
   } catch (error) {
     if (!isStormLabError(error)) throw error;
-    return `${localize(language, error.words.what)}: ${localize(language, error.words.hint)}`;
+    return `${localize(language, error.messages.what)}: ${localize(language, error.messages.hint)}`;
   }
 }
 
@@ -46,11 +46,11 @@ export async function checkAnswer(
   const busy = await findBusyPort(context, toClusterSpec(answers));
   if (busy === null) return null;
   const { port, use, daemon, holder } = busy;
-  const wanted = { port, use, daemon };
-  if (holder === null) return t("portBusy", wanted);
-  if ("cluster" in holder) return t("portBusyBy", { ...wanted, cluster: holder.cluster, holder: holder.daemon });
+  const values = { port, use, daemon };
+  if (holder === null) return t("portBusy", values);
+  if ("cluster" in holder) return t("portBusyBy", { ...values, cluster: holder.cluster, holder: holder.daemon });
   const command = escapeControls(holder.command.slice(0, commandMax));
-  return t("portBusyByOther", { ...wanted, pid: holder.pid, command });
+  return t("portBusyByOther", { ...values, pid: holder.pid, command });
 }
 
 async function checkHostPorts(
@@ -70,10 +70,10 @@ async function checkHostPorts(
     const [taken] = isStormLabError(found) ? [] : found.takenPorts;
     if (taken === undefined) continue;
     const { port, use, holder } = taken;
-    const wanted = { port, use, daemon: node };
-    if (holder === null) return t("portBusy", wanted);
+    const values = { port, use, daemon: node };
+    if (holder === null) return t("portBusy", values);
     return t("portBusyByOther", {
-      ...wanted,
+      ...values,
       pid: holder.pid,
       command: escapeControls(holder.command.slice(0, commandMax)),
     });

@@ -27,18 +27,18 @@ export interface Draft {
   /** The answers that Enter takes. */
   readonly start: Answers;
   /** Returns the text of cluster.yaml. */
-  readonly fileOf: (answers: Answers) => string;
-  readonly specOf: (answers: Answers) => ClusterSpec;
+  readonly toFileText: (answers: Answers) => string;
+  readonly toSpec: (answers: Answers) => ClusterSpec;
   /** Returns the command that makes the same file without questions. */
-  readonly commandOf: (answers: Answers) => readonly string[];
+  readonly toCommand: (answers: Answers) => readonly string[];
 }
 
 export const newDraft: Draft = {
   file: null,
   start: defaultAnswers,
-  fileOf: toClusterFileText,
-  specOf: toClusterSpec,
-  commandOf: toCommandLine,
+  toFileText: toClusterFileText,
+  toSpec: toClusterSpec,
+  toCommand: toCommandLine,
 };
 
 /** Makes a draft for an existing file. */
@@ -51,7 +51,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
   return {
     file,
     start,
-    fileOf: (answers) => {
+    toFileText: (answers) => {
       const written = listChangedKeys(answers).reduce((before, key) => {
         const edited = editClusterFile(
           before,
@@ -69,7 +69,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
       return isSame ? written : editClusterFile(written, yamlPaths.supervisors, answers.supervisors);
     },
     // The file keeps its values for other targets.
-    specOf: (answers) => ({
+    toSpec: (answers) => ({
       ...toClusterSpec(answers),
       storm,
       containers,
@@ -82,7 +82,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
       hosts: isRelevant("hosts", answers) ? resolveHosts(answers, spec) : spec.hosts,
       home: isRelevant("home", answers) ? answers.home : spec.home,
     }),
-    commandOf: (answers) => [
+    toCommand: (answers) => [
       ...["storm-lab", "init", "--edit", "--yes"],
       ...(file === "cluster.yaml" ? [] : ["--file", file]),
       ...toFlags(answers, start),
@@ -108,7 +108,7 @@ function resolveHosts(answers: Answers, { hosts }: ClusterSpec): ClusterSpec["ho
 }
 
 /** Checks whether each answer can be changed alone. YAML can tie values together (`&`, `*`, `<<`). */
-export async function canEditInPlace({ start, fileOf: write, specOf: meant }: Draft): Promise<boolean> {
+export async function canEditInPlace({ start, toFileText: write, toSpec: meant }: Draft): Promise<boolean> {
   const others: Omit<Answers, "ending"> = {
     target: start.target === "processes" ? "containers" : "processes",
     engine: start.engine === "storm-lab" ? "apache-storm" : "storm-lab",

@@ -131,8 +131,10 @@ export class HostLogins implements AsyncDisposable {
     return answer;
   }
 
-  #toFailure({ words }: StormLabError): ConnectResult {
-    const [what, why, hint] = [words.what, words.why, words.hint].map((text) => localize(this.#options.language, text));
+  #toFailure({ messages }: StormLabError): ConnectResult {
+    const [what, why, hint] = [messages.what, messages.why, messages.hint].map((text) =>
+      localize(this.#options.language, text),
+    );
     return { fault: this.#t("hostFault", { what: what ?? "", why: why ?? "", hint: hint ?? "" }) };
   }
 

@@ -140,7 +140,7 @@ async function ask(
     signal: ended.signal,
     clearPromptOnDone: true,
   });
-  const asked = module([question] as unknown as Question);
+  const pending = module([question] as unknown as Question);
   keys.feed(
     input,
     (end) => {
@@ -150,7 +150,7 @@ async function ask(
     kind,
   );
   try {
-    const { answer } = (await asked) as { answer?: unknown };
+    const { answer } = (await pending) as { answer?: unknown };
     return { kind: "answer", text: String(answer) };
   } catch (error) {
     if (how === null) throw error;

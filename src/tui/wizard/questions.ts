@@ -34,7 +34,7 @@ export interface Question {
   readonly choices: (surroundings: MachineState, answers: Answers, t: WizardTranslator) => readonly Choice[];
   /** True: the person may also type a text that is not among the choices. */
   readonly open: boolean;
-  readonly textOf: (answers: Answers) => string;
+  readonly getText: (answers: Answers) => string;
   readonly read: (text: string, answers: Answers, t: WizardTranslator) => Answers | AnswerProblem;
 }
 
@@ -73,7 +73,7 @@ const targetQuestion: Question = {
     { text: "containers", label: t("targetContainers"), note: programFault ?? t("targetContainersNote") },
   ],
   open: false,
-  textOf: ({ target }) => target,
+  getText: ({ target }) => target,
   read: (text, answers, t) =>
     text === "processes" || text === "ssh" || text === "containers"
       ? mergeAnswers(answers, { target: text })
@@ -87,7 +87,7 @@ const hostsQuestion: Question = {
   yamlKeys: ["hosts"],
   choices: () => [],
   open: true,
-  textOf: ({ hosts }) => hosts,
+  getText: ({ hosts }) => hosts,
   read: (text, answers, t) => {
     const hosts = parseHosts(text);
     if (hosts === null || hosts.length === 0) return { fault: t("hostsFault") };
@@ -110,7 +110,7 @@ const homeQuestion: Question = {
       note: t("homeNote"),
     })),
   open: true,
-  textOf: ({ home }) => home,
+  getText: ({ home }) => home,
   read: (text, answers, t) => (homePattern.test(text) ? { ...answers, home: text } : { fault: t("homeFault") }),
 };
 
@@ -120,7 +120,7 @@ const nameQuestion: Question = {
   yamlKeys: ["name"],
   choices: () => [],
   open: true,
-  textOf: ({ name }) => name,
+  getText: ({ name }) => name,
   read: (text, answers, t) => (namePattern.test(text) ? { ...answers, name: text } : { fault: t("nameFault") }),
 };
 
@@ -138,7 +138,7 @@ const sizesQuestion: Question = {
         : [{ text, label: formatSizesLabel(sized, t), note: formatFootprint(sized, t) }];
     }),
   open: true,
-  textOf: formatSizes,
+  getText: formatSizes,
   read: (text, answers, t) => {
     const sized = withSizes(text, answers);
     if (sized === null) return { fault: t("sizesFault") };
@@ -163,7 +163,7 @@ const paceQuestion: Question = {
     { text: "storm", label: t("paceStorm"), note: t("paceStormNote") },
   ],
   open: false,
-  textOf: ({ pace }) => pace,
+  getText: ({ pace }) => pace,
   read: (text, answers, t) =>
     text === "classroom" || text === "storm" ? { ...answers, pace: text } : { fault: t("choiceFault", { text }) },
 };
@@ -185,7 +185,7 @@ const portsQuestion: Question = {
         ]),
   ],
   open: true,
-  textOf: ({ ports }) => String(ports),
+  getText: ({ ports }) => String(ports),
   read: (text, answers, t) => {
     if (text === "classic") return { ...answers, ports: "classic" };
     const first = /^\d{1,5}$/.test(text) ? Number(text) : 0;
@@ -213,7 +213,7 @@ const extrasQuestion: Question = {
       note: formatFootprint({ ...answers, ...counts }, t),
     })),
   open: false,
-  textOf: ({ drpc, ui }) => [...(drpc > 0 ? ["drpc"] : []), ...(ui > 0 ? ["ui"] : [])].join(" ") || "none",
+  getText: ({ drpc, ui }) => [...(drpc > 0 ? ["drpc"] : []), ...(ui > 0 ? ["ui"] : [])].join(" ") || "none",
   read: (text, answers, t) => {
     const counts = Object.hasOwn(extras, text) ? extras[text] : undefined;
     return counts === undefined ? { fault: t("choiceFault", { text }) } : { ...answers, ...counts };
@@ -238,7 +238,7 @@ const finalActionQuestion: Question = {
     { text: "print", label: t("endingPrint"), note: t("endingPrintNote") },
   ],
   open: false,
-  textOf: ({ ending }) => ending,
+  getText: ({ ending }) => ending,
   read: (text, answers, t) =>
     text === "up" || text === "save" || text === "print"
       ? { ...answers, ending: text }
@@ -266,8 +266,8 @@ export function getQuestion(key: QuestionKey): Question {
 export function formatAnswer(key: QuestionKey, answers: Answers, t: WizardTranslator): string {
   if (key === "target") return t(targetLabels[answers.target]);
   if (key === "sizes") return formatSizesLabel(answers, t);
-  if (key === "extras") return t(extrasLabels[extrasQuestion.textOf(answers)] ?? "extrasNone");
-  return getQuestion(key).textOf(answers);
+  if (key === "extras") return t(extrasLabels[extrasQuestion.getText(answers)] ?? "extrasNone");
+  return getQuestion(key).getText(answers);
 }
 
 const targetLabels = { processes: "targetProcesses", ssh: "targetSsh", containers: "targetContainers" } as const;
@@ -300,7 +300,7 @@ function isInRange(value: number, [from, to]: readonly [number, number]): boolea
 }
 
 /** Returns the wanted name, or a similar one that no cluster has. */
-export function findFreeName(taken: readonly string[], wanted: string): string {
-  const numbered = Array.from({ length: taken.length }, (_, index) => `${wanted}-${index + 2}`);
-  return [wanted, ...numbered].find((name) => !taken.includes(name)) ?? wanted;
+export function findFreeName(taken: readonly string[], preferred: string): string {
+  const numbered = Array.from({ length: taken.length }, (_, index) => `${preferred}-${index + 2}`);
+  return [preferred, ...numbered].find((name) => !taken.includes(name)) ?? preferred;
 }

@@ -89,7 +89,7 @@ class Wizard implements AsyncDisposable {
     this.#surroundings = { freeBlock: null, classicFault: null, programFault: null, homes: [], clusterExists };
     this.#heading = { title: this.#title(), answered: [] };
     this.#subPrompt = new SubPrompt(keys, screen, t, () => ({ ...this.#heading, answers: this.#flow.answers }));
-    const known = draft.specOf(draft.start).hosts;
+    const known = draft.toSpec(draft.start).hosts;
     this.#logins = new HostLogins({ context, localUser, language, known }, this.#subPrompt, t);
   }
 
@@ -225,7 +225,7 @@ class Wizard implements AsyncDisposable {
     const flow = this.#flow;
     const screen = this.#screen;
     const more = question.open ? [{ text: other, label: t("other"), note: "" }] : [];
-    const current = question.textOf(flow.answers);
+    const current = question.getText(flow.answers);
     return choose(this.#keys, screen.getPromptStyle(), {
       message: t(`${question.key}Ask`),
       choices: [...choices, ...more],
@@ -249,11 +249,11 @@ class Wizard implements AsyncDisposable {
     const flow = this.#flow;
     return promptText(this.#keys, this.#screen.getPromptStyle(), {
       message,
-      current: this.#typed ?? question.textOf(flow.answers),
+      current: this.#typed ?? question.getText(flow.answers),
       mend: this.#typed !== null,
       tip: t("keysText"),
       lead: (typed) => {
-        const sized = this.#preview(question, typed === "" ? question.textOf(flow.answers) : typed);
+        const sized = this.#preview(question, typed === "" ? question.getText(flow.answers) : typed);
         return question.key === "sizes" ? `[${formatShortFootprint(sized, t)}] ` : "";
       },
     });
@@ -299,6 +299,6 @@ class Wizard implements AsyncDisposable {
 
   #listAnswered(): SavedAnswers {
     const { answers, asked, at } = this.#flow;
-    return asked.slice(0, at).map((key) => [key, getQuestion(key).textOf(answers)]);
+    return asked.slice(0, at).map((key) => [key, getQuestion(key).getText(answers)]);
   }
 }

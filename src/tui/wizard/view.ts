@@ -32,7 +32,7 @@ export function renderPaneLines(
     ...wrapText(formatFootprint(answers, t), width).map(toUnmarkedLine),
     toUnmarkedLine(""),
     toUnmarkedLine(t("sameAs")),
-    ...wrapText(draft.commandOf(answers).join(" "), width - 2).map((text) => toUnmarkedLine(`  ${text}`)),
+    ...wrapText(draft.toCommand(answers).join(" "), width - 2).map((text) => toUnmarkedLine(`  ${text}`)),
   ].map((line) => ({ ...line, text: truncateLine(line.text, width) }));
 }
 
@@ -64,7 +64,7 @@ export function changeLines(
   const yamlText = yaml.filter((line) => line !== "").join("   ");
   return [
     ...(yamlText === "" ? [] : wrapText(yamlText, width)),
-    ...wrapText(`${t("sameAs")}  ${draft.commandOf(answers).join(" ")}`, width),
+    ...wrapText(`${t("sameAs")}  ${draft.toCommand(answers).join(" ")}`, width),
   ];
 }
 
@@ -109,6 +109,6 @@ const planRowsMax = 9;
 
 /** Leaves out comments and lines that never change. */
 function renderYamlLines(draft: Draft, answers: Answers): string[] {
-  const lines = draft.fileOf(answers).split("\n");
+  const lines = draft.toFileText(answers).split("\n");
   return lines.filter((line) => line.trim() !== "" && !/^\s*#|^target: processes$|^storm: \{\}$/.test(line));
 }

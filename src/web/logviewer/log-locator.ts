@@ -87,9 +87,9 @@ export class LogLocator {
   }
 
   /** Returns the names in a folder, or only the wanted one. Returns none when the folder is missing. */
-  async #list(folder: string, wanted?: string): Promise<string[]> {
+  async #list(folder: string, onlyName?: string): Promise<string[]> {
     const names = await this.#runtime.fs.list(folder).catch((): string[] => []);
-    return wanted === undefined ? names : names.filter((name) => name === wanted);
+    return onlyName === undefined ? names : names.filter((name) => name === onlyName);
   }
 
   /** Returns null when nothing is there, or when the real path lies elsewhere. */

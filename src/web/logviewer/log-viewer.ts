@@ -15,7 +15,7 @@ export interface LogViewerOptions {
   /** Returns the current folders. */
   readonly folders: () => Promise<LogFolders>;
   /** Returns the URL of the page that shows these bytes of a log in the middle. */
-  readonly urlOf: (location: { readonly host: string; readonly name: string; readonly isDaemon: boolean }) => string;
+  readonly getUrl: (location: { readonly host: string; readonly name: string; readonly isDaemon: boolean }) => string;
 }
 
 type Query = ReadonlyMap<string, string>;
@@ -107,12 +107,12 @@ export class LogViewer {
       // Storm refuses the very end, too. A client that follows a log asks for it.
       if (wantedStart !== null && wantedStart > size) throw new BadQueryError("Cannot start past the end of the file");
       const { start, text } = await readPage(log, wantedStart, length);
-      const wanted = query.get("grep") ?? "";
+      const searchString = query.get("grep") ?? "";
       return {
         status: 200,
         contentType: "text/plain;charset=utf-8",
         headers: { "X-Log-Start": `${start}`, "X-Log-Size": `${size}` },
-        body: wanted === "" ? text : grep(text, wanted),
+        body: searchString === "" ? text : grep(text, searchString),
       };
     });
   }
@@ -152,14 +152,14 @@ export class LogViewer {
 
   async #search(query: Query): Promise<LogResponse> {
     const isDaemon = query.get("is-daemon") === "yes";
-    const wanted = parseSearchString(query);
+    const searchString = parseSearchString(query);
     const from = parseInteger(query, "start-byte-offset", describeBadSearchParam) ?? 0;
     const count = parseMatchCount(query, usualMatches);
     return this.#with(query, isDaemon, async (log, { host }) => {
       if (from > log.size) throw new BadQueryError("Cannot search past the end of the file");
-      const found = await searchLog(log, wanted, { from, count });
+      const found = await searchLog(log, searchString, { from, count });
       return toJsonResponse(
-        this.#toSearchResponse(found, { host, name: query.get("file") ?? "", isDaemon }, wanted, from),
+        this.#toSearchResponse(found, { host, name: query.get("file") ?? "", isDaemon }, searchString, from),
       );
     });
   }
@@ -167,7 +167,7 @@ export class LogViewer {
   /** Searches the newest logs of each worker first. `search-archived`: also rotated ones. */
   async #deepSearch(topologyId: string, query: Query): Promise<LogResponse> {
     if ((query.get("search-string") ?? "") === "") return toJsonResponse([]);
-    const wanted = parseSearchString(query);
+    const searchString = parseSearchString(query);
     const count = parseMatchCount(query, 1);
     const isOne = !["*", ""].includes(query.get("port") ?? "");
     const port = isOne ? `${parseInteger(query, "port")}` : undefined;
@@ -179,13 +179,13 @@ export class LogViewer {
     const fileOffset = archived && isOne ? (parseInteger(query, "start-file-offset") ?? 0) : 0;
     const from = isOne ? (parseInteger(query, "start-byte-offset") ?? 0) : 0;
     const found = [];
-    for (const each of workers) found.push(await this.#searchWorker(each, wanted, { count, fileOffset, from }));
+    for (const each of workers) found.push(await this.#searchWorker(each, searchString, { count, fileOffset, from }));
     return toJsonResponse(isOne ? (found[0] ?? []) : found);
   }
 
   async #searchWorker(
     logs: readonly LogFile[],
-    wanted: string,
+    searchString: string,
     { count, fileOffset, from }: { readonly count: number; readonly fileOffset: number; readonly from: number },
   ) {
     const matches = [];
@@ -193,26 +193,26 @@ export class LogViewer {
     let offset = fileOffset;
     for (const log of logs.slice(fileOffset)) {
       const start = offset === fileOffset ? from : 0;
-      const found = await this.#searchLog(log, wanted, start, left);
+      const found = await this.#searchLog(log, searchString, start, left);
       if (found !== null && found.matches.length > 0) matches.push(found);
       left -= found?.matches.length ?? 0;
       if (left <= 0) break;
       offset++;
     }
-    return { fileOffset: offset, searchString: wanted, matches };
+    return { fileOffset: offset, searchString: searchString, matches };
   }
 
   /** Returns null when the log is gone or unreadable, so that the others are still searched. */
-  async #searchLog({ host, name }: LogFile, wanted: string, from: number, count: number) {
+  async #searchLog({ host, name }: LogFile, searchString: string, from: number, count: number) {
     const location = await this.#locator.find(name, false, host);
     if (location === null) return null;
     try {
       await using log = await openLog(this.#runtime.fs, location.path);
       if (from > log.size) return null;
-      const found = await searchLog(log, wanted, { from, count });
+      const found = await searchLog(log, searchString, { from, count });
       const port = name.split("/")[1] ?? "";
       return {
-        ...this.#toSearchResponse(found, { host, name, isDaemon: false }, wanted, from),
+        ...this.#toSearchResponse(found, { host, name, isDaemon: false }, searchString, from),
         fileName: name,
         port,
         host,
@@ -229,7 +229,7 @@ export class LogViewer {
     searchString: string,
     startByteOffset: number,
   ) {
-    const url = this.#options.urlOf(location);
+    const url = this.#options.getUrl(location);
     const getCentredUrl = (at: number) => `${url}&start=${Math.max(0, at - pageBytes / 2)}&length=${pageBytes}`;
     return {
       searchString,
@@ -287,11 +287,11 @@ function parseMatchCount(query: Query, usual: number): number {
 }
 
 function parseSearchString(query: Query): string {
-  const wanted = query.get("search-string") ?? "";
-  const bytes = Buffer.byteLength(wanted);
+  const searchString = query.get("search-string") ?? "";
+  const bytes = Buffer.byteLength(searchString);
   if (bytes === 0 || bytes > searchBytesMax)
     throw new BadQueryError(`Search substring must be between 1 and ${searchBytesMax} UTF-8 bytes in size (inclusive)`);
-  return wanted;
+  return searchString;
 }
 
 /** Returns the worker.logs of each worker, newest first. */

@@ -17,8 +17,8 @@ export async function readPage(log: LogBytes, start: number | null, length: numb
   return { start: from, text: (await log.read(from, length)).toString("utf8") };
 }
 
-/** Keeps only lines that contain `wanted`. */
-export function grep(text: string, wanted: string): string {
-  const lines = text.split("\n").filter((line) => line.includes(wanted));
+/** Keeps only lines that contain `searchString`. */
+export function grep(text: string, searchString: string): string {
+  const lines = text.split("\n").filter((line) => line.includes(searchString));
   return lines.length === 0 ? "" : `${lines.join("\n")}\n`;
 }

@@ -22,13 +22,13 @@ export const searchBytesMax = 1024;
 const contextBytes = 128;
 const chunkBytes = 256 * 1024;
 
-/** Returns at most `count` matches that begin at `from` or later. `wanted` must not be empty. */
+/** Returns at most `count` matches that begin at `from` or later. `searchString` must not be empty. */
 export async function searchLog(
   log: LogBytes,
-  wanted: string,
+  searchString: string,
   { from, count }: { readonly from: number; readonly count: number },
 ): Promise<SearchResult> {
-  const needle = Buffer.from(wanted);
+  const needle = Buffer.from(searchString);
   const matches: Match[] = [];
   let position = from;
   for (let isMore = true; isMore && matches.length < count; ) {
@@ -37,7 +37,7 @@ export async function searchLog(
     isMore = piece.length >= chunkBytes;
     let at = piece.indexOf(needle);
     while (at >= 0 && at < chunkBytes && matches.length < count) {
-      matches.push(await matchAt(log, position + at, needle, wanted));
+      matches.push(await matchAt(log, position + at, needle, searchString));
       at = piece.indexOf(needle, at + needle.length);
     }
     const last = matches.at(-1)?.byteOffset ?? -1;

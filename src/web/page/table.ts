@@ -31,7 +31,7 @@ interface TableProps<T> {
   /** Pass the same array while the columns stay the same. Then unchanged rows are not drawn again. */
   readonly columns: readonly Column<T>[];
   readonly rows: readonly T[];
-  readonly keyOf: (row: T) => string;
+  readonly getKey: (row: T) => string;
 }
 
 interface SortOrder {
@@ -43,15 +43,15 @@ export function renderTable<T>(
   caption: string,
   columns: readonly Column<T>[],
   rows: readonly T[],
-  keyOf: (row: T) => string,
+  getKey: (row: T) => string,
 ): View {
-  return mount<TableProps<T>>(TableView, { caption, columns, rows, keyOf });
+  return mount<TableProps<T>>(TableView, { caption, columns, rows, getKey });
 }
 
 /** Sorts as people do: node2 comes before node10. */
 export const inOrder = new Intl.Collator("en", { numeric: true }).compare;
 
-function TableView<T>({ caption, columns, rows, keyOf }: TableProps<T>): View {
+function TableView<T>({ caption, columns, rows, getKey }: TableProps<T>): View {
   const [order, setOrder] = useState<SortOrder | null>(null);
   const drawn = useGrowing(rows.length);
   const ordered = sortRows(rows, columns, order);
@@ -70,7 +70,7 @@ function TableView<T>({ caption, columns, rows, keyOf }: TableProps<T>): View {
       h(
         "tbody",
         null,
-        ordered.slice(0, drawn).map((row) => mount(tableRow, { columns: columns as never, row }, keyOf(row))),
+        ordered.slice(0, drawn).map((row) => mount(tableRow, { columns: columns as never, row }, getKey(row))),
       ),
     ),
   );

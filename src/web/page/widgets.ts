@@ -37,15 +37,15 @@ export interface SearchProps {
 /** A search field. `/` goes to the first one of a view, and Escape empties it. */
 export function search(
   t: Translate,
-  wanted: string,
-  setWanted: (wanted: string) => void,
+  filter: string,
+  setFilter: (filter: string) => void,
   { description, found }: SearchProps = {},
 ): View {
-  const onInput = (event: InputEvent): void => setWanted((event.target as HTMLInputElement).value);
+  const onInput = (event: InputEvent): void => setFilter((event.target as HTMLInputElement).value);
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === "Escape") setWanted("");
+    if (event.key === "Escape") setFilter("");
   };
-  const input = { type: "search", value: wanted, onInput, onKeyDown, "aria-keyshortcuts": "/" };
+  const input = { type: "search", value: filter, onInput, onKeyDown, "aria-keyshortcuts": "/" };
   return h(
     "div",
     { class: "search" },
@@ -59,13 +59,13 @@ export function search(
     h(
       "span",
       { role: "status", class: "note" },
-      found === undefined || wanted === "" ? "" : t("shownOf", { shown: found[0], total: found[1] }),
+      found === undefined || filter === "" ? "" : t("shownOf", { shown: found[0], total: found[1] }),
     ),
   );
 }
 
 /** True: one of the texts contains the search text. Upper and lower case do not matter. */
-export function has(wanted: string, ...texts: readonly string[]): boolean {
-  const small = wanted.trim().toLowerCase();
+export function has(filter: string, ...texts: readonly string[]): boolean {
+  const small = filter.trim().toLowerCase();
   return texts.some((text) => text.toLowerCase().includes(small));
 }

@@ -34,16 +34,16 @@ function buildTree(all: readonly { readonly worker: string; readonly step: Tuple
   if (first === undefined || first.step.step !== "rooted") return null;
   const last = findStep("completed", "given-up")?.step;
   const end = last?.step === "completed" || last?.step === "given-up" ? last.step : null;
-  const endsOf = new Map<string, { worker: string; step: TupleStep }[]>();
+  const endsById = new Map<string, { worker: string; step: TupleStep }[]>();
   for (const each of all) {
     const { step } = each;
     if (step.step === "executed" || step.step === "acked" || step.step === "failed")
-      endsOf.set(step.id, [...(endsOf.get(step.id) ?? []), each]);
+      endsById.set(step.id, [...(endsById.get(step.id) ?? []), each]);
   }
   const tuples = all.flatMap(({ step }) => {
     if (step.step !== "emitted") return [];
     const { step: _, root: __, timeMs: emittedMs, ...fields } = step;
-    const ends = endsOf.get(step.id) ?? [];
+    const ends = endsById.get(step.id) ?? [];
     const executed = ends.find((each) => each.step.step === "executed");
     const settled = ends.find((each) => each.step.step !== "executed");
     return {

@@ -61,8 +61,13 @@ export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise
     await closeParts();
   };
   const { host, port, logviewerPort, names } = settings;
-  const listen = async (name: string, portKey: string, wanted: number, handler: HttpHandler): Promise<number> => {
-    const options = { name, portKey, host, port: wanted, bodyBytesMax, connectionsMax, headers, handler, names };
+  const listen = async (
+    name: string,
+    portKey: string,
+    requestedPort: number,
+    handler: HttpHandler,
+  ): Promise<number> => {
+    const options = { name, portKey, host, port: requestedPort, bodyBytesMax, connectionsMax, headers, handler, names };
     const server = await serveHttp(runtime, options);
     opened.push(server);
     return server.port;
@@ -104,7 +109,7 @@ function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page
   const links = logLinks({ port: settings.logviewerPort ?? settings.port, ownHost: settings.host ?? "127.0.0.1" });
   const logs = new LogViewer(runtime, {
     folders: logFolders(runtime, settings),
-    urlOf: ({ host, name, isDaemon }) => links.getFileLink(host, name, isDaemon),
+    getUrl: ({ host, name, isDaemon }) => links.getFileLink(host, name, isDaemon),
   });
   const tuples = watchTuples(runtime, watch, (topologyId) => readTrees(logs, topologyId));
   const curves = new CurveWatcher(runtime, nimbus.calls, watch);

@@ -50,14 +50,14 @@ export class WatchTable {
     return this.#select((watches) => [...watches.keys()]);
   }
 
-  #select(pathsOf: (watches: ReadonlyMap<string, unknown>) => string[]): WatchPaths {
+  #select(listPaths: (watches: ReadonlyMap<string, unknown>) => string[]): WatchPaths {
     const { data, exist, child, persistent, persistentRecursive } = this.#kinds;
     return {
-      data: pathsOf(data),
-      exist: pathsOf(exist),
-      child: pathsOf(child),
-      persistent: pathsOf(persistent),
-      persistentRecursive: pathsOf(persistentRecursive),
+      data: listPaths(data),
+      exist: listPaths(exist),
+      child: listPaths(child),
+      persistent: listPaths(persistent),
+      persistentRecursive: listPaths(persistentRecursive),
     };
   }
 

@@ -82,13 +82,13 @@ export function epochError(accepted: number, current: number): StormLabError {
 }
 
 /** Explains an error of the disk, and returns every other error unchanged. */
-export function diskError(error: unknown, doing: string): unknown {
+export function diskError(error: unknown, operation: string): unknown {
   if (!(error instanceof FsError)) return error;
   const { code, path } = error;
   if (code === "ENOSPC") {
     return new StormLabError({
       code: "SL-ZK-DISK-FULL",
-      what: `no space left on the disk of ${path} while ${doing}`,
+      what: `no space left on the disk of ${path} while ${operation}`,
       why: "logs and snapshots are kept until they are purged, and something filled the disk",
       hint: "free some space, set autopurge.purgeInterval=1, and start the server again; acknowledged writes are safe",
       exitCode: exitCodes.refused,
@@ -98,7 +98,7 @@ export function diskError(error: unknown, doing: string): unknown {
   if (code === "EACCES" || code === "EPERM" || code === "EROFS") {
     return new StormLabError({
       code: "SL-ZK-DISK-ACCESS",
-      what: `cannot write ${path} while ${doing} (${code})`,
+      what: `cannot write ${path} while ${operation} (${code})`,
       why: "the folder belongs to another user or is read-only",
       hint: "start the server as the owner of dataDir and dataLogDir, or change their owner",
       exitCode: exitCodes.preflight,
@@ -109,7 +109,7 @@ export function diskError(error: unknown, doing: string): unknown {
   if (shortage !== null) return shortage;
   return new StormLabError({
     code: "SL-ZK-DISK",
-    what: `the disk failed at ${path} while ${doing}: ${getErrorMessage(error)}`,
+    what: `the disk failed at ${path} while ${operation}: ${getErrorMessage(error)}`,
     why: "the operating system refused the operation",
     hint: "check the disk and its file system; acknowledged writes are on it",
     exitCode: exitCodes.refused,

@@ -90,10 +90,10 @@ export function defineRequestSuite(side: RuntimeHarness): void {
         const server = await runtime.links.reply("tcp://0.0.0.0:0", echo, maxBytes);
         await server.close();
         const client = peer.links.request(toAddress(host, server), maxBytes);
-        const asked = client.call(toBytes("anybody"), 20 * timeoutMs);
+        const pending = client.call(toBytes("anybody"), 20 * timeoutMs);
         await pause(runtime, 20);
         await client.close();
-        assert.equal(await asked, null);
+        assert.equal(await pending, null);
       }));
 
     it("rejects an address that is in use or invalid", () =>

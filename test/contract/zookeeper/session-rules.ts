@@ -9,8 +9,8 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "the session time-out is clamped to 2 to 20 ticks",
     async run(world) {
-      const asked = [1, 3000, 1_000_000];
-      const sessions = asked.map((sessionTimeoutMs) =>
+      const requestedTimeouts = [1, 3000, 1_000_000];
+      const sessions = requestedTimeouts.map((sessionTimeoutMs) =>
         world.openClient({ sessionTimeoutMs, connectionTimeoutMs: timeouts.response }).session(),
       );
       const given = (await Promise.all(sessions)).map(({ timeoutMs }) => timeoutMs);

@@ -341,15 +341,15 @@ export const wireRules: readonly Rule[] = [
   },
 ];
 
-/** Sends raw bytes to the first server. Returns its answer when `wanted` bytes have come, or when it has closed the connection. */
-function exchange(world: World, bytes: Buffer, wanted: number): Promise<Buffer> {
+/** Sends raw bytes to the first server. Returns its answer when `expectedBytes` bytes have come, or when it has closed the connection. */
+function exchange(world: World, bytes: Buffer, expectedBytes: number): Promise<Buffer> {
   const { promise, resolve } = Promise.withResolvers<Buffer>();
   const socket = connect({ host: "127.0.0.1", port: world.ensemble.servers[0]?.clientPort ?? 0 });
   let answer = Buffer.alloc(0);
   socket.on("error", () => {});
   socket.on("data", (part: Buffer) => {
     answer = Buffer.concat([answer, part]);
-    if (answer.length >= wanted) socket.destroy();
+    if (answer.length >= expectedBytes) socket.destroy();
   });
   socket.on("close", () => resolve(answer));
   socket.write(bytes);

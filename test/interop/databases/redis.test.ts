@@ -124,15 +124,15 @@ describe("Redis", { skip: interopSkipped }, () => {
     it(`recovers from a lost write, and never executes it late, ${name}`, () =>
       withRedis(
         async (server, open) => {
-          await using way = await DelayingProxy.open(server.port);
-          const database = await open(way.port, user);
-          way.hold("old");
+          await using proxy = await DelayingProxy.open(server.port);
+          const database = await open(proxy.port, user);
+          proxy.hold("old");
           const given = database.write(new Map([["a", "old"]]));
-          await way.held;
-          way.cut();
+          await proxy.held;
+          proxy.cut();
           assert.equal(await getErrorCode(given), "SL-DATABASE-AWAY");
           await database.write(new Map([["a", "new"]]));
-          await way.release();
+          await proxy.release();
           assert.deepEqual(await database.scan("a"), new Map([["a", "new"]]));
           await database.close();
         },

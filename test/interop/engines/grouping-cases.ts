@@ -10,12 +10,12 @@ import { type Engine, type LogLine, listLogLines } from "./engine.ts";
 
 const topology = join(repositoryRoot, "test", "interop", "engines", "grouping-topology.ts");
 /** The features that not every engine has, and the bolts that test them. */
-const boltsOf = {
+const boltByFeature = {
   partialKeyElse: "pair-by-number",
   customGrouping: "chosen",
   directOfPrograms: "called-by-program",
 } as const;
-const further = Object.keys(boltsOf) as (keyof typeof boltsOf)[];
+const further = Object.keys(boltByFeature) as (keyof typeof boltByFeature)[];
 const kinds = ["apple", "banana", "cherry", "grape"];
 /** The spout of lab 3 emits a hundred fruits. Every tenth is rotten, and goes to another stream. */
 const fresh = 90;
@@ -70,7 +70,7 @@ export async function checkFurtherGroupings(engine: Engine): Promise<void> {
   await using logs = engine.tailLogs(fruitLine);
   const args = rest.flatMap((feature) => ["--with", feature]);
   await engine.run(["submit", "--no-wait", "-c", `channel.id=${longNumber}`, topology, ...args]);
-  const bolts = ["pair", "anybody", "called", ...rest.map((feature) => boltsOf[feature])];
+  const bolts = ["pair", "anybody", "called", ...rest.map((feature) => boltByFeature[feature])];
   const found = await waitForTuples(
     () => listLogLines(logs, "further-groupings"),
     Object.fromEntries(bolts.map((bolt) => [bolt, fresh])),

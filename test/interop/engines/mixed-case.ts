@@ -95,8 +95,8 @@ async function waitForNewWorker(engine: Engine, action: () => Promise<unknown>):
   );
 }
 
-async function waitForFacts(engine: Engine, ...wanted: readonly string[]): Promise<void> {
-  for (const fact of wanted)
+async function waitForFacts(engine: Engine, ...expected: readonly string[]): Promise<void> {
+  for (const fact of expected)
     await eventually(
       async () => (await readFacts(engine)).find((line) => line.endsWith(fact)),
       timeouts.largeCluster,

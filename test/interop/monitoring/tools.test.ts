@@ -68,7 +68,7 @@ function parseSpans(bodies: readonly string[]): Span[] {
 }
 
 /** Waits for a trace of this form. A span is its name, `!` for an error, and its children in brackets. */
-function waitForTrace(wanted: string): Promise<Span[]> {
+function waitForTrace(expected: string): Promise<Span[]> {
   const formatTree = (all: readonly Span[], parent: string): string =>
     all
       .filter(({ parentSpanId }) => parentSpanId === parent)
@@ -77,9 +77,9 @@ function waitForTrace(wanted: string): Promise<Span[]> {
       .join("");
   const find = () =>
     [...Map.groupBy(parseSpans(requests), (span) => span.traceId).values()].find(
-      (all) => formatTree(all, "") === wanted,
+      (all) => formatTree(all, "") === expected,
     );
-  return eventually(async () => find(), timeouts.cluster, wanted);
+  return eventually(async () => find(), timeouts.cluster, expected);
 }
 
 async function checkTupleTraces(): Promise<void> {
@@ -104,8 +104,8 @@ async function checkTupleTraces(): Promise<void> {
   assert.equal(Number(reader.stdout), parseSpans(sent).length);
 }
 
-async function findPort(wanted: string, index: number): Promise<number | undefined> {
-  return (await lab.listProcesses()).find(({ role }) => role === wanted)?.ports[index];
+async function findPort(expected: string, index: number): Promise<number | undefined> {
+  return (await lab.listProcesses()).find(({ role }) => role === expected)?.ports[index];
 }
 
 async function checkCallLinks(): Promise<void> {

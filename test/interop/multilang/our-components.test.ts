@@ -128,9 +128,9 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     };
     await eventually(hasCounted, timeouts.cluster, "what the workers have counted");
     for (const [path, fields] of Object.entries(stormUiFields)) {
-      const asked = path.replace("ID", id).replace("OWNER", userInfo().username).replace("127.0.0.2", "127.0.0.1");
+      const requested = path.replace("ID", id).replace("OWNER", userInfo().username).replace("127.0.0.2", "127.0.0.1");
       // Some fields appear only with a later heartbeat of the workers.
-      await waitUntilComplete(async () => findMissingFields(await client.getPath(asked), fields), path);
+      await waitUntilComplete(async () => findMissingFields(await client.getPath(requested), fields), path);
     }
     await cluster.run(["list"]);
     await cluster.run(["remoteconfvalue", "topology.message.timeout.secs"]);
@@ -156,7 +156,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     await cluster.run(["submit", "--no-wait", ...reachTopology]);
     assert.equal(await call("reach", "http://baidu.com"), "8340");
     const startMs = runtime.clock.monotonicMs();
-    const answers = await Promise.all(Object.keys(reach).map((asked) => call("reach", asked)));
+    const answers = await Promise.all(Object.keys(reach).map((requested) => call("reach", requested)));
     const tookMs = Math.round(runtime.clock.monotonicMs() - startMs);
     context.diagnostic(`three calls of reach at once: ${tookMs} ms`);
     assert.deepEqual(answers, Object.values(reach));

@@ -15,7 +15,7 @@ import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
 
 export class SimulatedMachine {
   readonly world = new SimulatedWorld({ seed: 1, logLevel: "error" });
-  readonly place: ProvisionContext;
+  readonly context: ProvisionContext;
   /** What the callbacks were given, in order. */
   readonly events: string[] = [];
   /** Daemons of these roles exit at once. */
@@ -41,7 +41,7 @@ export class SimulatedMachine {
       release: rejectHosts,
     };
     const findPortHolder = () => Promise.resolve(null);
-    this.place = {
+    this.context = {
       runtime,
       home: "/labs",
       program: ["storm-lab"],
@@ -61,7 +61,7 @@ export class SimulatedMachine {
       preflight: { check: () => Promise.resolve(), diagnose: (_place, _layout, _file, error) => Promise.reject(error) },
       confirmStops: (_plan, critical) => ask(`confirm ${critical.length} critical`),
       confirmRemoval: () => ask("confirm removal"),
-      openClientContext: () => this.place,
+      openClientContext: () => this.context,
       onPlan: ({ summary }) => this.events.push(summary.en),
       onStep: () => {},
       onStepsEnd: (error?: unknown) => this.events.push(error === undefined ? "done" : "failed"),
@@ -75,21 +75,21 @@ export class SimulatedMachine {
 
   /** Returns the pid of each running daemon by its id. */
   async readPids(): Promise<Record<string, number>> {
-    const rows = await this.finish(this.#list(this.place));
+    const rows = await this.finish(this.#list(this.context));
     return Object.fromEntries(rows.flatMap(({ id, pid }) => (pid === null ? [] : [[id, pid]])));
   }
 
-  async #list(place: ProvisionContext) {
-    return createSite(place, await loadCluster(place, "c")).list();
+  async #list(context: ProvisionContext) {
+    return createSite(context, await loadCluster(context, "c")).list();
   }
 
   async #runDaemon(runtime: Runtime, args: readonly string[]): Promise<number> {
     const [role = "", pidFile = ""] = [args[0], args.at(-1)];
     if (this.crashingRoles.has(role)) return 1;
-    const place = { ...this.place, runtime };
-    const { daemons } = await loadCluster(place, "c");
+    const context = { ...this.context, runtime };
+    const { daemons } = await loadCluster(context, "c");
     const [address] = daemons.find((daemon) => daemon.pidFile === pidFile)?.ports ?? [];
-    if (address !== undefined && role === "nimbus") await this.#serveNimbus(place, address.host, address.port);
+    if (address !== undefined && role === "nimbus") await this.#serveNimbus(context, address.host, address.port);
     if (address !== undefined && role === "zookeeper")
       await runtime.net.listen(address, (socket) => {
         const respond = () => {
@@ -102,10 +102,10 @@ export class SimulatedMachine {
     return new Promise(() => {});
   }
 
-  #serveNimbus(place: ProvisionContext, host: string, port: number) {
+  #serveNimbus(context: ProvisionContext, host: string, port: number) {
     const getClusterInfo = async () => ({
       nimbuses: [{ host, port, uptime_secs: 1, isLeader: true, version: "2.8" }],
-      supervisors: (await this.#list(place))
+      supervisors: (await this.#list(context))
         .filter(({ role, state }) => role === "supervisor" && state === "running")
         .map(({ id }) => ({
           host,
@@ -117,6 +117,6 @@ export class SimulatedMachine {
         })),
       topologies: [],
     });
-    return serveThrift({ runtime: place.runtime, port, service: Nimbus, handlers: { getClusterInfo } });
+    return serveThrift({ runtime: context.runtime, port, service: Nimbus, handlers: { getClusterInfo } });
   }
 }

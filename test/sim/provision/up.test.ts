@@ -12,11 +12,11 @@ const oneLess = [{ role: "supervisors", count: -1, isRelative: true }] as const;
 
 async function setUp() {
   const machine = new SimulatedMachine();
-  const { fs } = machine.place.runtime;
+  const { fs } = machine.context.runtime;
   await machine.finish(fs.makeDirectory("/course"));
   await machine.finish(fs.writeFile(file, Buffer.from(text)));
   const runUp = (options: UpOptions = {}, request: Partial<ClusterRequest> = {}) =>
-    machine.finish(up(machine.place, { name: null, file, ...request }, options, machine.callbacks));
+    machine.finish(up(machine.context, { name: null, file, ...request }, options, machine.callbacks));
   const listClusters = () => machine.finish(fs.list("/labs/clusters"));
   return { machine, runUp, listClusters, readFile: () => machine.finish(readTextIfExists(fs, file)) };
 }
@@ -34,7 +34,7 @@ describe("up", () => {
     await runUp();
     const pids = await machine.readPids();
     assert.deepEqual((await runUp()).plan.actions, []);
-    assert.equal((await machine.finish(ensureUp(machine.place, "c", machine.callbacks))).outcome, "skipped");
+    assert.equal((await machine.finish(ensureUp(machine.context, "c", machine.callbacks))).outcome, "skipped");
     assert.deepEqual(await machine.readPids(), pids);
   });
 
@@ -54,9 +54,9 @@ describe("up", () => {
 
   it("changes nothing when the preflight check rejects", async () => {
     const { machine, listClusters } = await setUp();
-    const { callbacks, place } = machine;
+    const { callbacks, context } = machine;
     const preflight = { ...callbacks.preflight, check: () => Promise.reject(new Error("no Java")) };
-    await assert.rejects(machine.finish(up(place, { name: null, file }, {}, { ...callbacks, preflight })), /no Java/);
+    await assert.rejects(machine.finish(up(context, { name: null, file }, {}, { ...callbacks, preflight })), /no Java/);
     assert.deepEqual(await listClusters(), []);
   });
 
@@ -84,7 +84,7 @@ describe("scale", () => {
     await runUp();
     const pids = await machine.readPids();
     machine.agrees = false;
-    await assert.rejects(machine.finish(createScale(machine.place, "c", oneLess, {}, machine.callbacks)), /refused/);
+    await assert.rejects(machine.finish(createScale(machine.context, "c", oneLess, {}, machine.callbacks)), /refused/);
     assert.equal(machine.events.at(-1), "confirm 2 critical");
     assert.deepEqual([await machine.readPids(), await readFile()], [pids, text]);
   });
@@ -93,7 +93,7 @@ describe("scale", () => {
     const { machine, runUp } = await setUp();
     await runUp();
     machine.agrees = false;
-    await machine.finish(createScale(machine.place, "c", oneLess, { yes: true }, machine.callbacks));
+    await machine.finish(createScale(machine.context, "c", oneLess, { yes: true }, machine.callbacks));
     assert.deepEqual(Object.keys(await machine.readPids()), daemons.slice(0, -1));
   });
 });
@@ -102,7 +102,7 @@ describe("down", () => {
   it("removes the folder and the processes only after the user has agreed", async () => {
     const { machine, runUp, listClusters } = await setUp();
     await runUp();
-    const runDown = () => machine.finish(down(machine.place, "c", {}, machine.callbacks));
+    const runDown = () => machine.finish(down(machine.context, "c", {}, machine.callbacks));
     machine.agrees = false;
     await assert.rejects(runDown(), /refused/);
     assert.deepEqual(Object.keys(await machine.readPids()), daemons);
@@ -115,7 +115,7 @@ describe("down", () => {
     const { machine, runUp, listClusters } = await setUp();
     await runUp();
     machine.agrees = false;
-    await machine.finish(down(machine.place, "c", { keepData: true }, machine.callbacks));
+    await machine.finish(down(machine.context, "c", { keepData: true }, machine.callbacks));
     assert.deepEqual([await listClusters(), await machine.readPids()], [["c"], {}]);
   });
 });

@@ -51,8 +51,8 @@ const partition = { id: 1, kind: "partition", a: ["node2"], b: ["node1", "node3"
 async function openConversation(client: Runtime, server: Runtime, port: number) {
   const { promise, resolve } = Promise.withResolvers<Conversation>();
   const listener = await server.net.listen({ port }, (socket) => resolve(new Conversation(socket)));
-  const asked = new Conversation(await client.net.connect({ host: "a", port, timeoutMs: 1000 }));
-  return { listener, client: asked, server: await promise };
+  const clientSide = new Conversation(await client.net.connect({ host: "a", port, timeoutMs: 1000 }));
+  return { listener, client: clientSide, server: await promise };
 }
 
 describe("a partition", () => {

@@ -47,8 +47,8 @@ class Ensemble {
   }
 
   async fetchMntr(id: number): Promise<Map<string, string>> {
-    const asked = sendFourLetterWord(this.client, { host: `zk${id}`, port: 2181 }, "mntr", 5000);
-    const lines = (await this.finish(asked, "mntr")).split("\n").filter((line) => line.startsWith("zk_"));
+    const pending = sendFourLetterWord(this.client, { host: `zk${id}`, port: 2181 }, "mntr", 5000);
+    const lines = (await this.finish(pending, "mntr")).split("\n").filter((line) => line.startsWith("zk_"));
     return new Map(lines.map((line) => line.slice("zk_".length).split("\t") as [string, string]));
   }
 

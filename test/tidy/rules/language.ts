@@ -106,10 +106,10 @@ function isNotErasable(node: ts.Node): boolean {
   return ts.isParameter(node) && ts.isParameterPropertyDeclaration(node, node.parent);
 }
 
-function findMatchingNodes(file: SourceFile, wanted: (node: ts.Node) => boolean, message: string): string[] {
+function findMatchingNodes(file: SourceFile, matches: (node: ts.Node) => boolean, message: string): string[] {
   const found: string[] = [];
   walk(file.tree, (node) => {
-    if (wanted(node)) found.push(`line ${getLineNumber(file, node)}: ${message}`);
+    if (matches(node)) found.push(`line ${getLineNumber(file, node)}: ${message}`);
   });
   return found;
 }

@@ -219,7 +219,7 @@ describe("a usage error", () => {
         assert.match(error.message, what);
         assert.match(error.hint, hint);
         assert.equal(error.exitCode, 2);
-        const { what: actual } = error.words;
+        const { what: actual } = error.messages;
         assert.match(typeof actual === "string" ? "" : actual.zh, /^[^a-z]*\p{Script=Han}/u);
         return true;
       });

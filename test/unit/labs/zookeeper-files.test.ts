@@ -32,8 +32,8 @@ async function runCheck(files: Files): Promise<{ met: boolean; text: string }> {
       await runtime.fs.makeDirectory(path.slice(0, path.lastIndexOf("/")));
       await runtime.fs.writeFile(path, new TextEncoder().encode(text));
     }
-    const asked: FolderCheckContext = { runtime, folder, baselines: new Map() };
-    return areWritten(asked);
+    const context: FolderCheckContext = { runtime, folder, baselines: new Map() };
+    return areWritten(context);
   };
   const { met, seen } = await world.finish(writeAndCheck(), { what: "the check" });
   return { met, text: seen.en };

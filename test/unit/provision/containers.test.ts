@@ -51,7 +51,7 @@ describe("a container engine", () => {
     await using other = await startSshServer();
     const keyFile = folder.join(".ssh", "known_hosts");
     await mkdir(folder.join(".ssh"));
-    const asked: string[] = [];
+    const requestedHosts: string[] = [];
     const catchError = async (known: string): Promise<string | undefined> => {
       await writeFile(keyFile, known);
       const removed = removeContainers("c", {
@@ -59,7 +59,7 @@ describe("a container engine", () => {
         environment: { DOCKER_HOST: `ssh://me@127.0.0.1:${server.port}` },
         localUser: { name: "me", home: folder.path },
         acceptHostKey: async ({ host }) => {
-          asked.push(host);
+          requestedHosts.push(host);
           return false;
         },
       });
@@ -70,16 +70,16 @@ describe("a container engine", () => {
     };
     const ofAnother = other.known.replace(`${other.port}`, `${server.port}`);
     assert.equal(await catchError(ofAnother), "SL-HOST-KEY-CHANGED");
-    assert.deepEqual(asked, []);
+    assert.deepEqual(requestedHosts, []);
     assert.equal(await catchError(""), "SL-HOST-KEY-UNKNOWN");
-    assert.deepEqual(asked, ["127.0.0.1"]);
+    assert.deepEqual(requestedHosts, ["127.0.0.1"]);
   });
 });
 
 describe("an existing container", () => {
   const node = { name: "node2", address: "127.0.0.2", ports: [2181, 6627] };
-  const wanted = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 }, needsJava: false };
-  const { HostConfig } = buildContainerConfig(wanted, "i:1");
+  const desired = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 }, needsJava: false };
+  const { HostConfig } = buildContainerConfig(desired, "i:1");
   const there = {
     Id: "1",
     State: { Status: "running", Running: true, Paused: false },
@@ -88,7 +88,7 @@ describe("an existing container", () => {
     NetworkSettings: { Networks: { "storm-lab-c": { IPAddress: "172.18.0.2" } } },
   } as unknown as ContainerFacts;
   const listDifferences = (changes: object, facts: object = {}) =>
-    listConfigDifferences({ ...wanted, ...changes }, { ...there, ...facts }).map(({ en }) => en);
+    listConfigDifferences({ ...desired, ...changes }, { ...there, ...facts }).map(({ en }) => en);
 
   it("has no differences from the spec that it was created from", () => {
     assert.deepEqual(listDifferences({}), []);
@@ -96,7 +96,7 @@ describe("an existing container", () => {
 
   it("differs from the spec if it lacks the Java that is needed", () => {
     assert.deepEqual(listDifferences({ needsJava: true }), ["Java"]);
-    const Config = { Image: "i:0", Labels: buildContainerConfig({ ...wanted, needsJava: true }, "i:1").Labels };
+    const Config = { Image: "i:0", Labels: buildContainerConfig({ ...desired, needsJava: true }, "i:1").Labels };
     assert.deepEqual(listDifferences({ needsJava: true }, { Config }), []);
     assert.deepEqual(listDifferences({ needsJava: true, javaVersion: 25 }, { Config }), ["Java"]);
     assert.deepEqual(listDifferences({}, { Config }), []);

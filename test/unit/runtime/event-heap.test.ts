@@ -9,12 +9,12 @@ describe("event heap", () => {
       maxLength: 3000,
     });
     fc.assert(
-      fc.property(plan, (wanted) => {
+      fc.property(plan, (planned) => {
         const heap = new EventHeap();
-        const events = wanted.map(({ timeUs }) => heap.add(timeUs, false, () => {}));
+        const events = planned.map(({ timeUs }) => heap.add(timeUs, false, () => {}));
         const kept: SimulatedEvent[] = [];
         for (const [i, event] of events.entries()) {
-          if (wanted[i]!.cancelled) heap.cancel(event);
+          if (planned[i]!.cancelled) heap.cancel(event);
           else kept.push(event);
         }
         assert.equal(heap.size, kept.length);

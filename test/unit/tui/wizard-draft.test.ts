@@ -25,27 +25,27 @@ describe("a cluster.yaml that is edited in the wizard", () => {
   });
 
   it("stays as it is, byte for byte, when nothing is changed", async () => {
-    const { fileOf, start } = await parseDraft(own);
-    assert.equal(fileOf(start), own);
+    const { toFileText, start } = await parseDraft(own);
+    assert.equal(toFileText(start), own);
   });
 
   it("gets the changed values, and keeps its comments and other keys", async () => {
-    const { fileOf, commandOf, start } = await parseDraft(own);
+    const { toFileText, toCommand, start } = await parseDraft(own);
     const answers = { ...start, slots: 5, drpc: 0, ending: "up" } as const;
-    assert.equal(fileOf(answers), `${own.replace("slots: 2", "slots: 5")}drpc:\n  count: 0\n`);
-    assert.equal(commandOf(answers).join(" "), "storm-lab init --edit --yes --file lab.yaml --slots 5 --drpc 0 --up");
+    assert.equal(toFileText(answers), `${own.replace("slots: 2", "slots: 5")}drpc:\n  count: 0\n`);
+    assert.equal(toCommand(answers).join(" "), "storm-lab init --edit --yes --file lab.yaml --slots 5 --drpc 0 --up");
   });
 
   it("keeps the number of supervisors that its hosts implied when the target changes", async () => {
-    const { fileOf, start } = await parseDraft("target: ssh\nhosts: [a, b, c, d]\n");
+    const { toFileText, start } = await parseDraft("target: ssh\nhosts: [a, b, c, d]\n");
     assert.equal(start.supervisors, 3);
-    assert.equal(fileOf(start), "target: ssh\nhosts: [a, b, c, d]\n");
+    assert.equal(toFileText(start), "target: ssh\nhosts: [a, b, c, d]\n");
     const answers = { ...start, target: "processes" } as const;
-    assert.equal((await parseClusterFile(fileOf(answers), "lab.yaml")).supervisors.count, 3);
+    assert.equal((await parseClusterFile(toFileText(answers), "lab.yaml")).supervisors.count, 3);
   });
 
   it("parses back to the given answers, whatever they are, and keeps its comments", async () => {
-    const { fileOf, specOf, start } = await parseDraft(own);
+    const { toFileText, toSpec, start } = await parseDraft(own);
     const answers: fc.Arbitrary<Answers> = fc.record({
       target: fc.constantFrom("processes", "containers"),
       engine: fc.constant(start.engine),
@@ -64,8 +64,8 @@ describe("a cluster.yaml that is edited in the wizard", () => {
     });
     await fc.assert(
       fc.asyncProperty(answers, async (one) => {
-        const text = fileOf(one);
-        assert.deepEqual(await parseClusterFile(text, "lab.yaml"), specOf(one));
+        const text = toFileText(one);
+        assert.deepEqual(await parseClusterFile(text, "lab.yaml"), toSpec(one));
         assert.ok(text.includes("# Students forget to ack.") && text.includes("# Ours, of room 12."));
       }),
     );
@@ -73,15 +73,15 @@ describe("a cluster.yaml that is edited in the wizard", () => {
 
   it("keeps the short form for Apache's ZooKeeper as written, and changes it with the engine", async () => {
     const short = "zookeeper: apache # as at work\npace: storm\n";
-    const { fileOf, specOf, start } = await parseDraft(short);
-    assert.equal(fileOf({ ...start, pace: "classroom" }), short.replace("storm", "classroom"));
+    const { toFileText, toSpec, start } = await parseDraft(short);
+    assert.equal(toFileText({ ...start, pace: "classroom" }), short.replace("storm", "classroom"));
     for (const answers of [
       { ...start, zookeeper: 1 },
       { ...start, engine: "apache-storm" as const },
     ])
-      assert.deepEqual(await parseClusterFile(fileOf(answers), "lab.yaml"), specOf(answers));
+      assert.deepEqual(await parseClusterFile(toFileText(answers), "lab.yaml"), toSpec(answers));
     const back = await parseDraft("engine: apache-storm\nzookeeper: apache\n");
-    const ours = await parseClusterFile(back.fileOf({ ...back.start, engine: "storm-lab" }), "lab.yaml");
+    const ours = await parseClusterFile(back.toFileText({ ...back.start, engine: "storm-lab" }), "lab.yaml");
     assert.deepEqual([ours.engine, ours.zookeeper.engine], ["storm-lab", "storm-lab"]);
     assert.equal(await canEditInPlace(back), true);
   });

@@ -30,7 +30,8 @@ describe("the flow of the wizard", () => {
   it("has seven questions for one machine, each with a valid default", () => {
     let flow = begin();
     assert.equal(flow.asked.length, 7);
-    while (getCurrentQuestion(flow) !== null) flow = answer(flow, getCurrentQuestion(flow)?.textOf(flow.answers) ?? "");
+    while (getCurrentQuestion(flow) !== null)
+      flow = answer(flow, getCurrentQuestion(flow)?.getText(flow.answers) ?? "");
     assert.deepEqual(flow.answers, defaultAnswers);
   });
 
@@ -39,7 +40,7 @@ describe("the flow of the wizard", () => {
       for (const { text } of question.choices(surroundings, defaultAnswers, t)) {
         const read = question.read(text, defaultAnswers, t);
         assert.ok(!("fault" in read), `${question.key}: ${text}`);
-        assert.equal(question.textOf(read), text);
+        assert.equal(question.getText(read), text);
       }
   });
 
@@ -57,7 +58,7 @@ describe("the flow of the wizard", () => {
     const there = answer(answer(answer(begin(), "processes"), "mine"), "5 2 4x2");
     const back = applyReply(there, { kind: "back" }, t);
     assert.equal(getCurrentQuestion(back)?.key, "sizes");
-    assert.equal(getCurrentQuestion(back)?.textOf(back.answers), "5 2 4x2");
+    assert.equal(getCurrentQuestion(back)?.getText(back.answers), "5 2 4x2");
     assert.equal(applyReply(begin(), { kind: "back" }, t).at, 0);
   });
 

@@ -25,14 +25,14 @@ function electRealLeaders({ zxids, down, isolated }: Scenario): string[] {
   const verifier = createMajorityVerifier(ids);
   const up = ids.filter((id) => !down.includes(id));
   const servers = new Map(up.map((myId) => [myId, new FastLeaderElection({ myId, verifier })]));
-  const way: (readonly [to: number, notification: Notification])[] = [];
+  const inFlight: (readonly [to: number, notification: Notification])[] = [];
   const send = (sid: number, effects: readonly ElectionEffect[] = []) => {
     for (const effect of effects)
       if (effect.kind === "send" && isolated.includes(effect.to) === isolated.includes(sid))
-        way.push([effect.to, { ...effect.vote, state: effect.state, sid, version: 2, configVersion: 0 }]);
+        inFlight.push([effect.to, { ...effect.vote, state: effect.state, sid, version: 2, configVersion: 0 }]);
   };
   for (const [id, server] of servers) send(id, server.startRound(zxids[id - 1] ?? 0, 1));
-  for (const [to, notification] of way) send(to, servers.get(to)?.receive(notification));
+  for (const [to, notification] of inFlight) send(to, servers.get(to)?.receive(notification));
   for (const server of servers.values()) server.onTimeout(true);
   return up.filter((id) => servers.get(id)?.standing.state === "LEADING").map((id) => `zk${id}`);
 }

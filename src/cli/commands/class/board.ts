@@ -47,7 +47,7 @@ export async function runBoard(
     );
 }
 
-function toBoardJson({ lab, rows, histogram, medianMs, finished, stuck }: Board, nameOf: (row: BoardRow) => string) {
+function toBoardJson({ lab, rows, histogram, medianMs, finished, stuck }: Board, getName: (row: BoardRow) => string) {
   return {
     v: 1,
     type: "class-board",
@@ -56,7 +56,7 @@ function toBoardJson({ lab, rows, histogram, medianMs, finished, stuck }: Board,
     finished,
     stuck,
     students: rows.map((row) => ({
-      name: nameOf(row),
+      name: getName(row),
       step: row.step === null ? null : lab.steps[row.step]?.id,
       cells: row.cells,
       atStepMs: row.atStepMs,

@@ -42,8 +42,8 @@ export const scaleCommand = defineCommand({
   run: async (context, input) => {
     const { createScale } = await import("../../../../provision/index.ts");
     const { changes } = input.args;
-    return runChange(context, input, "scale", (place, name, options, callbacks) =>
-      createScale(place, name, changes, options, callbacks),
+    return runChange(context, input, "scale", (provisionContext, name, options, callbacks) =>
+      createScale(provisionContext, name, changes, options, callbacks),
     );
   },
 });
@@ -80,7 +80,12 @@ async function runChange(
   context: CommandContext,
   input: UpInput,
   command: string,
-  change: (place: ProvisionContext, name: string, options: UpOptions, callbacks: UpCallbacks) => Promise<UpResult>,
+  change: (
+    provisionContext: ProvisionContext,
+    name: string,
+    options: UpOptions,
+    callbacks: UpCallbacks,
+  ) => Promise<UpResult>,
 ): Promise<void> {
   const { createUpCallbacks, printUpResult } = await import("./up-output.ts");
   const provisionContext = openProvisionContext(context, command);

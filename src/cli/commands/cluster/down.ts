@@ -76,14 +76,14 @@ export async function removeCluster(
 async function takeDown(
   context: CommandContext,
   options: DownOptions,
-  place: ProvisionContext,
+  provisionContext: ProvisionContext,
   name: string,
 ): Promise<void> {
   const { down } = await import("../../../../provision/index.ts");
   const { StepPrinter, showPlan } = await import("./steps.ts");
   const { keepData = false, dryRun = false } = options;
   const lines = new StepPrinter(context);
-  const plan = await down(place, name, options, {
+  const plan = await down(provisionContext, name, options, {
     confirmRemoval: (planned) => confirmRemoval(context, planned, name),
     openClientContext: () => openProvisionContext(context, "down", { isReadOnly: true }),
     onStep: (step) => lines.step(step),

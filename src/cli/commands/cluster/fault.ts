@@ -134,14 +134,14 @@ function createSubcommand<const Arg extends ArgumentSpec = never>(
       const provision = await import("../../../../provision/index.ts");
       const provisionContext = openProvisionContext(context, "fault");
       const layout = await resolveLayout(provisionContext, input);
-      const doing = {
+      const faultContext = {
         t: getResultTranslator(context),
         provision,
         provisionContext,
         layout,
         site: provision.createSite(provisionContext, layout),
       };
-      const { text, undo: undoCommand } = await action(doing, input.args);
+      const { text, undo: undoCommand } = await action(faultContext, input.args);
       const undo = undoCommand === null ? null : context.formatHint(undoCommand);
       const undoLine = undo === null ? "" : `${getCommandTranslator(context)("undo")}  ${undo}\n`;
       printResult(context, { text, undo }, `${text}\n${undoLine}`);

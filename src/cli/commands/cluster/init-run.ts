@@ -56,7 +56,9 @@ export async function runInit(context: CommandContext, input: CommandInput<typeo
 async function warnIfJavaMissing(context: CommandContext, provisionContext: ProvisionContext): Promise<void> {
   await requireJava(provisionContext).catch((error: unknown) => {
     if (!isStormLabError(error)) throw error;
-    const [what, hint] = [error.words.what, error.words.hint].map((text) => localize(context.globals.language, text));
+    const [what, hint] = [error.messages.what, error.messages.hint].map((text) =>
+      localize(context.globals.language, text),
+    );
     warn(context, `${what}: ${hint}`);
   });
 }
@@ -70,7 +72,7 @@ async function create(
 ) {
   const [file, names] = [input.options.file, await listClusterNames(provisionContext)];
   const presetAnswers = mergeAnswers(newDraft.start, given);
-  await parseClusterFile(newDraft.fileOf(presetAnswers), null);
+  await parseClusterFile(newDraft.toFileText(presetAnswers), null);
   const writes = presetAnswers.ending !== "print";
   if (writes) await requireCreatable(provisionContext, resolve(file));
   if (given.name !== undefined && names.includes(given.name) && writes) throw nameTakenError(given.name);
@@ -101,10 +103,11 @@ async function edit(
   const { name } = draft.start;
   const clusterExists = names.includes(name);
   // An existing cluster keeps its name, since another name would make another cluster.
-  const wanted = given.name ?? name;
-  if (wanted !== name && (clusterExists || names.includes(wanted))) throw nameTakenError(clusterExists ? name : wanted);
+  const requestedName = given.name ?? name;
+  if (requestedName !== name && (clusterExists || names.includes(requestedName)))
+    throw nameTakenError(clusterExists ? name : requestedName);
   const presetAnswers = mergeAnswers(draft.start, given);
-  await parseClusterFile(draft.fileOf(presetAnswers), file);
+  await parseClusterFile(draft.toFileText(presetAnswers), file);
   const target: InitTarget = { draft, file: resolve(file), clusterExists, yes: input.options.yes };
   if (!canRunWizard(context, input.options))
     return finish(context, provisionContext, target, await withDefaultHome(context, provisionContext, draft, given));
@@ -124,7 +127,7 @@ async function withDefaultHome(
   const answers = mergeAnswers(start, given);
   const isChosen = given.home !== undefined || start.home !== defaultSpec.home;
   if (!getTraits(answers).usesHostList || getTraits(start).usesHostList || isChosen) return answers;
-  const home = await chooseDefaultHome(provisionContext.runtime.fs, getLocalUser(), draft.specOf(answers).hosts);
+  const home = await chooseDefaultHome(provisionContext.runtime.fs, getLocalUser(), draft.toSpec(answers).hosts);
   if (home === null) warn(context, getCommandTranslator(context)("noCommonHome", { home: answers.home }));
   return { ...answers, home: home ?? answers.home };
 }
@@ -145,7 +148,7 @@ export async function finish(
   { draft, file, clusterExists, yes }: InitTarget,
   answers: Answers,
 ): Promise<number> {
-  const text = draft.fileOf(answers);
+  const text = draft.toFileText(answers);
   const spec = await parseClusterFile(text, "cluster.yaml");
   if (answers.ending === "print") {
     context.stdout.write(text);

@@ -15,13 +15,16 @@ export const nodeCommand = defineCommand({
   hidden: true,
   run: async (context) => {
     const { serveNode } = await import("../../../../provision/index.ts");
-    const place = openProvisionContext(context, "node");
+    const provisionContext = openProvisionContext(context, "node");
     const write = (line: unknown) => context.stdout.write(`${writeJson(line)}\n`);
     const examine: Parameters<typeof serveNode>[0]["examine"] = async (layout, withFiles) => {
       const { examinePart } = await import("../../../../provision/doctor/index.ts");
       const { thisMachine } = await import("../../../runtime/real/machine.ts");
-      return examinePart(place, thisMachine, layout, withFiles ? [place.home, homedir()] : null);
+      return examinePart(provisionContext, thisMachine, layout, withFiles ? [provisionContext.home, homedir()] : null);
     };
-    await serveNode({ context: place, interrupted: context.interrupted, write, examine }, await text(process.stdin));
+    await serveNode(
+      { context: provisionContext, interrupted: context.interrupted, write, examine },
+      await text(process.stdin),
+    );
   },
 });

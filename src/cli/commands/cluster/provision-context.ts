@@ -121,7 +121,7 @@ export function createProvisionContext(
     program: getSelfCommand(),
     executable: file,
     hosts,
-    portHolder: async (host, port) => (await import("../../../runtime/real/machine.ts")).holderOf(host, port),
+    portHolder: async (host, port) => (await import("../../../runtime/real/machine.ts")).findPortHolder(host, port),
   };
 }
 
@@ -150,13 +150,13 @@ export function resolveTargetCluster(place: ProvisionContext, input: ClusterInpu
 
 /** Like `resolveTargetCluster`, for a name and a file that are already parsed. */
 export async function resolveCluster(
-  place: ProvisionContext,
+  provisionContext: ProvisionContext,
   named: string | null,
   file: string | null,
 ): Promise<string> {
   const { adoptFromFile, requireOnlyCluster } = await import("../../../../provision/index.ts");
-  const adopted = await adoptFromFile(place, named, file);
-  return named ?? adopted ?? requireOnlyCluster(place);
+  const adopted = await adoptFromFile(provisionContext, named, file);
+  return named ?? adopted ?? requireOnlyCluster(provisionContext);
 }
 
 /** Loads the cluster that `resolveTargetCluster` chooses. */

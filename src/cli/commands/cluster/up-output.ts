@@ -64,7 +64,7 @@ export async function nextCommands(
 /** Tells the person who pressed Ctrl-C what was done, and how to continue. */
 function printInterrupted({ interrupted, globals, stderr }: CommandContext, error: unknown): void {
   if (!interrupted.aborted || !stderr.interactive || !isStormLabError(error)) return;
-  const { what, hint } = error.words;
+  const { what, hint } = error.messages;
   stderr.write(`${localize(globals.language, what)}\n${localize(globals.language, hint)}\n`);
 }
 

@@ -18,7 +18,7 @@ export function canRunWizard(
 /** Null: it was interrupted, and has said so. */
 export async function promptForCluster(
   context: CommandContext,
-  place: ProvisionContext,
+  provisionContext: ProvisionContext,
   wizardOptions: Pick<WizardOptions, "draft" | "given" | "clusterExists">,
 ): Promise<Answers | null> {
   const { runWizard, getWizardTranslator } = await import("../../../tui/wizard/index.ts");
@@ -26,7 +26,7 @@ export async function promptForCluster(
   const { globals, stdout, interrupted } = context;
   const t = getWizardTranslator(globals.language, globals.ascii);
   const answers = await runWizard({
-    context: place,
+    context: provisionContext,
     language: globals.language,
     input: process.stdin,
     terminal: stdout,
@@ -42,7 +42,7 @@ export async function promptForCluster(
   });
   if (answers === null) stdout.write(`${t("kept")}\n`);
   else if (answers.ending !== "print")
-    stdout.write(`${t("sameAs")}  ${wizardOptions.draft.commandOf(answers).join(" ")}\n\n`);
+    stdout.write(`${t("sameAs")}  ${wizardOptions.draft.toCommand(answers).join(" ")}\n\n`);
   return answers;
 }
 

@@ -90,8 +90,8 @@ function isProcess(component: AnyComponent): component is ShellBolt | ShellSpout
  * worker's input has been read yet.
  */
 async function runAsSubprocess(context: CommandContext, runtime: Runtime, loaded: LoadedComponent): Promise<number> {
-  const { args: words, env, inResources } = (loaded.component as ShellBolt | ShellSpout).command;
-  const [program = "", ...args] = words;
+  const { args: commandLine, env, inResources } = (loaded.component as ShellBolt | ShellSpout).command;
+  const [program = "", ...args] = commandLine;
   const cwdOption = inResources ? { cwd: loaded.resourcesDirectory } : {};
   const child = await runtime.processes.spawn({ program, args, env, ...cwdOption, output: "terminal" });
   context.interrupted.addEventListener("abort", () => child.signal("SIGTERM"));

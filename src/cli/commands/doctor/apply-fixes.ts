@@ -11,7 +11,7 @@ import type { DoctorTranslator } from "./doctor-texts.ts";
 /** Returns the findings that were fixed. */
 export async function applyFixes(
   context: CommandContext,
-  place: ProvisionContext,
+  provisionContext: ProvisionContext,
   findings: readonly Finding[],
   yes: boolean,
   t: DoctorTranslator,
@@ -24,7 +24,7 @@ export async function applyFixes(
   if (!yes && !context.stdout.interactive) throw needsYesError();
   if (!yes && !(await confirm(context, t("ask")))) return new Set();
   for (const fix of fixes) {
-    await applyFix(place, fix);
+    await applyFix(provisionContext, fix);
     printText(context, `${describe(fix)}: ${t("done")}\n`);
   }
   return new Set(findings.filter(({ safe }) => safe !== null));

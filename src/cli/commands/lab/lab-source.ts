@@ -24,7 +24,7 @@ export async function openLabSource(context: CommandContext, input: ClusterInput
       const lab = labTable.find(({ id }) => id === current);
       return {
         current: lab === undefined ? null : createSession({ ...labContext, file }, lab),
-        sessionOf: (each) => createSession({ ...labContext, file }, each),
+        getSession: (each) => createSession({ ...labContext, file }, each),
       };
     },
   };

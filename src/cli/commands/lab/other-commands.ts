@@ -175,8 +175,8 @@ export async function runReport(
   printLabResult(labContext, `${lines.join("\n")}\n`, { type: "lab-report", files: paths, kept });
 }
 
-function createClusterOpener(desk: LabContext, { lab }: LabSession): () => Promise<LabCluster> {
-  return () => openCluster(desk, lab);
+function createClusterOpener(context: LabContext, { lab }: LabSession): () => Promise<LabCluster> {
+  return () => openCluster(context, lab);
 }
 
 function tooEarlyError(): StormLabError {

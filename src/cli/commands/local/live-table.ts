@@ -72,9 +72,9 @@ export class LiveTable {
     this.#options.terminal.write(`${this.#rewind()}${text}${this.#drawn.map((line) => `${line}\n`).join("")}`);
   }
 
-  #renderTable(components: Components, rateOf: (id: string) => number, seconds: number): string[] {
+  #renderTable(components: Components, getRate: (id: string) => number, seconds: number): string[] {
     const { flow, terminal, name, t } = this.#options;
-    const rows = renderComponentTable(components, flow, rateOf, terminal.columns, t);
+    const rows = renderComponentTable(components, flow, getRate, terminal.columns, t);
     return ["", `${escapeControls(name)}  ${t("elapsed", { seconds: seconds.toFixed(1) })}`, ...rows, ""];
   }
 

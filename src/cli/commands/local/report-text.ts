@@ -36,21 +36,21 @@ const columns: readonly Column[] = [
   { head: "capacityHead", formatCell: (metrics) => (metrics.kind === "spout" ? "" : metrics.capacity.toFixed(2)) },
 ];
 
-/** `flow` holds the component ids in the order of the rows. `rateOf` returns a component's tuples in a second. */
+/** `flow` holds the component ids in the order of the rows. `getRate` returns a component's tuples in a second. */
 export function renderComponentTable(
   components: Components,
   flow: readonly string[],
-  rateOf: (id: string) => number,
+  getRate: (id: string) => number,
   terminalColumns: number,
   t: CommandTranslator,
 ): string[] {
-  const lines = renderTable(columns, components, flow, rateOf, t);
+  const lines = renderTable(columns, components, flow, getRate, t);
   if (lines.every((line) => displayWidth(line) < terminalColumns)) return lines;
   return renderTable(
     columns.filter(({ spare }) => spare !== true),
     components,
     flow,
-    rateOf,
+    getRate,
     t,
   );
 }
@@ -59,14 +59,14 @@ function renderTable(
   shown: readonly Column[],
   components: Components,
   flow: readonly string[],
-  rateOf: (id: string) => number,
+  getRate: (id: string) => number,
   t: CommandTranslator,
 ): string[] {
   const rows: Row[] = [[t("componentHead"), ...shown.map((column) => t(column.head))]];
   for (const id of flow) {
     const metrics = components[id];
     if (metrics !== undefined)
-      rows.push([escapeControls(id), ...shown.map((column) => column.formatCell(metrics, rateOf(id)))]);
+      rows.push([escapeControls(id), ...shown.map((column) => column.formatCell(metrics, getRate(id)))]);
   }
   return formatTable(rows);
 }

@@ -91,9 +91,9 @@ interface LocalRunContext {
   readonly localArgs: LocalArgs;
 }
 
-async function runToItsEnd(context: CommandContext, scene: LocalRunContext): Promise<void> {
+async function runToItsEnd(context: CommandContext, runContext: LocalRunContext): Promise<void> {
   const { globals, interrupted } = context;
-  const { runtime, run, screen, localArgs } = scene;
+  const { runtime, run, screen, localArgs } = runContext;
   const slow = warnWhenSlow(runtime, screen, slowMs, () => screen.t("toOpen", { components: run.describePending() }));
   void waitForAbort(interrupted).then(() => slow.cancel());
   const abandon = () => {

@@ -1,14 +1,14 @@
 /** `BaseWindowedBolt$Duration`, which Flux files make from a number and one of Java's time units. */
 import { Duration } from "../../stateful/index.ts";
 
-const msOf = { MILLISECONDS: 1, SECONDS: 1000, MINUTES: 60_000, HOURS: 3_600_000, DAYS: 86_400_000 } as const;
+const msByUnit = { MILLISECONDS: 1, SECONDS: 1000, MINUTES: 60_000, HOURS: 3_600_000, DAYS: 86_400_000 } as const;
 
-export function isTimeUnit(value: unknown): value is keyof typeof msOf {
-  return typeof value === "string" && Object.hasOwn(msOf, value);
+export function isTimeUnit(value: unknown): value is keyof typeof msByUnit {
+  return typeof value === "string" && Object.hasOwn(msByUnit, value);
 }
 
 export class WindowDuration extends Duration {
-  constructor(value: number, unit: keyof typeof msOf) {
-    super(value * msOf[unit]);
+  constructor(value: number, unit: keyof typeof msByUnit) {
+    super(value * msByUnit[unit]);
   }
 }

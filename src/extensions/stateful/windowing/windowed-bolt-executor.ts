@@ -32,7 +32,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private context!: SystemContext;
   private collector!: WindowedCollector;
   private windows!: Windows<Tuple>;
-  private timestampOf: TimestampExtractor | null = null;
+  private timestampExtractor: TimestampExtractor | null = null;
   private eventTime: EventTime<Tuple> | null = null;
   /** The wall clock's time when the monotonic clock was 0. */
   private epochMs = 0;
@@ -61,8 +61,8 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     this.collector = new WindowedCollector(collector);
     const { clock } = this.context.runtime;
     this.epochMs = Math.round(clock.nowMs() - clock.monotonicMs());
-    this.timestampOf = this.bolt.getTimestampExtractor();
-    if (this.timestampOf === null && this.lateStream !== null) throw lateWithoutTimeError();
+    this.timestampExtractor = this.bolt.getTimestampExtractor();
+    if (this.timestampExtractor === null && this.lateStream !== null) throw lateWithoutTimeError();
     this.begin();
     if (this.eventTime !== null) {
       const { watermarkMs } = readEventTimeConf(this.settings);
@@ -82,9 +82,9 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   }
 
   execute(tuple: Tuple): void | Promise<void> {
-    const { eventTime, timestampOf } = this;
-    if (eventTime !== null && timestampOf !== null) {
-      const atMs: unknown = timestampOf(tuple);
+    const { eventTime, timestampExtractor } = this;
+    if (eventTime !== null && timestampExtractor !== null) {
+      const atMs: unknown = timestampExtractor(tuple);
       if (!Number.isFinite(atMs)) throw invalidTimestampError(tuple.getSourceComponent(), atMs);
       if (!eventTime.add(tuple, tuple.getSourceComponent(), tuple.getSourceStreamId(), atMs as number))
         this.handleLateTuple(tuple, atMs as number);
@@ -123,7 +123,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
 
   private begin(): void {
     const { context, settings } = this;
-    const isEventTime = this.timestampOf !== null;
+    const isEventTime = this.timestampExtractor !== null;
     // Tuples of this very millisecond belong to the first window, not to one that ends now.
     const originMs = isEventTime ? 0 : this.nowMs() - 1;
     this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));

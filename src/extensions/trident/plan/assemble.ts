@@ -151,9 +151,9 @@ function declareGrouping(
   declarer: BoltDeclarer<StreamFields>,
   source: string,
   streamId: string,
-  wanted: Repartition | null,
+  repartition: Repartition | null,
 ): void {
-  switch (wanted?.type) {
+  switch (repartition?.type) {
     case "shuffle":
       declarer.shuffleGrouping(source, streamId);
       return;
@@ -167,10 +167,10 @@ function declareGrouping(
       declarer.fieldsGrouping(source, streamId, ["$txid"]);
       return;
     case "fields":
-      declarer.fieldsGrouping(source, streamId, wanted.fields);
+      declarer.fieldsGrouping(source, streamId, repartition.fields);
       return;
     case "custom":
-      declarer.customGrouping(source, wanted.grouping, streamId);
+      declarer.customGrouping(source, repartition.grouping, streamId);
       return;
     default:
       declarer.localOrShuffleGrouping(source, streamId);

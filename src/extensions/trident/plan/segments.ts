@@ -62,11 +62,11 @@ export function assignBatchGroups(nodes: readonly Node[]): ReadonlyMap<Node, str
 
 /** Refuses a component whose output comes back to it: a batch would wait for itself. */
 function refuseCycles(segments: readonly Segment[]): void {
-  const segmentOf = new Map(segments.flatMap((segment) => segment.nodes.map((node) => [node, segment] as const)));
+  const segmentByNode = new Map(segments.flatMap((segment) => segment.nodes.map((node) => [node, segment] as const)));
   const readers = segments.map((segment) => {
     const sources = segment.nodes.flatMap(({ inputs }) =>
       inputs.flatMap(({ from, repartition }) => {
-        const source = segmentOf.get(from) as Segment;
+        const source = segmentByNode.get(from) as Segment;
         return source === segment && repartition === null ? [] : [{ componentId: String(source.index) }];
       }),
     );

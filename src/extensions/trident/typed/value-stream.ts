@@ -90,14 +90,14 @@ export class ValueStream<T> {
   }
 
   /** Turns each value into a pair `[key, value]`, for operations by key. */
-  mapToPair<K, V>(pairOf: (value: T) => Pair<K, V>): PairStream<K, V> {
-    const pairs = this.stream.map((tuple) => pairOf(tuple.getValue(0) as T), ["key", "value"]);
+  mapToPair<K, V>(toPair: (value: T) => Pair<K, V>): PairStream<K, V> {
+    const pairs = this.stream.map((tuple) => toPair(tuple.getValue(0) as T), ["key", "value"]);
     return new PairStream<K, V>(this.topology, pairs);
   }
 
-  /** Pairs each value with the key that `keyOf` computes from it. */
-  keyBy<K>(keyOf: (value: T) => K): PairStream<K, T> {
-    return this.mapToPair((value) => [keyOf(value), value]);
+  /** Pairs each value with the key that `getKey` computes from it. */
+  keyBy<K>(getKey: (value: T) => K): PairStream<K, T> {
+    return this.mapToPair((value) => [getKey(value), value]);
   }
 
   /** `length` and `slide` are numbers of values, or times. Default: each value is in one window. */
@@ -260,7 +260,7 @@ export class WindowedStream<T> {
 
   /** Emits the values of each window as one list. */
   toList(): ValueStream<readonly T[]> {
-    const lists = this.stream.slidingWindow(this.window, openWindows(), ["value"], rowsOf, ["value"]);
+    const lists = this.stream.slidingWindow(this.window, openWindows(), ["value"], rowCollector, ["value"]);
     return new ValueStream<readonly (readonly [T])[]>(this.topology, lists).map((rows) => rows.map(([value]) => value));
   }
 }
@@ -280,7 +280,7 @@ export class WindowedPairStream<K, V> {
 
   /** Emits each key of a window with the list of its values. */
   groupByKey(): PairStream<K, readonly V[]> {
-    const lists = this.stream.slidingWindow(this.window, openWindows(), ["key", "value"], rowsOf, ["value"]);
+    const lists = this.stream.slidingWindow(this.window, openWindows(), ["key", "value"], rowCollector, ["value"]);
     return new ValueStream<readonly Pair<K, V>[]>(this.topology, lists)
       .flatMap((pairs) => Map.groupBy(pairs, ([key]) => key))
       .mapToPair(([key, pairs]) => [key, pairs.map(([, value]) => value)]);
@@ -298,7 +298,7 @@ export class WindowedPairStream<K, V> {
 }
 
 /** All tuples of a window, as one value. */
-const rowsOf: Aggregator<Values[]> = {
+const rowCollector: Aggregator<Values[]> = {
   init: () => [],
   aggregate: (rows, { values }) => void rows.push(values),
   complete: (rows, collector) => collector.emit([rows]),

@@ -14,7 +14,7 @@ export interface EventHandlers {
 }
 
 export class EventParser {
-  readonly #parts: EventHandlers;
+  readonly #handlers: EventHandlers;
   readonly #decoder = new TextDecoder();
   /** The start of a line that has no end yet. */
   #rest = "";
@@ -22,8 +22,8 @@ export class EventParser {
   #event = "";
   #data: string[] = [];
 
-  constructor(parts: EventHandlers) {
-    this.#parts = parts;
+  constructor(handlers: EventHandlers) {
+    this.#handlers = handlers;
   }
 
   /** The number of characters of the incomplete event. */
@@ -51,7 +51,7 @@ export class EventParser {
     if (name === "data") this.#data.push(value);
     else if (name === "event") this.#event = value;
     else if (name === "id" && !value.includes("\0")) this.#id = value;
-    else if (name === "retry" && /^\d{1,9}$/.test(value)) this.#parts.retry(Number(value));
+    else if (name === "retry" && /^\d{1,9}$/.test(value)) this.#handlers.retry(Number(value));
   }
 
   #dispatch(): void {
@@ -59,6 +59,6 @@ export class EventParser {
     this.#event = "";
     this.#data = [];
     if (data.length > 0)
-      this.#parts.onEvent({ id: this.#id, event: event === "" ? "message" : event, data: data.join("\n") });
+      this.#handlers.onEvent({ id: this.#id, event: event === "" ? "message" : event, data: data.join("\n") });
   }
 }

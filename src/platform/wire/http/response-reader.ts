@@ -26,14 +26,14 @@ const chunkLineBytesMax = 1024;
 type ParserState = "head" | "length" | "until end" | "chunk line" | "chunk" | "chunk end" | "trailer" | "over";
 
 export class HttpResponseReader {
-  readonly #parts: ResponseHandlers;
+  readonly #handlers: ResponseHandlers;
   readonly #bytes = new GrowableBuffer();
   #position: ParserState = "head";
   /** Bytes left of the body or of the chunk. */
   #left = 0;
 
-  constructor(parts: ResponseHandlers) {
-    this.#parts = parts;
+  constructor(handlers: ResponseHandlers) {
+    this.#handlers = handlers;
   }
 
   push(piece: Uint8Array): void {
@@ -89,7 +89,7 @@ export class HttpResponseReader {
       this.#position = "length";
       this.#left = Number(length);
     } else return this.#fail("its length is not a number");
-    this.#parts.onHead(head);
+    this.#handlers.onHead(head);
     if (this.#position === "length" && this.#left === 0) this.#finish();
     return true;
   }
@@ -100,7 +100,7 @@ export class HttpResponseReader {
     const count = this.#position === "until end" ? length : Math.min(length, this.#left);
     const piece = this.#bytes.take(count);
     this.#left -= count;
-    this.#parts.onBody(piece);
+    this.#handlers.onBody(piece);
     if (this.#left === 0 && this.#position === "length") this.#finish();
     else if (this.#left === 0 && this.#position === "chunk") this.#position = "chunk end";
     return true;
@@ -127,12 +127,12 @@ export class HttpResponseReader {
 
   #finish(): void {
     this.#position = "over";
-    this.#parts.end();
+    this.#handlers.end();
   }
 
   #fail(message: string): false {
     this.#position = "over";
-    this.#parts.onError(message);
+    this.#handlers.onError(message);
     return false;
   }
 }

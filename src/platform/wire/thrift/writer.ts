@@ -112,9 +112,9 @@ export class ThriftWriter {
     return copy;
   }
 
-  valueError(value: unknown, wanted: string): Error {
+  valueError(value: unknown, expected: string): Error {
     const where = this.structName === "" ? "" : `${this.structName}.${this.fieldName}`;
-    return thriftValueError(where, `${describeValue(value)} is not ${wanted}`);
+    return thriftValueError(where, `${describeValue(value)} is not ${expected}`);
   }
 
   #int(value: number): void {

@@ -150,9 +150,9 @@ export class DRPCSpout extends BaseRichSpout {
     host: string,
     port: number,
     maxFrameBytes: number,
-    feedOf: (taking: FeedParams) => Feed,
+    createFeed: (taking: FeedParams) => Feed,
   ): Source {
-    const feed = feedOf({
+    const feed = createFeed({
       functionName: this.functionName,
       capacity: () => queueMax - (this.queue.length - this.next),
       take: (requests) => {

@@ -21,14 +21,14 @@ const chunkBytes = 256 * 1024;
 const listedMax = 100;
 
 export class BlobService {
-  readonly #parts: NimbusContext;
+  readonly #context: NimbusContext;
   readonly #uploads: Sessions<Upload>;
   readonly #downloads: Sessions<BlobReader>;
   readonly #lists: Sessions<string[]>;
 
-  constructor(parts: NimbusContext) {
-    const { runtime, settings } = parts;
-    this.#parts = parts;
+  constructor(context: NimbusContext) {
+    const { runtime, settings } = context;
+    this.#context = context;
     const shared = { expiryMs: settings.fileExpiryMs, max: sessionsMax };
     this.#uploads = new Sessions(runtime, { ...shared, name: "blob upload", giveUp: ({ draft }) => draft.cancel() });
     this.#downloads = new Sessions(runtime, { ...shared, name: "blob download", giveUp: (reader) => reader.close() });
@@ -46,7 +46,7 @@ export class BlobService {
   }
 
   #createWriteCalls() {
-    const { leader, blobs } = this.#parts;
+    const { leader, blobs } = this.#context;
     return {
       beginCreateBlob: async ({ key, meta }) => {
         await leader.require();
@@ -99,7 +99,7 @@ export class BlobService {
   }
 
   #createReadCalls() {
-    const { blobs } = this.#parts;
+    const { blobs } = this.#context;
     return {
       getBlobMeta: ({ key }) => blobs.readMeta(key),
       beginBlobDownload: async ({ key }) => {
@@ -132,7 +132,7 @@ export class BlobService {
   }
 
   #createFileCalls() {
-    const { leader, inbox } = this.#parts;
+    const { leader, inbox } = this.#context;
     return {
       beginFileUpload: async () => {
         await leader.require();
@@ -160,7 +160,7 @@ export class BlobService {
   }
 
   async #delete(key: string): Promise<void> {
-    const { leader, blobs, state, store } = this.#parts;
+    const { leader, blobs, state, store } = this.#context;
     const term = await leader.require();
     if (!blobs.has(key)) throw KeyNotFoundException.error({ msg: key });
     for (const id of await state.listTopologyIds()) {

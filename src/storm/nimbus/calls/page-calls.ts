@@ -24,31 +24,31 @@ import { eventLoggerId, getComponentConf, getParallelismHint, systemId } from ".
 import { buildSupervisorSummary } from "./summaries.ts";
 import { optionalField, readTopologyView, type TopologyView } from "./topology-view.ts";
 
-export function createPageCalls(parts: NimbusContext) {
+export function createPageCalls(context: NimbusContext) {
   return {
     getTopologyPageInfo: async ({ id, window, is_include_sys }) =>
-      buildTopologyPage(parts, await readTopologyView(parts, id), window, is_include_sys),
+      buildTopologyPage(context, await readTopologyView(context, id), window, is_include_sys),
     getComponentPageInfo: async ({ topology_id, component_id, window, is_include_sys }) =>
       buildComponentPage(
-        parts,
-        await readTopologyView(parts, topology_id),
+        context,
+        await readTopologyView(context, topology_id),
         decodeComponentId(component_id),
         window,
         is_include_sys,
       ),
-    getSupervisorPageInfo: ({ id, host, is_include_sys }) => buildSupervisorPage(parts, id, host, is_include_sys),
+    getSupervisorPageInfo: ({ id, host, is_include_sys }) => buildSupervisorPage(context, id, host, is_include_sys),
   } satisfies Partial<NimbusCalls>;
 }
 
 async function buildTopologyPage(
-  parts: NimbusContext,
+  context: NimbusContext,
   view: TopologyView,
   window: string,
   includeSys: boolean,
 ): Promise<TopologyPageInfo> {
   const { id, base, assignment, locations, components, topology } = view;
   const numbers = aggregateTopologyStats(view.beats, window, includeSys);
-  const { spouts, bolts } = await completeComponents(parts, view, numbers, includeSys);
+  const { spouts, bolts } = await completeComponents(context, view, numbers, includeSys);
   return {
     id,
     name: view.name,
@@ -189,24 +189,24 @@ function findEventLog(view: TopologyView, componentId: string): { eventlog_host?
 }
 
 async function buildSupervisorPage(
-  parts: NimbusContext,
+  context: NimbusContext,
   id: string | undefined,
   host: string | undefined,
   includeSys: boolean,
 ): Promise<SupervisorPageInfo> {
-  const { state } = parts;
-  const wanted = [...(await state.getSupervisorInfos())].filter(([each, info]) =>
+  const { state } = context;
+  const matching = [...(await state.getSupervisorInfos())].filter(([each, info]) =>
     id === undefined ? info.hostname === host : each === id,
   );
   const workers: WorkerSummary[] = [];
   for (const topologyId of await state.listAssignmentIds()) {
     const assignment = await state.getAssignment(topologyId);
-    if (!wanted.some(([node]) => assignment?.executor_node_port.some(([, slot]) => slot.node === node))) continue;
-    const view = await readTopologyView(parts, topologyId);
-    for (const [node] of wanted) workers.push(...listWorkerSummaries(view, includeSys, node));
+    if (!matching.some(([node]) => assignment?.executor_node_port.some(([, slot]) => slot.node === node))) continue;
+    const view = await readTopologyView(context, topologyId);
+    for (const [node] of matching) workers.push(...listWorkerSummaries(view, includeSys, node));
   }
   return {
-    supervisor_summaries: wanted.map((each) => buildSupervisorSummary(parts, ...each)),
+    supervisor_summaries: matching.map((each) => buildSupervisorSummary(context, ...each)),
     worker_summaries: workers.sort((a, b) => (a.port ?? 0) - (b.port ?? 0)),
   };
 }

@@ -31,15 +31,15 @@ import {
 import { requireStored } from "./topology-calls.ts";
 import { optionalField, readTopologyView, type TopologyView } from "./topology-view.ts";
 
-export function createQueryCalls(parts: NimbusContext) {
-  const { state, conf, submissions, history } = parts;
+export function createQueryCalls(context: NimbusContext) {
+  const { state, conf, submissions, history } = context;
   const publicConf = { ...redactConf(conf.values), [ownNimbusKey]: packageFile.version };
   const readInfo = async (id: string, choice: NumErrorsChoice = "ALL") =>
-    buildTopologyInfo(parts, await readTopologyView(parts, id), choice);
+    buildTopologyInfo(context, await readTopologyView(context, id), choice);
   const readSummary = async (id: string, requested: string) => {
     const base = await state.getStormBase(id);
     if (base === null) throw notAliveError(requested);
-    return buildTopologySummary(parts, id, base);
+    return buildTopologySummary(context, id, base);
   };
   return {
     getNimbusConf: async () => {
@@ -50,11 +50,11 @@ export function createQueryCalls(parts: NimbusContext) {
         [oldestJavaKey]: findOldestJava(nodes),
       });
     },
-    getClusterInfo: () => buildClusterSummary(parts),
-    getTopologySummaries: () => listTopologySummaries(parts),
+    getClusterInfo: () => buildClusterSummary(context),
+    getTopologySummaries: () => listTopologySummaries(context),
     getTopologySummaryByName: async ({ name }) => readSummary(await resolveTopologyId(state, name), name),
     getTopologySummary: ({ id }) => readSummary(id, id),
-    getLeader: async () => (await listNimbusSummaries(parts)).find(({ isLeader }) => isLeader) ?? null,
+    getLeader: async () => (await listNimbusSummaries(context)).find(({ isLeader }) => isLeader) ?? null,
     async isTopologyNameAllowed({ name }) {
       try {
         validateName(name);
@@ -70,19 +70,19 @@ export function createQueryCalls(parts: NimbusContext) {
     getTopologyInfoWithOpts: ({ id, options }) => readInfo(id, options.num_err_choice),
     getTopologyInfoByNameWithOpts: async ({ name, options }) =>
       readInfo(await resolveTopologyId(state, name), options.num_err_choice),
-    getTopologyConf: async ({ id }) => writeJson(redactConf((await requireStored(parts, id)).conf)),
+    getTopologyConf: async ({ id }) => writeJson(redactConf((await requireStored(context, id)).conf)),
     async getTopology({ id }) {
-      const found = await requireStored(parts, id);
+      const found = await requireStored(context, id);
       return redactTopology(buildSystemTopology({ ...conf.values, ...found.conf }, found.topology));
     },
-    getUserTopology: async ({ id }) => redactTopology((await requireStored(parts, id)).topology),
+    getUserTopology: async ({ id }) => redactTopology((await requireStored(context, id)).topology),
     async getLogConfig({ name: id }) {
-      await requireStored(parts, id);
+      await requireStored(context, id);
       return (await state.logConfig(id)) ?? {};
     },
     getComponentPendingProfileActions: async ({ id, component_id, action }) =>
       listPendingProfileActions(
-        await readTopologyView(parts, id),
+        await readTopologyView(context, id),
         await state.listProfileRequests(id),
         component_id,
         action,
@@ -91,7 +91,7 @@ export function createQueryCalls(parts: NimbusContext) {
       const past = (await history.list()).map(({ topology_id }) => topology_id);
       return { topo_ids: [...new Set([...(await state.listAssignmentIds()), ...past])] };
     },
-    getOwnerResourceSummaries: ({ owner }) => listOwnerSummaries(parts, owner),
+    getOwnerResourceSummaries: ({ owner }) => listOwnerSummaries(context, owner),
   } satisfies Partial<NimbusCalls>;
 }
 
@@ -105,19 +105,19 @@ function redactTopology(topology: StormTopology): StormTopology {
 }
 
 async function buildTopologyInfo(
-  parts: NimbusContext,
+  context: NimbusContext,
   view: TopologyView,
   choice: NumErrorsChoice,
 ): Promise<TopologyInfo> {
   const { base, topology, locations, beats } = view;
-  const beatOf = new Map(beats.map((beat) => [formatExecutor(beat.executor), beat]));
+  const beatByExecutor = new Map(beats.map((beat) => [formatExecutor(beat.executor), beat]));
   return {
     id: view.id,
     name: view.name,
     uptime_secs: view.uptimeSecs,
     status: base.status,
     executors: locations.map(({ executor, componentId, host, port }) => {
-      const beat = beatOf.get(formatExecutor(executor));
+      const beat = beatByExecutor.get(formatExecutor(executor));
       return {
         executor_info: { task_start: executor[0], task_end: executor[1] },
         component_id: componentId,
@@ -127,7 +127,7 @@ async function buildTopologyInfo(
         ...optionalField("stats", beat?.stats),
       };
     }),
-    errors: await readErrors(parts, view, choice),
+    errors: await readErrors(context, view, choice),
     replication_count: view.replication,
     ...optionalField("component_debug", base.component_debug),
     ...optionalField("storm_version", topology.storm_version),

@@ -16,30 +16,34 @@ import { formatSlotName, getPort } from "../stats/executor-beats.ts";
 import { readTopologyBases } from "../topology-names.ts";
 import { countReplicas, optionalField } from "./topology-view.ts";
 
-export async function buildClusterSummary(parts: NimbusContext): Promise<ClusterSummary> {
+export async function buildClusterSummary(context: NimbusContext): Promise<ClusterSummary> {
   const [supervisors, topologies, nimbuses] = await Promise.all([
-    parts.state.getSupervisorInfos(),
-    listTopologySummaries(parts),
-    listNimbusSummaries(parts),
+    context.state.getSupervisorInfos(),
+    listTopologySummaries(context),
+    listNimbusSummaries(context),
   ]);
-  return { supervisors: [...supervisors].map((each) => buildSupervisorSummary(parts, ...each)), topologies, nimbuses };
+  return {
+    supervisors: [...supervisors].map((each) => buildSupervisorSummary(context, ...each)),
+    topologies,
+    nimbuses,
+  };
 }
 
-export async function listTopologySummaries(parts: NimbusContext): Promise<TopologySummary[]> {
-  const bases = await readTopologyBases(parts.state);
-  return Promise.all([...bases].map(([id, base]) => buildTopologySummary(parts, id, base)));
+export async function listTopologySummaries(context: NimbusContext): Promise<TopologySummary[]> {
+  const bases = await readTopologyBases(context.state);
+  return Promise.all([...bases].map(([id, base]) => buildTopologySummary(context, id, base)));
 }
 
 export async function buildTopologySummary(
-  parts: NimbusContext,
+  context: NimbusContext,
   id: string,
   base: StormBase,
 ): Promise<TopologySummary> {
-  const { state, store, conf, scheduling } = parts;
+  const { state, store, conf, scheduling } = context;
   const [assignment, stored, replication_count] = await Promise.all([
     state.getAssignment(id),
     store.read(id),
-    countReplicas(parts, id),
+    countReplicas(context, id),
   ]);
   const executors = assignment?.executor_node_port ?? [];
   const merged = { ...conf.values, ...stored?.conf };
@@ -49,7 +53,7 @@ export async function buildTopologySummary(
     num_tasks: executors.reduce((sum, [[first = 0, last = 0]]) => sum + last - first + 1, 0),
     num_executors: executors.length,
     num_workers: new Set(executors.map(([, slot]) => formatSlotName(slot.node, getPort(slot)))).size,
-    uptime_secs: nowSecs(parts) - (base.launch_time_secs ?? nowSecs(parts)),
+    uptime_secs: nowSecs(context) - (base.launch_time_secs ?? nowSecs(context)),
     status: base.status,
     replication_count,
     ...optionalField("storm_version", stored?.topology.storm_version),
@@ -79,22 +83,22 @@ export function buildSupervisorSummary(
 }
 
 /** Returns all nimbuses with their ages, and marks the leader. */
-export async function listNimbusSummaries(parts: NimbusContext): Promise<NimbusSummary[]> {
-  const [nimbuses, leader] = await Promise.all([parts.state.listNimbuses(), parts.leader.findLeader()]);
+export async function listNimbusSummaries(context: NimbusContext): Promise<NimbusSummary[]> {
+  const [nimbuses, leader] = await Promise.all([context.state.listNimbuses(), context.leader.findLeader()]);
   return nimbuses.map((each) => ({
     ...each,
-    uptime_secs: Math.max(0, nowSecs(parts) - each.uptime_secs),
+    uptime_secs: Math.max(0, nowSecs(context) - each.uptime_secs),
     isLeader: each.host === leader?.host && each.port === leader.port,
   }));
 }
 
 /** `owner`: returns only this one. */
 export async function listOwnerSummaries(
-  parts: NimbusContext,
+  context: NimbusContext,
   owner: string | undefined,
 ): Promise<OwnerResourceSummary[]> {
   const owned = new Map<string, TopologySummary[]>(owner === undefined ? [] : [[owner, []]]);
-  for (const summary of await listTopologySummaries(parts)) {
+  for (const summary of await listTopologySummaries(context)) {
     const of = summary.owner ?? "";
     if (owner === undefined || of === owner) owned.set(of, [...(owned.get(of) ?? []), summary]);
   }

@@ -18,13 +18,13 @@ import { notAliveError, resolveTopologyId } from "../topology-names.ts";
 import type { StoredTopology } from "../topology-store.ts";
 import { invalidTopologyError } from "../validate-topology.ts";
 
-export function createTopologyCalls(parts: NimbusContext) {
-  const { leader, actions, state, submissions } = parts;
+export function createTopologyCalls(context: NimbusContext) {
+  const { leader, actions, state, submissions } = context;
   return {
     submitTopology: (args) => submissions.submit({ ...args, options: { initial_status: "ACTIVE" } }),
     submitTopologyWithOpts: (args) => submissions.submit(args),
-    killTopology: ({ name }) => kill(parts, name, {}),
-    killTopologyWithOpts: ({ name, options = {} }) => kill(parts, name, options),
+    killTopology: ({ name }) => kill(context, name, {}),
+    killTopologyWithOpts: ({ name, options = {} }) => kill(context, name, options),
     async activate({ name }) {
       const term = await leader.require();
       await actions.request(term, await resolveTopologyId(state, name), "ACTIVATE");
@@ -33,13 +33,13 @@ export function createTopologyCalls(parts: NimbusContext) {
       const term = await leader.require();
       await actions.request(term, await resolveTopologyId(state, name), "INACTIVATE");
     },
-    rebalance: ({ name, options }) => rebalance(parts, name, options),
-    setLogConfig: ({ name: id, config }) => setLogConfig(parts, id, config),
+    rebalance: ({ name, options }) => rebalance(context, name, options),
+    setLogConfig: ({ name: id, config }) => setLogConfig(context, id, config),
     debug: ({ name, component = "", enable, samplingPercentage }) =>
-      setDebug(parts, name, component, enable, samplingPercentage),
+      setDebug(context, name, component, enable, samplingPercentage),
     async setWorkerProfiler({ id, profileRequest }) {
       const term = await leader.require();
-      await requireStored(parts, id);
+      await requireStored(context, id);
       await term.writes.setProfileRequest(id, profileRequest);
     },
     async uploadNewCredentials({ name, creds }) {
@@ -59,8 +59,8 @@ export async function requireStored({ store }: Pick<NimbusContext, "store">, id:
   return found;
 }
 
-async function kill(parts: NimbusContext, name: string, options: KillOptions): Promise<void> {
-  const { leader, actions, state, store, history } = parts;
+async function kill(context: NimbusContext, name: string, options: KillOptions): Promise<void> {
+  const { leader, actions, state, store, history } = context;
   const term = await leader.require();
   const id = await resolveTopologyId(state, name);
   const users = (await store.read(id))?.conf["topology.users"];
@@ -68,11 +68,11 @@ async function kill(parts: NimbusContext, name: string, options: KillOptions): P
   await history.add(id, Array.isArray(users) ? users.filter((user) => typeof user === "string") : []);
 }
 
-async function rebalance(parts: NimbusContext, name: string, options: RebalanceOptions): Promise<void> {
-  const { leader, actions, state } = parts;
+async function rebalance(context: NimbusContext, name: string, options: RebalanceOptions): Promise<void> {
+  const { leader, actions, state } = context;
   const term = await leader.require();
   const id = await resolveTopologyId(state, name);
-  const { topology } = await requireStored(parts, id);
+  const { topology } = await requireStored(context, id);
   const components = [...topology.spouts.keys(), ...topology.bolts.keys()].sort();
   for (const [component, count] of options.num_executors ?? []) {
     if (!isSystemId(component) && !components.includes(component)) {
@@ -112,10 +112,10 @@ const notOverridden = [
   ...proofsOfWorkers,
 ];
 
-async function setLogConfig(parts: NimbusContext, id: string, config: LogConfig): Promise<void> {
-  const { leader, state, runtime } = parts;
+async function setLogConfig(context: NimbusContext, id: string, config: LogConfig): Promise<void> {
+  const { leader, state, runtime } = context;
   const term = await leader.require();
-  await requireStored(parts, id);
+  await requireStored(context, id);
   const merged = new Map<string, LogLevel>();
   for (const [name, level] of (await state.logConfig(id))?.named_logger_level ?? []) {
     merged.set(name, { ...level, action: "UNCHANGED" });
@@ -136,8 +136,8 @@ function withEpoch({ reset_log_level_timeout_epoch: _, ...level }: LogLevel, now
   return secs > 0 ? { ...level, reset_log_level_timeout_epoch: nowMs + secs * 1000 } : level;
 }
 
-async function setDebug(parts: NimbusContext, name: string, component: string, enable: boolean, percentage: number) {
-  const { leader, actions, state } = parts;
+async function setDebug(context: NimbusContext, name: string, component: string, enable: boolean, percentage: number) {
+  const { leader, actions, state } = context;
   const term = await leader.require();
   const id = await resolveTopologyId(state, name);
   const key = component === "" ? id : component;

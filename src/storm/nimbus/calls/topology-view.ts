@@ -34,10 +34,10 @@ export interface TopologyView {
 }
 
 /** Throws NotAliveException. */
-export async function readTopologyView(parts: NimbusContext, id: string): Promise<TopologyView> {
-  const { state, conf: cluster } = parts;
+export async function readTopologyView(context: NimbusContext, id: string): Promise<TopologyView> {
+  const { state, conf: cluster } = context;
   const [{ conf: own, topology }, base, assignment] = await Promise.all([
-    requireStored(parts, id),
+    requireStored(context, id),
     state.getStormBase(id),
     state.getAssignment(id),
   ]);
@@ -56,9 +56,9 @@ export async function readTopologyView(parts: NimbusContext, id: string): Promis
     assignment,
     locations,
     beats: await readBeats(state, id, locations),
-    uptimeSecs: nowSecs(parts) - (base.launch_time_secs ?? nowSecs(parts)),
-    schedStatus: parts.scheduling.getStatus(id),
-    replication: await countReplicas(parts, id),
+    uptimeSecs: nowSecs(context) - (base.launch_time_secs ?? nowSecs(context)),
+    schedStatus: context.scheduling.getStatus(id),
+    replication: await countReplicas(context, id),
     resources: computeTopologyResources(conf, topology, base, assignment),
   };
 }

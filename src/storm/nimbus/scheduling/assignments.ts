@@ -10,7 +10,7 @@ import { listWorkers } from "./cluster-view.ts";
 export interface AssignmentInput {
   readonly workers: readonly AssignedWorker[];
   readonly before: Assignment | null;
-  readonly hostOf: (node: string) => string | undefined;
+  readonly findHost: (node: string) => string | undefined;
   readonly nowSecs: number;
   readonly codeDirectory: string;
   readonly owner: string | undefined;
@@ -20,7 +20,7 @@ export interface AssignmentInput {
 export function buildAssignment({
   workers,
   before,
-  hostOf,
+  findHost,
   nowSecs,
   codeDirectory,
   owner,
@@ -42,7 +42,7 @@ export function buildAssignment({
   const nodes = [...new Set(workers.map(({ slot }) => slot.node))].sort();
   return {
     master_code_dir: codeDirectory,
-    node_host: new Map(nodes.map((node) => [node, hostOf(node) ?? before?.node_host.get(node) ?? node])),
+    node_host: new Map(nodes.map((node) => [node, findHost(node) ?? before?.node_host.get(node) ?? node])),
     executor_node_port: placed.map(({ executor, worker }) => [executor, toNodeInfo(worker)]),
     executor_start_time_secs: placed.map(({ executor, worker }) => [executor, getStartSecs(executor, worker)]),
     worker_resources: workers.map((worker) => [toNodeInfo(worker), toWorkerResources(worker)]),

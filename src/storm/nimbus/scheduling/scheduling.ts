@@ -33,7 +33,7 @@ export interface SchedulingContext extends ViewSources {
 const attemptsMax = 5;
 
 export class Scheduling {
-  readonly #parts: SchedulingContext;
+  readonly #context: SchedulingContext;
   readonly #runtime: Runtime;
   readonly #queue = new SerialQueue();
   readonly #statuses = new Map<string, string>();
@@ -41,15 +41,15 @@ export class Scheduling {
   #timer: Timer | null = null;
   #waiting = false;
 
-  constructor(parts: SchedulingContext) {
-    this.#parts = parts;
-    this.#runtime = parts.runtime;
+  constructor(context: SchedulingContext) {
+    this.#context = context;
+    this.#runtime = context.runtime;
   }
 
   /** Runs until the term is over. */
   begin(term: Term): void {
     this.#term = term;
-    const timer = this.#runtime.timers.every(this.#parts.settings.monitorMs, () => this.requestRound());
+    const timer = this.#runtime.timers.every(this.#context.settings.monitorMs, () => this.requestRound());
     this.#timer = timer;
     term.over.addEventListener("abort", () => this.#end(term, timer), { once: true });
     this.requestRound();
@@ -101,12 +101,12 @@ export class Scheduling {
   async #runRound(scratch: string | null): Promise<boolean> {
     const term = this.#term;
     if (term === null) return true;
-    const view = await readView(this.#parts);
+    const view = await readView(this.#context);
     for (const id of view.orphans) {
       this.#runtime.log.warn(`Removing the assignment of ${id}, which is no more`);
       await term.writes.removeAssignment(id);
     }
-    const { settings, heartbeats, scheduler } = this.#parts;
+    const { settings, heartbeats, scheduler } = this.#context;
     const getRules = ({ shape }: TopologyEntry) => getLivenessRules(shape, settings);
     const decided = scheduler.schedule(buildSnapshot(view, heartbeats, getRules, scratch));
     const schedule = decided instanceof Promise ? await decided : decided;
@@ -149,9 +149,9 @@ export class Scheduling {
     return buildAssignment({
       workers,
       before: assignment,
-      hostOf: (node) => view.supervisors.get(node)?.hostname,
+      findHost: (node) => view.supervisors.get(node)?.hostname,
       nowSecs: Math.floor(this.#runtime.clock.nowMs() / 1000),
-      codeDirectory: this.#parts.settings.localDirectory,
+      codeDirectory: this.#context.settings.localDirectory,
       owner: base.owner,
     });
   }
@@ -159,12 +159,12 @@ export class Scheduling {
   #pushAssignments(view: ClusterView, current: ReadonlyMap<string, Assignment>, nodes: ReadonlySet<string>): void {
     for (const [node, assignments] of groupAssignmentsByNode(nodes, current)) {
       const push = pushTo(node, view.supervisors.get(node), assignments);
-      if (push !== null) this.#parts.push.send(push);
+      if (push !== null) this.#context.push.send(push);
     }
   }
 
   async #pushRemoval(before: Assignment | null): Promise<void> {
-    const view = await readView(this.#parts);
+    const view = await readView(this.#context);
     const current = new Map(
       view.topologies.flatMap(({ id, assignment }) => (assignment === null ? [] : [[id, assignment]])),
     );

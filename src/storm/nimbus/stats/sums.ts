@@ -35,9 +35,9 @@ export function sumWeightedStreams(
 }
 
 export function sumWeightedInputs(averages: Inputs<number> | undefined, counts: Inputs<number> | undefined): number {
-  const countOf = new Map((counts ?? []).map(([input, count]) => [formatInputName(input), count]));
+  const countByInput = new Map((counts ?? []).map(([input, count]) => [formatInputName(input), count]));
   let total = 0;
-  for (const [input, average] of averages ?? []) total += average * (countOf.get(formatInputName(input)) ?? 0);
+  for (const [input, average] of averages ?? []) total += average * (countByInput.get(formatInputName(input)) ?? 0);
   return total;
 }
 

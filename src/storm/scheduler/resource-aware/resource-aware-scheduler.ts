@@ -41,7 +41,7 @@ export function scheduleByResources(cluster: Cluster, rules: ResourceRules): Rea
       continue;
     }
     const behind = ordered.slice(index + 1).reverse();
-    messages.set(topology.id, place(cluster, neighbourhood, topology, behind, rules));
+    messages.set(topology.id, placeTopology(cluster, neighbourhood, topology, behind, rules));
   }
   return messages;
 }
@@ -50,7 +50,7 @@ export function scheduleByResources(cluster: Cluster, rules: ResourceRules): Rea
  * Places a topology, and returns a message about it. The cluster stays unchanged when the topology does not fit. `behind`: topologies of
  * lower priority, the lowest first.
  */
-function place(
+function placeTopology(
   cluster: Cluster,
   neighbourhood: LiveNodes,
   topology: PlannedTopology,

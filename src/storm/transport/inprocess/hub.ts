@@ -39,7 +39,7 @@ export class InprocessHub {
       worker: options.worker,
       marks: options.marks ?? defaultMarks,
       handlers,
-      find: (wanted) => this.#endpoints.get(wanted),
+      find: (peerAddress) => this.#endpoints.get(peerAddress),
       onClose: () => this.#endpoints.delete(address),
     });
     this.#endpoints.set(address, endpoint);

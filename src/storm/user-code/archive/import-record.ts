@@ -80,8 +80,8 @@ export class ImportRecord {
 
   /** Node accepts only an address as an answer, so it is wrapped in a `data:` URL. */
   #resolveHook: Resolve = (specifier, context, next) => {
-    const [wanted, from] = JSON.parse(decodeURIComponent(specifier.slice(resolvePrefix.length))) as [string, string];
-    const { url } = next(wanted, { ...context, parentURL: pathToFileURL(from).href });
+    const [original, from] = JSON.parse(decodeURIComponent(specifier.slice(resolvePrefix.length))) as [string, string];
+    const { url } = next(original, { ...context, parentURL: pathToFileURL(from).href });
     return { url: `data:${encodeURIComponent(url)}`, shortCircuit: true };
   };
 

@@ -63,14 +63,14 @@ function checkPath(path: string): string {
   return path;
 }
 
-function checkFiles(files: ReadonlyMap<string, Uint8Array>, wanted: Readonly<Record<string, string>>): void {
-  for (const [path, sum] of Object.entries(wanted)) {
+function checkFiles(files: ReadonlyMap<string, Uint8Array>, expected: Readonly<Record<string, string>>): void {
+  for (const [path, sum] of Object.entries(expected)) {
     const bytes = files.get(prefix + path);
     if (bytes === undefined) throw invalidArchiveError(`${path} is missing`);
     if (computeChecksum(bytes) !== sum) throw invalidArchiveError(`${path} is not what was packed`);
   }
   for (const path of files.keys()) {
     const name = path.slice(prefix.length);
-    if (name !== manifestFile && !Object.hasOwn(wanted, name)) throw invalidArchiveError(`${name} was not packed`);
+    if (name !== manifestFile && !Object.hasOwn(expected, name)) throw invalidArchiveError(`${name} was not packed`);
   }
 }

@@ -23,15 +23,15 @@ export function zip(files: ReadonlyMap<string, Uint8Array>): Uint8Array<ArrayBuf
 }
 
 /**
- * Returns the files that `wanted` accepts, by path. The unpacked size is counted while it grows, whatever the archive claims. Throws
+ * Returns the files that `shouldExtract` accepts, by path. The unpacked size is counted while it grows, whatever the archive claims. Throws
  * SL-CODE-ARCHIVE.
  */
 export function unzip(
   archive: Uint8Array,
-  wanted: (path: string) => boolean,
+  shouldExtract: (path: string) => boolean,
   bounds: UnzipBounds,
 ): Map<string, Uint8Array> {
-  const unpacked = new Extractor(wanted, bounds);
+  const unpacked = new Extractor(shouldExtract, bounds);
   const unzipper = new Unzip((file) => unpacked.begin(file));
   unzipper.register(UnzipInflate);
   unzipper.register(UnzipPassThrough);
@@ -57,8 +57,8 @@ class Extractor {
   readonly #files = new Map<string, Uint8Array[] | Uint8Array>();
   #bytes = 0;
 
-  constructor(wanted: (path: string) => boolean, bounds: UnzipBounds) {
-    this.#shouldExtract = wanted;
+  constructor(shouldExtract: (path: string) => boolean, bounds: UnzipBounds) {
+    this.#shouldExtract = shouldExtract;
     this.#bounds = bounds;
   }
 

@@ -10,9 +10,9 @@ export function findDifference(submitted: TopologyDescription, made: TopologyDes
   const after = indexById(made);
   for (const id of before.keys()) if (!after.has(id)) return `component "${id}" is missing`;
   for (const [id, spec] of after) {
-    const wanted = before.get(id);
-    if (wanted === undefined) return `component "${id}" is new`;
-    const changed = compareComponents(wanted, spec);
+    const expected = before.get(id);
+    if (expected === undefined) return `component "${id}" is new`;
+    const changed = compareComponents(expected, spec);
     if (changed !== null) return `component "${id}" has other ${changed}`;
   }
   return null;

@@ -44,7 +44,7 @@ export async function loadTopology(runtime: Runtime, file: string, args: readonl
 export async function createTopology(
   runtime: Runtime,
   given: SubmissionArguments,
-  wanted?: string,
+  expected?: string,
 ): Promise<TopologyDefinition & { readonly files: readonly string[] }> {
   const { promise: captured, resolve: capture } = Promise.withResolvers<Submission>();
   const { build, imports } = await openModule({
@@ -52,7 +52,7 @@ export async function createTopology(
     given,
     enough: captured,
     receive: (submission) => {
-      if (wanted !== undefined && submission.name !== wanted) return Promise.resolve();
+      if (expected !== undefined && submission.name !== expected) return Promise.resolve();
       capture(submission);
       // The program stops here. What it does after a submission concerns only the process that submits.
       return new Promise(() => {});
@@ -82,9 +82,9 @@ async function prebuild(
   build: TopologyFunction,
   first: TopologyDefinition,
 ): Promise<StormTopology> {
-  const wanted = countComponentUses(first);
+  const expected = countComponentUses(first);
   const spare: StormTopology[] = [];
-  for (let made = 0; made < wanted; made++) spare.push((await defineTopology(given, build)).topology);
+  for (let made = 0; made < expected; made++) spare.push((await defineTopology(given, build)).topology);
   return withRebuildPerTask(first.topology, () => must(spare.pop(), "a build of the topology for each task"));
 }
 

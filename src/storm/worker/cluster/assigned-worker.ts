@@ -88,7 +88,7 @@ export class AssignedWorker {
       topologyId: slot.topologyId,
       host: getLocalHostname(conf) ?? slot.node,
       port: slot.port,
-      executorOf: (taskId) => formatExecutorName(plan, taskId),
+      getExecutorName: (taskId) => formatExecutorName(plan, taskId),
       mapUserPaths: (text) => code.mapUserPaths(text),
     });
     const eventsBytesMax = (topologyConf["topology.eventlogger.rotation.size.mb"] as number) * 1024 * 1024;

@@ -380,8 +380,8 @@ export class ClusterWorker {
     this.#leaving?.cancel();
     this.#fallbackTimer?.cancel();
     this.#watcher?.stop();
-    const parts = [() => this.#worker?.stop(), () => this.#heartbeats.stop(), () => this.#state.close()];
-    for (const close of parts) {
+    const closers = [() => this.#worker?.stop(), () => this.#heartbeats.stop(), () => this.#state.close()];
+    for (const close of closers) {
       try {
         await close();
       } catch (error) {

@@ -18,7 +18,7 @@ export interface ErrorReporterOptions {
   readonly host: string;
   readonly port: number;
   /** A name for the executor that has the task. */
-  readonly executorOf: (taskId: number) => string;
+  readonly getExecutorName: (taskId: number) => string;
   /** Replaces file names by those on the author's machine. */
   readonly mapUserPaths: (text: string) => string;
 }
@@ -31,12 +31,12 @@ const reportMsMax = 2000;
  * error is not meant for ZooKeeper.
  */
 export function createErrorReporter(options: ErrorReporterOptions): (failure: ComponentFailure) => Promise<void> {
-  const { runtime, state, topologyId, host, port, executorOf, mapUserPaths } = options;
+  const { runtime, state, topologyId, host, port, getExecutorName, mapUserPaths } = options;
   const throttle = new ErrorThrottle(options.conf);
   return async ({ componentId, taskId, thrown }) => {
     const error = mapUserPaths(formatError(thrown));
     runtime.log.error(`Error in component "${componentId}" (task ${taskId}): ${error}`);
-    if (!throttle.shouldReport(executorOf(taskId), runtime.clock.monotonicMs())) return;
+    if (!throttle.shouldReport(getExecutorName(taskId), runtime.clock.monotonicMs())) return;
     await writeError(runtime, state, topologyId, componentId, { error, host, port });
   };
 }

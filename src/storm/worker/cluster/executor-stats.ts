@@ -23,7 +23,7 @@ export interface StatsInput {
   /** `topology.stats.sample.rate`. */
   readonly rate: number;
   /** Returns the thread that runs a task. Default: none is told. */
-  readonly threadOf?: (taskId: number) => ExecutorStats["thread"];
+  readonly findThread?: (taskId: number) => ExecutorStats["thread"];
 }
 
 export function toSnapshot(counters: readonly TaskCounters[]): Snapshot {
@@ -38,7 +38,7 @@ export function toExecutorInfo([task_start, task_end]: ExecutorRange): ExecutorI
   return { task_start, task_end };
 }
 
-function buildStats(range: ExecutorRange, { now, windows, rate, threadOf }: StatsInput): ExecutorStats {
+function buildStats(range: ExecutorRange, { now, windows, rate, findThread }: StatsInput): ExecutorStats {
   const views = windows.map(([name, before]): View => ({ name, ...computeDeltas(range, now, before) }));
   const isSpout = now.get(range[0])?.kind === "spout";
   return {
@@ -46,7 +46,7 @@ function buildStats(range: ExecutorRange, { now, windows, rate, threadOf }: Stat
     transferred: mapByWindow(views, ({ outputs }) => mapByStream(outputs, ({ transferred }) => transferred)),
     specific: isSpout ? { spout: buildSpoutStats(views) } : { bolt: buildBoltStats(views) },
     rate,
-    ...(threadOf === undefined ? {} : { thread: threadOf(range[0]) }),
+    ...(findThread === undefined ? {} : { thread: findThread(range[0]) }),
   };
 }
 

@@ -26,7 +26,7 @@ export class LogLevels {
 
   /** Applies the whole `config`. Null: none. Returns lines for the log: what changes, and which loggers do not exist. */
   apply(config: LogConfig | null, nowMs: number): string[] {
-    const wanted = new Map<string, Setting>();
+    const desired = new Map<string, Setting>();
     const messages: string[] = [];
     for (const [name, requested] of config?.named_logger_level ?? []) {
       const logger = name === "" ? rootLogger : name;
@@ -35,7 +35,7 @@ export class LogLevels {
       const epochMs = requested.reset_log_level_timeout_epoch ?? 0;
       const untilMs = epochMs > 0 ? epochMs : null;
       if (untilMs !== null && untilMs <= nowMs) continue;
-      wanted.set(logger, { level, resetLevel: parseLevel(requested.reset_log_level) ?? "INFO", untilMs });
+      desired.set(logger, { level, resetLevel: parseLevel(requested.reset_log_level) ?? "INFO", untilMs });
       if (this.#settings.get(logger)?.level === level) continue;
       const isKnown = loggers.some((known) => known === logger);
       messages.push(
@@ -45,9 +45,9 @@ export class LogLevels {
       );
     }
     for (const [logger, { resetLevel }] of this.#settings) {
-      if (!wanted.has(logger)) messages.push(`Resetting ${logger} log level to ${resetLevel}`);
+      if (!desired.has(logger)) messages.push(`Resetting ${logger} log level to ${resetLevel}`);
     }
-    this.#settings = wanted;
+    this.#settings = desired;
     return messages;
   }
 

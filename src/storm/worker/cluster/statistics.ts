@@ -95,7 +95,7 @@ export class Statistics {
       );
       return { number, busy_percent: Math.round(100 * (threads[number]?.busy ?? 0)), cores: this.#options.cores };
     };
-    const stats = buildExecutorStats({ executors, now, windows, rate, threadOf: findThread });
+    const stats = buildExecutorStats({ executors, now, windows, rate, findThread: findThread });
     await state.setWorkerBeat(slot.topologyId, slot.node, slot.port, {
       storm_id: slot.topologyId,
       executor_stats: this.#failing.mark(stats, runtime.clock.monotonicMs()),

@@ -22,7 +22,7 @@ export function watchCluster(options: WatchClusterOptions): ZnodeWatcher {
   const { runtime, conf, state, slot } = options;
   const id = slot.topologyId;
   const pollMs = conf.getNumber("task.refresh.poll.secs") * 1000;
-  const parts = [
+  const watchers = [
     watchZnodes(runtime, {
       name: `the assignment of ${id}`,
       read: (watch) => state.getAssignment(id, watch),
@@ -44,10 +44,10 @@ export function watchCluster(options: WatchClusterOptions): ZnodeWatcher {
   ];
   return {
     refresh: () => {
-      for (const part of parts) part.refresh();
+      for (const part of watchers) part.refresh();
     },
     stop: () => {
-      for (const part of parts) part.stop();
+      for (const part of watchers) part.stop();
     },
   };
 }

@@ -44,7 +44,10 @@ export function threadTimeoutError(componentIds: readonly string[], afterMs: num
   });
 }
 
-export function threadsUnusedError(componentIds: readonly string[], why: StormLabError["words"]["why"]): StormLabError {
+export function threadsUnusedError(
+  componentIds: readonly string[],
+  why: StormLabError["messages"]["why"],
+): StormLabError {
   const who = formatIds(componentIds);
   return new StormLabError({
     code: "SL-THREADS-UNUSED",

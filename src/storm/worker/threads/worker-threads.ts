@@ -142,9 +142,9 @@ export class WorkerThreads {
       trial: new BoltProfiler(probe as BoltExecutor, runtime.clock),
       rest,
     }));
-    let parts = 0;
+    let slices = 0;
     this.#limit = runtime.timers.every(profileSliceMs, () => {
-      if (++parts === profileSlices) for (const { trial } of trials) trial.end();
+      if (++slices === profileSlices) for (const { trial } of trials) trial.end();
     });
     const judged = trials.map(async ({ trial, rest }) => {
       const computes = await trial.verdict;
@@ -225,20 +225,20 @@ export class WorkerThreads {
   #createPlans(dealt: readonly (readonly Executor[])[]): ThreadPlan[] {
     const { plan, runner, threads, sightings } = this.#options;
     const { transactional: _, ...identity } = this.#options.identity;
-    const tasksOf = dealt.map((executors) => executors.flatMap(({ taskIds }) => taskIds));
-    const given = new Set(tasksOf.flat());
+    const tasksByThread = dealt.map((executors) => executors.flatMap(({ taskIds }) => taskIds));
+    const given = new Set(tasksByThread.flat());
     const others = plan.componentOfTask.map((_, index) => index + 1).filter((taskId) => !given.has(taskId));
     const common = {
       code: threads.code,
       hangSecs: threads.hangSecs,
       identity,
       executors: plan.executors.map(({ tasks }): ExecutorRange => [tasks[0] as number, tasks.at(-1) as number]),
-      assignment: new Map([others, ...tasksOf].entries()),
+      assignment: new Map([others, ...tasksByThread].entries()),
       memory: createRingMemory(dealt.length + 1),
       isWatched: sightings !== undefined,
     };
     const counters = runner.counters();
-    return tasksOf.map((tasks, index) => ({
+    return tasksByThread.map((tasks, index) => ({
       order: { ...common, thread: index + 1 },
       componentIds: listComponentIds(dealt[index] ?? []),
       response: {

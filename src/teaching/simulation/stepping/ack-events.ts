@@ -91,10 +91,10 @@ export function buildTree(steps: readonly TupleStep[]): {
 
 /** Returns the ids whose XOR is `xor`, or null when no choice of them fits. */
 export function findXorIds(xor: string, ids: readonly string[]): readonly string[] | null {
-  const wanted = BigInt(`0x${xor}`);
+  const target = BigInt(`0x${xor}`);
   for (let chosen = 0; chosen < 2 ** ids.length; chosen++) {
     const some = ids.filter((_, index) => (chosen & (1 << index)) !== 0);
-    if (some.reduce((sum, id) => sum ^ BigInt(`0x${id}`), 0n) === wanted) return some;
+    if (some.reduce((sum, id) => sum ^ BigInt(`0x${id}`), 0n) === target) return some;
   }
   return null;
 }

@@ -52,7 +52,7 @@ export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
     this.#zooKeeper = new SimulatedZooKeeper(this.world, {
       size,
       tickMs,
-      runtimeOf: (runtime, host) =>
+      wrapRuntime: (runtime, host) =>
         holdVotes(runtime, {
           host,
           mailbox: this.#mailbox,

@@ -48,9 +48,9 @@ export class Walk {
   /** `next` takes what would happen by itself. Throws SL-STEP-CHOICE. */
   async take(choiceText: string): Promise<void> {
     const { possible } = this.scene;
-    const wanted = choiceText.trim().replaceAll(/\s+/g, " ");
-    const choice = wanted === "next" ? possible[0] : possible.find((each) => formatChoice(each) === wanted);
-    if (choice === undefined) throw impossibleChoiceError(wanted, possible.map(formatChoice));
+    const requested = choiceText.trim().replaceAll(/\s+/g, " ");
+    const choice = requested === "next" ? possible[0] : possible.find((each) => formatChoice(each) === requested);
+    if (choice === undefined) throw impossibleChoiceError(requested, possible.map(formatChoice));
     await this.scene.take(choice);
     this.#choices.push(formatChoice(choice));
   }
@@ -71,10 +71,10 @@ export function readRecord(text: string, from: string, scene: SceneName): WalkRe
 
 const command = "storm-lab simulate --step";
 
-function impossibleChoiceError(wanted: string, possible: readonly string[]): StormLabError {
+function impossibleChoiceError(requested: string, possible: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-STEP-CHOICE",
-    what: { en: `"${wanted}" is not possible now`, zh: `现在做不了 “${wanted}”` },
+    what: { en: `"${requested}" is not possible now`, zh: `现在做不了 “${requested}”` },
     why: { en: `possible steps: ${possible.join(", ")}`, zh: `现在能做的有：${possible.join("、")}` },
     hint: {
       en: "choose one of these, or next for the step that would happen by itself",

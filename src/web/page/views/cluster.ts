@@ -125,7 +125,7 @@ const ensemble = memo(({ t }: TranslatedProps) => {
 });
 
 const topologyTable = memo(({ t }: TranslatedProps) => {
-  const [wanted, setWanted] = useState("");
+  const [filter, setFilter] = useState("");
   const { value } = useQuery<{ topologies: readonly UiTopologySummary[] }>("topology/summary", everyMs);
   const columns = useMemo(() => createTopologyColumns(t), [t]);
   const topologies = value?.topologies ?? [];
@@ -136,12 +136,12 @@ const topologyTable = memo(({ t }: TranslatedProps) => {
       renderHeading(t("topologies")),
       value === null ? null : h("p", { class: "note" }, t("noTopologies")),
     );
-  const shown = topologies.filter(({ name, id, status }) => has(wanted, name, id, status));
+  const shown = topologies.filter(({ name, id, status }) => has(filter, name, id, status));
   const found = [shown.length, topologies.length] as const;
   return h(
     "div",
     null,
-    topologies.length > searchableFrom ? search(t, wanted, setWanted, { description: t("topologies"), found }) : null,
+    topologies.length > searchableFrom ? search(t, filter, setFilter, { description: t("topologies"), found }) : null,
     renderTable(
       t("topologies"),
       columns,

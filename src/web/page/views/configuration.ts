@@ -20,13 +20,13 @@ export function renderConfigurationTable(t: Translate, configuration: Configurat
 }
 
 function SearchableTable({ t, configuration }: { readonly t: Translate; readonly configuration: Configuration }): View {
-  const [wanted, setWanted] = useState("");
+  const [filter, setFilter] = useState("");
   const all = Object.entries(configuration);
-  const rows = all.filter(([key]) => has(wanted, key)).sort(([a], [b]) => (a < b ? -1 : 1));
+  const rows = all.filter(([key]) => has(filter, key)).sort(([a], [b]) => (a < b ? -1 : 1));
   return h(
     "div",
     null,
-    search(t, wanted, setWanted, { found: [rows.length, all.length] }),
+    search(t, filter, setFilter, { found: [rows.length, all.length] }),
     renderTable(
       t("configuration"),
       [

@@ -13,14 +13,14 @@ const shownBytes = 51_200;
 const matchesShown = 50;
 
 export function LogsView({ t }: { readonly t: Translate }): View {
-  const [wanted, setWanted] = useState("");
+  const [filter, setFilter] = useState("");
   const { value, failure } = useQuery<{ logs: readonly UiLog[] }>("storm-lab/logs", listEveryMs);
   if (value === null) return renderLoading(t, failure);
-  const shown = value.logs.filter(({ host, name }) => has(wanted, `${host} ${name}`));
+  const shown = value.logs.filter(({ host, name }) => has(filter, `${host} ${name}`));
   return h(
     "div",
     null,
-    search(t, wanted, setWanted, { found: [shown.length, value.logs.length] }),
+    search(t, filter, setFilter, { found: [shown.length, value.logs.length] }),
     renderTable<UiLog>(
       t("logs"),
       [
@@ -52,7 +52,7 @@ interface LogViewProps {
 
 export function logView({ t, host, kind, name }: LogViewProps): View {
   const [start, setStart] = useState<number | null>(null);
-  const [wanted, setWanted] = useState("");
+  const [filter, setFilter] = useState("");
   const [matches, setMatches] = useState<readonly UiLogMatch[] | null>(null);
   const [message, setMessage] = useState("");
   const file = `file=${encodeURIComponent(name)}&host=${encodeURIComponent(host)}`;
@@ -60,7 +60,7 @@ export function logView({ t, host, kind, name }: LogViewProps): View {
   const find = (event: SubmitEvent): void => {
     event.preventDefault();
     const daemon = kind === "daemon" ? "&is-daemon=yes" : "";
-    const path = `search?${file}${daemon}&num-matches=${matchesShown}&search-string=${encodeURIComponent(wanted)}`;
+    const path = `search?${file}${daemon}&num-matches=${matchesShown}&search-string=${encodeURIComponent(filter)}`;
     fetchOnce<{ matches: readonly UiLogMatch[] }>(path)
       .then(({ matches: found }) => {
         setMatches(found);
@@ -75,7 +75,7 @@ export function logView({ t, host, kind, name }: LogViewProps): View {
     h(
       "form",
       { class: "actions", onSubmit: find },
-      search(t, wanted, setWanted),
+      search(t, filter, setFilter),
       h("button", { type: "submit" }, t("find")),
       h("button", { type: "button", "aria-pressed": `${start === null}`, onClick: () => setStart(null) }, t("follow")),
       h("a", { href: `/api/v1/${kind === "daemon" ? "daemon" : ""}download?${file}`, download: "" }, t("download")),

@@ -14,13 +14,13 @@ const searchableFrom = 10;
 const boxedFrom = 24;
 
 export function NodesView({ t, snapshot }: { readonly t: Translate; readonly snapshot: UiSnapshot }): View {
-  const [wanted, setWanted] = useState("");
+  const [filter, setFilter] = useState("");
   const { value } = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs);
   const supervisors = value?.supervisors ?? [];
   const slots = groupSlotsByHost(snapshot);
   const getUsedSlots = ({ host }: UiSupervisor) => slots.get(host) ?? [];
   const shown = supervisors
-    .filter((each) => has(wanted, each.host, ...getUsedSlots(each).map(({ name }) => name)))
+    .filter((each) => has(filter, each.host, ...getUsedSlots(each).map(({ name }) => name)))
     .sort((a, b) => inOrder(a.host, b.host));
   const drawn = useGrowing(shown.length);
   const sought = { description: t("nodesAndTopologies"), found: [shown.length, supervisors.length] as const };
@@ -29,7 +29,7 @@ export function NodesView({ t, snapshot }: { readonly t: Translate; readonly sna
   return h(
     "div",
     null,
-    supervisors.length > searchableFrom ? search(t, wanted, setWanted, sought) : null,
+    supervisors.length > searchableFrom ? search(t, filter, setFilter, sought) : null,
     h(
       "ul",
       box,

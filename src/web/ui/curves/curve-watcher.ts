@@ -40,9 +40,9 @@ export class CurveWatcher {
   }
 
   /** Takes an id, or a name for the newest topology of that name. Null: none has run within the last hour. */
-  find(wanted: string): UiCurves | null {
+  find(idOrName: string): UiCurves | null {
     this.#enter();
-    const found = [...this.#topologies].findLast(([id, { name }]) => id === wanted || name === wanted);
+    const found = [...this.#topologies].findLast(([id, { name }]) => id === idOrName || name === idOrName);
     if (found === undefined) return null;
     const [id, { name, curves, marks }] = found;
     return { id, name, stepMs, ...curves.points, marks };

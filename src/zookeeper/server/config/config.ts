@@ -117,13 +117,13 @@ class ConfigReader {
     return value === undefined || value === "" ? null : value;
   }
 
-  badValueError(key: string, wanted: string): Error {
+  badValueError(key: string, expected: string): Error {
     const property = this.#byKey.get(key);
     return configError(
       "SL-ZK-CONFIG-VALUE",
-      `${this.source}, line ${property?.line ?? 0}: ${key}=${property?.value ?? ""} is not ${wanted}`,
+      `${this.source}, line ${property?.line ?? 0}: ${key}=${property?.value ?? ""} is not ${expected}`,
       "this key needs another kind of value",
-      `write ${key}= followed by ${wanted}`,
+      `write ${key}= followed by ${expected}`,
     );
   }
 

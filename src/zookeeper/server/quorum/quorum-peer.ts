@@ -160,8 +160,8 @@ export class QuorumPeer {
     const { observer } = learner;
     const quorumSize = this.#ensemble.verifier.voters.length;
     const lateMs = this.#ensemble.syncLimit * this.#ensemble.tickMs;
-    const parts = { runtime, database, host, connection, observer, nextSessionId, lateMs, quorumSize };
-    const role = new FollowerRole(parts, synchronised);
+    const roleOptions = { runtime, database, host, connection, observer, nextSessionId, lateMs, quorumSize };
+    const role = new FollowerRole(roleOptions, synchronised);
     host.serve(role);
     onServing(synchronised.epoch);
     const reason = await new Promise<string>((resolve) => role.start(resolve));

@@ -8,27 +8,30 @@ export interface Worker {
   readonly seen: Recorder;
 }
 
-export type Play = (title: string, act: (stage: TransportHarness) => Promise<void>) => void;
+export type Play = (title: string, act: (harness: TransportHarness) => Promise<void>) => void;
 
-export async function open(stage: TransportHarness, worker: number, options?: WorkerOptions): Promise<Worker> {
+export async function open(harness: TransportHarness, worker: number, options?: WorkerOptions): Promise<Worker> {
   const seen = new Recorder();
-  const endpoint = await stage.finish(stage.createTransport(worker, options).open(seen), `worker ${worker} is open`);
-  assert.equal(endpoint.address, stage.getAddress(worker, options));
+  const endpoint = await harness.finish(
+    harness.createTransport(worker, options).open(seen),
+    `worker ${worker} is open`,
+  );
+  assert.equal(endpoint.address, harness.getAddress(worker, options));
   return { endpoint, seen };
 }
 
 /** Two workers that know each other. */
-export async function openPair(stage: TransportHarness, options?: WorkerOptions): Promise<[Worker, Worker]> {
-  const one = await open(stage, 1, options);
-  const two = await open(stage, 2, options);
+export async function openPair(harness: TransportHarness, options?: WorkerOptions): Promise<[Worker, Worker]> {
+  const one = await open(harness, 1, options);
+  const two = await open(harness, 2, options);
   one.endpoint.connect(2, two.endpoint.address);
   two.endpoint.connect(1, one.endpoint.address);
   return [one, two];
 }
 
-export async function closeAll(stage: TransportHarness, ...workers: Worker[]): Promise<void> {
+export async function closeAll(harness: TransportHarness, ...workers: Worker[]): Promise<void> {
   for (const { endpoint, seen } of workers) {
-    await stage.finish(endpoint.close(0), "the endpoint closes");
+    await harness.finish(endpoint.close(0), "the endpoint closes");
     assert.deepEqual(seen.problems, []);
   }
 }

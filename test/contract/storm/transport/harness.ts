@@ -120,7 +120,7 @@ export function createSimulatedHarness(): TransportHarness {
 
 /** Makes a stage with a seat for each of the two addresses of three workers. */
 export function createRingHarness(
-  runtimeOf: () => Runtime,
+  getRuntime: () => Runtime,
   capacityBytes?: number,
 ): Omit<TransportHarness, "finish" | "until" | "close"> {
   const memory = createRingMemory(8, capacityBytes);
@@ -129,7 +129,7 @@ export function createRingHarness(
     encodes: true,
     getAddress: (worker, options) => formatRingAddress(getSlot(worker, options)),
     createTransport: (worker, options) =>
-      createRingTransport(runtimeOf(), {
+      createRingTransport(getRuntime(), {
         memory,
         thread: worker,
         slot: getSlot(worker, options),

@@ -19,15 +19,15 @@ import type { ScenarioHarness } from "./harness.ts";
 
 type Execute = (tuple: Tuple, out: OutputCollector) => void | Promise<void>;
 
-export function addComponent(builder: TopologyBuilder, stage: ScenarioHarness, line: string): void {
+export function addComponent(builder: TopologyBuilder, harness: ScenarioHarness, line: string): void {
   const [, kind = "", name = "", tasks = "1", rest = ""] =
     /^(spout|bolt) (\S+?)(?: x(\d+))?((?: |:).*)$/.exec(line) ?? [];
-  if (kind === "spout") builder.setSpout(name, createSpout(stage, name, rest), Number(tasks));
-  else if (kind === "bolt") addBolt(builder, stage, name, Number(tasks), rest.trim().split(" "));
+  if (kind === "spout") builder.setSpout(name, createSpout(harness, name, rest), Number(tasks));
+  else if (kind === "bolt") addBolt(builder, harness, name, Number(tasks), rest.trim().split(" "));
   else throw new Error(`no component: ${line}`);
 }
 
-function createSpout(stage: ScenarioHarness, name: string, rest: string): () => BaseRichSpout {
+function createSpout(harness: ScenarioHarness, name: string, rest: string): () => BaseRichSpout {
   const [head = "", values = ""] = rest.split(":");
   const all = values.split(";").map((value) => value.trim());
   const isTracked = !head.includes("untracked");
@@ -44,12 +44,12 @@ function createSpout(stage: ScenarioHarness, name: string, rest: string): () => 
       nextTuple: (out) => {
         const value = waiting.shift();
         if (value === undefined) return out.exhausted();
-        stage.record(name, taskId, "emits", value);
+        harness.record(name, taskId, "emits", value);
         out.emit([value], isTracked ? value : undefined);
       },
-      ack: (id) => stage.record(name, taskId, "acks", String(id)),
+      ack: (id) => harness.record(name, taskId, "acks", String(id)),
       fail: (id) => {
-        stage.record(name, taskId, "fails", String(id));
+        harness.record(name, taskId, "fails", String(id));
         waiting.push(String(id));
       },
     };
@@ -58,13 +58,13 @@ function createSpout(stage: ScenarioHarness, name: string, rest: string): () => 
 
 function addBolt(
   builder: TopologyBuilder,
-  stage: ScenarioHarness,
+  harness: ScenarioHarness,
   name: string,
   tasks: number,
   args: readonly string[],
 ): void {
   const [behaviour = "", grouping = "", source = ""] = args;
-  const declarer = builder.setBolt(name, createBolt(stage, name, behaviour), tasks);
+  const declarer = builder.setBolt(name, createBolt(harness, name, behaviour), tasks);
   const group = Object.hasOwn(groupings, grouping) ? groupings[grouping] : undefined;
   if (group === undefined) throw new Error(`no grouping: ${grouping}`);
   group(declarer, source);
@@ -81,24 +81,24 @@ const groupings: Readonly<Record<string, (declarer: AnyBolt, source: string) => 
   global: (declarer, source) => declarer.globalGrouping(source),
 };
 
-function createBolt(stage: ScenarioHarness, name: string, behaviour: string): () => BaseRichBolt {
+function createBolt(harness: ScenarioHarness, name: string, behaviour: string): () => BaseRichBolt {
   return bolt(() => {
     const counts = new Map<string, number>();
-    const execute = createExecute(stage, behaviour, counts);
+    const execute = createExecute(harness, behaviour, counts);
     return {
       declares: ["value"],
       prepare: (_out, context) => {
         if (behaviour.startsWith("counts")) context.publish("counts", counts);
       },
       execute: (tuple, out, context) => {
-        stage.record(name, context.thisTaskId, "executes", tuple.getString(0));
+        harness.record(name, context.thisTaskId, "executes", tuple.getString(0));
         return execute(tuple, out);
       },
     };
   });
 }
 
-function createExecute(stage: ScenarioHarness, behaviour: string, counts: Map<string, number>): Execute {
+function createExecute(harness: ScenarioHarness, behaviour: string, counts: Map<string, number>): Execute {
   const split: Execute = (tuple, out) => {
     for (const word of tuple.getString(0).split(" ")) out.emit(tuple, [word]);
     out.ack(tuple);
@@ -134,7 +134,7 @@ function createExecute(stage: ScenarioHarness, behaviour: string, counts: Map<st
       if (!isFirst) out.ack(tuple);
     },
     "takes-a-second": async (tuple, out) => {
-      await new Promise<void>((resume) => stage.cluster.runtime.timers.after(1000, resume));
+      await new Promise<void>((resume) => harness.cluster.runtime.timers.after(1000, resume));
       out.ack(tuple);
     },
   };

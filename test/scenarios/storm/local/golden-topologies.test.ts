@@ -30,9 +30,9 @@ describe("a topology on virtual time", () => {
     it(name, async () => {
       const file = new URL(name, import.meta.url);
       const golden = readFileSync(file, "utf8");
-      const stage = new ScenarioHarness();
-      const came = await replayGolden(golden, stage, verbs);
-      await stage.end();
+      const harness = new ScenarioHarness();
+      const came = await replayGolden(golden, harness, verbs);
+      await harness.end();
       if (rewrites) writeFileSync(file, came);
       else assert.equal(came, golden);
     });

@@ -32,24 +32,24 @@ class Records extends ShellSpout {
 describe("SqliteInsertBolt as a process of its own", () => {
   it("has written what it acked when it is killed", async () => {
     const record = new ListRecord();
-    const stage = new WorkerFixture({ seed: 1, conf: { "topology.max.spout.pending": 200 } }, () => {
+    const fixture = new WorkerFixture({ seed: 1, conf: { "topology.max.spout.pending": 200 } }, () => {
       const builder = new TopologyBuilder();
       builder.setSpout("items", listSpout(items, record));
       builder.setBolt("sink", new Sink("ours")).shuffleGrouping("items");
       return builder.createTopology();
     });
     let sink = 0;
-    stage.world.registerProgram("ours", (runtime) => {
+    fixture.world.registerProgram("ours", (runtime) => {
       sink = runtime.processes.pid;
       return runComponent(runtime, () => new SqliteInsertBolt("sqlite:/data/items.db"));
     });
-    await stage.begin(here);
-    await stage.start(1, 6700);
-    await stage.until(() => record.acks.length >= 500, "some acks", 60_000);
-    stage.world.kill(sink);
-    const { runtime } = stage.world.start({ host: "node1" });
-    const database = await stage.finish(runtime.databases.open("sqlite:/data/items.db"));
-    const [rows] = await stage.finish(database.run([["SELECT value FROM tuples"]]));
+    await fixture.begin(here);
+    await fixture.start(1, 6700);
+    await fixture.until(() => record.acks.length >= 500, "some acks", 60_000);
+    fixture.world.kill(sink);
+    const { runtime } = fixture.world.start({ host: "node1" });
+    const database = await fixture.finish(runtime.databases.open("sqlite:/data/items.db"));
+    const [rows] = await fixture.finish(database.run([["SELECT value FROM tuples"]]));
     const written = new Set((rows as { value: string }[]).map(({ value }) => value));
     assert.ok(written.size < items.length, "it was killed on its way");
     for (const index of record.acks) assert.ok(written.has(`item ${index}`), `item ${index}`);
@@ -59,21 +59,21 @@ describe("SqliteInsertBolt as a process of its own", () => {
 describe("FileSpout as a process of its own", () => {
   it("reads the existing lines, and lines that are added later", async () => {
     const lines: string[] = [];
-    const stage = new WorkerFixture({ seed: 1, conf: {} }, () => {
+    const fixture = new WorkerFixture({ seed: 1, conf: {} }, () => {
       const builder = new TopologyBuilder();
       builder.setSpout("lines", new Source("ours"));
       const note = basicBolt({ execute: (tuple) => void lines.push(tuple.getString(0)) });
       builder.setBolt("note", note).shuffleGrouping("lines");
       return builder.createTopology();
     });
-    stage.world.registerProgram("ours", (runtime) => runComponent(runtime, () => new FileSpout("/a.log")));
-    const { fs } = stage.world.start({ host: "node1" }).runtime;
-    await stage.finish(fs.writeFile("/a.log", Buffer.from("1\n2\n")));
-    await stage.begin(here);
-    await stage.start(1, 6700);
-    await stage.until(() => lines.length === 2, "what is there");
-    await stage.finish(fs.writeFile("/a.log", Buffer.from("1\n2\n3\n")));
-    await stage.until(() => lines.length >= 3, "what comes");
+    fixture.world.registerProgram("ours", (runtime) => runComponent(runtime, () => new FileSpout("/a.log")));
+    const { fs } = fixture.world.start({ host: "node1" }).runtime;
+    await fixture.finish(fs.writeFile("/a.log", Buffer.from("1\n2\n")));
+    await fixture.begin(here);
+    await fixture.start(1, 6700);
+    await fixture.until(() => lines.length === 2, "what is there");
+    await fixture.finish(fs.writeFile("/a.log", Buffer.from("1\n2\n3\n")));
+    await fixture.until(() => lines.length >= 3, "what comes");
     assert.equal(lines.at(-1), "3");
   });
 });
@@ -83,7 +83,7 @@ describe("KafkaSpout as a process of its own", () => {
     const offsets = Array.from({ length: 500 }, (_, index) => index);
     const topic = new Topic(createRecords(offsets, "a"), createRecords(offsets, "b"));
     const values: string[] = [];
-    const stage = new WorkerFixture({ seed: 1, conf: { "topology.max.spout.pending": 20 } }, () => {
+    const fixture = new WorkerFixture({ seed: 1, conf: { "topology.max.spout.pending": 20 } }, () => {
       const builder = new TopologyBuilder();
       builder.setSpout("t", new Records("ours"));
       const note = basicBolt({ execute: (tuple) => void values.push(tuple.getStringByField("value")) });
@@ -91,18 +91,18 @@ describe("KafkaSpout as a process of its own", () => {
       return builder.createTopology();
     });
     let spout = 0;
-    stage.world.registerProgram("ours", (runtime) => {
+    fixture.world.registerProgram("ours", (runtime) => {
       spout = runtime.processes.pid;
       return runComponent(runtime, () => createSpout(topic, runtime));
     });
-    await stage.begin(here);
-    const live = await stage.start(1, 6700);
-    await stage.until(() => (topic.committed.get("t-0") ?? 0) > 50, "a commit");
-    stage.world.kill(spout);
-    await stage.until(() => live.outcome !== null, "the worker's end");
+    await fixture.begin(here);
+    const live = await fixture.start(1, 6700);
+    await fixture.until(() => (topic.committed.get("t-0") ?? 0) > 50, "a commit");
+    fixture.world.kill(spout);
+    await fixture.until(() => live.outcome !== null, "the worker's end");
     const before = values.length;
-    await stage.start(1, 6700);
-    await stage.until(() => new Set(values).size === 1000, "all records");
+    await fixture.start(1, 6700);
+    await fixture.until(() => new Set(values).size === 1000, "all records");
     assert.ok(values.length < 1000 + before, "it does not begin anew");
   });
 });

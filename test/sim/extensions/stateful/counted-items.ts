@@ -35,7 +35,7 @@ export const countedConf: Conf = {
 };
 
 /** How often each bolt counts an item that comes once. The last bolt has two windows for each item. */
-export const timesOf = { first: 1, second: 1, third: 2 } as const;
+export const timesByBolt = { first: 1, second: 1, third: 2 } as const;
 
 export class Items {
   /** How often each item was emitted. */

@@ -2,7 +2,7 @@
 import { getErrorMessage } from "../../../../src/platform/base/index.ts";
 import { type Database, redisServer, SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
 import { Coordinator } from "../../storm/executor/coordinator.ts";
-import { buildCountingTopology, countedConf, database, Items, timesOf } from "./counted-items.ts";
+import { buildCountingTopology, countedConf, database, Items, timesByBolt } from "./counted-items.ts";
 
 export interface Kill {
   readonly worker: number;
@@ -90,7 +90,7 @@ class Observer {
 
   /** Checks an item's count. The acked emit must have counted once, and each other emit may have. */
   check(item: number, emits: number): void {
-    for (const [component, times] of Object.entries(timesOf)) {
+    for (const [component, times] of Object.entries(timesByBolt)) {
       const count = this.#counts.get(`${component} ${item}`) ?? 0;
       if (count < times || count > times * emits)
         this.#violations.push(`${component} counted item ${item} ${count} times, it was emitted ${emits} times`);

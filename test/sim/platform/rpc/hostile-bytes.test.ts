@@ -70,7 +70,7 @@ it("a Thrift server keeps serving under hostile bytes", async () => {
     const count = (): void => {
       handled++;
     };
-    const stage = new Harness(
+    const harness = new Harness(
       {
         service: Nimbus,
         limits: { stallMs: 6000, heldBytesMax: 1_000_000 },
@@ -84,21 +84,21 @@ it("a Thrift server keeps serving under hostile bytes", async () => {
       },
       seed,
     );
-    const server = await stage.serve();
-    const client = await stage.connect({ timeoutMs: 1000 });
+    const server = await harness.serve();
+    const client = await harness.connect({ timeoutMs: 1000 });
     const lines: RawLine[] = [];
     for (let round = 0; round < rounds; round++) {
-      const line = await stage.connectRaw();
+      const line = await harness.connectRaw();
       lines.push(line);
       send(line, buildBytes(random), random);
       if (random.below(4) === 0) line.socket.destroy();
-      if (round % 10 === 0) assert.equal(await stage.finish(client.calls.getNimbusConf(), `seed ${seed}`), "{}");
+      if (round % 10 === 0) assert.equal(await harness.finish(client.calls.getNimbusConf(), `seed ${seed}`), "{}");
     }
-    await stage.world.run({ forMs: 15_000 });
-    assert.equal(await stage.finish(client.calls.getNimbusConf(), `seed ${seed}`), "{}");
+    await harness.world.run({ forMs: 15_000 });
+    assert.equal(await harness.finish(client.calls.getNimbusConf(), `seed ${seed}`), "{}");
     assert.ok(handled > 20, `seed ${seed}: ${handled} calls were whole after all`);
     assert.ok(lines.some(({ isClosed }) => !isClosed) && lines.some(({ isClosed }) => isClosed), `seed ${seed}`);
     for (const line of lines) line.socket.destroy();
-    await stage.waitUntil(() => server.connectionCount === 1, `seed ${seed}: only the client is left`);
+    await harness.waitUntil(() => server.connectionCount === 1, `seed ${seed}: only the client is left`);
   }
 });

@@ -84,7 +84,7 @@ async function setUp() {
   const migration: Migration = {
     progress: createCallbacks(steps),
     operations,
-    place: context,
+    context: context,
     name: desiredLayout.spec.name,
     layout: desiredLayout,
     from: "apache-storm",

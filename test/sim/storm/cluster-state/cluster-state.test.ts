@@ -88,10 +88,10 @@ class StateFixture {
 
 describe("the cluster state in ZooKeeper", () => {
   it("has Storm's layout: the same base znodes, and gzipped Thrift values", async () => {
-    const stage = new StateFixture(1);
-    const { state, writes } = await stage.startLeader();
-    await stage.finish(state.makeBaseNodes());
-    assert.deepEqual(await stage.listChildren("/storm"), [
+    const fixture = new StateFixture(1);
+    const { state, writes } = await fixture.startLeader();
+    await fixture.finish(state.makeBaseNodes());
+    assert.deepEqual(await fixture.listChildren("/storm"), [
       "assignments",
       "backpressure",
       "blobstore",
@@ -103,41 +103,45 @@ describe("the cluster state in ZooKeeper", () => {
       "supervisors",
       "workerbeats",
     ]);
-    assert.deepEqual((await stage.finish(stage.raw.getData("/storm/storms")))?.data, Buffer.of(7));
-    assert.equal(await stage.finish(writes.createStorm("wc-1-1700000000", storm)), true);
-    assert.equal(await stage.finish(writes.createStorm("wc-1-1700000000", storm)), true, "as when an answer was lost");
-    assert.equal(await stage.finish(writes.createStorm("wc-1-1700000000", { ...storm, num_workers: 9 })), false);
-    const bytes = (await stage.finish(stage.raw.getData("/storm/storms/wc-1-1700000000")))?.data ?? Buffer.alloc(0);
+    assert.deepEqual((await fixture.finish(fixture.raw.getData("/storm/storms")))?.data, Buffer.of(7));
+    assert.equal(await fixture.finish(writes.createStorm("wc-1-1700000000", storm)), true);
+    assert.equal(
+      await fixture.finish(writes.createStorm("wc-1-1700000000", storm)),
+      true,
+      "as when an answer was lost",
+    );
+    assert.equal(await fixture.finish(writes.createStorm("wc-1-1700000000", { ...storm, num_workers: 9 })), false);
+    const bytes = (await fixture.finish(fixture.raw.getData("/storm/storms/wc-1-1700000000")))?.data ?? Buffer.alloc(0);
     assert.deepEqual(StormBase.decode(gunzipSync(bytes)), storm);
-    assert.deepEqual(await stage.finish(state.getStormBase("wc-1-1700000000")), storm);
+    assert.deepEqual(await fixture.finish(state.getStormBase("wc-1-1700000000")), storm);
   });
 
   it("returns what was written, and removes it with the topology", async () => {
-    const stage = new StateFixture(2);
-    const { state, writes } = await stage.startLeader();
+    const fixture = new StateFixture(2);
+    const { state, writes } = await fixture.startLeader();
     const id = "wc-1-1700000000";
-    await stage.finish(writes.setupTopology(id));
-    await stage.finish(writes.createStorm(id, storm));
-    await stage.finish(writes.setAssignment(id, assignment));
-    await stage.finish(writes.setCredentials(id, { creds: new Map([["a", "b"]]) }));
-    await stage.finish(writes.setLogConfig(id, { named_logger_level: new Map() }));
+    await fixture.finish(writes.setupTopology(id));
+    await fixture.finish(writes.createStorm(id, storm));
+    await fixture.finish(writes.setAssignment(id, assignment));
+    await fixture.finish(writes.setCredentials(id, { creds: new Map([["a", "b"]]) }));
+    await fixture.finish(writes.setLogConfig(id, { named_logger_level: new Map() }));
     const request = {
       nodeInfo: { node: "host1", port: new Set([6700]) },
       action: "JSTACK_DUMP" as const,
       time_stamp: 7,
     };
-    await stage.finish(writes.setProfileRequest(id, request));
-    assert.deepEqual(await stage.listChildren(`/storm/profilerconfigs/${id}`), ["host1_6700_JSTACK_DUMP"]);
-    assert.deepEqual(await stage.finish(state.getAssignment(id)), assignment);
-    assert.deepEqual((await stage.finish(state.getCredentials(id)))?.creds, new Map([["a", "b"]]));
-    assert.deepEqual(await stage.finish(state.listProfileRequests(id)), [request]);
+    await fixture.finish(writes.setProfileRequest(id, request));
+    assert.deepEqual(await fixture.listChildren(`/storm/profilerconfigs/${id}`), ["host1_6700_JSTACK_DUMP"]);
+    assert.deepEqual(await fixture.finish(state.getAssignment(id)), assignment);
+    assert.deepEqual((await fixture.finish(state.getCredentials(id)))?.creds, new Map([["a", "b"]]));
+    assert.deepEqual(await fixture.finish(state.listProfileRequests(id)), [request]);
     const beat = { storm_id: id, executor_stats: [], time_secs: 5, uptime_secs: 3 };
-    await stage.finish(state.setWorkerBeat(id, "s1", 6700, beat));
-    assert.deepEqual(await stage.listChildren(`/storm/workerbeats/${id}`), ["s1-6700"]);
-    assert.deepEqual(await stage.finish(state.getWorkerBeat(id, "s1", 6700)), beat);
-    assert.deepEqual([...(await stage.finish(state.listIdsWithData()))], [id]);
-    await stage.finish(writes.removeStorm(id));
-    await stage.finish(writes.removeRemains(id));
+    await fixture.finish(state.setWorkerBeat(id, "s1", 6700, beat));
+    assert.deepEqual(await fixture.listChildren(`/storm/workerbeats/${id}`), ["s1-6700"]);
+    assert.deepEqual(await fixture.finish(state.getWorkerBeat(id, "s1", 6700)), beat);
+    assert.deepEqual([...(await fixture.finish(state.listIdsWithData()))], [id]);
+    await fixture.finish(writes.removeStorm(id));
+    await fixture.finish(writes.removeRemains(id));
     for (const folder of [
       "storms",
       "assignments",
@@ -147,40 +151,40 @@ describe("the cluster state in ZooKeeper", () => {
       "workerbeats",
       "errors",
     ]) {
-      assert.deepEqual(await stage.listChildren(`/storm/${folder}`), [], folder);
+      assert.deepEqual(await fixture.listChildren(`/storm/${folder}`), [], folder);
     }
   });
 
   it("refuses an assignment for a topology that was removed", async () => {
-    const stage = new StateFixture(12);
-    const { state, writes } = await stage.startLeader();
+    const fixture = new StateFixture(12);
+    const { state, writes } = await fixture.startLeader();
     for (const assigned of [true, false]) {
-      await stage.finish(writes.createStorm("t", storm));
-      if (assigned) await stage.finish(writes.setAssignment("t", assignment));
-      await stage.finish(writes.removeStorm("t"));
-      assert.equal(await stage.finish(writes.setAssignment("t", assignment)), false);
-      assert.deepEqual(await stage.finish(state.listAssignmentIds()), []);
-      assert.deepEqual(await stage.finish(state.listTopologyIds()), []);
+      await fixture.finish(writes.createStorm("t", storm));
+      if (assigned) await fixture.finish(writes.setAssignment("t", assignment));
+      await fixture.finish(writes.removeStorm("t"));
+      assert.equal(await fixture.finish(writes.setAssignment("t", assignment)), false);
+      assert.deepEqual(await fixture.finish(state.listAssignmentIds()), []);
+      assert.deepEqual(await fixture.finish(state.listTopologyIds()), []);
     }
-    await stage.finish(stage.raw.create("/storm/assignments/orphan"));
-    await stage.finish(writes.removeStorm("orphan"));
-    assert.deepEqual(await stage.finish(state.listAssignmentIds()), []);
+    await fixture.finish(fixture.raw.create("/storm/assignments/orphan"));
+    await fixture.finish(writes.removeStorm("orphan"));
+    assert.deepEqual(await fixture.finish(state.listAssignmentIds()), []);
   });
 
   it("replaces a topology's StormBase only at the version that was read", async () => {
-    const stage = new StateFixture(3);
-    const { state, writes } = await stage.startLeader();
-    await stage.finish(writes.createStorm("t", storm));
-    const read = await stage.finish(state.getVersionedStormBase("t"));
+    const fixture = new StateFixture(3);
+    const { state, writes } = await fixture.startLeader();
+    await fixture.finish(writes.createStorm("t", storm));
+    const read = await fixture.finish(state.getVersionedStormBase("t"));
     const version = read?.version ?? -1;
-    assert.equal(await stage.finish(writes.replaceStorm("t", { ...storm, status: "KILLED" }, version)), true);
-    assert.equal(await stage.finish(writes.replaceStorm("t", { ...storm, status: "INACTIVE" }, version)), false);
-    assert.equal((await stage.finish(state.getStormBase("t")))?.status, "KILLED");
+    assert.equal(await fixture.finish(writes.replaceStorm("t", { ...storm, status: "KILLED" }, version)), true);
+    assert.equal(await fixture.finish(writes.replaceStorm("t", { ...storm, status: "INACTIVE" }, version)), false);
+    assert.equal((await fixture.finish(state.getStormBase("t")))?.status, "KILLED");
   });
 
   it("keeps the newest ten errors of a component, whatever its name, and the last one", async () => {
-    const stage = new StateFixture(4);
-    const { state } = stage.startDaemon("worker");
+    const fixture = new StateFixture(4);
+    const { state } = fixture.startDaemon("worker");
     const errors = Array.from(
       { length: 13 },
       (_, index): ErrorInfo => ({
@@ -190,38 +194,38 @@ describe("the cluster state in ZooKeeper", () => {
         port: 6700,
       }),
     );
-    for (const error of errors) await stage.finish(state.reportError("t", "a/b (1)", error));
-    assert.deepEqual(await stage.listChildren("/storm/errors/t"), ["a%2Fb+%281%29", "a%2Fb+%281%29-last-error"]);
-    assert.deepEqual(await stage.finish(state.listErrors("t", "a/b (1)")), errors.slice(3).reverse());
-    assert.deepEqual(await stage.finish(state.getLastError("t", "a/b (1)")), errors[12]);
-    assert.deepEqual(await stage.finish(state.listErrors("t", "none")), []);
-    assert.equal(await stage.finish(state.getLastError("t", "none")), null);
+    for (const error of errors) await fixture.finish(state.reportError("t", "a/b (1)", error));
+    assert.deepEqual(await fixture.listChildren("/storm/errors/t"), ["a%2Fb+%281%29", "a%2Fb+%281%29-last-error"]);
+    assert.deepEqual(await fixture.finish(state.listErrors("t", "a/b (1)")), errors.slice(3).reverse());
+    assert.deepEqual(await fixture.finish(state.getLastError("t", "a/b (1)")), errors[12]);
+    assert.deepEqual(await fixture.finish(state.listErrors("t", "none")), []);
+    assert.equal(await fixture.finish(state.getLastError("t", "none")), null);
   });
 
   it("skips undecodable znodes with one warning per write, and rejects them in strict mode", async () => {
-    const stage = new StateFixture(5);
-    const { state } = stage.startDaemon("s1");
-    const strict = stage.startDaemon("w1", { isStrict: true }).state;
-    await stage.finish(state.keepSupervisor("s1", 5000, () => createSupervisorInfo(1)).refresh());
+    const fixture = new StateFixture(5);
+    const { state } = fixture.startDaemon("s1");
+    const strict = fixture.startDaemon("w1", { isStrict: true }).state;
+    await fixture.finish(state.keepSupervisor("s1", 5000, () => createSupervisorInfo(1)).refresh());
     for (const [name, data] of [
       ["junk", "junk"],
       ["empty", ""],
     ] as const) {
-      await stage.finish(stage.raw.create(`/storm/supervisors/${name}`, Buffer.from(data)));
+      await fixture.finish(fixture.raw.create(`/storm/supervisors/${name}`, Buffer.from(data)));
     }
-    await stage.finish(stage.raw.create("/storm/supervisors/bomb", gzipSync(Buffer.alloc(40 * 1024 * 1024))));
+    await fixture.finish(fixture.raw.create("/storm/supervisors/bomb", gzipSync(Buffer.alloc(40 * 1024 * 1024))));
     const listWarnings = () =>
-      stage.warnings.filter((line) => line.includes("/storm/supervisors/junk holds no SupervisorInfo"));
+      fixture.warnings.filter((line) => line.includes("/storm/supervisors/junk holds no SupervisorInfo"));
     for (const times of [1, 2]) {
       for (let round = 0; round < 3; round++)
-        assert.deepEqual([...(await stage.finish(state.getSupervisorInfos()))], [["s1", createSupervisorInfo(1)]]);
+        assert.deepEqual([...(await fixture.finish(state.getSupervisorInfos()))], [["s1", createSupervisorInfo(1)]]);
       assert.equal(listWarnings().length, times);
-      await stage.finish(stage.raw.setData("/storm/supervisors/junk", Buffer.from("other junk")));
+      await fixture.finish(fixture.raw.setData("/storm/supervisors/junk", Buffer.from("other junk")));
     }
     for (const name of ["junk", "empty", "bomb"]) {
-      assert.equal(await stage.finish(state.getSupervisorInfo(name)), null);
+      assert.equal(await fixture.finish(state.getSupervisorInfo(name)), null);
       await assert.rejects(
-        stage.finish(strict.getSupervisorInfo(name)),
+        fixture.finish(strict.getSupervisorInfo(name)),
         (error) => isStormLabError(error, "SL-STATE-VALUE"),
         name,
       );
@@ -231,144 +235,144 @@ describe("the cluster state in ZooKeeper", () => {
 
 describe("a leader's writes", () => {
   it("are rejected once another nimbus leads", async () => {
-    const stage = new StateFixture(6);
-    const old = await stage.startLeader("n1");
-    assert.equal(await stage.finish(old.writes.setAssignment("t", assignment)), false, "there is no such topology");
-    await stage.finish(old.writes.createStorm("t", storm));
-    assert.equal(await stage.finish(old.writes.setAssignment("t", assignment)), true);
-    stage.world.partition(["n1"], ["zk1"]);
-    const next = await stage.startLeader("n2");
+    const fixture = new StateFixture(6);
+    const old = await fixture.startLeader("n1");
+    assert.equal(await fixture.finish(old.writes.setAssignment("t", assignment)), false, "there is no such topology");
+    await fixture.finish(old.writes.createStorm("t", storm));
+    assert.equal(await fixture.finish(old.writes.setAssignment("t", assignment)), true);
+    fixture.world.partition(["n1"], ["zk1"]);
+    const next = await fixture.startLeader("n2");
     assert.equal(old.leadership.held, false);
-    await stage.finish(next.writes.setAssignment("t", { ...assignment, owner: "n2" }));
-    stage.world.heal();
+    await fixture.finish(next.writes.setAssignment("t", { ...assignment, owner: "n2" }));
+    fixture.world.heal();
     await assert.rejects(
-      stage.finish(old.writes.setAssignment("t", { ...assignment, owner: "n1" })),
+      fixture.finish(old.writes.setAssignment("t", { ...assignment, owner: "n1" })),
       (error) => isStormLabError(error, "SL-STATE-NOT-LEADER") || isStormLabError(error, "SL-ZK-SESSION-EXPIRED"),
     );
-    assert.equal((await stage.finish(next.state.getAssignment("t")))?.owner, "n2");
+    assert.equal((await fixture.finish(next.state.getAssignment("t")))?.owner, "n2");
   });
 });
 
 describe("a daemon's self-renewing ephemeral znodes", () => {
   it("are retried soon after computing their value throws", async () => {
-    const stage = new StateFixture(8);
-    const { state } = stage.startDaemon("s1");
-    let asked = 0;
+    const fixture = new StateFixture(8);
+    const { state } = fixture.startDaemon("s1");
+    let callCount = 0;
     const kept = state.keepSupervisor("s1", 500, () => {
-      if (++asked < 3) throw new Error("odd");
-      return createSupervisorInfo(asked);
+      if (++callCount < 3) throw new Error("odd");
+      return createSupervisorInfo(callCount);
     });
-    await assert.rejects(stage.finish(kept.refresh()), /odd/);
-    await stage.world.run({ forMs: 3000 });
-    assert.notEqual(await stage.readOwner("/storm/supervisors/s1"), -1n);
+    await assert.rejects(fixture.finish(kept.refresh()), /odd/);
+    await fixture.world.run({ forMs: 3000 });
+    assert.notEqual(await fixture.readOwner("/storm/supervisors/s1"), -1n);
   });
 
   it("are recreated after the session expires, and after they are deleted", async () => {
-    const stage = new StateFixture(7);
-    const { state } = stage.startDaemon("s1");
+    const fixture = new StateFixture(7);
+    const { state } = fixture.startDaemon("s1");
     let beats = 0;
     const kept = state.keepSupervisor("s1", 500, () => createSupervisorInfo(++beats));
-    await stage.finish(kept.refresh());
+    await fixture.finish(kept.refresh());
     const path = "/storm/supervisors/s1";
-    const first = await stage.readOwner(path);
-    stage.world.partition(["s1"], ["zk1"]);
-    await stage.world.run({ forMs: sessionTimeoutMs * 2 });
-    assert.equal(await stage.readOwner(path), -1n, "its session has expired");
-    stage.world.heal();
-    await stage.world.run({ forMs: 1500 });
-    assert.notEqual(await stage.readOwner(path), -1n);
-    assert.notEqual(await stage.readOwner(path), first);
-    await stage.finish(stage.raw.delete(path));
-    await stage.world.run({ forMs: 600 });
-    assert.notEqual(await stage.readOwner(path), -1n);
-    await stage.finish(kept.close());
-    await stage.world.run({ forMs: 3000 });
-    assert.equal(await stage.readOwner(path), -1n, "it was closed");
+    const first = await fixture.readOwner(path);
+    fixture.world.partition(["s1"], ["zk1"]);
+    await fixture.world.run({ forMs: sessionTimeoutMs * 2 });
+    assert.equal(await fixture.readOwner(path), -1n, "its session has expired");
+    fixture.world.heal();
+    await fixture.world.run({ forMs: 1500 });
+    assert.notEqual(await fixture.readOwner(path), -1n);
+    assert.notEqual(await fixture.readOwner(path), first);
+    await fixture.finish(fixture.raw.delete(path));
+    await fixture.world.run({ forMs: 600 });
+    assert.notEqual(await fixture.readOwner(path), -1n);
+    await fixture.finish(kept.close());
+    await fixture.world.run({ forMs: 3000 });
+    assert.equal(await fixture.readOwner(path), -1n, "it was closed");
   });
 
   it("are taken over from the daemon's previous process after a restart", async () => {
-    const stage = new StateFixture(8);
-    const before = stage.startDaemon("s1");
-    await stage.finish(before.state.keepSupervisor("s1", 5000, () => createSupervisorInfo(1)).refresh());
-    stage.world.kill(before.process.pid);
-    const after = stage.startDaemon("s1");
-    await stage.finish(after.state.keepSupervisor("s1", 5000, () => createSupervisorInfo(2)).refresh());
-    await stage.world.run({ forMs: sessionTimeoutMs * 2 });
-    assert.equal((await stage.finish(after.state.getSupervisorInfo("s1")))?.time_secs, 2);
-    assert.notEqual(await stage.readOwner("/storm/supervisors/s1"), 0n);
+    const fixture = new StateFixture(8);
+    const before = fixture.startDaemon("s1");
+    await fixture.finish(before.state.keepSupervisor("s1", 5000, () => createSupervisorInfo(1)).refresh());
+    fixture.world.kill(before.process.pid);
+    const after = fixture.startDaemon("s1");
+    await fixture.finish(after.state.keepSupervisor("s1", 5000, () => createSupervisorInfo(2)).refresh());
+    await fixture.world.run({ forMs: sessionTimeoutMs * 2 });
+    assert.equal((await fixture.finish(after.state.getSupervisorInfo("s1")))?.time_secs, 2);
+    assert.notEqual(await fixture.readOwner("/storm/supervisors/s1"), 0n);
   });
 
   it("record only the current version of a blob that a nimbus holds", async () => {
-    const stage = new StateFixture(9);
-    const { state, writes } = await stage.startLeader("n1");
-    const old = await stage.finish(state.keepBlob("key", "n1:6627:0", 1));
-    await stage.finish(old.close());
-    await stage.finish(stage.raw.create("/storm/blobstore/key/n1:6627:0-2", null, { mode: "ephemeral" }));
-    await stage.finish(state.keepBlob("key", "n1:6627:0", 3));
-    assert.deepEqual(await stage.finish(state.listBlobHolders("key")), [{ nimbusId: "n1:6627:0", version: 3 }]);
-    await stage.finish(writes.setBlobMaxVersion("key", 3));
+    const fixture = new StateFixture(9);
+    const { state, writes } = await fixture.startLeader("n1");
+    const old = await fixture.finish(state.keepBlob("key", "n1:6627:0", 1));
+    await fixture.finish(old.close());
+    await fixture.finish(fixture.raw.create("/storm/blobstore/key/n1:6627:0-2", null, { mode: "ephemeral" }));
+    await fixture.finish(state.keepBlob("key", "n1:6627:0", 3));
+    assert.deepEqual(await fixture.finish(state.listBlobHolders("key")), [{ nimbusId: "n1:6627:0", version: 3 }]);
+    await fixture.finish(writes.setBlobMaxVersion("key", 3));
     assert.deepEqual(
-      (await stage.finish(stage.raw.getData("/storm/blobstoremaxkeysequencenumber/key")))?.data,
+      (await fixture.finish(fixture.raw.getData("/storm/blobstoremaxkeysequencenumber/key")))?.data,
       Buffer.of(0, 0, 0, 3),
     );
-    assert.equal(await stage.finish(state.getBlobMaxVersion("key")), 3);
+    assert.equal(await fixture.finish(state.getBlobMaxVersion("key")), 3);
   });
 });
 
 describe("a watcher of cluster state", () => {
-  function startWatcher(stage: StateFixture, state: ClusterState, pollMs: number) {
+  function startWatcher(fixture: StateFixture, state: ClusterState, pollMs: number) {
     const seen: string[] = [];
-    const { runtime } = stage.world.start({ host: "follower" });
-    const following: ZnodeWatcher = watchZnodes(runtime, {
+    const { runtime } = fixture.world.start({ host: "follower" });
+    const watcher: ZnodeWatcher = watchZnodes(runtime, {
       name: "supervisors",
       read: (watch) => state.listSupervisorIds(watch),
       pollMs,
       onValue: (ids) => void seen.push(ids.join()),
     });
-    return { seen, following };
+    return { seen, watcher };
   }
 
   it("sees each change at once, even when it starts before the parent znode exists", async () => {
-    const stage = new StateFixture(10);
-    const { state } = stage.startDaemon("n1");
-    const { seen, following } = startWatcher(stage, state, 1_000_000);
-    await stage.world.until(() => seen.length === 1, { what: "the first reading" });
+    const fixture = new StateFixture(10);
+    const { state } = fixture.startDaemon("n1");
+    const { seen, watcher } = startWatcher(fixture, state, 1_000_000);
+    await fixture.world.until(() => seen.length === 1, { what: "the first reading" });
     assert.deepEqual(seen, [""]);
     for (const id of ["s1", "s2", "s3"]) {
-      await stage.finish(
-        stage
+      await fixture.finish(
+        fixture
           .startDaemon(id)
           .state.keepSupervisor(id, 5000, () => createSupervisorInfo(1))
           .refresh(),
       );
-      await stage.world.until(() => seen.at(-1)?.endsWith(id) === true, { what: `${id} is seen`, deadlineMs: 100 });
+      await fixture.world.until(() => seen.at(-1)?.endsWith(id) === true, { what: `${id} is seen`, deadlineMs: 100 });
     }
-    stage.zk.kill("zk1");
-    await stage.world.run({ forMs: 300 });
-    stage.zk.start("zk1");
-    await stage.finish(
-      stage
+    fixture.zk.kill("zk1");
+    await fixture.world.run({ forMs: 300 });
+    fixture.zk.start("zk1");
+    await fixture.finish(
+      fixture
         .startDaemon("s4")
         .state.keepSupervisor("s4", 5000, () => createSupervisorInfo(1))
         .refresh(),
     );
-    await stage.world.until(() => seen.at(-1)?.endsWith("s4") === true, { what: "s4 is seen", deadlineMs: 3000 });
-    following.stop();
+    await fixture.world.until(() => seen.at(-1)?.endsWith("s4") === true, { what: "s4 is seen", deadlineMs: 3000 });
+    watcher.stop();
     const readings = seen.length;
-    await stage.finish(stage.raw.create("/storm/supervisors/s5"));
-    await stage.world.run({ forMs: 1000 });
+    await fixture.finish(fixture.raw.create("/storm/supervisors/s5"));
+    await fixture.world.run({ forMs: 1000 });
     assert.equal(seen.length, readings);
   });
 
   it("sees a change by polling when no watch fires", async () => {
-    const stage = new StateFixture(11);
-    const { state } = stage.startDaemon("n1");
+    const fixture = new StateFixture(11);
+    const { state } = fixture.startDaemon("n1");
     const deaf = Object.create(state, {
       listSupervisorIds: { value: () => state.listSupervisorIds() },
     }) as ClusterState;
-    const { seen } = startWatcher(stage, deaf, 1000);
-    await stage.world.until(() => seen.length === 1, { what: "the first reading" });
-    await stage.finish(state.keepSupervisor("s1", 5000, () => createSupervisorInfo(1)).refresh());
-    await stage.world.until(() => seen.at(-1) === "s1", { what: "s1 is seen", deadlineMs: 1100 });
+    const { seen } = startWatcher(fixture, deaf, 1000);
+    await fixture.world.until(() => seen.length === 1, { what: "the first reading" });
+    await fixture.finish(state.keepSupervisor("s1", 5000, () => createSupervisorInfo(1)).refresh());
+    await fixture.world.until(() => seen.at(-1) === "s1", { what: "s1 is seen", deadlineMs: 1100 });
   });
 });

@@ -46,97 +46,97 @@ const creds = { creds: new Map([["key", "secret"]]) };
 
 describe("cluster state with ACLs", () => {
   it("is readable by all except for credentials, and writable only by the daemons", async () => {
-    const stage = new OwnershipFixture(1);
-    const { state, writes } = await stage.startNimbus("n1", true);
-    await stage.finish(writes.createStorm("wc-1", base));
-    await stage.finish(writes.setCredentials("wc-1", creds));
-    await stage.finish(writes.setupTopology("wc-1"));
-    await stage.finish(state.reportError("wc-1", "split", { error: "none", error_time_secs: 1 }));
-    const { stranger } = stage;
-    const folders = (await stage.finish(stranger.getChildren("/storm")))?.children ?? [];
+    const fixture = new OwnershipFixture(1);
+    const { state, writes } = await fixture.startNimbus("n1", true);
+    await fixture.finish(writes.createStorm("wc-1", base));
+    await fixture.finish(writes.setCredentials("wc-1", creds));
+    await fixture.finish(writes.setupTopology("wc-1"));
+    await fixture.finish(state.reportError("wc-1", "split", { error: "none", error_time_secs: 1 }));
+    const { stranger } = fixture;
+    const folders = (await fixture.finish(stranger.getChildren("/storm")))?.children ?? [];
     assert.ok(folders.includes("storms") && folders.includes("leader-lock"));
     for (const folder of folders) {
-      await stage.assertRefused(stranger.create(`/storm/${folder}/mine`), `create below ${folder}`);
-      await stage.assertRefused(stranger.setAcl(`/storm/${folder}`, everybody), `open ${folder}`);
+      await fixture.assertRefused(stranger.create(`/storm/${folder}/mine`), `create below ${folder}`);
+      await fixture.assertRefused(stranger.setAcl(`/storm/${folder}`, everybody), `open ${folder}`);
     }
-    assert.ok(((await stage.finish(stranger.getData("/storm/storms/wc-1")))?.data?.length ?? 0) > 0);
-    await stage.assertRefused(stranger.setData("/storm/storms/wc-1", null), "set");
-    await stage.assertRefused(stranger.delete("/storm/storms/wc-1"), "delete");
-    await stage.assertRefused(stranger.getData("/storm/credentials/wc-1"), "credentials are for daemons");
-    await stage.finish(writes.removeStorm("wc-1"));
-    await stage.finish(writes.removeRemains("wc-1"));
+    assert.ok(((await fixture.finish(stranger.getData("/storm/storms/wc-1")))?.data?.length ?? 0) > 0);
+    await fixture.assertRefused(stranger.setData("/storm/storms/wc-1", null), "set");
+    await fixture.assertRefused(stranger.delete("/storm/storms/wc-1"), "delete");
+    await fixture.assertRefused(stranger.getData("/storm/credentials/wc-1"), "credentials are for daemons");
+    await fixture.finish(writes.removeStorm("wc-1"));
+    await fixture.finish(writes.removeRemains("wc-1"));
   });
 
   it("lets a Java topology write only its own znodes and the Trident state of its spouts", async () => {
-    const stage = new OwnershipFixture(3);
-    const { state, writes } = await stage.startNimbus("n1", true);
+    const fixture = new OwnershipFixture(3);
+    const { state, writes } = await fixture.startNimbus("n1", true);
     const connectAs = (login: string) =>
-      openZooKeeper(stage.world.start({ host: "worker" }).runtime, {
-        servers: stage.zk.servers,
+      openZooKeeper(fixture.world.start({ host: "worker" }).runtime, {
+        servers: fixture.zk.servers,
         auth: [{ scheme: "digest", auth: Buffer.from(login) }],
         acl: [{ perms: 31, scheme: "auth", id: "" }],
       });
     const daemon = connectAs("storm:word");
     for (const path of ["", "/lines", "/lines/user", "/other"])
-      await stage.finish(daemon.create(`/transactional${path}`));
-    await stage.finish(daemon.setAcl("/storm", [{ perms: 31, scheme: "auth", id: "" }]));
+      await fixture.finish(daemon.create(`/transactional${path}`));
+    await fixture.finish(daemon.setAcl("/storm", [{ perms: 31, scheme: "auth", id: "" }]));
     const start = async (topologyId: string, spout: string) => {
-      await stage.finish(writes.createStorm(topologyId, base));
-      await stage.finish(writes.setupTopology(topologyId));
-      await stage.finish(writes.setCredentials(topologyId, creds));
+      await fixture.finish(writes.createStorm(topologyId, base));
+      await fixture.finish(writes.setupTopology(topologyId));
+      await fixture.finish(writes.setCredentials(topologyId, creds));
       const login = deriveTopologyLogin("storm:word", topologyId);
       const admission = { topologyId, login, transactionalRoot: "/transactional", components: new Set([spout]) };
       // Two supervisors do it at the same time.
-      await stage.finish(Promise.all([state.admit(admission), state.admit(admission)]));
+      await fixture.finish(Promise.all([state.admit(admission), state.admit(admission)]));
       return connectAs(login);
     };
     const [first, second] = [await start("a-1-9", "spout-lines"), await start("b-2-9", "spout-new")];
     for (const path of ["/storm/workerbeats/a-1-9/s1", "/storm/errors/a-1-9/x", "/transactional/lines/user/1"]) {
-      await stage.assertRefused(second.create(path), `another topology creates ${path}`);
-      await stage.finish(first.create(path));
+      await fixture.assertRefused(second.create(path), `another topology creates ${path}`);
+      await fixture.finish(first.create(path));
     }
-    assert.notEqual(await stage.finish(first.getChildren("/storm")), null, "a root that Apache's nimbus has closed");
-    await stage.finish(first.create("/transactional/more"));
-    await stage.finish(second.create("/transactional/new"));
-    assert.notEqual(await stage.finish(first.getData("/storm/credentials/a-1-9")), null);
-    assert.notEqual(await stage.finish(stage.stranger.getChildren("/storm/workerbeats/a-1-9")), null);
-    await stage.assertRefused(second.getData("/storm/credentials/a-1-9"), "the credentials of another");
-    await stage.assertRefused(first.setData("/storm/credentials/a-1-9", null), "its own credentials");
-    await stage.assertRefused(first.setData("/storm/storms/a-1-9", null), "nimbus' nodes");
-    await stage.assertRefused(first.setData("/transactional/other", null), "the state of another");
+    assert.notEqual(await fixture.finish(first.getChildren("/storm")), null, "a root that Apache's nimbus has closed");
+    await fixture.finish(first.create("/transactional/more"));
+    await fixture.finish(second.create("/transactional/new"));
+    assert.notEqual(await fixture.finish(first.getData("/storm/credentials/a-1-9")), null);
+    assert.notEqual(await fixture.finish(fixture.stranger.getChildren("/storm/workerbeats/a-1-9")), null);
+    await fixture.assertRefused(second.getData("/storm/credentials/a-1-9"), "the credentials of another");
+    await fixture.assertRefused(first.setData("/storm/credentials/a-1-9", null), "its own credentials");
+    await fixture.assertRefused(first.setData("/storm/storms/a-1-9", null), "nimbus' nodes");
+    await fixture.assertRefused(first.setData("/transactional/other", null), "the state of another");
 
     // Storm's worker also names the daemons in the ACL of what it makes.
-    await stage.finish(first.delete("/transactional/lines/user/1"));
-    await stage.finish(writes.removeStorm("a-1-9"));
+    await fixture.finish(first.delete("/transactional/lines/user/1"));
+    await fixture.finish(writes.removeStorm("a-1-9"));
     const third = await start("c-3-9", "spout-lines");
-    await stage.finish(third.setData("/transactional/lines/user", null));
-    await stage.assertRefused(first.setData("/transactional/lines/user", null), "a topology that has ended");
+    await fixture.finish(third.setData("/transactional/lines/user", null));
+    await fixture.assertRefused(first.setData("/transactional/lines/user", null), "a topology that has ended");
   });
 
   it("is migrated from a state without ACLs, and older workers can still report errors", async () => {
-    const stage = new OwnershipFixture(2);
-    const before = await stage.startNimbus("n1", false);
-    await stage.finish(before.writes.createStorm("wc-1", base));
-    await stage.finish(before.writes.setupTopology("wc-1"));
-    await stage.finish(before.writes.setCredentials("wc-1", creds));
+    const fixture = new OwnershipFixture(2);
+    const before = await fixture.startNimbus("n1", false);
+    await fixture.finish(before.writes.createStorm("wc-1", base));
+    await fixture.finish(before.writes.setupTopology("wc-1"));
+    await fixture.finish(before.writes.setCredentials("wc-1", creds));
     const old = before.state;
-    await stage.finish(stage.stranger.create("/storm/storms/open"));
-    const worker = openClusterState(stage.world.start({ host: "w1" }).runtime, {
-      servers: stage.zk.servers,
+    await fixture.finish(fixture.stranger.create("/storm/storms/open"));
+    const worker = openClusterState(fixture.world.start({ host: "w1" }).runtime, {
+      servers: fixture.zk.servers,
       root: "/storm",
       sessionTimeoutMs: 2000,
       connectionTimeoutMs: 20_000,
     });
-    await stage.finish(old.close());
-    const { state, writes } = await stage.startNimbus("n2", true);
-    await stage.finish(state.takeOver());
-    await stage.assertRefused(stage.stranger.create("/storm/storms/mine"), "create");
-    await stage.assertRefused(stage.stranger.setData("/storm/storms/wc-1", null), "set");
-    await stage.assertRefused(stage.stranger.getData("/storm/credentials/wc-1"), "credentials");
-    await stage.assertRefused(stage.stranger.create("/storm/mine"), "below the root");
-    await stage.finish(worker.reportError("wc-1", "split", { error: "of an older worker", error_time_secs: 1 }));
-    assert.equal((await stage.finish(state.listErrors("wc-1", "split"))).length, 1);
-    await stage.finish(writes.removeStorm("wc-1"));
-    await stage.finish(writes.removeRemains("wc-1"));
+    await fixture.finish(old.close());
+    const { state, writes } = await fixture.startNimbus("n2", true);
+    await fixture.finish(state.takeOver());
+    await fixture.assertRefused(fixture.stranger.create("/storm/storms/mine"), "create");
+    await fixture.assertRefused(fixture.stranger.setData("/storm/storms/wc-1", null), "set");
+    await fixture.assertRefused(fixture.stranger.getData("/storm/credentials/wc-1"), "credentials");
+    await fixture.assertRefused(fixture.stranger.create("/storm/mine"), "below the root");
+    await fixture.finish(worker.reportError("wc-1", "split", { error: "of an older worker", error_time_secs: 1 }));
+    assert.equal((await fixture.finish(state.listErrors("wc-1", "split"))).length, 1);
+    await fixture.finish(writes.removeStorm("wc-1"));
+    await fixture.finish(writes.removeRemains("wc-1"));
   });
 });

@@ -158,8 +158,8 @@ function createSpoutProgram(world: SimulatedWorld, watch: Watch) {
     for (;;) {
       const fetching = await connect(runtime);
       while (fetching.isOpen) {
-        const asked = fetching.calls.fetchRequests({ functionName, max: 1 + runtime.random.below(20), waitMs: 2000 });
-        const requests = await asked.catch(() => []);
+        const pending = fetching.calls.fetchRequests({ functionName, max: 1 + runtime.random.below(20), waitMs: 2000 });
+        const requests = await pending.catch(() => []);
         for (const { func_args } of requests) recordHandOut(world, watch, func_args);
         if (requests.length > 0) respond(runtime, requests).catch((error: unknown) => watch.faults.push(String(error)));
       }

@@ -20,13 +20,13 @@ type Methods = typeof DistributedRPCInvocations.methods;
 
 function createFixture(kind: "ours" | "stock", seed = 1) {
   const world = new SimulatedWorld({ seed, logLevel: "error" });
-  let asked = 0;
+  let fetchCount = 0;
   world.registerProgram("server", async (runtime) => {
     const drpc = new DRPC(runtime, limits);
     const allCalls = createInvocationHandlers(drpc);
     const { result, failRequest, failRequestV2 } = allCalls;
     const fetchRequest: typeof allCalls.fetchRequest = (args, call) => {
-      asked++;
+      fetchCount++;
       return allCalls.fetchRequest?.(args, call) ?? { func_args: "", request_id: "" };
     };
     // A method without a handler gives UNKNOWN_METHOD.
@@ -50,15 +50,22 @@ function createFixture(kind: "ours" | "stock", seed = 1) {
   const createClient = (host: string) => new DRPCClient(host, 3772, { runtime });
   const finishAll = (calls: readonly Promise<string>[]) =>
     world.finish(Promise.all(calls), { what: "all answer", deadlineMs: 120_000 });
-  return { world, servers, topology: startTopology, clientOf: createClient, all: finishAll, asked: () => asked };
+  return {
+    world,
+    servers,
+    topology: startTopology,
+    createClient: createClient,
+    all: finishAll,
+    fetchCount: () => fetchCount,
+  };
 }
 
 for (const kind of ["ours", "stock"] as const) {
   describe(`a DRPC topology served by ${kind === "ours" ? "our server" : "one that knows Storm's calls alone"}`, () => {
     it("answers the calls of several servers", async () => {
-      const { topology, clientOf, all, asked } = createFixture(kind);
+      const { topology, createClient, all, fetchCount } = createFixture(kind);
       topology(() => buildUniqueWords().createRemoteTopology());
-      const [one, two] = [clientOf("one"), clientOf("two")];
+      const [one, two] = [createClient("one"), createClient("two")];
       const calls = Array.from({ length: 200 }, (_, size) => {
         const text = Array.from({ length: size }, (_, each) => `w${each}`).join(" ");
         return (size % 2 === 0 ? one : two).execute("unique-words", text);
@@ -67,13 +74,13 @@ for (const kind of ["ours", "stock"] as const) {
         await all(calls),
         calls.map((_, size) => String(size)),
       );
-      assert.equal(asked() > 0, kind === "stock", `it was asked ${asked()} times`);
+      assert.equal(fetchCount() > 0, kind === "stock", `it was asked ${fetchCount()} times`);
     });
 
     it("reports a failed request, and a result that exceeds drpc.max_buffer_size", async () => {
-      const { world, topology, clientOf } = createFixture(kind);
+      const { world, topology, createClient } = createFixture(kind);
       topology(() => buildExclamation().createRemoteTopology());
-      const client = clientOf("one");
+      const client = createClient("one");
       const finish = (call: Promise<string>) => world.finish(call, { what: "it ends", deadlineMs: 60_000 });
       await assert.rejects(finish(client.execute("exclamation", "fail")), { message: "Request failed" });
       const long = "x".repeat(1_048_576 - 200);
@@ -86,21 +93,21 @@ for (const kind of ["ours", "stock"] as const) {
     });
 
     it("reconnects to a server that was killed and restarted", async () => {
-      const { world, servers, topology, clientOf, all } = createFixture(kind);
+      const { world, servers, topology, createClient, all } = createFixture(kind);
       topology(() => buildExclamation().createRemoteTopology());
-      assert.deepEqual(await all([clientOf("one").execute("exclamation", "a")]), ["a!"]);
+      assert.deepEqual(await all([createClient("one").execute("exclamation", "a")]), ["a!"]);
       world.kill(servers[0]?.pid ?? 0);
       world.start({ host: "one", program: "server" });
-      assert.deepEqual(await all([clientOf("one").execute("exclamation", "b")]), ["b!"]);
+      assert.deepEqual(await all([createClient("one").execute("exclamation", "b")]), ["b!"]);
     });
   });
 }
 
 describe("calls that were pushed to a worker that is killed", () => {
   it("are answered by another worker", async () => {
-    const { world, topology, clientOf, all } = createFixture("ours");
+    const { world, topology, createClient, all } = createFixture("ours");
     const silent = topology(() => buildExclamation().createRemoteTopology(), "first");
-    const client = clientOf("one");
+    const client = createClient("one");
     assert.deepEqual(await all([client.execute("exclamation", "before")]), ["before!"]);
     world.pause(silent.pid);
     const calls = Array.from({ length: 50 }, (_, each) => client.execute("exclamation", `w${each}`));

@@ -33,7 +33,7 @@ class Doubled extends ShellBolt {
 class ComponentFixture {
   readonly record = new ListRecord();
   readonly copies = new Map<string, number>();
-  readonly stage: WorkerFixture;
+  readonly fixture: WorkerFixture;
   #tuples = 0;
 
   constructor(seed: number, deaths: readonly number[]) {
@@ -42,7 +42,7 @@ class ComponentFixture {
       "topology.max.spout.pending": 40,
       "storm-lab.task.execute.max.in.flight": 3,
     };
-    this.stage = new WorkerFixture({ seed, conf }, () => this.#buildTopology());
+    this.fixture = new WorkerFixture({ seed, conf }, () => this.#buildTopology());
     const components: Readonly<Record<string, () => AnyComponent>> = {
       items: listSpout(items, this.record),
       doubled: bolt({
@@ -55,7 +55,7 @@ class ComponentFixture {
         },
       }),
     };
-    this.stage.world.registerProgram("ours", (runtime, [id = ""]) =>
+    this.fixture.world.registerProgram("ours", (runtime, [id = ""]) =>
       runComponent(runtime, components[id] as () => AnyComponent),
     );
   }
@@ -78,10 +78,10 @@ class ComponentFixture {
 
 describe("a topology whose processes are our own components", () => {
   it("acks each item once, and loses none", async () => {
-    const { stage, record, copies } = await run(1, []);
+    const { fixture, record, copies } = await run(1, []);
     assert.deepEqual([record.fails, record.acks.length, record.emits.length], [[], items.length, items.length]);
     assert.deepEqual(new Set(copies.values()), new Set([2]));
-    assert.ok(!stage.hasLogged("Halting process"));
+    assert.ok(!fixture.hasLogged("Halting process"));
   });
 
   it("acks every item, though the processes of its bolt die", async () => {
@@ -94,15 +94,19 @@ describe("a topology whose processes are our own components", () => {
 });
 
 /** Starts another worker after each one that ends, until everything is acked. */
-async function run(seed: number, deaths: readonly number[]): Promise<ComponentFixture & { stage: WorkerFixture }> {
+async function run(seed: number, deaths: readonly number[]): Promise<ComponentFixture & { fixture: WorkerFixture }> {
   const running = new ComponentFixture(seed, deaths);
-  const { stage } = running;
-  await stage.begin(here);
+  const { fixture } = running;
+  await fixture.begin(here);
   for (let lives = 0; !running.isComplete; lives++) {
-    assert.ok(lives <= deaths.length, `it lives on; ${stage.lines.map(({ line }) => line.message).join("\n")}`);
-    const life = await stage.start(1, 6700);
-    await stage.until(() => running.isComplete || life.outcome !== null, "the last ack, or the worker's end", 120_000);
-    if (life.outcome === null) await stage.finish(life.running.stop());
+    assert.ok(lives <= deaths.length, `it lives on; ${fixture.lines.map(({ line }) => line.message).join("\n")}`);
+    const life = await fixture.start(1, 6700);
+    await fixture.until(
+      () => running.isComplete || life.outcome !== null,
+      "the last ack, or the worker's end",
+      120_000,
+    );
+    if (life.outcome === null) await fixture.finish(life.running.stop());
   }
   return running;
 }

@@ -23,9 +23,9 @@ export type Trouble =
 /** A process that reads late reads nothing for this time. */
 export const lateMs = 2500;
 
-/** `troubleOf` tells what a process does wrong, and at which of its tuples. */
-export function splitProgram(troubleOf: () => readonly [trouble: Trouble, atTuple: number]): Program {
-  return (runtime) => new Promise((resolve) => void new Splitter(runtime, ...troubleOf(), resolve));
+/** `pickTrouble` tells what a process does wrong, and at which of its tuples. */
+export function splitProgram(pickTrouble: () => readonly [trouble: Trouble, atTuple: number]): Program {
+  return (runtime) => new Promise((resolve) => void new Splitter(runtime, ...pickTrouble(), resolve));
 }
 
 class Splitter {

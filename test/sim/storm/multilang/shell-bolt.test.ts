@@ -29,19 +29,19 @@ class SplitSentence extends ShellBolt {
 class Splitting {
   readonly record = new ListRecord();
   readonly words = new Map<string, number>();
-  readonly stage: WorkerFixture;
+  readonly fixture: WorkerFixture;
 
   readonly #sentences: readonly string[][];
 
-  constructor(seed: number, troubleOf: () => readonly [Trouble, number], conf: Conf = {}, input = sentences) {
+  constructor(seed: number, pickTrouble: () => readonly [Trouble, number], conf: Conf = {}, input = sentences) {
     this.#sentences = input;
     const life = {
       "topology.message.timeout.secs": 5,
       "topology.max.spout.pending": 50,
       "topology.subprocess.timeout.secs": 4,
     };
-    this.stage = new WorkerFixture({ seed, conf: { ...life, ...conf } }, () => this.#buildTopology());
-    this.stage.world.registerProgram("python3", splitProgram(troubleOf));
+    this.fixture = new WorkerFixture({ seed, conf: { ...life, ...conf } }, () => this.#buildTopology());
+    this.fixture.world.registerProgram("python3", splitProgram(pickTrouble));
   }
 
   get isComplete(): boolean {
@@ -51,16 +51,16 @@ class Splitting {
   /** Starts another worker when one has ended, like a supervisor. */
   async run(): Promise<string[]> {
     const ends: string[] = [];
-    await this.stage.begin(here);
+    await this.fixture.begin(here);
     while (!this.isComplete) {
-      const life = await this.stage.start(1, 6700);
-      await this.stage.until(
+      const life = await this.fixture.start(1, 6700);
+      await this.fixture.until(
         () => this.isComplete || life.outcome !== null,
         "the last ack, or the worker's end",
         120_000,
       );
       if (life.outcome !== null) ends.push(life.outcome === "ended" ? "ended" : life.outcome.code);
-      else await this.stage.finish(life.running.stop());
+      else await this.fixture.finish(life.running.stop());
     }
     return ends;
   }
@@ -89,16 +89,16 @@ describe("a bolt that is a process", () => {
 
   it("holds back the spout while the process reads nothing, so that memory stays bounded", async () => {
     const free = { "topology.max.spout.pending": null };
-    const { stage, record } = new Splitting(1, () => ["reads late", 1], free, many);
-    await stage.begin(here);
-    await stage.start(1, 6700);
-    await stage.until(() => record.emits.length > 0, "the first sentence");
-    await stage.world.run({ forMs: lateMs - 1000 });
+    const { fixture, record } = new Splitting(1, () => ["reads late", 1], free, many);
+    await fixture.begin(here);
+    await fixture.start(1, 6700);
+    await fixture.until(() => record.emits.length > 0, "the first sentence");
+    await fixture.world.run({ forMs: lateMs - 1000 });
     const held = record.emits.length;
-    await stage.world.run({ forMs: 500 });
+    await fixture.world.run({ forMs: 500 });
     assert.equal(record.emits.length, held);
     assert.ok(held < many.length, `${held} sentences`);
-    await stage.until(() => record.emits.length > held, "more sentences, once it reads again");
+    await fixture.until(() => record.emits.length > held, "more sentences, once it reads again");
   });
 
   it("sends thousands of tuples to a process that acks none before it has them all", async () => {
@@ -122,11 +122,11 @@ describe("a bolt that is a process", () => {
         let lives = 0;
         const splitting = new Splitting(seed, () => [lives++ === 0 ? trouble : "none", 1 + ((seed * 7) % 60)]);
         assert.deepEqual(await splitting.run(), [code], `seed ${seed}`);
-        const { record, words, stage } = splitting;
+        const { record, words, fixture } = splitting;
         assert.ok((words.get("cow") ?? 0) >= sentences.length && words.get("150") !== undefined, `seed ${seed}`);
         assert.ok(record.acks.length >= sentences.length);
         assert.ok(
-          stage.hasLogged("Halting process: Shell component died. Command: [python3, split.py]"),
+          fixture.hasLogged("Halting process: Shell component died. Command: [python3, split.py]"),
           `seed ${seed}`,
         );
       }

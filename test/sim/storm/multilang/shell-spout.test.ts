@@ -80,16 +80,16 @@ describe("a spout that is a process", () => {
   for (const [what, nextMs, mute] of cases) {
     it(`gets one next command at a time, and every ack: ${what}`, async () => {
       const received: ReceivedCommands = { acks: [], nexts: 0, mostAtOnce: 0 };
-      const stage = new WorkerFixture({ conf: { "supervisor.worker.timeout.secs": 30 } }, () => {
+      const fixture = new WorkerFixture({ conf: { "supervisor.worker.timeout.secs": 30 } }, () => {
         const builder = new TopologyBuilder();
         const source = builder.setSpout("numbers", new Numbers("python3", "numbers.py"));
         builder.setBolt("sink", basicBolt({ execute: () => {} })).shuffleGrouping(source);
         return builder.createTopology();
       });
-      stage.world.registerProgram("python3", createNumberProgram(received, nextMs, mute));
-      await stage.begin(here);
-      const life = await stage.start(1, 6700);
-      await stage.until(() => received.acks.length >= 12 || life.outcome !== null, "twelve acks", 120_000);
+      fixture.world.registerProgram("python3", createNumberProgram(received, nextMs, mute));
+      await fixture.begin(here);
+      const life = await fixture.start(1, 6700);
+      await fixture.until(() => received.acks.length >= 12 || life.outcome !== null, "twelve acks", 120_000);
       assert.equal(life.outcome, null);
       assert.deepEqual(received.acks.slice(0, 12), [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
       assert.equal(received.mostAtOnce, 1);

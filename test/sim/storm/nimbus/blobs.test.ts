@@ -12,10 +12,10 @@ const meta = { acl: [{ type: "OTHER" as const, name: "", access: 7 }], replicati
 type Calls = Parameters<Parameters<NimbusFixture["call"]>[0]>[0];
 
 async function startWithLeader(seed: number): Promise<NimbusFixture> {
-  const stage = new NimbusFixture(seed);
-  const nimbus = stage.startNimbus();
-  await stage.until(() => nimbus.leads, "nimbus leads");
-  return stage;
+  const fixture = new NimbusFixture(seed);
+  const nimbus = fixture.startNimbus();
+  await fixture.until(() => nimbus.leads, "nimbus leads");
+  return fixture;
 }
 
 async function upload(calls: Calls, session: string, content: string): Promise<void> {
@@ -43,9 +43,9 @@ const create = async (calls: Calls, key: string, content: string) =>
 
 describe("a blob", () => {
   it("is created, read, updated to a new version, and deleted", async () => {
-    const stage = await startWithLeader(1);
+    const fixture = await startWithLeader(1);
     const large = "large ".repeat(100_000);
-    await stage.call(async (calls) => {
+    await fixture.call(async (calls) => {
       await create(calls, "mine", large);
       assert.equal(await download(calls, "mine"), large);
       const first = await calls.getBlobMeta({ key: "mine" });
@@ -67,12 +67,12 @@ describe("a blob", () => {
         await assert.rejects(call({ key: "mine" }), { code: "SL-STORM-KEY-NOT-FOUND" });
       }
     });
-    assert.deepEqual(await stage.finish(stage.state.listBlobKeys()), []);
+    assert.deepEqual(await fixture.finish(fixture.state.listBlobKeys()), []);
   });
 
   it("keeps its old content when an upload is unfinished, cancelled or lost in a nimbus crash", async () => {
-    const stage = await startWithLeader(2);
-    await stage.call(async (calls) => {
+    const fixture = await startWithLeader(2);
+    await fixture.call(async (calls) => {
       await create(calls, "mine", "old");
       const session = await calls.beginUpdateBlob({ key: "mine" });
       await calls.uploadBlobChunk({ session, chunk: Buffer.from("new") });
@@ -84,28 +84,30 @@ describe("a blob", () => {
       const created = await calls.beginCreateBlob({ key: "never", meta });
       await calls.uploadBlobChunk({ session: created, chunk: Buffer.from("x") });
     });
-    const nimbus = stage.nimbuses.get("n1");
+    const nimbus = fixture.nimbuses.get("n1");
     nimbus?.kill();
     nimbus?.start();
-    await stage.until(() => nimbus?.leads === true, "it leads again");
-    assert.equal(await stage.call((calls) => download(calls, "mine")), "old");
-    await stage.call((calls) => create(calls, "never", "now"));
-    assert.deepEqual(await stage.finish(stage.state.listBlobHolders("mine")), [{ nimbusId: "n1:6627:0", version: 1 }]);
+    await fixture.until(() => nimbus?.leads === true, "it leads again");
+    assert.equal(await fixture.call((calls) => download(calls, "mine")), "old");
+    await fixture.call((calls) => create(calls, "never", "now"));
+    assert.deepEqual(await fixture.finish(fixture.state.listBlobHolders("mine")), [
+      { nimbusId: "n1:6627:0", version: 1 },
+    ]);
   });
 
   it("of a topology cannot be deleted while the topology exists", async () => {
-    const stage = await startWithLeader(3);
-    await stage.submit("wc", buildWordCountThrift());
-    const [id = ""] = await stage.finish(stage.state.listTopologyIds());
+    const fixture = await startWithLeader(3);
+    await fixture.submit("wc", buildWordCountThrift());
+    const [id = ""] = await fixture.finish(fixture.state.listTopologyIds());
     await assert.rejects(
-      stage.call((calls) => calls.deleteBlob({ key: `${id}-stormcode.ser` })),
+      fixture.call((calls) => calls.deleteBlob({ key: `${id}-stormcode.ser` })),
       /Attempting to delete blob .* from under active topology/,
     );
   });
 
   it("listing returns all keys, 100 per response", async () => {
-    const stage = await startWithLeader(4);
-    await stage.call(async (calls) => {
+    const fixture = await startWithLeader(4);
+    await fixture.call(async (calls) => {
       const keys = Array.from({ length: 230 }, (_, index) => `key-${String(index).padStart(3, "0")}`);
       for (const key of keys) await create(calls, key, key);
       const listed: string[] = [];
@@ -126,8 +128,8 @@ describe("a blob", () => {
 
 describe("upload and download sessions", () => {
   it("expire after their idle timeout, unless they are used", async () => {
-    const stage = await startWithLeader(5);
-    const [location, session, download_] = await stage.call(async (calls) => {
+    const fixture = await startWithLeader(5);
+    const [location, session, download_] = await fixture.call(async (calls) => {
       await create(calls, "mine", "x");
       return [
         await calls.beginFileUpload(),
@@ -135,80 +137,80 @@ describe("upload and download sessions", () => {
         (await calls.beginBlobDownload({ key: "mine" })).session,
       ];
     });
-    await stage.world.run({ forMs: 400_000 });
-    await stage.call((calls) => calls.uploadBlobChunk({ session: session ?? "", chunk: Buffer.from("y") }));
-    await stage.world.run({ forMs: 400_000 });
+    await fixture.world.run({ forMs: 400_000 });
+    await fixture.call((calls) => calls.uploadBlobChunk({ session: session ?? "", chunk: Buffer.from("y") }));
+    await fixture.world.run({ forMs: 400_000 });
     await assert.rejects(
-      stage.call((calls) => calls.uploadChunk({ location: location ?? "", chunk: Buffer.from("x") })),
+      fixture.call((calls) => calls.uploadChunk({ location: location ?? "", chunk: Buffer.from("x") })),
       /timed out/,
     );
     await assert.rejects(
-      stage.call((calls) => calls.downloadBlobChunk({ session: download_ ?? "" })),
+      fixture.call((calls) => calls.downloadBlobChunk({ session: download_ ?? "" })),
       /timed out/,
     );
-    await stage.call((calls) => calls.finishBlobUpload({ session: session ?? "" }));
-    assert.equal(await stage.call((calls) => download(calls, "mine")), "y");
+    await fixture.call((calls) => calls.finishBlobUpload({ session: session ?? "" }));
+    assert.equal(await fixture.call((calls) => download(calls, "mine")), "y");
   });
 
   it("are limited to 100 open uploads, until those expire", async () => {
-    const stage = await startWithLeader(6);
-    await stage.call(async (calls) => {
+    const fixture = await startWithLeader(6);
+    await fixture.call(async (calls) => {
       for (let each = 0; each < 100; each++) await calls.beginFileUpload();
       await assert.rejects(calls.beginFileUpload(), /nimbus has 100 open uploads and accepts no more/);
     });
-    await stage.world.run({ forMs: 900_000 });
-    await stage.call((calls) => calls.beginFileUpload());
+    await fixture.world.run({ forMs: 900_000 });
+    await fixture.call((calls) => calls.beginFileUpload());
   });
 });
 
 describe("a second nimbus", () => {
   it("copies every version of a blob, and drops deleted blobs", async () => {
-    const stage = await startWithLeader(7);
-    stage.startNimbus("n2");
-    await stage.call((calls) => create(calls, "mine", "one"));
+    const fixture = await startWithLeader(7);
+    fixture.startNimbus("n2");
+    await fixture.call((calls) => create(calls, "mine", "one"));
     const isReplicated = async (version: number) =>
-      (await stage.state.listBlobHolders("mine")).filter((holder) => holder.version === version).length === 2;
-    await stage.eventually(() => isReplicated(1), "both have the first version", 2000);
-    assert.equal(await stage.call((calls) => download(calls, "mine"), "n2"), "one");
-    await stage.call(async (calls) => upload(calls, await calls.beginUpdateBlob({ key: "mine" }), "two"));
-    await stage.eventually(() => isReplicated(2), "both have the second version", 2000);
-    assert.equal(await stage.call((calls) => download(calls, "mine"), "n2"), "two");
+      (await fixture.state.listBlobHolders("mine")).filter((holder) => holder.version === version).length === 2;
+    await fixture.eventually(() => isReplicated(1), "both have the first version", 2000);
+    assert.equal(await fixture.call((calls) => download(calls, "mine"), "n2"), "one");
+    await fixture.call(async (calls) => upload(calls, await calls.beginUpdateBlob({ key: "mine" }), "two"));
+    await fixture.eventually(() => isReplicated(2), "both have the second version", 2000);
+    assert.equal(await fixture.call((calls) => download(calls, "mine"), "n2"), "two");
     await assert.rejects(
-      stage.call((calls) => calls.beginCreateBlob({ key: "other", meta }), "n2"),
+      fixture.call((calls) => calls.beginCreateBlob({ key: "other", meta }), "n2"),
       /not a leader/,
     );
-    await stage.call((calls) => calls.deleteBlob({ key: "mine" }));
-    await stage.eventually(
-      () => stage.callFrom((calls) => calls.isRemoteBlobExists({ blobKey: "mine" }), "n2").then((is) => !is),
+    await fixture.call((calls) => calls.deleteBlob({ key: "mine" }));
+    await fixture.eventually(
+      () => fixture.callFrom((calls) => calls.isRemoteBlobExists({ blobKey: "mine" }), "n2").then((is) => !is),
       "n2 drops it",
       2000,
     );
   });
 
   it("does not lead while it lacks a topology's code, and can lead once it has copied it", async () => {
-    const stage = await startWithLeader(8);
-    const first = stage.nimbuses.get("n1");
-    await stage.submit("wc", buildWordCountThrift());
+    const fixture = await startWithLeader(8);
+    const first = fixture.nimbuses.get("n1");
+    await fixture.submit("wc", buildWordCountThrift());
     first?.kill();
     // This is Storm's default. A nimbus that lacks nothing any more must not wait so long.
-    const second = stage.startNimbus("n2", { "nimbus.code.sync.freq.secs": 120 });
-    await stage.world.run({ forMs: 30_000 });
+    const second = fixture.startNimbus("n2", { "nimbus.code.sync.freq.secs": 120 });
+    await fixture.world.run({ forMs: 30_000 });
     assert.equal(second.leads, false);
     assert.ok(
-      stage.logs.some((line) =>
+      fixture.logs.some((line) =>
         /n2 warn Giving up leadership: code for all active topologies not available/.test(line),
       ),
     );
     first?.start();
-    await stage.until(() => first?.leads === true || second.leads, "one of them leads", 20_000);
-    await stage.eventually(async () => {
-      const keys = await stage.state.listBlobKeys();
-      const holders = await Promise.all(keys.map((key) => stage.state.listBlobHolders(key)));
+    await fixture.until(() => first?.leads === true || second.leads, "one of them leads", 20_000);
+    await fixture.eventually(async () => {
+      const keys = await fixture.state.listBlobKeys();
+      const holders = await Promise.all(keys.map((key) => fixture.state.listBlobHolders(key)));
       return keys.length === 3 && holders.every(({ length }) => length === 2);
     }, "both have all of the code");
     first?.kill();
-    await stage.until(() => second.leads, "the second one leads", 10_000);
-    await stage.call((calls) => calls.deactivate({ name: "wc" }), "n2");
+    await fixture.until(() => second.leads, "the second one leads", 10_000);
+    await fixture.call((calls) => calls.deactivate({ name: "wc" }), "n2");
   });
 });
 

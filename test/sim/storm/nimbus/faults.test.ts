@@ -9,14 +9,14 @@ import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
 import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";
 import { NimbusFixture, submit } from "./nimbus-fixture.ts";
-import { Watchman } from "./watchman.ts";
+import { InvariantMonitor } from "./watchman.ts";
 
 type ExpectedState = "alive" | "killed" | "unsure";
 
 /** Makes random calls for topologies of its own, and remembers the answers. */
 class Client {
   readonly expected = new Map<string, ExpectedState>();
-  readonly #stage: NimbusFixture;
+  readonly #fixture: NimbusFixture;
   readonly #random: SeededRandom;
   readonly #hosts: readonly string[];
   readonly #prefix: string;
@@ -24,8 +24,8 @@ class Client {
   stopped = false;
 
   /** `prefix` begins the names of its topologies. No other client uses it. */
-  constructor(stage: NimbusFixture, random: SeededRandom, hosts: readonly string[], prefix: string) {
-    this.#stage = stage;
+  constructor(fixture: NimbusFixture, random: SeededRandom, hosts: readonly string[], prefix: string) {
+    this.#fixture = fixture;
     this.#random = random;
     this.#hosts = hosts;
     this.#prefix = prefix;
@@ -33,7 +33,7 @@ class Client {
 
   async run(): Promise<void> {
     while (!this.stopped) {
-      await new Promise<void>((resolve) => this.#stage.client.timers.after(this.#random.below(700), resolve));
+      await new Promise<void>((resolve) => this.#fixture.client.timers.after(this.#random.below(700), resolve));
       const name = `${this.#prefix}${this.#random.below(3)}`;
       const dice = this.#random.below(10);
       if (this.expected.get(name) !== "alive" || dice < 2) await this.#submit(name);
@@ -74,7 +74,7 @@ class Client {
     let last: unknown = new Error("nobody");
     for (const host of this.#hosts) {
       try {
-        await this.#stage.callFrom(use, host);
+        await this.#fixture.callFrom(use, host);
         this.acknowledged++;
         return null;
       } catch (error) {
@@ -94,48 +94,48 @@ interface Verdict {
 async function runSeed(
   seed: number,
   hosts: readonly string[],
-  fault: (stage: NimbusFixture, random: SeededRandom) => Promise<void>,
+  fault: (fixture: NimbusFixture, random: SeededRandom) => Promise<void>,
 ): Promise<Verdict> {
   const random = new SeededRandom(seed);
-  const stage = new NimbusFixture(seed, { zooKeepers: hosts.length > 1 ? 3 : 1 });
-  await stage.zk.waitUntilHealthy();
-  for (const host of hosts) stage.startNimbus(host);
-  const supervisors = ["s1", "s2", "s3"].map((id) => stage.startSupervisor(id, [6700, 6701]));
-  await stage.until(() => [...stage.nimbuses.values()].some(({ leads }) => leads), "one leads");
-  const watchman = new Watchman(stage);
+  const fixture = new NimbusFixture(seed, { zooKeepers: hosts.length > 1 ? 3 : 1 });
+  await fixture.zk.waitUntilHealthy();
+  for (const host of hosts) fixture.startNimbus(host);
+  const supervisors = ["s1", "s2", "s3"].map((id) => fixture.startSupervisor(id, [6700, 6701]));
+  await fixture.until(() => [...fixture.nimbuses.values()].some(({ leads }) => leads), "one leads");
+  const monitor = new InvariantMonitor(fixture);
   const clients = ["a", "b"].map(
-    (prefix, each) => new Client(stage, new SeededRandom(seed * 10 + each), hosts, prefix),
+    (prefix, each) => new Client(fixture, new SeededRandom(seed * 10 + each), hosts, prefix),
   );
   const runs = clients.map((client) => client.run());
   for (let each = 0; each < 6; each++) {
-    await stage.world.run({ forMs: 500 + random.below(3000) });
-    await fault(stage, random);
+    await fixture.world.run({ forMs: 500 + random.below(3000) });
+    await fault(fixture, random);
   }
-  await stage.world.run({ forMs: 2000 });
+  await fixture.world.run({ forMs: 2000 });
   for (const client of clients) client.stopped = true;
-  await stage.finish(Promise.all(runs), "the clients' last calls", 300_000);
+  await fixture.finish(Promise.all(runs), "the clients' last calls", 300_000);
   const wrong: string[] = [];
   try {
-    await waitForConvergence(stage, clients, supervisors);
+    await waitForConvergence(fixture, clients, supervisors);
   } catch (error) {
     wrong.push(String(error));
   }
-  wrong.push(...watchman.wrong);
-  if (watchman.looks < 100) wrong.push(`only ${watchman.looks} looks: nothing was watched`);
+  wrong.push(...monitor.wrong);
+  if (monitor.looks < 100) wrong.push(`only ${monitor.looks} looks: nothing was watched`);
   if (clients.reduce((sum, { acknowledged }) => sum + acknowledged, 0) < 10) wrong.push("nothing was acknowledged");
-  return { wrong, logs: stage.logs };
+  return { wrong, logs: fixture.logs };
 }
 
 /** Checks in the end that everything is as the clients were told, and consistent. */
 async function waitForConvergence(
-  stage: NimbusFixture,
+  fixture: NimbusFixture,
   clients: readonly Client[],
   supervisors: readonly { workers: ReadonlyMap<string, readonly number[]> }[],
 ): Promise<void> {
   const findViolation = async (): Promise<string | null> => {
     const bases = new Map<string, string>();
-    for (const id of await stage.state.listTopologyIds()) {
-      const base = await stage.state.getStormBase(id);
+    for (const id of await fixture.state.listTopologyIds()) {
+      const base = await fixture.state.getStormBase(id);
       if (base === null || base.status === "KILLED" || base.status === "REBALANCING") return `${id} is ${base?.status}`;
       if (bases.has(base.name)) return `two topologies are called ${base.name}`;
       bases.set(base.name, id);
@@ -146,11 +146,11 @@ async function waitForConvergence(
         if (what === "killed" && bases.has(name)) return `${name} was killed and is there`;
       }
     }
-    const assigned = await stage.state.listAssignmentIds();
+    const assigned = await fixture.state.listAssignmentIds();
     for (const id of assigned) if (![...bases.values()].includes(id)) return `${id} is assigned and not there`;
     let slots = 0;
     for (const id of assigned) {
-      const executors = (await stage.state.getAssignment(id))?.executor_node_port ?? [];
+      const executors = (await fixture.state.getAssignment(id))?.executor_node_port ?? [];
       slots += new Set(executors.map(([, { node, port }]) => `${node}:${[...port]}`)).size;
     }
     const run = supervisors.reduce((sum, { workers }) => sum + [...workers.values()].flat().length, 0);
@@ -160,7 +160,7 @@ async function waitForConvergence(
   };
   let last: string | null = "nothing was looked at";
   try {
-    await stage.eventually(
+    await fixture.eventually(
       async () => {
         last = await findViolation();
         return last === null;
@@ -180,13 +180,13 @@ function check(verdict: Verdict, seed: number): void {
 describe("one nimbus", () => {
   it("recovers on restart after it is killed at any runtime call", async () => {
     for (const seed of generateSeeds({ smoke: 4 })) {
-      const verdict = await runSeed(seed, ["n1"], async (stage, random) => {
-        const nimbus = stage.nimbuses.get("n1");
+      const verdict = await runSeed(seed, ["n1"], async (fixture, random) => {
+        const nimbus = fixture.nimbuses.get("n1");
         const process = nimbus?.process;
         if (process == null) return;
-        stage.world.killAtOperation(process.pid, 1 + random.below(300));
-        await stage.world.until(() => !process.alive, { what: "it dies" });
-        await stage.world.run({ forMs: random.below(1500) });
+        fixture.world.killAtOperation(process.pid, 1 + random.below(300));
+        await fixture.world.until(() => !process.alive, { what: "it dies" });
+        await fixture.world.run({ forMs: random.below(1500) });
         nimbus?.start();
       });
       check(verdict, seed);
@@ -201,10 +201,10 @@ describe("three nimbuses", () => {
   });
 });
 
-async function injectRandomFault(stage: NimbusFixture, random: SeededRandom): Promise<void> {
-  const { world, zk } = stage;
-  const nimbus = [...stage.nimbuses.values()][random.below(stage.nimbuses.size)];
-  const supervisor = [...stage.supervisors.values()][random.below(stage.supervisors.size)];
+async function injectRandomFault(fixture: NimbusFixture, random: SeededRandom): Promise<void> {
+  const { world, zk } = fixture;
+  const nimbus = [...fixture.nimbuses.values()][random.below(fixture.nimbuses.size)];
+  const supervisor = [...fixture.supervisors.values()][random.below(fixture.supervisors.size)];
   const process = nimbus?.process;
   if (nimbus === undefined || supervisor === undefined || process == null) return;
   switch (random.below(6)) {
@@ -225,8 +225,8 @@ async function injectRandomFault(stage: NimbusFixture, random: SeededRandom): Pr
       world.heal();
       return;
     case 3: {
-      const others = [...stage.nimbuses.keys()].filter((host) => host !== nimbus.host);
-      world.partition([nimbus.host], [...others, ...stage.supervisors.keys()]);
+      const others = [...fixture.nimbuses.keys()].filter((host) => host !== nimbus.host);
+      world.partition([nimbus.host], [...others, ...fixture.supervisors.keys()]);
       await world.run({ forMs: random.below(7000) });
       world.heal();
       return;

@@ -35,31 +35,34 @@ const cases: readonly Case[] = [
 ];
 
 async function startWithTopology(seed: number) {
-  const stage = new NimbusFixture(seed);
-  const nimbus = stage.startNimbus();
-  for (const id of ["s1", "s2"]) stage.startSupervisor(id);
-  await stage.until(() => nimbus.leads, "nimbus leads");
-  await stage.eventually(async () => (await stage.state.listSupervisorIds()).length === 2, "the supervisors are there");
-  await stage.submit("wc", wordCount());
-  const [id = ""] = await stage.finish(stage.state.listTopologyIds());
-  await stage.eventually(() => stage.state.getAssignment(id), "it is placed");
-  return { stage, nimbus, id, raw: openZooKeeper(stage.client, { servers: stage.zk.servers }) };
+  const fixture = new NimbusFixture(seed);
+  const nimbus = fixture.startNimbus();
+  for (const id of ["s1", "s2"]) fixture.startSupervisor(id);
+  await fixture.until(() => nimbus.leads, "nimbus leads");
+  await fixture.eventually(
+    async () => (await fixture.state.listSupervisorIds()).length === 2,
+    "the supervisors are there",
+  );
+  await fixture.submit("wc", wordCount());
+  const [id = ""] = await fixture.finish(fixture.state.listTopologyIds());
+  await fixture.eventually(() => fixture.state.getAssignment(id), "it is placed");
+  return { fixture, nimbus, id, raw: openZooKeeper(fixture.client, { servers: fixture.zk.servers }) };
 }
 
 describe("a znode with undecodable data", () => {
   for (const [index, { path, isMended, isNameOnly }] of cases.entries()) {
     it(`at ${path} does not stop nimbus from scheduling and responding`, async () => {
-      const { stage, nimbus, id, raw } = await startWithTopology(100 + index);
+      const { fixture, nimbus, id, raw } = await startWithTopology(100 + index);
       const at = `/storm/${path.replace("ID", id)}`;
       const parents = at.split("/").slice(2, -1);
       for (const end of parents.keys()) {
         const parent = `/storm/${parents.slice(0, end + 1).join("/")}`;
-        if ((await stage.finish(raw.exists(parent))) === null) await stage.finish(raw.create(parent));
+        if ((await fixture.finish(raw.exists(parent))) === null) await fixture.finish(raw.create(parent));
       }
       const garbage = Buffer.from("hello");
-      if ((await stage.finish(raw.exists(at))) === null) await stage.finish(raw.create(at, garbage));
-      else await stage.finish(raw.setData(at, garbage));
-      const unreadable = await stage.finish(findUnreadableNodes(raw, "/storm"));
+      if ((await fixture.finish(raw.exists(at))) === null) await fixture.finish(raw.create(at, garbage));
+      else await fixture.finish(raw.setData(at, garbage));
+      const unreadable = await fixture.finish(findUnreadableNodes(raw, "/storm"));
       assert.deepEqual(
         unreadable.map((node) => node.path),
         isNameOnly ? [] : [at],
@@ -67,20 +70,20 @@ describe("a znode with undecodable data", () => {
       // A new leader reads everything.
       nimbus.kill();
       nimbus.start();
-      await stage.until(() => nimbus.leads, "nimbus leads again");
-      await stage.submit("second", wordCount());
-      const both = await stage.eventually(async () => {
+      await fixture.until(() => nimbus.leads, "nimbus leads again");
+      await fixture.submit("second", wordCount());
+      const both = await fixture.eventually(async () => {
         const found = await Promise.all(
-          (await stage.state.listTopologyIds()).map((each) => stage.state.getAssignment(each)),
+          (await fixture.state.listTopologyIds()).map((each) => fixture.state.getAssignment(each)),
         );
         return found.filter((each) => each !== null).length === 2 && found;
       }, "both are placed");
       assert.ok(both);
-      const { topologies, supervisors, nimbuses } = await stage.call((calls) => calls.getClusterInfo());
+      const { topologies, supervisors, nimbuses } = await fixture.call((calls) => calls.getClusterInfo());
       assert.deepEqual(topologies.map(({ name }) => name).sort(), ["second", "wc"]);
       assert.deepEqual([supervisors.length, nimbuses.length], [2, 1]);
-      await stage.call((calls) => calls.getTopologyPageInfo({ id, window: ":all-time", is_include_sys: true }));
-      await stage.call((calls) =>
+      await fixture.call((calls) => calls.getTopologyPageInfo({ id, window: ":all-time", is_include_sys: true }));
+      await fixture.call((calls) =>
         calls.getComponentPageInfo({
           topology_id: id,
           component_id: "split",
@@ -88,33 +91,33 @@ describe("a znode with undecodable data", () => {
           is_include_sys: true,
         }),
       );
-      await stage.world.run({ forMs: 10_000 });
-      const warnings = stage.logs.filter((line) => line.includes(" warn ") && line.includes(`${at} holds no`));
+      await fixture.world.run({ forMs: 10_000 });
+      const warnings = fixture.logs.filter((line) => line.includes(" warn ") && line.includes(`${at} holds no`));
       assert.ok(warnings.length <= 3, `once by each who reads it: ${warnings.join("\n")}`);
-      const after = await stage.finish(raw.getData(at));
+      const after = await fixture.finish(raw.getData(at));
       if (isMended) assert.notDeepEqual(after?.data, garbage);
       else assert.deepEqual(after?.data, garbage, "it is left to who wrote it");
     });
   }
 
   it("in place of a topology's StormBase leaves its assignment unchanged and its slots reserved", async () => {
-    const { stage, id, raw } = await startWithTopology(99);
-    const before = await stage.finish(stage.state.getAssignment(id));
-    await stage.finish(raw.setData(`/storm/storms/${id}`, Buffer.from("hello")));
-    await stage.submit("second", wordCount(), { "topology.workers": 4 });
-    await stage.world.run({ forMs: 10_000 });
-    assert.deepEqual(await stage.finish(stage.state.getAssignment(id)), before);
+    const { fixture, id, raw } = await startWithTopology(99);
+    const before = await fixture.finish(fixture.state.getAssignment(id));
+    await fixture.finish(raw.setData(`/storm/storms/${id}`, Buffer.from("hello")));
+    await fixture.submit("second", wordCount(), { "topology.workers": 4 });
+    await fixture.world.run({ forMs: 10_000 });
+    assert.deepEqual(await fixture.finish(fixture.state.getAssignment(id)), before);
     const slots = new Set(before?.executor_node_port.map(([, { node, port }]) => `${node}:${[...port]}`));
-    const second = (await stage.finish(stage.state.listTopologyIds())).find((each) => each !== id) ?? "";
-    const others = (await stage.finish(stage.state.getAssignment(second)))?.executor_node_port ?? [];
+    const second = (await fixture.finish(fixture.state.listTopologyIds())).find((each) => each !== id) ?? "";
+    const others = (await fixture.finish(fixture.state.getAssignment(second)))?.executor_node_port ?? [];
     assert.ok(others.length > 0 && others.every(([, { node, port }]) => !slots.has(`${node}:${[...port]}`)));
   });
 
   it("below a topology's znodes is removed with the topology", async () => {
-    const { stage, id, raw } = await startWithTopology(98);
-    for (const name of ["storms", "assignments"]) await stage.finish(raw.create(`/storm/${name}/${id}/mine`));
-    await stage.call((calls) => calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 1 } }));
-    await stage.eventually(async () => (await stage.state.listTopologyIds()).length === 0, "it is gone");
-    assert.deepEqual(await stage.finish(stage.state.listAssignmentIds()), []);
+    const { fixture, id, raw } = await startWithTopology(98);
+    for (const name of ["storms", "assignments"]) await fixture.finish(raw.create(`/storm/${name}/${id}/mine`));
+    await fixture.call((calls) => calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 1 } }));
+    await fixture.eventually(async () => (await fixture.state.listTopologyIds()).length === 0, "it is gone");
+    assert.deepEqual(await fixture.finish(fixture.state.listAssignmentIds()), []);
   });
 });

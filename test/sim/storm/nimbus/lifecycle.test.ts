@@ -7,26 +7,26 @@ import { buildWordCountThrift as wordCount } from "../../../kit/word-count-thrif
 import { NimbusFixture, paceConf } from "./nimbus-fixture.ts";
 
 async function startCluster(seed: number, supervisors = 2): Promise<NimbusFixture> {
-  const stage = new NimbusFixture(seed);
-  const nimbus = stage.startNimbus();
-  for (let each = 1; each <= supervisors; each++) stage.startSupervisor(`s${each}`);
-  await stage.until(() => nimbus.leads, "nimbus leads");
-  await stage.eventually(
-    async () => (await stage.state.listSupervisorIds()).length === supervisors,
+  const fixture = new NimbusFixture(seed);
+  const nimbus = fixture.startNimbus();
+  for (let each = 1; each <= supervisors; each++) fixture.startSupervisor(`s${each}`);
+  await fixture.until(() => nimbus.leads, "nimbus leads");
+  await fixture.eventually(
+    async () => (await fixture.state.listSupervisorIds()).length === supervisors,
     "the supervisors are there",
   );
-  return stage;
+  return fixture;
 }
 
 describe("a topology", () => {
   it("is assigned at once, and the assignment is pushed to the supervisors", async () => {
-    const stage = await startCluster(1);
-    await stage.submit("wc", wordCount(), { "topology.workers": 2 });
-    const beforeMs = stage.world.nowMs;
-    const id = (await stage.finish(stage.state.listTopologyIds()))[0] ?? "";
+    const fixture = await startCluster(1);
+    await fixture.submit("wc", wordCount(), { "topology.workers": 2 });
+    const beforeMs = fixture.world.nowMs;
+    const id = (await fixture.finish(fixture.state.listTopologyIds()))[0] ?? "";
     assert.match(id, /^wc-1-\d+$/);
-    const assignment = await stage.eventually(() => stage.state.getAssignment(id), "it is assigned");
-    assert.ok(stage.world.nowMs - beforeMs < 500, `after ${stage.world.nowMs - beforeMs} ms`);
+    const assignment = await fixture.eventually(() => fixture.state.getAssignment(id), "it is assigned");
+    assert.ok(fixture.world.nowMs - beforeMs < 500, `after ${fixture.world.nowMs - beforeMs} ms`);
     // 1 spout, 2 + 2 bolts, and an acker for each of two workers.
     assert.deepEqual(
       assignment.executor_node_port.map(([executor]) => executor),
@@ -39,9 +39,13 @@ describe("a topology", () => {
         ["s2", "s2"],
       ],
     );
-    await stage.until(() => [...stage.supervisors.values()].every(({ pushed }) => pushed === 1), "both were told", 300);
-    for (const { workers } of stage.supervisors.values()) assert.deepEqual([...workers.keys()], [id]);
-    const [summary] = await stage.call((calls) => calls.getTopologySummaries());
+    await fixture.until(
+      () => [...fixture.supervisors.values()].every(({ pushed }) => pushed === 1),
+      "both were told",
+      300,
+    );
+    for (const { workers } of fixture.supervisors.values()) assert.deepEqual([...workers.keys()], [id]);
+    const [summary] = await fixture.call((calls) => calls.getTopologySummaries());
     assert.equal(summary?.name, "wc");
     assert.equal(summary?.status, "ACTIVE");
     assert.deepEqual([summary?.num_tasks, summary?.num_executors, summary?.num_workers], [7, 7, 2]);
@@ -49,45 +53,49 @@ describe("a topology", () => {
   });
 
   it("is killed after its wait time, its supervisors are notified, and its znodes and blobs are removed", async () => {
-    const stage = await startCluster(2);
-    await stage.submit("wc", wordCount(), { "topology.workers": 2 });
-    const id = (await stage.finish(stage.state.listTopologyIds()))[0] ?? "";
-    await stage.until(() => [...stage.supervisors.values()].every(({ workers }) => workers.size === 1), "it runs");
-    await stage.call((calls) => calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 4 } }));
-    const killedMs = stage.world.nowMs;
-    assert.equal((await stage.finish(stage.state.getStormBase(id)))?.status, "KILLED");
-    await assert.rejects(stage.submit("wc", wordCount()), /wc is already alive: it is being killed/);
+    const fixture = await startCluster(2);
+    await fixture.submit("wc", wordCount(), { "topology.workers": 2 });
+    const id = (await fixture.finish(fixture.state.listTopologyIds()))[0] ?? "";
+    await fixture.until(() => [...fixture.supervisors.values()].every(({ workers }) => workers.size === 1), "it runs");
+    await fixture.call((calls) => calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 4 } }));
+    const killedMs = fixture.world.nowMs;
+    assert.equal((await fixture.finish(fixture.state.getStormBase(id)))?.status, "KILLED");
+    await assert.rejects(fixture.submit("wc", wordCount()), /wc is already alive: it is being killed/);
     await assert.rejects(
-      stage.call((calls) => calls.activate({ name: "wc" })),
+      fixture.call((calls) => calls.activate({ name: "wc" })),
       /No transition for event: ACTIVATE, status: KILLED/,
     );
-    await stage.eventually(async () => (await stage.state.listTopologyIds()).length === 0, "it is gone");
-    assert.ok(Math.abs(stage.world.nowMs - killedMs - 4000) < 300, `after ${stage.world.nowMs - killedMs} ms`);
-    await stage.until(() => [...stage.supervisors.values()].every(({ workers }) => workers.size === 0), "told", 500);
+    await fixture.eventually(async () => (await fixture.state.listTopologyIds()).length === 0, "it is gone");
+    assert.ok(Math.abs(fixture.world.nowMs - killedMs - 4000) < 300, `after ${fixture.world.nowMs - killedMs} ms`);
+    await fixture.until(
+      () => [...fixture.supervisors.values()].every(({ workers }) => workers.size === 0),
+      "told",
+      500,
+    );
     await assert.rejects(
-      stage.call((calls) => calls.killTopology({ name: "wc" })),
+      fixture.call((calls) => calls.killTopology({ name: "wc" })),
       /wc is not alive/,
     );
     const listLeftovers = async () => [
-      ...(await stage.state.listIdsWithData()),
-      ...(await stage.state.listBlobKeys()),
-      ...(await stage.state.listAssignmentIds()),
+      ...(await fixture.state.listIdsWithData()),
+      ...(await fixture.state.listBlobKeys()),
+      ...(await fixture.state.listAssignmentIds()),
     ];
-    assert.notDeepEqual(await stage.finish(listLeftovers()), []);
-    await stage.eventually(
+    assert.notDeepEqual(await fixture.finish(listLeftovers()), []);
+    await fixture.eventually(
       async () => (await listLeftovers()).length === 0,
       "nothing is left",
       paceConf["nimbus.topology.blobstore.deletion.delay.ms"] + 25_000,
     );
-    assert.deepEqual((await stage.call((calls) => calls.getTopologyHistory({}))).topo_ids, [id]);
-    await stage.submit("wc", wordCount());
+    assert.deepEqual((await fixture.call((calls) => calls.getTopologyHistory({}))).topo_ids, [id]);
+    await fixture.submit("wc", wordCount());
   });
 
   it("keeps its upload for further submits, as on Storm 2.8.3, unless it is too large to be read", async () => {
-    const stage = await startCluster(7, 1);
+    const fixture = await startCluster(7, 1);
     const locations: string[] = [];
     const trySubmit = (name: string, jsonConf: string) =>
-      stage.call(async (calls) => {
+      fixture.call(async (calls) => {
         const location = await calls.beginFileUpload();
         locations.push(location);
         await calls.finishFileUpload({ location });
@@ -97,36 +105,36 @@ describe("a topology", () => {
     await assert.rejects(trySubmit("wc", "{}"), /already alive/);
     await assert.rejects(trySubmit("a.b", "{}"), /name/);
     await assert.rejects(trySubmit("large", `{${" ".repeat(2_000_000)}}`));
-    await stage.world.run({ forMs: 1000 });
-    const { fs } = stage.world.start({ host: "n1" }).runtime;
-    const isThere = await stage.finish(Promise.all(locations.map(async (path) => (await fs.stat(path)) !== null)));
+    await fixture.world.run({ forMs: 1000 });
+    const { fs } = fixture.world.start({ host: "n1" }).runtime;
+    const isThere = await fixture.finish(Promise.all(locations.map(async (path) => (await fs.stat(path)) !== null)));
     assert.deepEqual(isThere, [true, true, true, false]);
     const uploadedJarLocation = locations[1] ?? "";
     for (const name of ["second", "third"])
-      await stage.call((calls) =>
+      await fixture.call((calls) =>
         calls.submitTopology({ name, uploadedJarLocation, jsonConf: "{}", topology: wordCount() }),
       );
-    assert.equal((await stage.finish(stage.state.listTopologyIds())).length, 3);
+    assert.equal((await fixture.finish(fixture.state.listTopologyIds())).length, 3);
   });
 
   it("has its blobs cleaned up again when another nimbus registers one after the kill", async () => {
-    const stage = await startCluster(6, 1);
-    await stage.submit("wc", wordCount());
-    const id = (await stage.finish(stage.state.listTopologyIds()))[0] ?? "";
-    await stage.call((calls) => calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 0 } }));
+    const fixture = await startCluster(6, 1);
+    await fixture.submit("wc", wordCount());
+    const id = (await fixture.finish(fixture.state.listTopologyIds()))[0] ?? "";
+    await fixture.call((calls) => calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 0 } }));
     const sweptMs = paceConf["nimbus.topology.blobstore.deletion.delay.ms"] + 25_000;
-    const isSwept = async () => (await stage.state.listBlobKeys()).length === 0;
-    await stage.eventually(isSwept, "it is swept away", sweptMs);
-    await stage.finish(stage.state.keepBlob(`${id}-stormconf.ser`, "n2:6627:0", 1));
-    assert.equal(await stage.finish(isSwept()), false);
-    await stage.eventually(isSwept, "it is swept away again", 2 * sweptMs);
+    const isSwept = async () => (await fixture.state.listBlobKeys()).length === 0;
+    await fixture.eventually(isSwept, "it is swept away", sweptMs);
+    await fixture.finish(fixture.state.keepBlob(`${id}-stormconf.ser`, "n2:6627:0", 1));
+    assert.equal(await fixture.finish(isSwept()), false);
+    await fixture.eventually(isSwept, "it is swept away again", 2 * sweptMs);
   });
 
   it("is killed and rebalanced even when ZooKeeper's response to nimbus is lost", async (context) => {
-    const stage = await startCluster(8);
-    for (const name of ["wc1", "wc2"]) await stage.submit(name, wordCount(), { "topology.workers": 1 });
+    const fixture = await startCluster(8);
+    for (const name of ["wc1", "wc2"]) await fixture.submit(name, wordCount(), { "topology.workers": 1 });
     const writes = Object.getPrototypeOf(
-      stage.state.createLeaderWrites({ barrier: undefined } as never),
+      fixture.state.createLeaderWrites({ barrier: undefined } as never),
     ) as LeaderWrites;
     const { replaceStorm } = writes;
     context.after(() => {
@@ -143,42 +151,42 @@ describe("a topology", () => {
           hint: "none",
         });
       };
-      await assert.rejects(stage.call(call), /the answer was lost/);
+      await assert.rejects(fixture.call(call), /the answer was lost/);
     };
     await loseReply((calls) => calls.killTopologyWithOpts({ name: "wc1", options: { wait_secs: 1 } }));
-    await stage.eventually(async () => (await stage.state.listTopologyIds()).length === 1, "wc1 is gone", 10_000);
-    const [id = ""] = await stage.finish(stage.state.listTopologyIds());
+    await fixture.eventually(async () => (await fixture.state.listTopologyIds()).length === 1, "wc1 is gone", 10_000);
+    const [id = ""] = await fixture.finish(fixture.state.listTopologyIds());
     await loseReply((calls) => calls.rebalance({ name: "wc2", options: { wait_secs: 1, num_workers: 2 } }));
-    const readWorkers = async () => (await stage.state.getStormBase(id))?.num_workers;
-    await stage.eventually(async () => (await readWorkers()) === 2, "it has two workers", 10_000);
-    await stage.eventually(
-      async () => (await stage.state.getStormBase(id))?.status === "ACTIVE",
+    const readWorkers = async () => (await fixture.state.getStormBase(id))?.num_workers;
+    await fixture.eventually(async () => (await readWorkers()) === 2, "it has two workers", 10_000);
+    await fixture.eventually(
+      async () => (await fixture.state.getStormBase(id))?.status === "ACTIVE",
       "it is active again",
       10_000,
     );
   });
 
   it("is deactivated and activated", async () => {
-    const stage = await startCluster(3);
-    await stage.submit("wc", wordCount());
-    const readStatus = async () => (await stage.call((calls) => calls.getTopologySummaries()))[0]?.status;
+    const fixture = await startCluster(3);
+    await fixture.submit("wc", wordCount());
+    const readStatus = async () => (await fixture.call((calls) => calls.getTopologySummaries()))[0]?.status;
     for (const twice of [1, 2]) {
-      await stage.call((calls) => calls.deactivate({ name: "wc" }));
+      await fixture.call((calls) => calls.deactivate({ name: "wc" }));
       assert.equal(await readStatus(), "INACTIVE", `${twice}`);
     }
-    await stage.call((calls) => calls.activate({ name: "wc" }));
+    await fixture.call((calls) => calls.activate({ name: "wc" }));
     assert.equal(await readStatus(), "ACTIVE");
   });
 
   it("is rebalanced: more workers, other executors, a new conf", async () => {
-    const stage = await startCluster(4);
-    await stage.submit("wc", wordCount({ split: 4 }), { "topology.workers": 1 });
-    const id = (await stage.finish(stage.state.listTopologyIds()))[0] ?? "";
+    const fixture = await startCluster(4);
+    await fixture.submit("wc", wordCount({ split: 4 }), { "topology.workers": 1 });
+    const id = (await fixture.finish(fixture.state.listTopologyIds()))[0] ?? "";
     const readWorkers = async () => {
-      const assignment = await stage.state.getAssignment(id);
+      const assignment = await fixture.state.getAssignment(id);
       return new Set(assignment?.executor_node_port.map(([, slot]) => `${slot.node} ${[...slot.port]}`)).size;
     };
-    await stage.eventually(async () => (await readWorkers()) === 1, "one worker");
+    await fixture.eventually(async () => (await readWorkers()) === 1, "one worker");
     const options = {
       wait_secs: 2,
       num_workers: 3,
@@ -186,22 +194,25 @@ describe("a topology", () => {
       topology_conf_overrides: JSON.stringify({ "topology.max.spout.pending": 7 }),
     };
     await assert.rejects(
-      stage.call((calls) => calls.rebalance({ name: "wc", options: { num_executors: new Map([["nope", 1]]) } })),
+      fixture.call((calls) => calls.rebalance({ name: "wc", options: { num_executors: new Map([["nope", 1]]) } })),
       /Invalid component nope for topology wc, valid values are count,sentences,split/,
     );
     // What a submit refuses, a rebalance refuses too.
     const topology_conf_overrides = JSON.stringify({ "topology.blobstore.map": {} });
     await assert.rejects(
-      stage.call((calls) => calls.rebalance({ name: "wc", options: { topology_conf_overrides } })),
+      fixture.call((calls) => calls.rebalance({ name: "wc", options: { topology_conf_overrides } })),
       /The conf of the rebalance cannot be taken: .*topology\.blobstore\.map/,
     );
-    await stage.call((calls) => calls.rebalance({ name: "wc", options }));
-    assert.equal((await stage.finish(stage.state.getStormBase(id)))?.status, "REBALANCING");
-    await stage.eventually(async () => (await stage.state.getStormBase(id))?.status === "ACTIVE", "it is active again");
-    const base = await stage.finish(stage.state.getStormBase(id));
+    await fixture.call((calls) => calls.rebalance({ name: "wc", options }));
+    assert.equal((await fixture.finish(fixture.state.getStormBase(id)))?.status, "REBALANCING");
+    await fixture.eventually(
+      async () => (await fixture.state.getStormBase(id))?.status === "ACTIVE",
+      "it is active again",
+    );
+    const base = await fixture.finish(fixture.state.getStormBase(id));
     assert.equal(base?.topology_action_options, undefined);
-    assert.equal(await stage.finish(readWorkers()), 3);
-    const info = await stage.call((calls) => calls.getTopologyInfo({ id }));
+    assert.equal(await fixture.finish(readWorkers()), 3);
+    const info = await fixture.call((calls) => calls.getTopologyInfo({ id }));
     assert.deepEqual(
       info.executors.filter(({ component_id }) => component_id === "split").map(({ executor_info }) => executor_info),
       [
@@ -210,50 +221,50 @@ describe("a topology", () => {
       ],
     );
     assert.equal(
-      JSON.parse(await stage.call((calls) => calls.getTopologyConf({ id })))["topology.max.spout.pending"],
+      JSON.parse(await fixture.call((calls) => calls.getTopologyConf({ id })))["topology.max.spout.pending"],
       7,
     );
   });
 
   it("is reassigned from a slot whose worker stops heartbeats, and its status reports when no slot is left", async () => {
-    const stage = await startCluster(5, 1);
-    await stage.submit("wc", wordCount(), { "topology.workers": 2 });
-    const id = (await stage.finish(stage.state.listTopologyIds()))[0] ?? "";
-    await stage.until(() => stage.supervisors.get("s1")?.workers.size === 1, "it runs");
-    await stage.world.run({ forMs: 12_000 });
-    const other = stage.startSupervisor("s2", [6700]);
-    const silentMs = stage.world.nowMs;
-    stage.supervisors.get("s1")?.silent.add(6701);
-    await stage.until(() => other.workers.size === 1, "s2 gets it", 20_000);
-    assert.ok(stage.world.nowMs - silentMs < 5000 + 3000, `after ${stage.world.nowMs - silentMs} ms`);
+    const fixture = await startCluster(5, 1);
+    await fixture.submit("wc", wordCount(), { "topology.workers": 2 });
+    const id = (await fixture.finish(fixture.state.listTopologyIds()))[0] ?? "";
+    await fixture.until(() => fixture.supervisors.get("s1")?.workers.size === 1, "it runs");
+    await fixture.world.run({ forMs: 12_000 });
+    const other = fixture.startSupervisor("s2", [6700]);
+    const silentMs = fixture.world.nowMs;
+    fixture.supervisors.get("s1")?.silent.add(6701);
+    await fixture.until(() => other.workers.size === 1, "s2 gets it", 20_000);
+    assert.ok(fixture.world.nowMs - silentMs < 5000 + 3000, `after ${fixture.world.nowMs - silentMs} ms`);
     for (const { kill } of [other]) kill.call(other);
-    stage.supervisors.get("s1")?.kill();
-    await stage.world.run({ forMs: 15_000 });
-    const [summary] = await stage.call((calls) => calls.getTopologySummaries());
+    fixture.supervisors.get("s1")?.kill();
+    await fixture.world.run({ forMs: 15_000 });
+    const [summary] = await fixture.call((calls) => calls.getTopologySummaries());
     assert.match(summary?.sched_status ?? "", /slot/i);
     assert.ok(
-      stage.logs.some((line) => line.includes("n1 warn") && line.includes(id)),
-      stage.logs.slice(-5).join("\n"),
+      fixture.logs.some((line) => line.includes("n1 warn") && line.includes(id)),
+      fixture.logs.slice(-5).join("\n"),
     );
   });
 });
 
 describe("a nimbus that does not lead", () => {
   it("refuses heartbeats with an error that names the leader", async () => {
-    const stage = new NimbusFixture(7);
-    const first = stage.startNimbus("n1");
-    await stage.until(() => first.leads, "n1 leads");
-    stage.startNimbus("n2");
+    const fixture = new NimbusFixture(7);
+    const first = fixture.startNimbus("n1");
+    await fixture.until(() => first.leads, "n1 leads");
+    fixture.startNimbus("n2");
     const beat = { supervisor_id: "s1", worker_heartbeats: [] };
-    await stage.call((calls) => calls.sendSupervisorWorkerHeartbeats({ heartbeats: beat }));
+    await fixture.call((calls) => calls.sendSupervisorWorkerHeartbeats({ heartbeats: beat }));
     const heatbeat = { storm_id: "wc-1-1", executors: [], time_secs: 1 };
     const refusal = /not a leader, current leader is NimbusInfo\{host='n1'/;
     await assert.rejects(
-      stage.call((calls) => calls.sendSupervisorWorkerHeartbeats({ heartbeats: beat }), "n2"),
+      fixture.call((calls) => calls.sendSupervisorWorkerHeartbeats({ heartbeats: beat }), "n2"),
       refusal,
     );
     await assert.rejects(
-      stage.call((calls) => calls.sendSupervisorWorkerHeartbeat({ heatbeat }), "n2"),
+      fixture.call((calls) => calls.sendSupervisorWorkerHeartbeat({ heatbeat }), "n2"),
       refusal,
     );
   });

@@ -45,33 +45,36 @@ function createBoltStats(executed: number, ms: number): ExecutorStats {
 }
 
 /** Reads the metrics from the machine itself, since nobody else may. */
-function scrape(stage: NimbusFixture, host = "n1") {
-  const { runtime } = stage.world.start({ host });
-  return stage.finish(scrapeMetrics(runtime, "127.0.0.1", port), "the metrics");
+function scrape(fixture: NimbusFixture, host = "n1") {
+  const { runtime } = fixture.world.start({ host });
+  return fixture.finish(scrapeMetrics(runtime, "127.0.0.1", port), "the metrics");
 }
 
 async function startCluster(seed: number) {
-  const stage = new NimbusFixture(seed);
-  const nimbus = stage.startNimbus("n1", conf);
-  stage.startSupervisor("s1");
-  await stage.until(() => nimbus.leads, "nimbus leads");
-  await stage.eventually(async () => (await stage.state.listSupervisorIds()).length === 1, "the supervisor is there");
-  return { stage };
+  const fixture = new NimbusFixture(seed);
+  const nimbus = fixture.startNimbus("n1", conf);
+  fixture.startSupervisor("s1");
+  await fixture.until(() => nimbus.leads, "nimbus leads");
+  await fixture.eventually(
+    async () => (await fixture.state.listSupervisorIds()).length === 1,
+    "the supervisor is there",
+  );
+  return { fixture };
 }
 
 /** Makes a topology whose executors report counts. */
 async function startWithStats(seed: number) {
-  const { stage } = await startCluster(seed);
+  const { fixture } = await startCluster(seed);
   const name = "word count";
-  await stage.submit(name, buildWordCountThrift(), { "topology.workers": 1 });
-  const [id = ""] = await stage.finish(stage.state.listTopologyIds());
-  const assignment = await stage.eventually(() => stage.state.getAssignment(id), "it is assigned");
+  await fixture.submit(name, buildWordCountThrift(), { "topology.workers": 1 });
+  const [id = ""] = await fixture.finish(fixture.state.listTopologyIds());
+  const assignment = await fixture.eventually(() => fixture.state.getAssignment(id), "it is assigned");
   const [[, slot] = [[], { node: "", port: new Set<number>() }]] = assignment.executor_node_port;
   const workerPort = [...slot.port][0] ?? 0;
   // Tasks: __acker 1, count 2 and 3, sentences 4, split 5 and 6.
   const sendHeartbeat = (times: number) =>
-    stage.finish(
-      stage.state.setWorkerBeat(id, slot.node, workerPort, {
+    fixture.finish(
+      fixture.state.setWorkerBeat(id, slot.node, workerPort, {
         storm_id: id,
         executor_stats: [
           [{ task_start: 1, task_end: 1 }, createBoltStats(10 * times, 1)],
@@ -84,13 +87,13 @@ async function startWithStats(seed: number) {
       }),
     );
   await sendHeartbeat(1);
-  return { stage, id, name, beat: sendHeartbeat, worker: `s1:${workerPort}` };
+  return { fixture, id, name, beat: sendHeartbeat, worker: `s1:${workerPort}` };
 }
 
 describe("nimbus' metrics", () => {
   it("describe the cluster before any topology is submitted", async () => {
-    const { stage } = await startCluster(1);
-    const scraped = await scrape(stage);
+    const { fixture } = await startCluster(1);
+    const scraped = await scrape(fixture);
     assert.equal(sumSamples(scraped, "storm_nimbus_leader"), 1);
     assert.equal(sumSamples(scraped, "storm_cluster_supervisors"), 1);
     assert.equal(sumSamples(scraped, "storm_cluster_nimbuses"), 1);
@@ -100,10 +103,10 @@ describe("nimbus' metrics", () => {
   });
 
   it("count calls by method", async () => {
-    const { stage } = await startCluster(2);
-    for (let each = 0; each < 3; each++) await stage.call((calls) => calls.getClusterInfo());
-    await assert.rejects(stage.call((calls) => calls.killTopology({ name: "none" })));
-    const scraped = await scrape(stage);
+    const { fixture } = await startCluster(2);
+    for (let each = 0; each < 3; each++) await fixture.call((calls) => calls.getClusterInfo());
+    await assert.rejects(fixture.call((calls) => calls.killTopology({ name: "none" })));
+    const scraped = await scrape(fixture);
     assert.equal(sumSamples(scraped, "storm_nimbus_calls_total", { method: "getClusterInfo" }), 3);
     assert.equal(sumSamples(scraped, "storm_nimbus_calls_total", { method: "killTopology" }), 1);
     assert.equal(
@@ -113,8 +116,8 @@ describe("nimbus' metrics", () => {
   });
 
   it("report component counters by worker, and update them with each heartbeat", async () => {
-    const { stage, name, beat, worker } = await startWithStats(3);
-    const scraped = await scrape(stage);
+    const { fixture, name, beat, worker } = await startWithStats(3);
+    const scraped = await scrape(fixture);
     const count = { topology: name, component: "count", worker };
     const sentences = { topology: name, component: "sentences", worker };
     const sumMetric = (metric: string, labels: Record<string, string>) =>
@@ -132,34 +135,34 @@ describe("nimbus' metrics", () => {
     const names = [...scraped.values()].flatMap(({ samples }) => samples.map(({ labels }) => labels.component ?? ""));
     assertEvery(names, (component) => !component.startsWith("__"));
     await beat(2);
-    assert.equal(sumSamples(await scrape(stage), "storm_topology_executed_total", count), 8000);
+    assert.equal(sumSamples(await scrape(fixture), "storm_topology_executed_total", count), 8000);
   });
 
   it("include cluster and topology metrics only on the leader", async () => {
-    const { stage, id } = await startWithStats(4);
-    const second = stage.startNimbus("n2", conf);
-    await stage.eventually(async () => (await stage.state.listNimbuses()).length === 2, "the second one is there");
-    const scraped = await scrape(stage, "n2");
+    const { fixture, id } = await startWithStats(4);
+    const second = fixture.startNimbus("n2", conf);
+    await fixture.eventually(async () => (await fixture.state.listNimbuses()).length === 2, "the second one is there");
+    const scraped = await scrape(fixture, "n2");
     assert.equal(sumSamples(scraped, "storm_nimbus_leader"), 0);
     assert.deepEqual(
       [...scraped.keys()].filter((each) => /^storm_(cluster|topology)_/.test(each)),
       [],
     );
     for (const part of ["stormjar.jar", "stormcode.ser", "stormconf.ser"]) {
-      const listHolders = () => stage.state.listBlobHolders(`${id}-${part}`);
-      await stage.eventually(async () => (await listHolders()).length === 2, `it has ${part}`);
+      const listHolders = () => fixture.state.listBlobHolders(`${id}-${part}`);
+      await fixture.eventually(async () => (await listHolders()).length === 2, `it has ${part}`);
     }
-    stage.nimbuses.get("n1")?.kill();
-    await stage.until(() => second.leads, "the second one leads");
-    assert.equal(sumSamples(await scrape(stage, "n2"), "storm_topology_executed_total"), 4000);
+    fixture.nimbuses.get("n1")?.kill();
+    await fixture.until(() => second.leads, "the second one leads");
+    assert.equal(sumSamples(await scrape(fixture, "n2"), "storm_topology_executed_total"), 4000);
   });
 
   it("are served in time without ZooKeeper, and flag the cluster state as unread", async () => {
-    const { stage } = await startCluster(5);
-    for (const host of stage.zk.hosts) stage.zk.kill(host);
-    const beganMs = stage.world.nowMs;
-    const scraped = await scrape(stage);
-    assert.ok(stage.world.nowMs - beganMs < 10_000);
+    const { fixture } = await startCluster(5);
+    for (const host of fixture.zk.hosts) fixture.zk.kill(host);
+    const beganMs = fixture.world.nowMs;
+    const scraped = await scrape(fixture);
+    assert.ok(fixture.world.nowMs - beganMs < 10_000);
     assert.ok(sumSamples(scraped, "storm_lab_uptime_seconds") > 0);
     assert.deepEqual(
       [sumSamples(scraped, "storm_nimbus_leader"), sumSamples(scraped, "storm_nimbus_cluster_unread")],
@@ -169,10 +172,10 @@ describe("nimbus' metrics", () => {
   });
 
   it("are served on loopback only, and only when configured", async () => {
-    const { stage } = await startCluster(6);
-    await assert.rejects(stage.finish(scrapeMetrics(stage.client, "n1", port)), /ECONNREFUSED/);
-    const other = stage.startNimbus("n2");
-    await stage.until(() => other.running !== null, "it runs");
-    await assert.rejects(scrape(stage, "n2"), /ECONNREFUSED/);
+    const { fixture } = await startCluster(6);
+    await assert.rejects(fixture.finish(scrapeMetrics(fixture.client, "n1", port)), /ECONNREFUSED/);
+    const other = fixture.startNimbus("n2");
+    await fixture.until(() => other.running !== null, "it runs");
+    await assert.rejects(scrape(fixture, "n2"), /ECONNREFUSED/);
   });
 });

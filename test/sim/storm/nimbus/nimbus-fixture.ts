@@ -147,21 +147,21 @@ export async function submit(
 
 class SimulatedNimbus {
   readonly host: string;
-  readonly #stage: NimbusFixture;
+  readonly #fixture: NimbusFixture;
   readonly #conf: StormConf;
   process: SimulatedProcess | null = null;
   running: RunningNimbus | null = null;
 
-  constructor(stage: NimbusFixture, host: string, conf: Readonly<Record<string, unknown>>) {
-    this.#stage = stage;
+  constructor(fixture: NimbusFixture, host: string, conf: Readonly<Record<string, unknown>>) {
+    this.#fixture = fixture;
     this.host = host;
-    const servers = stage.zk.hosts;
+    const servers = fixture.zk.hosts;
     this.#conf = new StormConf({ "storm.zookeeper.servers": servers, ...paceConf, ...conf });
     this.start();
   }
 
   start(): void {
-    const { world } = this.#stage;
+    const { world } = this.#fixture;
     this.running = null;
     this.process = world.start({
       host: this.host,
@@ -175,7 +175,7 @@ class SimulatedNimbus {
   }
 
   kill(): void {
-    if (this.process !== null) this.#stage.world.kill(this.process.pid);
+    if (this.process !== null) this.#fixture.world.kill(this.process.pid);
   }
 
   /** The nimbus' own opinion. */
@@ -187,7 +187,7 @@ class SimulatedNimbus {
 /** Registers, takes assignments, and sends heartbeats for every assigned executor, as if its workers ran. */
 class PretendedSupervisor {
   readonly id: string;
-  readonly #stage: NimbusFixture;
+  readonly #fixture: NimbusFixture;
   readonly #ports: readonly number[];
   process: SimulatedProcess | null = null;
   /** The last assignments from nimbus or ZooKeeper, by topology. */
@@ -196,15 +196,15 @@ class PretendedSupervisor {
   /** The ports whose workers send no heartbeats. */
   readonly silent = new Set<number>();
 
-  constructor(stage: NimbusFixture, id: string, ports: readonly number[]) {
-    this.#stage = stage;
+  constructor(fixture: NimbusFixture, id: string, ports: readonly number[]) {
+    this.#fixture = fixture;
     this.id = id;
     this.#ports = ports;
     this.start();
   }
 
   start(): void {
-    this.process = this.#stage.world.start({
+    this.process = this.#fixture.world.start({
       host: this.id,
       name: this.id,
       program: (runtime) => this.#run(runtime),
@@ -212,7 +212,7 @@ class PretendedSupervisor {
   }
 
   kill(): void {
-    if (this.process !== null) this.#stage.world.kill(this.process.pid);
+    if (this.process !== null) this.#fixture.world.kill(this.process.pid);
   }
 
   /** The ports of this node's workers, by topology. */
@@ -228,7 +228,7 @@ class PretendedSupervisor {
   }
 
   async #run(runtime: Runtime): Promise<number> {
-    const state = this.#stage.openState(runtime);
+    const state = this.#fixture.openState(runtime);
     await serveThrift({
       runtime,
       port: supervisorPort,
@@ -279,7 +279,7 @@ class PretendedSupervisor {
         return { storm_id, executors, time_secs };
       },
     );
-    for (const { host } of this.#stage.nimbuses.values()) {
+    for (const { host } of this.#fixture.nimbuses.values()) {
       const client = await connectThrift({
         runtime,
         host,

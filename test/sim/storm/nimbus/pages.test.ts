@@ -47,23 +47,26 @@ const secret = "hunter2";
 const channel = { "channel.id": 123456789012345678n };
 
 async function startWithTopology(seed: number) {
-  const stage = new NimbusFixture(seed);
-  const nimbus = stage.startNimbus();
-  stage.startSupervisor("s1");
-  await stage.until(() => nimbus.leads, "nimbus leads");
-  await stage.eventually(async () => (await stage.state.listSupervisorIds()).length === 1, "the supervisor is there");
+  const fixture = new NimbusFixture(seed);
+  const nimbus = fixture.startNimbus();
+  fixture.startSupervisor("s1");
+  await fixture.until(() => nimbus.leads, "nimbus leads");
+  await fixture.eventually(
+    async () => (await fixture.state.listSupervisorIds()).length === 1,
+    "the supervisor is there",
+  );
   const topology = buildWordCountThrift();
   const json_conf = writeJson({ token: secret, ...channel, "topology.component.resources.map": { "gpu.count": 1.5 } });
   for (const [, { common }] of topology.bolts) Object.assign(common, { json_conf });
-  await stage.submit("wc", topology, { "topology.workers": 1, "database.password": secret, ...channel });
-  const [id = ""] = await stage.finish(stage.state.listTopologyIds());
-  await stage.eventually(() => stage.state.getAssignment(id), "it is assigned");
-  return { stage, id };
+  await fixture.submit("wc", topology, { "topology.workers": 1, "database.password": secret, ...channel });
+  const [id = ""] = await fixture.finish(fixture.state.listTopologyIds());
+  await fixture.eventually(() => fixture.state.getAssignment(id), "it is assigned");
+  return { fixture, id };
 }
 
 /** Makes the same topology with the reports of two workers, one of which has long ended, and with an error. */
 async function startWithStats(seed: number) {
-  const { stage, id } = await startWithTopology(seed);
+  const { fixture, id } = await startWithTopology(seed);
   // Tasks: __acker 1, count 2 and 3, sentences 4, split 5 and 6.
   const stats = [
     [{ task_start: 2, task_end: 2 }, createBoltStats(1000, 2)],
@@ -74,23 +77,25 @@ async function startWithStats(seed: number) {
   ] as const;
   const beat = { storm_id: id, executor_stats: stats, time_secs: 0, uptime_secs: 50 };
   const [[, slot] = [[], { node: "", port: new Set<number>() }]] =
-    (await stage.finish(stage.state.getAssignment(id)))?.executor_node_port ?? [];
+    (await fixture.finish(fixture.state.getAssignment(id)))?.executor_node_port ?? [];
   const port = [...slot.port][0] ?? 0;
-  await stage.finish(stage.state.setWorkerBeat(id, slot.node, port, beat));
-  await stage.finish(
-    stage.state.setWorkerBeat(id, "long-gone", 6700, {
+  await fixture.finish(fixture.state.setWorkerBeat(id, slot.node, port, beat));
+  await fixture.finish(
+    fixture.state.setWorkerBeat(id, "long-gone", 6700, {
       ...beat,
       executor_stats: [[{ task_start: 2, task_end: 2 }, createBoltStats(9e9, 1)]],
     }),
   );
-  await stage.finish(stage.state.reportError(id, "count", { error: "it broke", error_time_secs: 7, host: "s1", port }));
-  return { stage, id };
+  await fixture.finish(
+    fixture.state.reportError(id, "count", { error: "it broke", error_time_secs: 7, host: "s1", port }),
+  );
+  return { fixture, id };
 }
 
 describe("nimbus's page and settings calls", () => {
   it("list every component before any heartbeat has arrived", async () => {
-    const { stage, id } = await startWithTopology(1);
-    const page = await stage.call((calls) =>
+    const { fixture, id } = await startWithTopology(1);
+    const page = await fixture.call((calls) =>
       calls.getTopologyPageInfo({ id, window: ":all-time", is_include_sys: false }),
     );
     assert.deepEqual([...(page.id_to_spout_agg_stats?.keys() ?? [])], ["sentences"]);
@@ -110,8 +115,8 @@ describe("nimbus's page and settings calls", () => {
   });
 
   it("sum the statistics of the executors of live workers", async () => {
-    const { stage, id } = await startWithStats(2);
-    const page = await stage.call((calls) => calls.getTopologyPageInfo({ id, window: "600", is_include_sys: false }));
+    const { fixture, id } = await startWithStats(2);
+    const page = await fixture.call((calls) => calls.getTopologyPageInfo({ id, window: "600", is_include_sys: false }));
     assert.equal(page.topology_stats?.window_to_emitted?.get("86400"), 500);
     assert.equal(page.topology_stats?.window_to_acked?.get("600"), 400);
     assert.equal(page.topology_stats?.window_to_failed?.get("600"), 1);
@@ -128,8 +133,8 @@ describe("nimbus's page and settings calls", () => {
   });
 
   it("return component, supervisor, error and owner summaries", async () => {
-    const { stage, id } = await startWithStats(4);
-    const component = await stage.call((calls) =>
+    const { fixture, id } = await startWithStats(4);
+    const component = await fixture.call((calls) =>
       calls.getComponentPageInfo({ topology_id: id, component_id: "count", window: "600", is_include_sys: false }),
     );
     assert.deepEqual(
@@ -145,13 +150,13 @@ describe("nimbus's page and settings calls", () => {
       ["it broke"],
     );
     await assert.rejects(
-      stage.call((calls) =>
+      fixture.call((calls) =>
         calls.getComponentPageInfo({ topology_id: id, component_id: "nope", window: "600", is_include_sys: false }),
       ),
       /nope is not a component of wc-.*which has: sentences, count, split/,
     );
 
-    const supervisor = await stage.call((calls) => calls.getSupervisorPageInfo({ id: "s1", is_include_sys: true }));
+    const supervisor = await fixture.call((calls) => calls.getSupervisorPageInfo({ id: "s1", is_include_sys: true }));
     assert.equal(supervisor.supervisor_summaries?.[0]?.host, "s1");
     assert.deepEqual(
       [...(supervisor.worker_summaries?.[0]?.component_to_num_tasks ?? [])],
@@ -162,16 +167,16 @@ describe("nimbus's page and settings calls", () => {
         ["split", 2],
       ],
     );
-    const byHost = await stage.call((calls) => calls.getSupervisorPageInfo({ host: "s1", is_include_sys: false }));
+    const byHost = await fixture.call((calls) => calls.getSupervisorPageInfo({ host: "s1", is_include_sys: false }));
     assert.equal(byHost.worker_summaries?.length, 1);
 
     const fetchErrors = async (num_err_choice: "ALL" | "NONE" | "ONE") =>
       (
-        await stage.call((calls) => calls.getTopologyInfoByNameWithOpts({ name: "wc", options: { num_err_choice } }))
+        await fixture.call((calls) => calls.getTopologyInfoByNameWithOpts({ name: "wc", options: { num_err_choice } }))
       ).errors.get("count")?.length;
-    await stage.finish(stage.state.reportError(id, "count", { error: "again", error_time_secs: 8 }));
+    await fixture.finish(fixture.state.reportError(id, "count", { error: "again", error_time_secs: 8 }));
     assert.deepEqual([await fetchErrors("ALL"), await fetchErrors("NONE"), await fetchErrors("ONE")], [2, 0, 1]);
-    const [owner] = await stage.call((calls) => calls.getOwnerResourceSummaries({}));
+    const [owner] = await fixture.call((calls) => calls.getOwnerResourceSummaries({}));
     assert.deepEqual(
       [owner?.owner, owner?.total_topologies, owner?.total_executors, owner?.total_tasks],
       ["student", 1, 6, 6],
@@ -179,16 +184,16 @@ describe("nimbus's page and settings calls", () => {
   });
 
   it("store and return log levels, debug options, profiling requests and credentials", async () => {
-    const { stage, id } = await startWithTopology(3);
+    const { fixture, id } = await startWithTopology(3);
     const level = { action: "UPDATE" as const, target_log_level: "DEBUG", reset_log_level_timeout_secs: 30 };
     const log = (name: string, action: "UPDATE" | "REMOVE") =>
-      stage.call((calls) =>
+      fixture.call((calls) =>
         calls.setLogConfig({ name: id, config: { named_logger_level: new Map([[name, { ...level, action }]]) } }),
       );
     await log("ROOT", "UPDATE");
     await log("other", "UPDATE");
     const fetchLevels = async () =>
-      [...((await stage.call((calls) => calls.getLogConfig({ name: id }))).named_logger_level ?? [])].map(
+      [...((await fixture.call((calls) => calls.getLogConfig({ name: id }))).named_logger_level ?? [])].map(
         ([name, each]) => [name, each.action, each.reset_log_level_timeout_epoch !== undefined],
       );
     assert.deepEqual(await fetchLevels(), [
@@ -199,11 +204,11 @@ describe("nimbus's page and settings calls", () => {
     assert.deepEqual(await fetchLevels(), [["other", "UNCHANGED", true]]);
 
     const setDebug = (component: string, enable: boolean, samplingPercentage: number) =>
-      stage.call((calls) => calls.debug({ name: "wc", component, enable, samplingPercentage }));
+      fixture.call((calls) => calls.debug({ name: "wc", component, enable, samplingPercentage }));
     await setDebug("", true, 250);
     await setDebug("split", true, 5);
     await setDebug("split", false, 50);
-    const info = await stage.call((calls) => calls.getTopologyInfo({ id }));
+    const info = await fixture.call((calls) => calls.getTopologyInfo({ id }));
     assert.deepEqual(
       [...(info.component_debug ?? [])],
       [
@@ -213,23 +218,23 @@ describe("nimbus's page and settings calls", () => {
     );
 
     const request = { nodeInfo: { node: "s1", port: new Set([6700]) }, action: "JSTACK_DUMP" as const, time_stamp: 5 };
-    await stage.call((calls) => calls.setWorkerProfiler({ id, profileRequest: request }));
+    await fixture.call((calls) => calls.setWorkerProfiler({ id, profileRequest: request }));
     const fetchPending = (action: "JSTACK_DUMP" | "JMAP_DUMP") =>
-      stage.call((calls) => calls.getComponentPendingProfileActions({ id, component_id: "split", action }));
+      fixture.call((calls) => calls.getComponentPendingProfileActions({ id, component_id: "split", action }));
     assert.deepEqual([await fetchPending("JSTACK_DUMP"), await fetchPending("JMAP_DUMP")], [[request], []]);
 
     for (const creds of [new Map([["a", "1"]]), new Map([["b", "2"]])]) {
-      await stage.call((calls) => calls.uploadNewCredentials({ name: "wc", creds: { creds } }));
+      await fixture.call((calls) => calls.uploadNewCredentials({ name: "wc", creds: { creds } }));
     }
     assert.deepEqual(
-      (await stage.finish(stage.state.getCredentials(id)))?.creds,
+      (await fixture.finish(fixture.state.getCredentials(id)))?.creds,
       new Map([
         ["a", "1"],
         ["b", "2"],
       ]),
     );
-    const running_ = await stage.call((calls) => calls.getTopology({ id }));
-    const user = await stage.call((calls) => calls.getUserTopology({ id }));
+    const running_ = await fixture.call((calls) => calls.getTopology({ id }));
+    const user = await fixture.call((calls) => calls.getUserTopology({ id }));
     assert.deepEqual(
       [[...running_.bolts.keys()], [...user.bolts.keys()]],
       [
@@ -237,22 +242,22 @@ describe("nimbus's page and settings calls", () => {
         ["count", "split"],
       ],
     );
-    assert.equal(JSON.parse(await stage.call((calls) => calls.getNimbusConf()))["nimbus.thrift.port"], 6627);
+    assert.equal(JSON.parse(await fixture.call((calls) => calls.getNimbusConf()))["nimbus.thrift.port"], 6627);
     const allowed: boolean[] = [];
     for (const name of ["wc", "new", "a/b"])
-      allowed.push(await stage.call((calls) => calls.isTopologyNameAllowed({ name })));
+      allowed.push(await fixture.call((calls) => calls.isTopologyNameAllowed({ name })));
     assert.deepEqual(allowed, [false, true, false]);
   });
 
   it("mask secrets in topology and component confs, and keep large integers exact", async () => {
-    const { stage, id } = await startWithTopology(6);
-    const conf = await stage.call((calls) => calls.getTopologyConf({ id }));
+    const { fixture, id } = await startWithTopology(6);
+    const conf = await fixture.call((calls) => calls.getTopologyConf({ id }));
     assert.equal((JSON.parse(conf) as Record<string, unknown>)["database.password"], "*****");
-    const page = await stage.call((calls) =>
+    const page = await fixture.call((calls) =>
       calls.getTopologyPageInfo({ id, window: ":all-time", is_include_sys: true }),
     );
-    const fullTopology = await stage.call((calls) => calls.getTopology({ id }));
-    const user = await stage.call((calls) => calls.getUserTopology({ id }));
+    const fullTopology = await fixture.call((calls) => calls.getTopology({ id }));
+    const user = await fixture.call((calls) => calls.getUserTopology({ id }));
     const bolts = [...fullTopology.bolts.values(), ...user.bolts.values()].map(({ common }) => common.json_conf);
     assert.match(bolts[0] ?? "", /"token":"\*{5}"/);
     for (const json of [conf, page.topology_conf, ...bolts]) assert.ok(json?.includes(secret) === false, json);

@@ -4,18 +4,18 @@ import { Assignment, gzipThrift } from "../../../../src/platform/wire/thrift/ind
 import { openZooKeeper, type ZooKeeperClient } from "../../../../src/zookeeper/index.ts";
 import type { NimbusFixture } from "./nimbus-fixture.ts";
 
-export class Watchman {
+export class InvariantMonitor {
   readonly wrong = new Set<string>();
-  readonly #stage: NimbusFixture;
+  readonly #fixture: NimbusFixture;
   readonly #client: ZooKeeperClient;
   looks = 0;
 
-  constructor(stage: NimbusFixture) {
-    this.#stage = stage;
-    const { runtime } = stage.world.start({ host: "watchman" });
-    this.#client = openZooKeeper(runtime, { servers: stage.zk.servers, connectionTimeoutMs: 60_000 });
+  constructor(fixture: NimbusFixture) {
+    this.#fixture = fixture;
+    const { runtime } = fixture.world.start({ host: "watchman" });
+    this.#client = openZooKeeper(runtime, { servers: fixture.zk.servers, connectionTimeoutMs: 60_000 });
     runtime.timers.every(40, () => {
-      const leaders = [...stage.nimbuses.values()].filter(({ leads }) => leads).map(({ host }) => host);
+      const leaders = [...fixture.nimbuses.values()].filter(({ leads }) => leads).map(({ host }) => host);
       if (leaders.length > 1) this.wrong.add(`${leaders} lead at once`);
     });
     void this.#watch();
@@ -24,7 +24,7 @@ export class Watchman {
   async #watch(): Promise<void> {
     for (;;) {
       await this.#check().catch(() => undefined);
-      await new Promise<void>((resolve) => this.#stage.client.timers.after(30, resolve));
+      await new Promise<void>((resolve) => this.#fixture.client.timers.after(30, resolve));
     }
   }
 

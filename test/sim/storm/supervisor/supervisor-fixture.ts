@@ -94,12 +94,12 @@ export class SupervisorFixture {
   }
 
   /** Writes an assignment like nimbus. */
-  async assign(topologyId: string, wanted: readonly DesiredWorker[]): Promise<void> {
+  async assign(topologyId: string, desired: readonly DesiredWorker[]): Promise<void> {
     const ids = this.#ids;
     const assignment: Assignment = {
       master_code_dir: "",
       node_host: new Map([...ids].map(([host, id]) => [id, host])),
-      executor_node_port: wanted.flatMap(({ host, port, executors }) =>
+      executor_node_port: desired.flatMap(({ host, port, executors }) =>
         executors.map(
           (executor) =>
             [[...executor] as readonly number[], { node: ids.get(host) ?? "", port: new Set([port]) }] as const,

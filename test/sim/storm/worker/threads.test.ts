@@ -26,19 +26,19 @@ const threeThreads = { "storm-lab.worker.threads": 3 };
 /** Tasks: __acker 1, say 2, sink 3, work 4 to 6. */
 class Working {
   readonly record = new ListRecord();
-  readonly stage: WorkerFixture;
+  readonly fixture: WorkerFixture;
   /** The threads that have prepared each task of "work". */
   readonly homes = new Map<number, SimulatedProcess[]>();
   readonly cleaned: number[] = [];
   readonly sunk = new Set<unknown>();
   poison: unknown = null;
-  readonly #scene: FixtureOptions;
+  readonly #options: FixtureOptions;
 
-  constructor(scene: FixtureOptions) {
-    const conf = { "topology.message.timeout.secs": 3, "topology.max.spout.pending": 20, ...scene.conf };
-    this.#scene = scene;
-    this.stage = new WorkerFixture({ conf, seed: scene.seed ?? 1 }, (process) => this.#buildTopology(process));
-    this.stage.world.host("node1").cores = 4;
+  constructor(options: FixtureOptions) {
+    const conf = { "topology.message.timeout.secs": 3, "topology.max.spout.pending": 20, ...options.conf };
+    this.#options = options;
+    this.fixture = new WorkerFixture({ conf, seed: options.seed ?? 1 }, (process) => this.#buildTopology(process));
+    this.fixture.world.host("node1").cores = 4;
   }
 
   get threadsOfWork(): string[] {
@@ -52,20 +52,20 @@ class Working {
   }
 
   async begin(placed = buildPlacement()): Promise<LiveWorker> {
-    await this.stage.begin(placed);
-    return this.stage.start(1, 6700);
+    await this.fixture.begin(placed);
+    return this.fixture.start(1, 6700);
   }
 
   waitUntilAllAcked(): Promise<void> {
-    const { items = 300 } = this.#scene;
-    return this.stage.until(
+    const { items = 300 } = this.#options;
+    return this.fixture.until(
       () => this.record.acks.length >= items && new Set(this.record.acks).size === items,
       "all acks",
     );
   }
 
   #buildTopology(process: SimulatedProcess) {
-    const { items = 300, workMs = 0, cpuLoad, item = (index) => index } = this.#scene;
+    const { items = 300, workMs = 0, cpuLoad, item = (index) => index } = this.#options;
     const builder = new TopologyBuilder();
     const spend = (timeMs: number): void => {
       const { clock } = process.runtime;
@@ -77,7 +77,7 @@ class Working {
         this.record,
       )();
       const nextTuple = made.nextTuple.bind(made);
-      if (this.#scene.isPaced === true) made.nextTuple = () => nextTuple() ?? spend(0.02);
+      if (this.#options.isPaced === true) made.nextTuple = () => nextTuple() ?? spend(0.02);
       return made;
     });
     const work = bolt(() => {
@@ -121,21 +121,21 @@ function buildPlacement(away: readonly number[] = [], node = "s2") {
 describe("worker threads whose number is configured", () => {
   it("process every tuple once, and report their counts, results and cleanups through the worker", async () => {
     const working = new Working({ conf: threeThreads });
-    const { stage } = working;
+    const { fixture } = working;
     const worker = await working.begin();
     await working.waitUntilAllAcked();
     assert.deepEqual(working.threadsOfWork, ["executors-1", "executors-2", "worker-1"]);
     assert.deepEqual([working.record.fails, working.sunk.size], [[], 300]);
-    await stage.finish(worker.process.runtime.fs.makeDirectory(stage.paths.artifacts(topologyId, 6700)));
-    await stage.world.run({ forMs: 2000 });
-    const beat = await stage.finish(stage.nimbus.state.getWorkerBeat(topologyId, "s1", 6700));
+    await fixture.finish(worker.process.runtime.fs.makeDirectory(fixture.paths.artifacts(topologyId, 6700)));
+    await fixture.world.run({ forMs: 2000 });
+    const beat = await fixture.finish(fixture.nimbus.state.getWorkerBeat(topologyId, "s1", 6700));
     assert.deepEqual(
       beat?.executor_stats.map(([, { thread }]) => thread?.number),
       [0, 0, 1, 1, 2, 0],
     );
-    await stage.finish(worker.running.stop());
-    const bytes = await stage.finish(
-      worker.process.runtime.fs.readFile(`${stage.paths.artifacts(topologyId, 6700)}/results.json`),
+    await fixture.finish(worker.running.stop());
+    const bytes = await fixture.finish(
+      worker.process.runtime.fs.readFile(`${fixture.paths.artifacts(topologyId, 6700)}/results.json`),
     );
     const { report, quiet, sent, received } = JSON.parse(Buffer.from(bytes).toString()) as ResultsFileContent;
     assert.equal(
@@ -145,20 +145,20 @@ describe("worker threads whose number is configured", () => {
     assert.deepEqual(report.tasks.map(({ taskId }) => taskId).sort(), [2, 3, 4, 5, 6]);
     assert.deepEqual([quiet, sent - received], [true, 0]);
     assert.deepEqual(working.cleaned.sort(), [4, 5, 6]);
-    await stage.until(() => worker.process.threads.every(({ alive }) => !alive), "the end of the threads");
+    await fixture.until(() => worker.process.threads.every(({ alive }) => !alive), "the end of the threads");
   });
 
   it("end the worker with the error of a component", async () => {
     const working = new Working({ conf: threeThreads });
     working.poison = new RangeError("too far");
     const worker = await working.begin();
-    await working.stage.until(() => worker.outcome !== null, "the worker's end");
+    await working.fixture.until(() => worker.outcome !== null, "the worker's end");
     assert.match(String(worker.outcome), /component "work" \(task [45]\) threw RangeError: too far/);
   });
 
   it("deactivate and activate a spout that runs in an extra thread", async () => {
     const events: string[] = [];
-    const stage = new WorkerFixture({ conf: threeThreads }, ({ name }) => {
+    const fixture = new WorkerFixture({ conf: threeThreads }, ({ name }) => {
       const builder = new TopologyBuilder();
       const createRecorder = (event: string) => () => void events.push(`${name} ${event}`);
       builder.setSpout(
@@ -173,11 +173,11 @@ describe("worker threads whose number is configured", () => {
       );
       return builder.createTopology();
     });
-    await stage.begin(buildPlacement().slice(0, 3));
-    const worker = await stage.start(1, 6700);
+    await fixture.begin(buildPlacement().slice(0, 3));
+    const worker = await fixture.start(1, 6700);
     for (const [index, status] of (["INACTIVE", "ACTIVE", null] as const).entries()) {
-      await stage.until(() => events.length === 2 * (index + 1), "both spouts");
-      await (status === null ? stage.finish(worker.running.stop()) : stage.nimbus.setStatus(topologyId, status));
+      await fixture.until(() => events.length === 2 * (index + 1), "both spouts");
+      await (status === null ? fixture.finish(worker.running.stop()) : fixture.nimbus.setStatus(topologyId, status));
     }
     assert.deepEqual(
       events.filter((each) => each.startsWith("executors-1")).map((each) => each.split(" ")[1]),
@@ -186,18 +186,18 @@ describe("worker threads whose number is configured", () => {
   });
 
   it("report no error for a pending spout emit while other threads close", async () => {
-    const stage = new WorkerFixture({ conf: threeThreads }, ({ runtime: { timers } }) => {
+    const fixture = new WorkerFixture({ conf: threeThreads }, ({ runtime: { timers } }) => {
       const builder = new TopologyBuilder();
       const nextTuple: SpoutScript["nextTuple"] = (out) => pause(timers, 100).then(() => void out.emit([1]));
       builder.setSpout("say", spout({ declares: ["value"], nextTuple }), 2);
       builder.setBolt("sink", bolt({ execute: () => {}, cleanup: () => pause(timers, 500) })).shuffleGrouping("say");
       return builder.createTopology();
     });
-    await stage.begin(buildPlacement().slice(0, 4));
-    const worker = await stage.start(1, 6700);
-    await stage.world.run({ forMs: 1000 });
-    await stage.finish(worker.running.stop());
-    assert.deepEqual([worker.process.threads.length, stage.hasLogged("Error in component")], [2, false]);
+    await fixture.begin(buildPlacement().slice(0, 4));
+    const worker = await fixture.start(1, 6700);
+    await fixture.world.run({ forMs: 1000 });
+    await fixture.finish(worker.running.stop());
+    assert.deepEqual([worker.process.threads.length, fixture.hasLogged("Error in component")], [2, false]);
   });
 
   for (const [where, away] of [
@@ -212,13 +212,13 @@ describe("worker threads whose number is configured", () => {
         item: (index) => `${index} `.repeat(200),
         isPaced: true,
       });
-      const { stage, record } = working;
+      const { fixture, record } = working;
       await working.begin(buildPlacement(away));
-      if (away.length > 0) await stage.start(2, 6700);
-      await stage.until(() => record.acks.length > 10, "acks");
+      if (away.length > 0) await fixture.start(2, 6700);
+      await fixture.until(() => record.acks.length > 10, "acks");
       const stalled = [...working.homes.values()].flat().find(({ parent }) => parent !== null)!;
       stalled.stop();
-      await stage.world.run({ forMs: 2000 });
+      await fixture.world.run({ forMs: 2000 });
       assert.ok(record.emits.length < 4000, `the spout waits after ${record.emits.length} tuples`);
       stalled.resume();
       await working.waitUntilAllAcked();
@@ -230,25 +230,25 @@ describe("worker threads whose number is configured", () => {
     for (const seed of generateSeeds({ smoke: 8 })) {
       const random = new SeededRandom(seed, "faults");
       const working = new Working({ conf: threeThreads, seed, workMs: 0.1 });
-      const { stage, record } = working;
+      const { fixture, record } = working;
       let worker = await working.begin(buildPlacement([1, 2]));
-      await stage.start(2, 6700);
+      await fixture.start(2, 6700);
       for (const acks of [20, 100, 200]) {
-        await stage.until(() => record.acks.length >= acks, `${acks} acks with seed ${seed}`);
+        await fixture.until(() => record.acks.length >= acks, `${acks} acks with seed ${seed}`);
         const thread = worker.process.threads[random.below(2)]!;
         if (random.chance(0.5)) {
           thread.stop();
-          await stage.world.run({ forMs: random.below(5000) });
+          await fixture.world.run({ forMs: random.below(5000) });
           assert.equal(worker.outcome, null, `seed ${seed}: the worker outlives a stall`);
           thread.resume();
           continue;
         }
-        stage.world.kill(thread.pid);
-        await stage.until(() => worker.outcome !== null, `the worker's end with seed ${seed}`);
+        fixture.world.kill(thread.pid);
+        await fixture.until(() => worker.outcome !== null, `the worker's end with seed ${seed}`);
         assert.match(String(worker.outcome), /the thread that runs .* ended: SIGKILL/);
-        stage.world.kill(worker.process.pid);
-        worker = await stage.start(1, 6700);
-        await stage.until(() => worker.process.threads.length === 2, "the new worker's threads");
+        fixture.world.kill(worker.process.pid);
+        worker = await fixture.start(1, 6700);
+        await fixture.until(() => worker.process.threads.length === 2, "the new worker's threads");
       }
       await working.waitUntilAllAcked();
       assert.equal(working.sunk.size, 300, `seed ${seed}: an acked tuple was processed`);
@@ -257,13 +257,13 @@ describe("worker threads whose number is configured", () => {
 
   it("send to a task that has moved to another worker", async () => {
     const working = new Working({ conf: threeThreads, workMs: 1 });
-    const { stage, record } = working;
+    const { fixture, record } = working;
     const stays = await working.begin(buildPlacement([3]));
-    const dies = await stage.start(2, 6700);
-    await stage.until(() => record.acks.length > 30, "acks");
-    stage.world.kill(dies.process.pid);
-    await stage.nimbus.assign(topologyId, buildPlacement([3], "s3"));
-    await stage.start(3, 6700);
+    const dies = await fixture.start(2, 6700);
+    await fixture.until(() => record.acks.length > 30, "acks");
+    fixture.world.kill(dies.process.pid);
+    await fixture.nimbus.assign(topologyId, buildPlacement([3], "s3"));
+    await fixture.start(3, 6700);
     await working.waitUntilAllAcked();
     assert.equal(stays.outcome, null);
   });
@@ -279,15 +279,15 @@ describe("with automatic thread placement", () => {
     ["a bolt that asks for a core gets one", { cpuLoad: 100 }, spread],
     ["a bolt stays whose tuples cannot cross threads", { workMs: 1, item: () => new URL("http://a/") }, together],
   ];
-  for (const [name, scene, threads] of cases) {
+  for (const [name, options, threads] of cases) {
     it(name, async () => {
-      const working = new Working(scene);
+      const working = new Working(options);
       const worker = await working.begin();
       await working.waitUntilAllAcked();
-      await working.stage.until(() => working.homes.size === 3, "every task");
+      await working.fixture.until(() => working.homes.size === 3, "every task");
       assert.deepEqual([working.threadsOfWork, working.record.fails], [threads, []]);
       assert.equal(worker.process.threads.length, new Set(threads).size - 1);
-      assert.equal(working.stage.hasLogged("must share one thread"), scene.item !== undefined);
+      assert.equal(working.fixture.hasLogged("must share one thread"), options.item !== undefined);
     });
   }
 
@@ -295,10 +295,10 @@ describe("with automatic thread placement", () => {
     const tookMs: number[] = [];
     for (const cores of [1, 3]) {
       const working = new Working({ workMs: 1, items: 900, conf: { "topology.max.spout.pending": 100 } });
-      const { world } = working.stage;
+      const { world } = working.fixture;
       world.host("node1").cores = cores;
       await working.begin();
-      await working.stage.until(() => working.record.emits.length > 0, "the first emit");
+      await working.fixture.until(() => working.record.emits.length > 0, "the first emit");
       const startMs = world.nowMs;
       await working.waitUntilAllAcked();
       tookMs.push(world.nowMs - startMs);

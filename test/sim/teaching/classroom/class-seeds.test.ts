@@ -14,8 +14,8 @@ const port = 7800;
 const folder = "/class";
 
 const teacher: Program = async (runtime) => {
-  const book = (await ClassStore.open(runtime, folder)) ?? (await ClassStore.create(runtime, folder, port));
-  await runtime.links.reply(`tcp://0.0.0.0:${port}`, createClassHandler(runtime, book), messageBytes);
+  const store = (await ClassStore.open(runtime, folder)) ?? (await ClassStore.create(runtime, folder, port));
+  await runtime.links.reply(`tcp://0.0.0.0:${port}`, createClassHandler(runtime, store), messageBytes);
   return new Promise<number>(() => {});
 };
 
@@ -68,9 +68,9 @@ test("the class board matches the progress of 60 students after crashes and part
     injectFaults(world, hosts, () => {});
     await world.until(() => finished.size === students, { what: "all students are heard", deadlineMs: 300_000 });
     const { runtime } = world.start({ host: "teacher", name: "board" });
-    const book = await world.finish(ClassStore.open(runtime, folder), { what: "the book" });
-    assert.equal(book?.students.length, students);
-    for (const { name, progress } of book?.students ?? []) {
+    const store = await world.finish(ClassStore.open(runtime, folder), { what: "the book" });
+    assert.equal(store?.students.length, students);
+    for (const { name, progress } of store?.students ?? []) {
       const own = world.start({ host: name, name: "reader" }).runtime;
       assert.deepEqual(progress, await world.finish(readSharedProgress(own), { what: "the student's own file" }), name);
     }

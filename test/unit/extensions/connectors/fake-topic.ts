@@ -43,8 +43,8 @@ export class Topic {
         const { [partition]: leader = 1 } = this.leaders;
         return { topic: "t", partition, leader };
       });
-    const mapOffsets = (offsetOf: (partition: number) => number) =>
-      new Map(listPartitions().map((each) => [formatPartition(each), offsetOf(each.partition)]));
+    const mapOffsets = (getOffset: (partition: number) => number) =>
+      new Map(listPartitions().map((each) => [formatPartition(each), getOffset(each.partition)]));
     return {
       listPartitions: () => respond(listPartitions),
       fetchCommitted: () => respond(() => new Map(this.committed)),

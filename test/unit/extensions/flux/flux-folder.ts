@@ -19,11 +19,11 @@ export interface FluxOptions {
 
 export async function readFiles(
   files: Readonly<Record<string, string>>,
-  asked: FluxOptions = {},
+  options: FluxOptions = {},
 ): Promise<FluxTopology> {
   await using folder = await createTemporaryDirectory();
   await writeFiles(folder, files);
-  const { file = "topology.yaml", args = [], environment = {}, isResolved = false } = asked;
+  const { file = "topology.yaml", args = [], environment = {}, isResolved = false } = options;
   const processes = { ...runtime.processes, environment };
   return await readFlux(
     { ...runtime, processes },
@@ -32,9 +32,9 @@ export async function readFiles(
 }
 
 /** Returns the error's code and first line, then the lines below it. */
-export async function catchErrorLines(doing: Promise<unknown> | (() => unknown)): Promise<string[]> {
+export async function catchErrorLines(action: Promise<unknown> | (() => unknown)): Promise<string[]> {
   let lines: string[] = [];
-  await assert.rejects(typeof doing === "function" ? async () => doing() : doing, (error: StormLabError) => {
+  await assert.rejects(typeof action === "function" ? async () => action() : action, (error: StormLabError) => {
     lines = [`${error.code} ${error.message}`, error.why, ...error.trace];
     return true;
   });

@@ -157,9 +157,9 @@ describe("the resolved Flux file that is sent to workers", () => {
     };
     const read = await readFiles(files, { args: ["-f", "f.properties"] });
     const again = await readFiles({ "topology.yaml": formatResolvedYaml(read) }, { args: ["away"], isResolved: true });
-    const { includes, ...wanted } = read.definition;
+    const { includes, ...expected } = read.definition;
     assert.equal(includes?.length, 1);
-    assert.deepEqual(again.definition, wanted);
+    assert.deepEqual(again.definition, expected);
     assert.deepEqual(again.warnings, []);
   });
 

@@ -36,11 +36,11 @@ class Harness {
   readonly #clients = this.world.start({ host: "clients" });
 
   static async create(limits: Partial<HttpServerOptions>): Promise<Harness> {
-    const stage = new Harness();
+    const harness = new Harness();
     const serverOptions = { name: "The page", portKey: "none", host: null, port: 80, names: [] };
     const options = { ...serverOptions, bodyBytesMax: 1_000_000, connectionsMax: 10, handler, ...limits };
-    await stage.world.finish(serveHttp(stage.#server.runtime, options), { what: "a server" });
-    return stage;
+    await harness.world.finish(serveHttp(harness.#server.runtime, options), { what: "a server" });
+    return harness;
   }
 
   async connect(text = ""): Promise<Line> {
@@ -67,28 +67,28 @@ class Harness {
 const get = (path: string) => `GET ${path} HTTP/1.1\r\nHost: server\r\n\r\n`;
 
 it("at the connection limit, the most idle connection is closed for a new one, with a warning", async () => {
-  const stage = await Harness.create({ connectionsMax: 3 });
-  const [stream, idle] = [await stage.connect(get("/stream")), await stage.connect()];
-  await stage.world.run({ forMs: 30_000 });
-  const recent = await stage.connect(get("/"));
-  await stage.waitForResponse(recent, /0 bytes/);
-  await stage.waitForResponse(await stage.connect(get("/")), /0 bytes/);
+  const harness = await Harness.create({ connectionsMax: 3 });
+  const [stream, idle] = [await harness.connect(get("/stream")), await harness.connect()];
+  await harness.world.run({ forMs: 30_000 });
+  const recent = await harness.connect(get("/"));
+  await harness.waitForResponse(recent, /0 bytes/);
+  await harness.waitForResponse(await harness.connect(get("/")), /0 bytes/);
   assert.deepEqual([stream.isClosed, idle.isClosed, recent.isClosed], [false, true, false]);
-  assert.equal(stage.warnings.length, 1);
-  assert.match(stage.warnings[0] ?? "", /^The page: closing the connection of .*: it is the most idle of 3/);
+  assert.equal(harness.warnings.length, 1);
+  assert.match(harness.warnings[0] ?? "", /^The page: closing the connection of .*: it is the most idle of 3/);
 });
 
 it("at the connection limit, a new connection gets 503 when all others have a response in progress", async () => {
-  const stage = await Harness.create({ connectionsMax: 2 });
-  const busy = [await stage.connect(get("/stream")), await stage.connect(get("/wait"))];
-  await stage.world.run({ forMs: 100 });
+  const harness = await Harness.create({ connectionsMax: 2 });
+  const busy = [await harness.connect(get("/stream")), await harness.connect(get("/wait"))];
+  await harness.world.run({ forMs: 100 });
   for (let count = 0; count < 5; count++)
-    await stage.waitForResponse(await stage.connect(get("/")), /^HTTP\/1\.1 503 /);
+    await harness.waitForResponse(await harness.connect(get("/")), /^HTTP\/1\.1 503 /);
   assertEvery(busy, ({ isClosed }) => !isClosed);
-  assert.match(stage.warnings[0] ?? "", /all connections wait for answers/);
+  assert.match(harness.warnings[0] ?? "", /all connections wait for answers/);
   busy[0]?.socket.destroy();
-  await stage.world.run({ forMs: 100 });
-  await stage.waitForResponse(await stage.connect(get("/")), /0 bytes/);
+  await harness.world.run({ forMs: 100 });
+  await harness.waitForResponse(await harness.connect(get("/")), /0 bytes/);
 });
 
 /** This is more than the kernels of both sides can hold. */
@@ -96,22 +96,22 @@ const bodyBytes = 600_000;
 const post = `POST / HTTP/1.1\r\nHost: server\r\nContent-Length: ${bodyBytes}\r\n\r\n`;
 
 it("incomplete request bodies share one memory limit: above it they are read in turn, and none is lost", async () => {
-  const stage = await Harness.create({ connectionsMax: 100, unfinishedBytesMax: 2_000_000 });
+  const harness = await Harness.create({ connectionsMax: 100, unfinishedBytesMax: 2_000_000 });
   const lines: Line[] = [];
-  for (let count = 0; count < 20; count++) lines.push(await stage.connect(post + "a".repeat(bodyBytes - 1)));
-  await stage.world.run({ forMs: 5000 });
+  for (let count = 0; count < 20; count++) lines.push(await harness.connect(post + "a".repeat(bodyBytes - 1)));
+  await harness.world.run({ forMs: 5000 });
   const unread = lines.filter(({ socket }) => socket.bufferedBytes > 0);
   assert.ok(unread.length > 10, `${unread.length} of ${lines.length} wait`);
-  await stage.waitForResponse(await stage.connect(get("/")), /0 bytes/);
+  await harness.waitForResponse(await harness.connect(get("/")), /0 bytes/);
   for (const { socket } of lines) socket.write(Buffer.from("a"));
-  for (const line of lines) await stage.waitForResponse(line, /600000 bytes/);
+  for (const line of lines) await harness.waitForResponse(line, /600000 bytes/);
 });
 
 it("request bodies that never finish delay other requests only for a limited time", async () => {
-  const stage = await Harness.create({ connectionsMax: 100, unfinishedBytesMax: 2_000_000 });
-  for (let count = 0; count < 8; count++) await stage.connect(post + "a".repeat(bodyBytes - 1));
-  await stage.world.run({ forMs: 1000 });
-  const line = await stage.connect(post + "a".repeat(bodyBytes));
-  await stage.world.until(() => line.text !== "", { what: "an answer", deadlineMs: 300_000 });
+  const harness = await Harness.create({ connectionsMax: 100, unfinishedBytesMax: 2_000_000 });
+  for (let count = 0; count < 8; count++) await harness.connect(post + "a".repeat(bodyBytes - 1));
+  await harness.world.run({ forMs: 1000 });
+  const line = await harness.connect(post + "a".repeat(bodyBytes));
+  await harness.world.until(() => line.text !== "", { what: "an answer", deadlineMs: 300_000 });
   assert.match(line.text, /600000 bytes/);
 });

@@ -6,7 +6,7 @@ import { SimulatedWorld } from "../../../../src/runtime/index.ts";
 
 const length = 3_000_000;
 
-async function createFixture(answerOf: (close: () => void) => HttpBytes) {
+async function createFixture(buildResponse: (close: () => void) => HttpBytes) {
   const world = new SimulatedWorld({ seed: 3, logLevel: "error" });
   const server = world.start({ host: "server" });
   const client = world.start({ host: "client" });
@@ -22,7 +22,7 @@ async function createFixture(answerOf: (close: () => void) => HttpBytes) {
     names: [],
   };
   const handler = (_: unknown, answer: (answer: HttpBytes) => void) => {
-    answer(answerOf(() => void closed++));
+    answer(buildResponse(() => void closed++));
     return null;
   };
   await world.finish(serveHttp(server.runtime, { ...options, headers: { "X-Of": "all" }, handler }), {

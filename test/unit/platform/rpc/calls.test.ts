@@ -19,7 +19,7 @@ const leader: NimbusSummary = { host: "n", port: 6627, uptime_secs: 1, isLeader:
 describe("an RPC call", () => {
   it("transfers arguments, options and results", async () => {
     const killed: unknown[] = [];
-    const stage = new Harness({
+    const harness = new Harness({
       service: Nimbus,
       handlers: {
         getLeader: () => leader,
@@ -29,19 +29,19 @@ describe("an RPC call", () => {
         getTopologySummaries: () => [],
       },
     });
-    await stage.serve();
-    const { calls } = await stage.connect();
-    assert.deepEqual(await stage.finish(calls.getLeader(), "leader"), leader);
-    assert.equal(await stage.finish(calls.isTopologyNameAllowed({ name: "taken" }), "name"), false);
+    await harness.serve();
+    const { calls } = await harness.connect();
+    assert.deepEqual(await harness.finish(calls.getLeader(), "leader"), leader);
+    assert.equal(await harness.finish(calls.isTopologyNameAllowed({ name: "taken" }), "name"), false);
     const options = { name: "wc", options: { wait_secs: 30 } };
-    assert.equal(await stage.finish(calls.killTopologyWithOpts(options), "kill"), undefined);
+    assert.equal(await harness.finish(calls.killTopologyWithOpts(options), "kill"), undefined);
     assert.deepEqual(killed, [options]);
-    assert.deepEqual(await stage.finish(calls.downloadChunk({ id: "ab" }), "chunk"), new Uint8Array([97, 98]));
-    assert.deepEqual(await stage.finish(calls.getTopologySummaries(), "list"), []);
+    assert.deepEqual(await harness.finish(calls.downloadChunk({ id: "ab" }), "chunk"), new Uint8Array([97, 98]));
+    assert.deepEqual(await harness.finish(calls.getTopologySummaries(), "list"), []);
   });
 
   it("throws a declared exception with its type and fields", async () => {
-    const stage = new Harness({
+    const harness = new Harness({
       service: DistributedRPC,
       handlers: {
         execute: ({ functionName }) => {
@@ -50,18 +50,18 @@ describe("an RPC call", () => {
         },
       },
     });
-    await stage.serve();
-    const { calls } = await stage.connect();
-    const late = await stage.catchError(calls.execute({ functionName: "f", funcArgs: "" }), "execute");
+    await harness.serve();
+    const { calls } = await harness.connect();
+    const late = await harness.catchError(calls.execute({ functionName: "f", funcArgs: "" }), "execute");
     assert.ok(DRPCExecutionException.is(late));
     assert.deepEqual(late.value, { msg: "too late", type: "SERVER_TIMEOUT" });
-    const refused = await stage.catchError(calls.execute({ functionName: "secret" }), "execute");
+    const refused = await harness.catchError(calls.execute({ functionName: "secret" }), "execute");
     assert.ok(AuthorizationException.is(refused) && !DRPCExecutionException.is(refused));
     assert.equal(refused.code, "SL-STORM-AUTHORIZATION");
   });
 
   it("that fails on the server gets a Thrift application error, and the connection stays open", async () => {
-    const stage = new Harness({
+    const harness = new Harness({
       service: Nimbus,
       handlers: {
         getLeader: () => ({ ...leader, port: 0.5 }),
@@ -75,8 +75,8 @@ describe("an RPC call", () => {
         },
       },
     });
-    await stage.serve();
-    const { calls } = await stage.connect();
+    await harness.serve();
+    const { calls } = await harness.connect();
     const kinds = [];
     for (const call of [
       calls.getLeader(),
@@ -85,34 +85,34 @@ describe("an RPC call", () => {
       calls.getNimbusConf(),
       calls.deactivate({ name: "wc" }),
     ]) {
-      const error = await stage.catchError(call, "a refusal");
+      const error = await harness.catchError(call, "a refusal");
       kinds.push(isApplicationError(error) ? error.kind : error);
     }
     assert.deepEqual(kinds, ["INTERNAL_ERROR", "MISSING_RESULT", "INTERNAL_ERROR", "INTERNAL_ERROR", "UNKNOWN_METHOD"]);
-    const bug = (await stage.catchError(calls.activate({ name: "wc" }), "a bug")) as StormLabError;
+    const bug = (await harness.catchError(calls.activate({ name: "wc" }), "a bug")) as StormLabError;
     assert.match(bug.message, /Internal error processing activate: a bug/);
-    assert.ok(stage.log.some(({ level, message }) => level === "error" && message.includes("activate")));
-    assert.deepEqual(await stage.finish(calls.getLogConfig({ name: "x" }), "config"), {
+    assert.ok(harness.log.some(({ level, message }) => level === "error" && message.includes("activate")));
+    assert.deepEqual(await harness.finish(calls.getLogConfig({ name: "x" }), "config"), {
       named_logger_level: new Map(),
     });
     assert.deepEqual(LogConfig.decode(LogConfig.encode({})), {});
   });
 
   it("with invalid arguments is not sent, and the connection stays open", async () => {
-    const stage = new Harness({ service: Nimbus, handlers: { isTopologyNameAllowed: () => true } });
-    await stage.serve();
-    const { calls } = await stage.connect();
+    const harness = new Harness({ service: Nimbus, handlers: { isTopologyNameAllowed: () => true } });
+    await harness.serve();
+    const { calls } = await harness.connect();
     const refused = calls.isTopologyNameAllowed({ name: 7 as unknown as string });
     const sent = calls.isTopologyNameAllowed({ name: "7" });
-    assert.equal(((await stage.catchError(refused, "no string")) as StormLabError).code, "SL-THRIFT-VALUE");
-    assert.equal(await stage.finish(sent, "a string"), true);
+    assert.equal(((await harness.catchError(refused, "no string")) as StormLabError).code, "SL-THRIFT-VALUE");
+    assert.equal(await harness.finish(sent, "a string"), true);
   });
 });
 
 describe("concurrent calls", () => {
   it("resolve in the order of completion, each with its own response", async () => {
     const waiting = new Map<string, (answer: string) => void>();
-    const stage = new Harness({
+    const harness = new Harness({
       service: DistributedRPC,
       handlers: {
         execute: ({ funcArgs = "" }) =>
@@ -121,18 +121,18 @@ describe("concurrent calls", () => {
           }),
       },
     });
-    await stage.serve();
-    const client = await stage.connect();
+    await harness.serve();
+    const client = await harness.connect();
     const done: string[] = [];
     const calls = Array.from({ length: 1000 }, async (_, index) => {
       const answer = await client.calls.execute({ functionName: "f", funcArgs: String(index) });
       assert.equal(answer, `${index}!`);
       done.push(answer);
     });
-    await stage.waitUntil(() => waiting.size === 1000, "all calls are there");
+    await harness.waitUntil(() => waiting.size === 1000, "all calls are there");
     const backwards = [...waiting].reverse();
     for (const [index, resolve] of backwards) resolve(`${index}!`);
-    await stage.finish(Promise.all(calls), "all answers");
+    await harness.finish(Promise.all(calls), "all answers");
     assert.deepEqual(
       done,
       backwards.map(([index]) => `${index}!`),
@@ -141,11 +141,14 @@ describe("concurrent calls", () => {
   });
 
   it("are rejected with SL-RPC-BUSY beyond the connection's limit", async () => {
-    const stage = new Harness({ service: DistributedRPC, handlers: { execute: () => new Promise<string>(() => {}) } });
-    await stage.serve();
-    const { calls } = await stage.connect({ callsMax: 2 });
+    const harness = new Harness({
+      service: DistributedRPC,
+      handlers: { execute: () => new Promise<string>(() => {}) },
+    });
+    await harness.serve();
+    const { calls } = await harness.connect({ callsMax: 2 });
     for (let count = 0; count < 2; count++) calls.execute({ functionName: "f" }).catch(() => {});
-    const error = await stage.catchError(calls.execute({ functionName: "f" }), "the third");
+    const error = await harness.catchError(calls.execute({ functionName: "f" }), "the third");
     assert.equal((error as StormLabError).code, "SL-RPC-BUSY");
   });
 });
@@ -161,7 +164,7 @@ describe("a call without a response", () => {
 
   it("rejects at its timeout, and a late response is dropped", async () => {
     let answer: ((answer: string) => void) | undefined;
-    const stage = new Harness({
+    const harness = new Harness({
       service: DistributedRPC,
       handlers: {
         execute: ({ funcArgs }) =>
@@ -172,66 +175,69 @@ describe("a call without a response", () => {
               }),
       },
     });
-    await stage.serve();
-    const client = await stage.connect({ timeoutMs: 5000 });
-    const beganMs = stage.world.nowMs;
+    await harness.serve();
+    const client = await harness.connect({ timeoutMs: 5000 });
+    const beganMs = harness.world.nowMs;
     const long = client.calls.execute({ functionName: "f" }, { timeoutMs: 20_000 });
-    const error = await stage.catchError(client.calls.execute({ functionName: "g" }), "the deadline");
+    const error = await harness.catchError(client.calls.execute({ functionName: "g" }), "the deadline");
     assert.equal((error as StormLabError).code, "SL-RPC-DEADLINE");
-    assert.ok(stage.world.nowMs - beganMs >= 5000 && stage.world.nowMs - beganMs < 5010);
+    assert.ok(harness.world.nowMs - beganMs >= 5000 && harness.world.nowMs - beganMs < 5010);
     answer?.("late");
-    assert.equal(await stage.finish(client.calls.execute({ functionName: "f", funcArgs: "quick" }), "the next"), "now");
-    const later = await stage.catchError(long, "the longer deadline");
+    assert.equal(
+      await harness.finish(client.calls.execute({ functionName: "f", funcArgs: "quick" }), "the next"),
+      "now",
+    );
+    const later = await harness.catchError(long, "the longer deadline");
     assert.equal((later as StormLabError).code, "SL-RPC-DEADLINE");
-    assert.ok(stage.world.nowMs - beganMs >= 20_000 && stage.world.nowMs - beganMs < 20_010);
+    assert.ok(harness.world.nowMs - beganMs >= 20_000 && harness.world.nowMs - beganMs < 20_010);
   });
 
   it("rejects when its signal is aborted", async () => {
-    const stage = createSilentHarness();
-    await stage.serve();
-    const { calls } = await stage.connect();
+    const harness = createSilentHarness();
+    await harness.serve();
+    const { calls } = await harness.connect();
     const control = new AbortController();
     const call = calls.execute({ functionName: "f" }, { signal: control.signal });
-    await stage.world.run({ forMs: 10 });
+    await harness.world.run({ forMs: 10 });
     control.abort();
-    assert.equal(((await stage.catchError(call, "given up")) as StormLabError).code, "SL-RPC-ABORTED");
+    assert.equal(((await harness.catchError(call, "given up")) as StormLabError).code, "SL-RPC-ABORTED");
     const next = calls.execute({ functionName: "f" }, { signal: control.signal });
-    assert.equal(((await stage.catchError(next, "not even sent")) as StormLabError).code, "SL-RPC-ABORTED");
-    assert.equal(await stage.finish(calls.execute({ functionName: "quick" }), "the connection lives"), "now");
+    assert.equal(((await harness.catchError(next, "not even sent")) as StormLabError).code, "SL-RPC-ABORTED");
+    assert.equal(await harness.finish(calls.execute({ functionName: "quick" }), "the connection lives"), "now");
   });
 
   it("rejects with SL-RPC-LOST when the connection is lost, as do later calls", async () => {
-    const stage = createSilentHarness();
-    await stage.serve();
-    const client = await stage.connect();
+    const harness = createSilentHarness();
+    await harness.serve();
+    const client = await harness.connect();
     const call = client.calls.execute({ functionName: "f" });
-    await stage.world.run({ forMs: 10 });
-    stage.world.kill(stage.serverProcess.pid);
-    const error = (await stage.catchError(call, "lost")) as StormLabError;
+    await harness.world.run({ forMs: 10 });
+    harness.world.kill(harness.serverProcess.pid);
+    const error = (await harness.catchError(call, "lost")) as StormLabError;
     assert.equal(error.code, "SL-RPC-LOST");
     assert.ok(!DRPCExecutionException.is(error));
     assert.match(error.message, /before execute was answered/);
-    await stage.finish(client.closed, "the client knows");
+    await harness.finish(client.closed, "the client knows");
     assert.equal(client.isOpen, false);
-    const next = (await stage.catchError(client.calls.execute({ functionName: "f" }), "the next")) as StormLabError;
+    const next = (await harness.catchError(client.calls.execute({ functionName: "f" }), "the next")) as StormLabError;
     assert.equal(next.code, "SL-RPC-LOST");
-    const again = (await stage.catchError(stage.startConnecting(), "nobody listens")) as StormLabError;
+    const again = (await harness.catchError(harness.startConnecting(), "nobody listens")) as StormLabError;
     assert.equal(again.code, "SL-RPC-UNREACHABLE");
   });
 
   it("rejects when its client is closed, by its owner or by its signal", async () => {
-    const stage = createSilentHarness();
-    await stage.serve();
+    const harness = createSilentHarness();
+    await harness.serve();
     const control = new AbortController();
     for (const close of ["close", "signal"]) {
-      const client = await stage.connect({ signal: control.signal });
+      const client = await harness.connect({ signal: control.signal });
       const call = client.calls.execute({ functionName: "f" });
       if (close === "close") void client.close();
       else control.abort();
-      assert.equal(((await stage.catchError(call, close)) as StormLabError).code, "SL-RPC-LOST");
-      await stage.finish(client.closed, "closed");
+      assert.equal(((await harness.catchError(call, close)) as StormLabError).code, "SL-RPC-LOST");
+      await harness.finish(client.closed, "closed");
     }
-    const late = await stage.catchError(stage.startConnecting({ signal: control.signal }), "too late");
+    const late = await harness.catchError(harness.startConnecting({ signal: control.signal }), "too late");
     assert.equal((late as StormLabError).code, "SL-RPC-ABORTED");
   });
 });
@@ -240,7 +246,7 @@ describe("a handler", () => {
   it("is notified once when its client disconnects before the response", async () => {
     const gone: string[] = [];
     const answers = new Map<string, (answer: string) => void>();
-    const stage = new Harness({
+    const harness = new Harness({
       service: DistributedRPC,
       handlers: {
         execute: ({ functionName }, call) => {
@@ -255,20 +261,20 @@ describe("a handler", () => {
         },
       },
     });
-    const server = await stage.serve();
-    const stays = await stage.connect();
-    const leaves = await stage.connect();
+    const server = await harness.serve();
+    const stays = await harness.connect();
+    const leaves = await harness.connect();
     const answered = stays.calls.execute({ functionName: "stays" });
     leaves.calls.execute({ functionName: "leaves" }).catch(() => {});
-    await stage.waitUntil(() => answers.size === 2, "both wait");
+    await harness.waitUntil(() => answers.size === 2, "both wait");
     assert.equal(server.connectionCount, 2);
-    await stage.finish(leaves.close(), "one leaves");
-    await stage.waitUntil(() => gone.length > 0, "its handler is told");
+    await harness.finish(leaves.close(), "one leaves");
+    await harness.waitUntil(() => gone.length > 0, "its handler is told");
     answers.get("leaves")?.("to nobody");
     answers.get("stays")?.("here");
-    assert.equal(await stage.finish(answered, "the other"), "here");
-    await stage.finish(stays.close(), "the other leaves");
-    await stage.waitUntil(() => server.connectionCount === 0, "nobody is left");
+    assert.equal(await harness.finish(answered, "the other"), "here");
+    await harness.finish(stays.close(), "the other leaves");
+    await harness.waitUntil(() => server.connectionCount === 0, "nobody is left");
     // A connection stays open after a call on it was answered.
     assert.deepEqual(gone, ["leaves", "the connection of leaves", "leaves again", "the connection of stays"]);
   });
@@ -280,17 +286,17 @@ describe("a handler", () => {
         return this.greeting + funcArgs;
       }
     }
-    const stage = new Harness({ service: DistributedRPC, handlers: new Functions() });
-    await stage.serve();
-    const { calls } = await stage.connect();
-    assert.equal(await stage.finish(calls.execute({ functionName: "f", funcArgs: "you" }), "hello"), "hello you");
+    const harness = new Harness({ service: DistributedRPC, handlers: new Functions() });
+    await harness.serve();
+    const { calls } = await harness.connect();
+    assert.equal(await harness.finish(calls.execute({ functionName: "f", funcArgs: "you" }), "hello"), "hello you");
   });
 });
 
 describe("an RPC server", () => {
   it("sends its finished responses when it closes, and the pending calls reject", async () => {
     const answers: ((answer: string) => void)[] = [];
-    const stage = new Harness({
+    const harness = new Harness({
       service: DistributedRPC,
       handlers: {
         execute: () =>
@@ -299,29 +305,32 @@ describe("an RPC server", () => {
           }),
       },
     });
-    const server = await stage.serve();
-    const { calls } = await stage.connect();
+    const server = await harness.serve();
+    const { calls } = await harness.connect();
     const answered = calls.execute({ functionName: "a" });
     const lost = calls.execute({ functionName: "b" });
-    await stage.connectRaw();
-    await stage.waitUntil(() => answers.length === 2, "both wait");
+    await harness.connectRaw();
+    await harness.waitUntil(() => answers.length === 2, "both wait");
     const outcomes = Promise.allSettled([answered, lost]);
     answers[0]?.("last");
-    await stage.finish(
+    await harness.finish(
       Promise.resolve().then(() => server.close()),
       "closed",
       1500,
     );
-    const [last, without] = await stage.finish(outcomes, "both outcomes");
+    const [last, without] = await harness.finish(outcomes, "both outcomes");
     assert.deepEqual(last, { status: "fulfilled", value: "last" });
     assert.ok(without?.status === "rejected" && without.reason.code === "SL-RPC-LOST");
     assert.equal(server.connectionCount, 0);
-    await stage.finish(server.close(), "closed twice");
+    await harness.finish(server.close(), "closed twice");
   });
 
   it("fails with SL-RPC-LISTEN on a port that is in use", async () => {
-    const stage = new Harness({ service: DistributedRPC, handlers: {} });
-    await stage.serve();
-    assert.equal(((await stage.catchError(stage.startServer(), "a second")) as StormLabError).code, "SL-RPC-LISTEN");
+    const harness = new Harness({ service: DistributedRPC, handlers: {} });
+    await harness.serve();
+    assert.equal(
+      ((await harness.catchError(harness.startServer(), "a second")) as StormLabError).code,
+      "SL-RPC-LISTEN",
+    );
   });
 });

@@ -48,14 +48,14 @@ function parseReplies({ received }: RawLine): RawReply[] {
 }
 
 async function exchange(hex: readonly string[], answers: number): Promise<RawReply[]> {
-  const stage = new Harness({
+  const harness = new Harness({
     service: DistributedRPC,
     handlers: { execute: ({ funcArgs = "nothing" }) => `${funcArgs}!` },
   });
-  await stage.serve();
-  const line = await stage.connectRaw();
+  await harness.serve();
+  const line = await harness.connectRaw();
   for (const body of hex) line.socket.write(toFrame(body));
-  await stage.waitUntil(() => parseReplies(line).length >= answers || line.isClosed, "the answers");
+  await harness.waitUntil(() => parseReplies(line).length >= answers || line.isClosed, "the answers");
   assert.equal(line.isClosed, false, "the connection lives");
   return parseReplies(line);
 }
@@ -119,7 +119,7 @@ describe("a Thrift server", () => {
   it("runs calls with the same sequence id one after the other: their client cannot tell the answers apart", async () => {
     const running: string[] = [];
     const ends = new Map<string, () => void>();
-    const stage = new Harness({
+    const harness = new Harness({
       service: DistributedRPC,
       handlers: {
         execute: ({ funcArgs = "" }) => {
@@ -130,20 +130,20 @@ describe("a Thrift server", () => {
         },
       },
     });
-    await stage.serve();
-    const line = await stage.connectRaw();
+    await harness.serve();
+    const line = await harness.connectRaw();
     const calls = ["a", "b", "c"].map((name) => toFrame(`${callHead("00000000")} ${encodeArgs(name)}`));
     line.socket.write(Buffer.concat([...calls, toFrame(`${callHead("00000001")} ${encodeArgs("d")}`)]));
-    await stage.waitUntil(() => running.length > 0, "the first");
-    await stage.world.run({ forMs: 1000 });
+    await harness.waitUntil(() => running.length > 0, "the first");
+    await harness.world.run({ forMs: 1000 });
     assert.deepEqual(running, ["a"]);
     ends.get("a")?.();
-    await stage.waitUntil(() => running.length > 1, "the second");
+    await harness.waitUntil(() => running.length > 1, "the second");
     ends.get("b")?.();
-    await stage.waitUntil(() => running.length === 4, "the third, and the one with an id of its own");
+    await harness.waitUntil(() => running.length === 4, "the third, and the one with an id of its own");
     ends.get("d")?.();
     ends.get("c")?.();
-    await stage.waitUntil(() => parseReplies(line).length === 4, "all answers");
+    await harness.waitUntil(() => parseReplies(line).length === 4, "all answers");
     assert.deepEqual(
       parseReplies(line).map(({ text: message }) => message),
       ["a", "b", "d", "c"],
@@ -152,14 +152,14 @@ describe("a Thrift server", () => {
 
   it("still responds to a client that has half-closed the connection", async () => {
     const answer = Promise.withResolvers<string>();
-    const stage = new Harness({ service: DistributedRPC, handlers: { execute: () => answer.promise } });
-    await stage.serve();
-    const line = await stage.connectRaw();
+    const harness = new Harness({ service: DistributedRPC, handlers: { execute: () => answer.promise } });
+    await harness.serve();
+    const line = await harness.connectRaw();
     for (const id of ["00000001", "00000001"]) line.socket.write(toFrame(`${callHead(id)} ${encodeArgs("late")}`));
     line.socket.end();
-    await stage.world.run({ forMs: 1000 });
+    await harness.world.run({ forMs: 1000 });
     answer.resolve("here");
-    await stage.waitUntil(() => line.isClosed, "the end");
+    await harness.waitUntil(() => line.isClosed, "the end");
     assert.deepEqual(
       parseReplies(line).map(({ text: message }) => message),
       ["here", "here"],
@@ -169,13 +169,13 @@ describe("a Thrift server", () => {
   it("closes a connection that sends no Thrift, and logs a warning", async () => {
     const bodies = ["", "80020001", `80010009 ${encodeString("execute")} 00000001 00`, "ffffffff", "00000001"];
     for (const body of bodies) {
-      const stage = new Harness({ service: DistributedRPC, handlers: {} });
-      await stage.serve();
-      const line = await stage.connectRaw();
+      const harness = new Harness({ service: DistributedRPC, handlers: {} });
+      await harness.serve();
+      const line = await harness.connectRaw();
       line.socket.write(toFrame(body));
-      await stage.waitUntil(() => line.isClosed, `the end after ${body}`);
+      await harness.waitUntil(() => line.isClosed, `the end after ${body}`);
       assert.match(
-        stage.warnings.join("\n"),
+        harness.warnings.join("\n"),
         /DistributedRPC: closing the connection of 10\.0\.0\.2:\d+: it sent no Thrift/,
       );
     }
@@ -184,17 +184,17 @@ describe("a Thrift server", () => {
 
 describe("a Thrift client", () => {
   async function getCloseReason(answer: (sequenceId: number) => Uint8Array): Promise<string> {
-    const stage = new Harness({ service: DistributedRPC, handlers: {} });
-    const { net } = stage.serverProcess.runtime;
+    const harness = new Harness({ service: DistributedRPC, handlers: {} });
+    const { net } = harness.serverProcess.runtime;
     const listening = net.listen({ port: 6627 }, (socket) => {
       socket.handle({
         data: (bytes) => void socket.write(answer(Buffer.from(bytes).readInt32BE(19))),
         close: () => {},
       });
     });
-    await stage.finish(listening, "a server of another kind");
-    const { calls } = await stage.connect({ maxFrameBytes: 1000 });
-    const error = await stage.catchError(calls.execute({ functionName: "f" }), "lost");
+    await harness.finish(listening, "a server of another kind");
+    const { calls } = await harness.connect({ maxFrameBytes: 1000 });
+    const error = await harness.catchError(calls.execute({ functionName: "f" }), "lost");
     return (error as Error).message;
   }
 

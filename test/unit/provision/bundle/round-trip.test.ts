@@ -27,7 +27,7 @@ async function setUp(missing: string | null = null) {
   }
   const processes = { pid: 1, spawn: () => Promise.reject(new Error("no such program")) };
   const fs = { ...realFileSystem, temporaryDirectory: directory.path };
-  const place = {
+  const context = {
     runtime: { fs, processes, random: new SeededRandom(1) },
     home: directory.join("home"),
   } as unknown as ProvisionContext;
@@ -39,19 +39,19 @@ async function setUp(missing: string | null = null) {
     fs,
   };
   const options = { file: directory.join("lab.tar.gz"), signal: new AbortController().signal };
-  return { directory, place, installation, options, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() };
+  return { directory, context, installation, options, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() };
 }
 
 describe("bundle export and import", () => {
   it("carry the program and the packages that it needs, and keep executables executable", async () => {
     await using test = await setUp();
-    const { directory, place, installation, options } = test;
-    const exported = await exportBundle(place, installation, options);
+    const { directory, context, installation, options } = test;
+    const exported = await exportBundle(context, installation, options);
     assert.equal(exported.files, Object.keys(installed).length);
     assert.equal(exported.bytes, (await stat(options.file)).size);
     const folder = directory.join("unpacked");
     await mkdir(folder);
-    const imported = await importBundle(place, installation, { file: options.file, folder });
+    const imported = await importBundle(context, installation, { file: options.file, folder });
     assert.deepEqual(imported, { folder, files: exported.files + 2, software: [], maven: null });
     const expected = [...Object.keys(installed), "SHA256SUMS", "storm-lab"];
     assert.deepEqual((await listFiles(realFileSystem, folder)).sort(), expected.sort());
@@ -63,11 +63,11 @@ describe("bundle export and import", () => {
 
   it("overwrite neither an archive nor a folder with files", async () => {
     await using test = await setUp();
-    const { place, installation, options } = test;
-    await exportBundle(place, installation, options);
-    await assert.rejects(exportBundle(place, installation, options), { code: "SL-BUNDLE-EXISTS" });
+    const { context, installation, options } = test;
+    await exportBundle(context, installation, options);
+    await assert.rejects(exportBundle(context, installation, options), { code: "SL-BUNDLE-EXISTS" });
     const occupied = { file: options.file, folder: installation.packageFolder };
-    await assert.rejects(importBundle(place, installation, occupied), { code: "SL-BUNDLE-EXISTS" });
+    await assert.rejects(importBundle(context, installation, occupied), { code: "SL-BUNDLE-EXISTS" });
   });
 });
 
@@ -82,7 +82,7 @@ describe("a failed bundle export", () => {
   for (const [cause, missing, more, code] of failures)
     it(`throws ${code} and leaves no file when ${cause}`, async () => {
       await using test = await setUp(missing);
-      await assert.rejects(exportBundle(test.place, test.installation, { ...test.options, ...more }), { code });
+      await assert.rejects(exportBundle(test.context, test.installation, { ...test.options, ...more }), { code });
       assert.deepEqual(await readdir(test.directory.path), ["package"]);
     });
 });

@@ -13,10 +13,10 @@ describe("a content-addressed blob", () => {
     store.reservedKeys.add("broken");
     await nimbuses.start("a", () => store.handlers);
     const client = nimbuses.open(["a"]);
-    let asked = 0;
+    let callCount = 0;
     const keep = (key: string) => {
       const uploading = keepBlob(client, key, async () => {
-        asked++;
+        callCount++;
         return content;
       });
       return nimbuses.finish(uploading, "the blob");
@@ -26,7 +26,7 @@ describe("a content-addressed blob", () => {
       assert.ok(Buffer.from(content).equals(store.contents.get(key) ?? Buffer.alloc(0)));
       assert.equal(await keep(key), false);
     }
-    assert.equal(asked, 2);
+    assert.equal(callCount, 2);
   });
 });
 

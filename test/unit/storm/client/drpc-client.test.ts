@@ -55,72 +55,74 @@ class Harness {
 
 describe("DRPCClient", () => {
   it("calls another server when one is down", async () => {
-    const stage = new Harness();
-    await stage.serve("drpc-2");
-    await stage.serveWith("drpc-2");
+    const harness = new Harness();
+    await harness.serve("drpc-2");
+    await harness.serveWith("drpc-2");
     for (let attempt = 0; attempt < 5; attempt++) {
-      const client = new DRPCClient(hosts, 3772, { runtime: stage.runtime });
-      assert.equal(await stage.finish(client.execute(functionName, "a"), "a call"), "a of drpc-2");
-      await stage.finish(client.close(), "the end");
+      const client = new DRPCClient(hosts, 3772, { runtime: harness.runtime });
+      assert.equal(await harness.finish(client.execute(functionName, "a"), "a call"), "a of drpc-2");
+      await harness.finish(client.close(), "the end");
     }
   });
 
   it("retries all pending calls on another server when its server is killed", async () => {
-    const stage = new Harness();
-    const first = await stage.serve("drpc-1");
-    const client = new DRPCClient(["drpc-1", "drpc-2"], 3772, { runtime: stage.runtime });
+    const harness = new Harness();
+    const first = await harness.serve("drpc-1");
+    const client = new DRPCClient(["drpc-1", "drpc-2"], 3772, { runtime: harness.runtime });
     const calls = ["a", "b", "c"].map((args) => client.execute(functionName, args));
-    await stage.serve("drpc-2");
-    await stage.serveWith("drpc-2");
-    stage.world.kill(first.pid);
-    const results = await stage.finish(Promise.all(calls), "all calls");
+    await harness.serve("drpc-2");
+    await harness.serveWith("drpc-2");
+    harness.world.kill(first.pid);
+    const results = await harness.finish(Promise.all(calls), "all calls");
     assert.deepEqual(results, ["a of drpc-2", "b of drpc-2", "c of drpc-2"]);
   });
 
   it("reconnects to its only server after a restart", async () => {
-    const stage = new Harness();
-    const server = await stage.serve("drpc-1");
-    await stage.serveWith("drpc-1");
-    const client = new DRPCClient("drpc-1", 3772, { runtime: stage.runtime });
-    assert.equal(await stage.finish(client.execute(functionName, "a"), "a call"), "a of drpc-1");
-    stage.world.kill(server.pid);
-    await stage.serve("drpc-1");
-    await stage.serveWith("drpc-1");
-    assert.equal(await stage.finish(client.execute(functionName, "b"), "a second call"), "b of drpc-1");
+    const harness = new Harness();
+    const server = await harness.serve("drpc-1");
+    await harness.serveWith("drpc-1");
+    const client = new DRPCClient("drpc-1", 3772, { runtime: harness.runtime });
+    assert.equal(await harness.finish(client.execute(functionName, "a"), "a call"), "a of drpc-1");
+    harness.world.kill(server.pid);
+    await harness.serve("drpc-1");
+    await harness.serveWith("drpc-1");
+    assert.equal(await harness.finish(client.execute(functionName, "b"), "a second call"), "b of drpc-1");
   });
 
   it("names every server in its error when none responds", async () => {
-    const stage = new Harness();
-    const client = new DRPCClient(hosts, 3772, { runtime: stage.runtime });
-    const error = await stage.catchFailure(client.execute(functionName, "a"), "the call");
+    const harness = new Harness();
+    const client = new DRPCClient(hosts, 3772, { runtime: harness.runtime });
+    const error = await harness.catchFailure(client.execute(functionName, "a"), "the call");
     assert.equal(error.code, "SL-DRPC-NO-SERVER");
     for (const host of hosts) assert.ok(error.message.includes(`${host}:3772`), error.message);
   });
 
   it("rejects a call on timeout, on abort, and when the client is closed", async () => {
-    const stage = new Harness();
-    await stage.serve("drpc-1");
-    const { runtime } = stage;
+    const harness = new Harness();
+    await harness.serve("drpc-1");
+    const { runtime } = harness;
     const client = new DRPCClient("drpc-1", 3772, { runtime });
-    const late = await stage.catchFailure(client.execute(functionName, "a", { timeoutMs: 1500 }), "a slow call");
+    const late = await harness.catchFailure(client.execute(functionName, "a", { timeoutMs: 1500 }), "a slow call");
     assert.equal(late.code, "SL-DRPC-DEADLINE");
     const control = new AbortController();
     const given = client.execute(functionName, "a", { signal: control.signal });
     runtime.timers.after(100, () => control.abort());
-    assert.equal((await stage.catchFailure(given, "a call that is given up")).code, "SL-RPC-ABORTED");
+    assert.equal((await harness.catchFailure(given, "a call that is given up")).code, "SL-RPC-ABORTED");
     const cut = client.execute(functionName, "a");
     runtime.timers.after(100, () => void client.close());
-    assert.equal((await stage.catchFailure(cut, "a call of a closed client")).code, "SL-RPC-LOST");
+    assert.equal((await harness.catchFailure(cut, "a call of a closed client")).code, "SL-RPC-LOST");
   });
 
   it("does not retry a call that the topology failed", async () => {
-    const stage = new Harness();
-    await stage.serve("drpc-1");
-    const { runtime } = stage;
+    const harness = new Harness();
+    await harness.serve("drpc-1");
+    const { runtime } = harness;
     const topology = connectThrift({ runtime, host: "drpc-1", port: 3773, service: DistributedRPCInvocations });
-    const { calls } = await stage.finish(topology, "a topology");
+    const { calls } = await harness.finish(topology, "a topology");
     const client = new DRPCClient("drpc-1", 3772, { runtime });
-    const failing = stage.catchFailure(client.execute(functionName, "a"), "the call").catch((error: unknown) => error);
+    const failing = harness
+      .catchFailure(client.execute(functionName, "a"), "the call")
+      .catch((error: unknown) => error);
     const fail = async (): Promise<void> => {
       const [request] = await calls.fetchRequests({ functionName, max: 1, waitMs: 9000 });
       await calls.failRequest({ id: request?.request_id ?? "" });

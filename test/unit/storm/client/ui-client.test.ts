@@ -66,8 +66,8 @@ function toJsonResponse(status: number, value: unknown): HttpResponse {
 
 describe("the client of the ui daemon", () => {
   it("sends GET requests without the token and actions with it, and reads logs", async () => {
-    const stage = new Harness();
-    await stage.start(({ target }) =>
+    const harness = new Harness();
+    await harness.start(({ target }) =>
       target.includes("daemonlog")
         ? {
             status: 200,
@@ -77,16 +77,16 @@ describe("the client of the ui daemon", () => {
           }
         : toJsonResponse(200, { target }),
     );
-    const ui = stage.open("secret");
-    const answer = await stage.finish(ui.getComponent("a b/1", "c", { query: { window: "600" } }));
+    const ui = harness.open("secret");
+    const answer = await harness.finish(ui.getComponent("a b/1", "c", { query: { window: "600" } }));
     assert.deepEqual(answer, { target: "/api/v1/topology/a%20b%2F1/component/c?window=600" });
-    await stage.finish(ui.post("topology/x/rebalance/0", { rebalanceOptions: { numWorkers: 2 } }));
-    assert.deepEqual(await stage.finish(ui.log("daemonlog", { query: { file: "nimbus.log" } })), {
+    await harness.finish(ui.post("topology/x/rebalance/0", { rebalanceOptions: { numWorkers: 2 } }));
+    assert.deepEqual(await harness.finish(ui.log("daemonlog", { query: { file: "nimbus.log" } })), {
       text: "one\n汉\n",
       start: 7,
       size: 15,
     });
-    const [got, acted] = stage.asked;
+    const [got, acted] = harness.asked;
     assert.deepEqual(
       [got?.method, got?.headers.get("host"), got?.headers.get("authorization")],
       ["GET", "ui:8080", undefined],
@@ -96,17 +96,17 @@ describe("the client of the ui daemon", () => {
   });
 
   it("rejects with the reason: connection refused, timeout, the daemon's error message, or abort", async () => {
-    const stage = new Harness();
-    const ui = stage.open();
-    stage.world.host("ui");
-    await stage.assertRejects(ui.get("cluster/summary"), "SL-UI-AWAY", /ui:8080.*ECONNREFUSED/);
-    await stage.start(({ target }) =>
+    const harness = new Harness();
+    const ui = harness.open();
+    harness.world.host("ui");
+    await harness.assertRejects(ui.get("cluster/summary"), "SL-UI-AWAY", /ui:8080.*ECONNREFUSED/);
+    await harness.start(({ target }) =>
       target.endsWith("/nimbus/summary")
         ? null
         : toJsonResponse(500, { error: "x", errorMessage: "SL-NIMBUS-LEADER-NOT-FOUND: nobody leads" }),
     );
-    await stage.assertRejects(ui.get("cluster/summary"), "SL-UI-REFUSED", /500.*nobody leads/);
-    await stage.assertRejects(
+    await harness.assertRejects(ui.get("cluster/summary"), "SL-UI-REFUSED", /500.*nobody leads/);
+    await harness.assertRejects(
       ui.get("nimbus/summary"),
       "SL-UI-AWAY",
       /no answer within 10000 ms|nothing came for 10000 ms/,
@@ -114,14 +114,14 @@ describe("the client of the ui daemon", () => {
     const abort = new AbortController();
     const given = ui.get("nimbus/summary", { signal: abort.signal });
     abort.abort();
-    await stage.assertRejects(given, "SL-UI-ABORTED", /was cancelled/);
-    assert.throws(() => new UiClient({ runtime: stage.client, url: "https://x" }), /not an address/);
+    await harness.assertRejects(given, "SL-UI-ABORTED", /was cancelled/);
+    assert.throws(() => new UiClient({ runtime: harness.client, url: "https://x" }), /not an address/);
   });
 
   it("follows an event stream, and resumes with the last event id when the daemon restarts", async () => {
-    const stage = new Harness();
+    const harness = new Harness();
     const events: string[] = [];
-    const waitFor = (text: string) => stage.world.until(() => events.includes(text), { what: text });
+    const waitFor = (text: string) => harness.world.until(() => events.includes(text), { what: text });
     const stream = (text: string): Responder => {
       return () => ({
         status: 200,
@@ -132,37 +132,37 @@ describe("the client of the ui daemon", () => {
         },
       });
     };
-    const following: UiEventStream = stage.open().subscribe("events", {
+    const subscription: UiEventStream = harness.open().subscribe("events", {
       onEvent: (name, data) => void events.push(`${name} ${JSON.stringify(data)}`),
       onConnected: () => void events.push("connected"),
       onDisconnected: (_, retryMs) => void events.push(`away ${retryMs}`),
     });
     await waitFor("away 1000");
-    await stage.start(stream('retry: 300\n\nid: a-1\nevent: picture\ndata: {"n":1}\n\n'));
+    await harness.start(stream('retry: 300\n\nid: a-1\nevent: picture\ndata: {"n":1}\n\n'));
     await waitFor('picture {"n":1}');
-    assert.equal(stage.asked[0]?.headers.get("last-event-id"), undefined);
-    stage.kill();
+    assert.equal(harness.asked[0]?.headers.get("last-event-id"), undefined);
+    harness.kill();
     await waitFor("away 300");
-    await stage.start(stream('id: a-2\nevent: happening\ndata: {"n":2}\n\n'));
+    await harness.start(stream('id: a-2\nevent: happening\ndata: {"n":2}\n\n'));
     await waitFor('happening {"n":2}');
-    assert.equal(stage.asked.at(-1)?.headers.get("last-event-id"), "a-1");
-    await stage.finish(following.stop());
+    assert.equal(harness.asked.at(-1)?.headers.get("last-event-id"), "a-1");
+    await harness.finish(subscription.stop());
     const count = events.length;
-    stage.kill();
-    await stage.finish(new Promise<void>((resolve) => stage.client.timers.after(20_000, resolve)));
+    harness.kill();
+    await harness.finish(new Promise<void>((resolve) => harness.client.timers.after(20_000, resolve)));
     assert.equal(events.length, count, "told after it was stopped");
   });
 
   it("times out on an event stream that stays open but silent", async () => {
-    const stage = new Harness();
+    const harness = new Harness();
     const events: string[] = [];
-    await stage.start(() => ({ status: 200, contentType: "text/event-stream", begin: () => () => {} }));
-    const following = stage.open().subscribe("events", {
+    await harness.start(() => ({ status: 200, contentType: "text/event-stream", begin: () => () => {} }));
+    const subscription = harness.open().subscribe("events", {
       onEvent: () => {},
       onDisconnected: (reason) => void events.push(reason),
     });
-    await stage.world.until(() => events.length > 0, { what: "silence", deadlineMs: 120_000 });
+    await harness.world.until(() => events.length > 0, { what: "silence", deadlineMs: 120_000 });
     assert.deepEqual(events, ["nothing came for 40000 ms"]);
-    await stage.finish(following.stop());
+    await harness.finish(subscription.stop());
   });
 });

@@ -11,9 +11,9 @@ interface Line {
   destroy(): void;
 }
 
-async function connect(stage: Harness): Promise<Line> {
-  const socket = await stage.finish(
-    stage.clientRuntime.net.connect({ host: "server", port: 3774, timeoutMs: 5000 }).then((connected) => {
+async function connect(harness: Harness): Promise<Line> {
+  const socket = await harness.finish(
+    harness.clientRuntime.net.connect({ host: "server", port: 3774, timeoutMs: 5000 }).then((connected) => {
       connected.handle({
         data: (bytes) => {
           received += Buffer.from(bytes).toString("utf8");
@@ -38,8 +38,8 @@ async function connect(stage: Harness): Promise<Line> {
 }
 
 /** Answers calls of f with their arguments and a mark. Calls that begin with "fail" fail. */
-async function serveCalls(stage: Harness): Promise<void> {
-  const { calls } = await stage.connectTopology();
+async function serveCalls(harness: Harness): Promise<void> {
+  const { calls } = await harness.connectTopology();
   const loop = async (): Promise<void> => {
     for (;;) {
       const requests = await calls.fetchRequests({ functionName: "f", max: 9, waitMs: 60_000 });
@@ -58,10 +58,10 @@ function getLastBody(text: string): string {
 
 describe("a DRPC call over HTTP", () => {
   it("has its arguments in the path or in the body, and gets the result as plain text", async () => {
-    const stage = new Harness();
-    await stage.serve();
-    await serveCalls(stage);
-    const line = await connect(stage);
+    const harness = new Harness();
+    await harness.serve();
+    await serveCalls(harness);
+    const line = await connect(harness);
     const requests: [string, string][] = [
       ["GET /drpc/f/hello HTTP/1.1\r\n\r\n", "hello!"],
       ["GET /drpc/f/gr%C3%BC%C3%9F%20dich%2F+1?x=y HTTP/1.1\r\n\r\n", "grüß dich/+1!"],
@@ -73,23 +73,23 @@ describe("a DRPC call over HTTP", () => {
     for (const [index, [request, result]] of requests.entries()) {
       line.send(request);
       const count = index + 1;
-      await stage.world.until(() => line.received().split("HTTP/1.1 200 OK").length > count, {
+      await harness.world.until(() => line.received().split("HTTP/1.1 200 OK").length > count, {
         what: request,
         deadlineMs: 10_000,
       });
-      await stage.settle();
+      await harness.settle();
       assert.equal(getLastBody(line.received()), result);
     }
     assert.match(line.received(), /Content-Type: text\/plain;charset=utf-8\r\nContent-Length: 6\r\n\r\nhello!/);
   });
 
   it("is answered in order when several are pipelined", async () => {
-    const stage = new Harness();
-    await stage.serve();
-    await serveCalls(stage);
-    const line = await connect(stage);
+    const harness = new Harness();
+    await harness.serve();
+    await serveCalls(harness);
+    const line = await connect(harness);
     line.send("GET /drpc/f/1 HTTP/1.1\r\n\r\nGET /drpc/f/2 HTTP/1.1\r\n\r\nGET /drpc/f/3 HTTP/1.0\r\n\r\n");
-    await stage.world.until(line.isClosed, { what: "the end", deadlineMs: 10_000 });
+    await harness.world.until(line.isClosed, { what: "the end", deadlineMs: 10_000 });
     assert.deepEqual(line.received().match(/\d!/g), ["1!", "2!", "3!"]);
   });
 
@@ -103,13 +103,13 @@ describe("a DRPC call over HTTP", () => {
     ["a long body", "POST /drpc/f HTTP/1.1\r\nContent-Length: 2000000\r\n\r\n", 413, { error: "Bad request" }],
   ] as const) {
     it(`responds to ${what} with status ${status} and a JSON error`, async () => {
-      const stage = new Harness({ "drpc.request.timeout.secs": 5 });
-      await stage.serve();
-      await serveCalls(stage);
-      const line = await connect(stage);
+      const harness = new Harness({ "drpc.request.timeout.secs": 5 });
+      await harness.serve();
+      await serveCalls(harness);
+      const line = await connect(harness);
       line.send(request);
       const hasResponse = () => /\r\n\r\n\{.*\}/.test(line.received());
-      await stage.world.until(hasResponse, { what: "the answer", deadlineMs: 10_000 });
+      await harness.world.until(hasResponse, { what: "the answer", deadlineMs: 10_000 });
       assert.match(line.received(), new RegExp(`^HTTP/1\\.1 ${status} `));
       assert.deepEqual(
         { ...JSON.parse(getLastBody(line.received())), ...body },
@@ -119,27 +119,27 @@ describe("a DRPC call over HTTP", () => {
   }
 
   it("gets 503 when the server stops, and is not fetched after its client has disconnected", async () => {
-    const stage = new Harness();
-    const server = await stage.serve();
-    const goes = await connect(stage);
-    const stays = await connect(stage);
-    const talks = await connect(stage);
+    const harness = new Harness();
+    const server = await harness.serve();
+    const goes = await connect(harness);
+    const stays = await connect(harness);
+    const talks = await connect(harness);
     goes.send("GET /drpc/f/goes HTTP/1.1\r\n\r\n");
     // More bytes follow the first call than the server reads while that call waits.
     talks.send("GET /drpc/f/talks HTTP/1.1\r\n\r\n".repeat(9000));
     stays.send("GET /drpc/f/stays HTTP/1.1\r\n\r\n");
-    await stage.settle();
+    await harness.settle();
     goes.destroy();
     talks.end();
-    await stage.settle();
-    const { calls } = await stage.connectTopology();
-    const pushed = await stage.finish(calls.fetchRequests({ functionName: "f", max: 9, waitMs: 1000 }), "a fetch");
+    await harness.settle();
+    const { calls } = await harness.connectTopology();
+    const pushed = await harness.finish(calls.fetchRequests({ functionName: "f", max: 9, waitMs: 1000 }), "a fetch");
     assert.deepEqual(
       pushed.map(({ func_args }) => func_args),
       ["stays"],
     );
-    await stage.finish(server.stop(), "the stop");
-    await stage.settle();
+    await harness.finish(server.stop(), "the stop");
+    await harness.settle();
     assert.match(
       stays.received(),
       /^HTTP\/1\.1 503 .*"error":"SERVER_SHUTDOWN","errorMessage":"Server Shutting Down"/s,
@@ -147,12 +147,12 @@ describe("a DRPC call over HTTP", () => {
   });
 
   it("gets 408 when its request stays incomplete, and an idle connection is closed", async () => {
-    const stage = new Harness();
-    await stage.serve();
-    const half = await connect(stage);
-    const idle = await connect(stage);
+    const harness = new Harness();
+    await harness.serve();
+    const half = await connect(harness);
+    const idle = await connect(harness);
     half.send("POST /drpc/f HTTP/1.1\r\nContent-Length: 10\r\n\r\nhalf");
-    await stage.world.until(() => half.isClosed() && idle.isClosed(), { what: "their ends", deadlineMs: 90_000 });
+    await harness.world.until(() => half.isClosed() && idle.isClosed(), { what: "their ends", deadlineMs: 90_000 });
     assert.match(half.received(), /^HTTP\/1\.1 408 /);
     assert.equal(idle.received(), "");
   });

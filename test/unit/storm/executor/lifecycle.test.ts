@@ -73,20 +73,20 @@ describe("the lifecycle of components (Storm, Concepts)", () => {
 
   it("nextTuple is called less often while a spout is idle, and promptly again once it emits", async () => {
     const cluster = new VirtualCluster();
-    let asked = 0;
+    let callCount = 0;
     let waiting = 0;
     const source: SpoutScript = {
       declares: ["v"],
       nextTuple: (out) => {
-        asked++;
+        callCount++;
         if (waiting > 0) out.emit([waiting--]);
       },
     };
     await cluster.submit(buildSpoutBoltPair(spout(source), acking));
     const countCallsWithin = async (forMs: number) => {
-      const before = asked;
+      const before = callCount;
       await cluster.world.run({ forMs });
-      return asked - before;
+      return callCount - before;
     };
     assert.ok((await countCallsWithin(10)) >= 8);
     await countCallsWithin(1000);
@@ -159,8 +159,8 @@ describe("the lifecycle of components (Storm, Concepts)", () => {
     builder.setBolt("b", dying, 2).shuffleGrouping("s1");
     await cluster.complete(builder.createTopology());
     const twice = (what: string) => [what, what];
-    const wanted = ["cleanup", "close s1", "close s2", "deactivate s1", "deactivate s2", "hook"].flatMap(twice);
-    assert.deepEqual(closed.toSorted(), wanted);
+    const expected = ["cleanup", "close s1", "close s2", "deactivate s1", "deactivate s2", "hook"].flatMap(twice);
+    assert.deepEqual(closed.toSorted(), expected);
   });
 
   it("a killed topology gets no more calls of nextTuple, ack or fail", async () => {

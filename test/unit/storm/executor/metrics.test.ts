@@ -63,8 +63,8 @@ describe("the metrics of a run", () => {
     const conf = { "topology.stats.sample.rate": 1, "topology.max.spout.pending": 1 };
     const { components } = await cluster.complete(builder.createTopology(), conf);
     const { s, b } = components;
-    const assertNear = (value: number | undefined, wanted: number, by: number, what: string) =>
-      assert.ok(value !== undefined && Math.abs(value - wanted) <= by, `${what}: ${value}, not ${wanted}`);
+    const assertNear = (value: number | undefined, expected: number, by: number, what: string) =>
+      assert.ok(value !== undefined && Math.abs(value - expected) <= by, `${what}: ${value}, not ${expected}`);
     assertNear(b?.executeLatencyMs, 20, 0.5, "execute");
     assertNear(b?.processLatencyMs, 10, 0.5, "process");
     // The next tuple is emitted when the previous one is acked, and waits until that execution ends.
@@ -86,10 +86,10 @@ describe("latency statistics", () => {
           const snapshot = latency.snapshot();
           const mean = all.reduce((sum, us) => sum + us, 0) / all.length / 1000;
           assert.ok(Math.abs(computeMeanMs(snapshot) - mean) < 1e-6 * mean + 1e-9);
-          const wanted = (all.toSorted((a, b) => a - b)[Math.ceil(all.length * quantile) - 1] as number) / 1000;
+          const expected = (all.toSorted((a, b) => a - b)[Math.ceil(all.length * quantile) - 1] as number) / 1000;
           const got = computeQuantileMs(snapshot, quantile);
-          const most = Math.max(wanted * 1.07, wanted + 0.001) + 1e-9;
-          assert.ok(got >= wanted && got <= most, `${got} ms for ${wanted} ms`);
+          const most = Math.max(expected * 1.07, expected + 0.001) + 1e-9;
+          assert.ok(got >= expected && got <= most, `${got} ms for ${expected} ms`);
         },
       ),
     );

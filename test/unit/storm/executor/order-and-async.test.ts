@@ -32,8 +32,8 @@ describe("the order of tuples", () => {
           "sink",
           bolt({
             execute: (tuple, out, { thisTaskId }) => {
-              const way = `${tuple.getSourceTask()} → ${thisTaskId}`;
-              got.set(way, [...(got.get(way) ?? []), tuple.getNumber(0)]);
+              const route = `${tuple.getSourceTask()} → ${thisTaskId}`;
+              got.set(route, [...(got.get(route) ?? []), tuple.getNumber(0)]);
               out.ack(tuple);
             },
           }),
@@ -43,13 +43,13 @@ describe("the order of tuples", () => {
       await cluster.complete(builder.createTopology(), { "topology.workers": workers });
       // Each pass task gets three ascending sequences in one queue, one from each spout task.
       assert.equal(got.size, 8);
-      for (const [way, values] of got) {
+      for (const [route, values] of got) {
         const bySpout = Map.groupBy(values, (value) => value % 3);
         for (const list of bySpout.values())
           assert.deepEqual(
             list,
             list.toSorted((a, b) => a - b),
-            way,
+            route,
           );
       }
       assert.equal([...got.values()].flat().length, 3000);

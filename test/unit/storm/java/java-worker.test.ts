@@ -26,8 +26,8 @@ describe("a Java worker", () => {
   it("gets the childopts of its node and its topology, with %ID% and the like substituted", () => {
     const childopts = ["-Da=%ID%,%WORKER-PORT%", "-Db=%WORKER-ID% %TOPOLOGY-ID%", "-Dc=%OTHER%"];
     const { args } = buildJavaCommand({ ...worker, topologyConf: { "topology.worker.childopts": childopts } });
-    const wanted = ["-Xmx768m", "-Xloggc:/logs/words/gc.log", "-Da=6701,6701", "-Db=w1 words-1-2", "-Dc=%OTHER%"];
-    assert.deepEqual(args.slice(args.indexOf("-Xmx768m"), args.indexOf("-cp")), wanted);
+    const expected = ["-Xmx768m", "-Xloggc:/logs/words/gc.log", "-Da=6701,6701", "-Db=w1 words-1-2", "-Dc=%OTHER%"];
+    assert.deepEqual(args.slice(args.indexOf("-Xmx768m"), args.indexOf("-cp")), expected);
     assert.deepEqual(args.slice(-6), [
       "org.apache.storm.daemon.worker.Worker",
       ...["words-1-2", "s1", "6628", "6701", "w1"],
@@ -35,8 +35,8 @@ describe("a Java worker", () => {
   });
 
   it("has the heap that nimbus has planned, or else that of the topology", () => {
-    const getHeapArg = (parts: Partial<JavaWorker>) =>
-      buildJavaCommand({ ...worker, ...parts }).args.find((arg) => /^-Xmx/.test(arg));
+    const getHeapArg = (overrides: Partial<JavaWorker>) =>
+      buildJavaCommand({ ...worker, ...overrides }).args.find((arg) => /^-Xmx/.test(arg));
     const resources = { mem_on_heap: 255.5 };
     assert.equal(getHeapArg({ topologyConf: { "worker.heap.memory.mb": 512 } }), "-Xmx512m");
     assert.equal(getHeapArg({ assignment: { ...worker.assignment, resources } }), "-Xmx256m");

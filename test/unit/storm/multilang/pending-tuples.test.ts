@@ -12,10 +12,10 @@ function fill(unfinished: PendingTuples, from: number): number {
 
 describe("the limit on a shell process's unfinished tuples", () => {
   it("is 400, and admits more once half of them are finished", () => {
-    let asked = 0;
-    const unfinished = new PendingTuples(() => asked++);
+    let callCount = 0;
+    const unfinished = new PendingTuples(() => callCount++);
     const given = fill(unfinished, 0);
-    assert.deepEqual([given, asked], [400, 1]);
+    assert.deepEqual([given, callCount], [400, 1]);
     for (let id = 0; id < 199; id++) unfinished.delete(String(id));
     assert.equal(fill(unfinished, given), given);
     unfinished.delete("199");

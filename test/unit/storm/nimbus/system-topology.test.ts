@@ -67,9 +67,9 @@ function arbitraryComponent(
   };
 }
 
-function submit(description: TopologyDescription, asked: Readonly<Record<string, unknown>>) {
+function submit(description: TopologyDescription, submittedConf: Readonly<Record<string, unknown>>) {
   const thrift = topologyToThrift(description, "topology.ts");
-  const conf = normalizeConf(cluster, { ...submission, conf: asked, topology: thrift });
+  const conf = normalizeConf(cluster, { ...submission, conf: submittedConf, topology: thrift });
   const merged = { ...cluster.values, ...conf };
   const topology = normalizeTopology(merged, thrift, "2.8.8");
   return { conf: merged, topology };
@@ -78,9 +78,9 @@ function submit(description: TopologyDescription, asked: Readonly<Record<string,
 describe("tasks and executors", () => {
   it("are numbered by nimbus exactly as by the workers", () => {
     fc.assert(
-      fc.property(described, confs, (description, asked) => {
-        const { conf, topology } = submit(description, asked);
-        const plan = planTopology(description, { ...cluster.values, ...asked });
+      fc.property(described, confs, (description, submittedConf) => {
+        const { conf, topology } = submit(description, submittedConf);
+        const plan = planTopology(description, { ...cluster.values, ...submittedConf });
         const components = mapTasksToComponents(conf, topology);
         assert.deepEqual([...components.values()], plan.componentOfTask);
         assert.deepEqual(
@@ -93,8 +93,8 @@ describe("tasks and executors", () => {
 
   it("cover every task once, whatever a rebalance asks for", () => {
     fc.assert(
-      fc.property(described, confs, fc.integer({ min: 1, max: 20 }), (description, asked, count) => {
-        const { conf, topology } = submit(description, asked);
+      fc.property(described, confs, fc.integer({ min: 1, max: 20 }), (description, submittedConf, count) => {
+        const { conf, topology } = submit(description, submittedConf);
         const components = mapTasksToComponents(conf, topology);
         const counts = new Map([...startExecutors(conf, topology).keys()].map((id) => [id, count]));
         const executors = computeExecutors(counts, components);
@@ -138,8 +138,13 @@ describe("the running topology", () => {
   });
 
   it("has a normalized conf with ackers, id, users and task counts, but no storm.local.hostname", () => {
-    const asked = { "topology.workers": 3, "storm.local.hostname": "there", "topology.users": ["you"], "my.key": 1 };
-    const conf = normalizeConf(cluster, { ...submission, conf: asked, topology: buildWordCountThrift() });
+    const submittedConf = {
+      "topology.workers": 3,
+      "storm.local.hostname": "there",
+      "topology.users": ["you"],
+      "my.key": 1,
+    };
+    const conf = normalizeConf(cluster, { ...submission, conf: submittedConf, topology: buildWordCountThrift() });
     assert.equal(conf["topology.acker.executors"], 3);
     assert.equal(conf["storm.id"], "t-1-1");
     assert.equal(conf["my.key"], 1);
@@ -163,8 +168,8 @@ describe("the running topology", () => {
       "topology.kryo.decorators": ["a.D"],
     });
     const topology = { ...thrift, bolts: new Map([[id, { ...bolt, common: { ...bolt.common, json_conf } }]]) };
-    const asked = { ...register({ "a.B": "a.OfTopology" }), "topology.kryo.decorators": ["a.D", "a.E"] };
-    const conf = normalizeConf(cluster, { ...submission, conf: asked, topology });
+    const submittedConf = { ...register({ "a.B": "a.OfTopology" }), "topology.kryo.decorators": ["a.D", "a.E"] };
+    const conf = normalizeConf(cluster, { ...submission, conf: submittedConf, topology });
     assert.deepEqual(conf["topology.kryo.register"], { "a.A": null, "a.B": "a.OfTopology" });
     assert.deepEqual(conf["topology.kryo.decorators"], ["a.D", "a.E"]);
     assert.equal("topology.environment" in conf, false);

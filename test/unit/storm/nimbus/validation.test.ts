@@ -18,29 +18,29 @@ import {
 
 const cluster = new StormConf({});
 const shell = (id: string) => ({ shell: { execution_command: "storm-lab", script: `component topology.ts#${id}` } });
-const common = (parts: Partial<ComponentCommon> = {}): ComponentCommon => ({
+const common = (overrides: Partial<ComponentCommon> = {}): ComponentCommon => ({
   inputs: [],
   streams: new Map(),
   parallelism_hint: 1,
-  ...parts,
+  ...overrides,
 });
 
-function spout(id: string, parts: Partial<ComponentCommon> = {}): SpoutSpec {
+function spout(id: string, overrides: Partial<ComponentCommon> = {}): SpoutSpec {
   const streams = new Map([["default", { output_fields: ["word"], direct: false }]]);
-  return { spout_object: shell(id), common: common({ streams, ...parts }) };
+  return { spout_object: shell(id), common: common({ streams, ...overrides }) };
 }
 
-function bolt(id: string, parts: Partial<ComponentCommon> = {}): Bolt {
+function bolt(id: string, overrides: Partial<ComponentCommon> = {}): Bolt {
   const inputs = [[{ componentId: "s", streamId: "default" }, { shuffle: {} }] as const];
-  return { bolt_object: shell(id), common: common({ inputs, ...parts }) };
+  return { bolt_object: shell(id), common: common({ inputs, ...overrides }) };
 }
 
-function topology(parts: Partial<StormTopology> = {}): StormTopology {
+function topology(overrides: Partial<StormTopology> = {}): StormTopology {
   return {
     spouts: new Map([["s", spout("s")]]),
     bolts: new Map([["b", bolt("b")]]),
     state_spouts: new Map(),
-    ...parts,
+    ...overrides,
   };
 }
 
@@ -52,7 +52,7 @@ function assertRejected(check: () => unknown, message: RegExp): void {
   });
 }
 
-const check = (parts: Partial<StormTopology>, conf = {}) => validateTopology(topology(parts), conf, cluster);
+const check = (overrides: Partial<StormTopology>, conf = {}) => validateTopology(topology(overrides), conf, cluster);
 const createInputs = (componentId: string, streamId = "default", grouping: object = { shuffle: {} }) =>
   [[{ componentId, streamId }, grouping]] as never;
 

@@ -63,8 +63,8 @@ export function assertSound(
     const all = components.flatMap(({ executors }) => executors.map(String));
     const waiting = (status.get(id)?.unassigned ?? []).map(String);
     assert.deepEqual([...placed, ...waiting].sort(), all.sort(), `executors of ${id}`);
-    const wanted = Math.min(numWorkers, all.length);
-    const full = waiting.length === 0 && (byResources || workers.length >= wanted);
+    const expected = Math.min(numWorkers, all.length);
+    const full = waiting.length === 0 && (byResources || workers.length >= expected);
     const message = status.get(id)?.message ?? "";
     assert.equal(message.replace(/^Running - /, "").startsWith("Fully Scheduled"), full, message);
   }

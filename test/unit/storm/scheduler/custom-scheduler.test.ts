@@ -36,13 +36,13 @@ describe("a user's scheduler", () => {
   it("sees live workers, also without their supervisor, but not the slot of a dead one", async () => {
     const running = applySchedule(fresh, await scheduleWith(fresh, two));
     const hurt = { ...running, supervisors: [supervisor("b", 3)], deadExecutors: new Map([["u", [[1, 1] as const]]]) };
-    let asked: SchedulerInput | undefined;
+    let received: SchedulerInput | undefined;
     const { fault } = await scheduleByFunction(hurt, 0, async (question) => {
-      asked = question;
+      received = question;
       return { answer: { t: question.topologies[0]?.slots, u: ["host-b:6702"] } };
     });
     assert.equal(fault, null);
-    assert.deepEqual(asked, {
+    assert.deepEqual(received, {
       supervisors: [{ id: "b", host: "host-b", slots: ["host-b:6701", "host-b:6702"] }],
       topologies: [
         { id: "t", name: "t", numWorkers: 3, slots: ["a:6700", "host-b:6701"] },

@@ -92,10 +92,10 @@ function assertAlone(
   supervisors: readonly { readonly id: string; readonly host: string }[],
   assignments: ReadonlyMap<string, readonly { readonly slot: { readonly node: string } }[]>,
 ): void {
-  const hostOf = new Map(supervisors.map(({ id, host }) => [id, host]));
+  const hostById = new Map(supervisors.map(({ id, host }) => [id, host]));
   const hosts = [...assignments].map(([id, workers]) => ({
     id,
-    hosts: new Set(workers.map(({ slot }) => hostOf.get(slot.node))),
+    hosts: new Set(workers.map(({ slot }) => hostById.get(slot.node))),
   }));
   for (const isolated of hosts.filter(({ id }) => ["t0", "t1", "t2"].includes(id)))
     for (const other of hosts.filter(({ id }) => id !== isolated.id))

@@ -15,8 +15,8 @@ describe("an executor's resource request", () => {
       "topology.component.resources.map": { "cpu.pcore.percent": 50, "gpu.count": 1 },
     };
     assert.equal(readRequest({ id: "a", conf: {} }, topology).cpu, 20);
-    const asked = readRequest({ id: "a", conf: own }, topology);
-    assert.deepEqual(asked, { onHeap: 300, offHeap: 0, cpu: 50, generic: new Map([["gpu.count", 1]]) });
+    const request = readRequest({ id: "a", conf: own }, topology);
+    assert.deepEqual(request, { onHeap: 300, offHeap: 0, cpu: 50, generic: new Map([["gpu.count", 1]]) });
   });
 
   it("comes from topology.acker.* for an acker", () => {

@@ -151,7 +151,7 @@ describe("a slot", () => {
 });
 
 describe("for any sequence of events, a slot", () => {
-  const factsOf = fc.record({
+  const arbitraryFacts = fc.record({
     desired: fc.constantFrom(null, wc, other, assignment("rank-2-2", [1, 4])),
     code: fc.constantFrom("absent", "coming", "present"),
     alive: fc.boolean(),
@@ -164,7 +164,7 @@ describe("for any sequence of events, a slot", () => {
 
   it("never has two workers, and never cleans up a live one", () => {
     fc.assert(
-      fc.property(fc.array(factsOf, { maxLength: 60 }), (events) => {
+      fc.property(fc.array(arbitraryFacts, { maxLength: 60 }), (events) => {
         let state: SlotState = empty;
         let nowMs = 0;
         let launched = 0;
@@ -195,7 +195,7 @@ describe("for any sequence of events, a slot", () => {
 
   it("converges to RUNNING with its assignment, or to EMPTY without one", () => {
     fc.assert(
-      fc.property(fc.array(factsOf, { maxLength: 30 }), fc.constantFrom(null, wc, other), (events, desired) => {
+      fc.property(fc.array(arbitraryFacts, { maxLength: 30 }), fc.constantFrom(null, wc, other), (events, desired) => {
         let state: SlotState = empty;
         let nowMs = 0;
         for (const { laterMs, ...facts } of events) {

@@ -15,8 +15,8 @@ interface Row {
 
 const sentences = 40;
 
-/** Runs a spout in worker 0, a bolt in each of two workers, and an acker in each worker that `ackersOf` names. Every 4th tuple fails. */
-async function run(ackersOf: readonly number[]) {
+/** Runs a spout in worker 0, a bolt in each of two workers, and an acker in each worker that `ackerWorkers` names. Every 4th tuple fails. */
+async function run(ackerWorkers: readonly number[]) {
   const world = new SimulatedWorld({ seed: 3, logLevel: "error" });
   const acked: unknown[] = [];
   const failed: unknown[] = [];
@@ -41,10 +41,10 @@ async function run(ackersOf: readonly number[]) {
   builder.setSpout("s", source);
   builder.setBolt("b", settle, 2).allGrouping("s");
   const topology = builder.createTopology();
-  const plan = planTopology(topology.description, { "topology.acker.executors": ackersOf.length });
+  const plan = planTopology(topology.description, { "topology.acker.executors": ackerWorkers.length });
   const getTasks = (id: string) => plan.components.get(id)?.tasks ?? [];
   const [first, second] = getTasks("b") as [number, number];
-  const listAckers = (worker: number) => getTasks("__acker").filter((_, index) => ackersOf[index] === worker);
+  const listAckers = (worker: number) => getTasks("__acker").filter((_, index) => ackerWorkers[index] === worker);
   const assignment = new Map([
     [0, [...listAckers(0), first, ...getTasks("s")]],
     [1, [...listAckers(1), second]],

@@ -48,7 +48,7 @@ function buildTopology({ clock }: Runtime, settled: string[]): StormTopology {
 /**
  * Runs the spout and the counter in worker 0, and the splitter, the acker and the event logger in worker 1. Resolves after 20 sentences.
  */
-async function run(conf: Record<string, unknown>, percentOf: (componentId: string) => number) {
+async function run(conf: Record<string, unknown>, getPercent: (componentId: string) => number) {
   const world = new SimulatedWorld({ seed: 5, logLevel: "error", startMs });
   const { runtime } = world.start({ host: "a", name: "workers" });
   const settled: string[] = [];
@@ -86,23 +86,23 @@ async function run(conf: Record<string, unknown>, percentOf: (componentId: strin
   const addresses = await world.finish(Promise.all(workers.map((worker) => worker.listen())), { what: "both listen" });
   for (const worker of workers) worker.connect(new Map(addresses.entries()));
   for (const worker of workers) await world.finish(worker.open(), { what: "it is open" });
-  for (const worker of workers) worker.runner.setDebug(percentOf);
+  for (const worker of workers) worker.runner.setDebug(getPercent);
   for (const worker of workers) worker.runner.start(true);
   const settle = (more: number) => {
-    const wanted = settled.length + more;
-    return world.until(() => settled.length >= wanted, { what: `${wanted} sentences are acked or failed` });
+    const target = settled.length + more;
+    return world.until(() => settled.length >= target, { what: `${target} sentences are acked or failed` });
   };
   await settle(20);
-  return { events, steps, settled, workers, settle, tasksOf: getTasks };
+  return { events, steps, settled, workers, settle, getTasks: getTasks };
 }
 
 const logged = { "topology.acker.executors": 1, "topology.eventlogger.executors": 1 };
 
 describe("the event logger (Storm, EventLoggerBolt)", () => {
   it("writes time, component, task, message id and values of every emit at 100 percent", async () => {
-    const { events, tasksOf } = await run(logged, () => 100);
-    const [task] = tasksOf("sentences");
-    const [splitter] = tasksOf("split");
+    const { events, getTasks } = await run(logged, () => 100);
+    const [task] = getTasks("sentences");
+    const [splitter] = getTasks("split");
     assert.deepEqual(events.slice(0, 3), [
       `Sat Jan 31 12:00:00 UTC 2026,sentences,${task},m0,[the cow]`,
       `Sat Jan 31 12:00:00 UTC 2026,split,${splitter},,[the]`,
@@ -126,7 +126,7 @@ describe("the event logger (Storm, EventLoggerBolt)", () => {
     assert.deepEqual([events.length, steps.length], before);
     const without = await run({ "topology.acker.executors": 1 }, () => 100);
     assert.deepEqual(without.events, []);
-    assert.equal(without.tasksOf("__eventlogger").length, 0);
+    assert.equal(without.getTasks("__eventlogger").length, 0);
   });
 });
 

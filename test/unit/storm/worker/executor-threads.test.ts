@@ -22,7 +22,7 @@ function createInfo(busy_percent: number, cores: number, ...rows: readonly Row[]
       now,
       windows: [["600", null]],
       rate: 1,
-      threadOf: () => ({ number, busy_percent, cores }),
+      findThread: () => ({ number, busy_percent, cores }),
     });
     return stats.map(([executor_info, stats]) => ({
       executor_info,

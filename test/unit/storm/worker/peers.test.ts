@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createAddressedTuple } from "../../../kit/addressed-tuple.ts";
-import { Bench, toAddresses } from "./bench.ts";
+import { toAddresses, WorkerHarness } from "./bench.ts";
 
 describe("a worker whose peers change", () => {
   const worker7 = new Map([
@@ -14,7 +14,7 @@ describe("a worker whose peers change", () => {
   ]);
 
   it("sends to a task's new worker, and disconnects from a worker without tasks", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     bench.receive("before");
     await bench.world.until(() => bench.endpoint.sent.length === 1, { what: "a tuple" });
@@ -33,11 +33,11 @@ describe("a worker whose peers change", () => {
   });
 
   for (const [what, press] of [
-    ["pressure", (bench: Bench) => bench.handlers.onPressure(1, [3])],
-    ["congestion", (bench: Bench) => bench.handlers.onCongestion(1, true)],
+    ["pressure", (bench: WorkerHarness) => bench.handlers.onPressure(1, [3])],
+    ["congestion", (bench: WorkerHarness) => bench.handlers.onCongestion(1, true)],
   ] as const) {
     it(`resumes despite the ${what} of a removed worker, also when that worker is added again`, async () => {
-      const bench = new Bench();
+      const bench = new WorkerHarness();
       await bench.start();
       press(bench);
       bench.receive("waits");
@@ -58,7 +58,7 @@ describe("a worker whose peers change", () => {
   }
 
   it("obeys backpressure from a task's new worker", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     bench.worker.reassign(worker7, at7);
     bench.handlers.onPressure(7, [3]);
@@ -68,7 +68,7 @@ describe("a worker whose peers change", () => {
   });
 
   it("drops tuples for a task that no worker has", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     bench.worker.reassign(new Map([[0, [1, 2, 4]]]), toAddresses("fake://0"));
     bench.receive("one");
@@ -77,7 +77,7 @@ describe("a worker whose peers change", () => {
   });
 
   it("lists the peers that have not appeared yet, and sends hello only to them", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     assert.deepEqual(bench.worker.probeAbsentPeers(), [1]);
     assert.deepEqual(bench.endpoint.greeted, [1]);
@@ -87,7 +87,7 @@ describe("a worker whose peers change", () => {
   });
 
   it("drops and reports tuples for another worker's task or on an unknown stream", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     const arrive = (task: number, stream: number) =>
       bench.handlers.onTuple(createAddressedTuple(task, 4, stream, 0, 0, 0, 0, null, [1]));

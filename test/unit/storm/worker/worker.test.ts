@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { Bench, type Sent, toAddresses } from "./bench.ts";
+import { type Sent, toAddresses, WorkerHarness } from "./bench.ts";
 
 describe("a worker", () => {
   it("connects to every other worker, and reconnects when one's address changes", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.listen();
     bench.worker.connect(toAddresses("fake://0", "fake://elsewhere"));
     assert.deepEqual(bench.endpoint.connections, [
@@ -14,7 +14,7 @@ describe("a worker", () => {
   });
 
   it("executes remote tuples with their message ids, and sends anchored tuples on in the same trees", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     bench.receive("one", [1, 2, 3, 4]);
     bench.receive("two", [1, 2, 5, 6], [7, 8, 9, 10]);
@@ -43,7 +43,7 @@ describe("a worker", () => {
 
   it("queues tuples that arrive early until it has started", async () => {
     const ready = Promise.withResolvers<void>();
-    const bench = new Bench({ prepare: () => ready.promise });
+    const bench = new WorkerHarness({ prepare: () => ready.promise });
     await bench.listen();
     const opening = bench.worker.open();
     bench.receive("early");
@@ -60,12 +60,12 @@ describe("a worker", () => {
   for (const [what, press] of [
     [
       "says that its task is under pressure",
-      (bench: Bench, on: boolean) => bench.handlers.onPressure(1, on ? [3] : []),
+      (bench: WorkerHarness, on: boolean) => bench.handlers.onPressure(1, on ? [3] : []),
     ],
-    ["cannot be sent more", (bench: Bench, on: boolean) => bench.handlers.onCongestion(1, on)],
+    ["cannot be sent more", (bench: WorkerHarness, on: boolean) => bench.handlers.onCongestion(1, on)],
   ] as const) {
     it(`pauses its spout and bolts while another worker ${what}`, async () => {
-      const bench = new Bench();
+      const bench = new WorkerHarness();
       await bench.start();
       bench.emitting = true;
       bench.worker.runner.activate();
@@ -86,7 +86,7 @@ describe("a worker", () => {
   }
 
   it("resumes only when both backpressure and congestion have ended", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     bench.handlers.onPressure(1, [3]);
     bench.handlers.onCongestion(1, true);
@@ -99,7 +99,7 @@ describe("a worker", () => {
   });
 
   it("notifies its peers when one of its queues is full, and when it has drained", async () => {
-    const bench = new Bench({ slow: true });
+    const bench = new WorkerHarness({ slow: true });
     await bench.start();
     for (let value = 0; value < 6; value++) bench.receive(value);
     await bench.world.run({ forMs: 10 });
@@ -116,7 +116,7 @@ describe("a worker", () => {
   });
 
   it("reports lost frames, and keeps running", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     bench.handlers.onFramesLost(1, 3);
     assert.deepEqual(
@@ -128,7 +128,7 @@ describe("a worker", () => {
   });
 
   it("is idle only when no tuple is queued or being executed", async () => {
-    const bench = new Bench({ slow: true });
+    const bench = new WorkerHarness({ slow: true });
     await bench.start();
     await bench.world.until(() => bench.worker.progress.quiet, { what: "quiet" });
     bench.receive("one");
@@ -141,7 +141,7 @@ describe("a worker", () => {
   });
 
   it("returns false from open if a component fails to prepare, and reports which task failed", async () => {
-    const bench = new Bench({ prepare: () => Promise.reject(new Error("no")) });
+    const bench = new WorkerHarness({ prepare: () => Promise.reject(new Error("no")) });
     await bench.listen();
     assert.equal(await bench.finish(bench.worker.open()), false);
     assert.deepEqual(
@@ -151,7 +151,7 @@ describe("a worker", () => {
   });
 
   it("closes its components, then its endpoint", async () => {
-    const bench = new Bench();
+    const bench = new WorkerHarness();
     await bench.start();
     await bench.finish(bench.worker.stop(250));
     assert.equal(bench.endpoint.closedWithMs, 250);

@@ -8,8 +8,8 @@ it("the class server marks a student as silent until a request with that student
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "teacher" });
   const runLesson = async (): Promise<void> => {
-    const book = await ClassStore.create(runtime, "/class", 7800);
-    const answer = createClassHandler(runtime, book, { whileServed: new AbortController().signal });
+    const store = await ClassStore.create(runtime, "/class", 7800);
+    const answer = createClassHandler(runtime, store, { whileServed: new AbortController().signal });
     const [anna, bob] = ["00112233445566aa", "00112233445566bb"];
     const send = (id: string, question: object) =>
       answer(new TextEncoder().encode(JSON.stringify({ v: 1, id, key: "secret", ...question })), "10.0.0.2");
@@ -27,14 +27,14 @@ it("the class server marks a student as silent until a request with that student
       await pause(runtime.timers, 1000);
     }
     assert.deepEqual(await listSilent(), ["Bob"]);
-    assert.equal((await book.readLines(bob)).length, 2);
+    assert.equal((await store.readLines(bob)).length, 2);
     await send(bob, { ...sync, key: "guess" });
     assert.deepEqual(await listSilent(), ["Bob"]);
     await send(bob, sync);
     assert.deepEqual(await listSilent(), []);
     await runtime.fs.remove("/class");
-    await book.refresh();
-    assert.deepEqual(book.students, [], "a board outlives its class");
+    await store.refresh();
+    assert.deepEqual(store.students, [], "a board outlives its class");
   };
   await world.finish(runLesson(), { what: "the end of the lesson", deadlineMs: 300_000 });
 });

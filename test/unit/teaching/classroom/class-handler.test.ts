@@ -14,18 +14,18 @@ const step = { v: 1, atMs: 6, lab: "five-minutes", event: "step-begun", step: "u
 async function withClass(
   body: (
     ask: (question: unknown, from?: string) => Promise<Record<string, unknown>>,
-    book: ClassStore,
+    store: ClassStore,
   ) => Promise<void>,
 ): Promise<void> {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "teacher" });
   const run = async (): Promise<void> => {
-    const book = await ClassStore.create(runtime, "/class", 7800);
-    const answer = createClassHandler(runtime, book);
+    const store = await ClassStore.create(runtime, "/class", 7800);
+    const answer = createClassHandler(runtime, store);
     await body(async (question, from = "10.0.0.2") => {
       const text = typeof question === "string" ? question : JSON.stringify(question);
       return JSON.parse(new TextDecoder().decode(await answer(new TextEncoder().encode(text), from)));
-    }, book);
+    }, store);
   };
   await world.finish(run(), { what: "the end of the test's body" });
 }
@@ -36,19 +36,19 @@ function createEventsRequest(from: number, list: readonly unknown[], more: objec
 
 describe("the class server", () => {
   it("stores each event once and in order, despite repeated batches and gaps", () =>
-    withClass(async (ask, book) => {
+    withClass(async (ask, store) => {
       assert.equal((await ask({ ...me, ask: "join", name: "Anna" })).said, "welcome");
       assert.equal((await ask(createEventsRequest(0, [event]))).next, 1);
       assert.equal((await ask(createEventsRequest(0, [event, step]))).next, 2);
       assert.equal((await ask(createEventsRequest(5, [step]))).next, 2, "a gap is not jumped over");
-      const student = book.findStudent(me.id);
+      const student = store.findStudent(me.id);
       assert.deepEqual([...(student?.progress.labs.get("five-minutes")?.steps.keys() ?? [])], ["up"]);
-      assert.equal((await book.readLines(me.id)).filter((line) => line.includes('"event"')).length, 2);
+      assert.equal((await store.readLines(me.id)).filter((line) => line.includes('"event"')).length, 2);
       assert.equal(student?.progress.labs.get("five-minutes")?.folder, "", "folders are not kept");
     }));
 
   it("refuses a request with a wrong key, and a name that another student has", () =>
-    withClass(async (ask, book) => {
+    withClass(async (ask, store) => {
       await ask({ ...me, ask: "join", name: "Anna" });
       const thief = { ...me, key: "guess" };
       for (const question of [
@@ -59,12 +59,12 @@ describe("the class server", () => {
       ])
         assert.deepEqual(await ask(question), { v: 1, said: "refused", why: "unknown" });
       assert.equal((await ask({ ...other, ask: "join", name: " anna " })).why, "name");
-      assert.equal(book.findStudent(me.id)?.name, "Anna");
-      assert.equal(book.findStudent(me.id)?.next, 0);
+      assert.equal(store.findStudent(me.id)?.name, "Anna");
+      assert.equal(store.findStudent(me.id)?.next, 0);
     }));
 
   it("refuses malformed requests, escapes names, and stores no oversized events", () =>
-    withClass(async (ask, book) => {
+    withClass(async (ask, store) => {
       const garbage = [
         "",
         "{",
@@ -76,7 +76,7 @@ describe("the class server", () => {
       ];
       for (const question of garbage) assert.equal((await ask(question)).why, "unreadable", JSON.stringify(question));
       await ask({ ...me, ask: "join", name: "\u001b[2JEve\n" });
-      assert.equal(book.findStudent(me.id)?.name, "\\x1b[2JEve");
+      assert.equal(store.findStudent(me.id)?.name, "\\x1b[2JEve");
       const rude = [
         null,
         7,
@@ -88,7 +88,7 @@ describe("the class server", () => {
         4,
         "what is no event is counted, so that the next ones get through",
       );
-      assert.ok((await book.readLines(me.id)).join("\n").length < 2000);
+      assert.ok((await store.readLines(me.id)).join("\n").length < 2000);
     }));
 
   it("refuses to admit more than the maximum number of students", () =>
@@ -101,7 +101,7 @@ describe("the class server", () => {
     }));
 
   it("limits the number of students from one address", () =>
-    withClass(async (ask, book) => {
+    withClass(async (ask, store) => {
       const studentsPerAddress = 60;
       for (let number = 0; number <= studentsPerAddress; number++) {
         const id = number.toString(16).padStart(16, "0");
@@ -110,11 +110,11 @@ describe("the class server", () => {
       }
       assert.equal((await ask({ ...me, id: "0".repeat(16), ask: "join", name: "Ann" })).said, "welcome", "a known row");
       assert.equal((await ask({ ...me, ask: "join", name: "Bob" }, "10.0.0.3")).said, "welcome", "another machine");
-      assert.equal(book.findStudent(me.id)?.from, "10.0.0.3");
+      assert.equal(store.findStudent(me.id)?.from, "10.0.0.3");
     }));
 
   it("returns all stored data of a student, and deletes it on request", () =>
-    withClass(async (ask, book) => {
+    withClass(async (ask, store) => {
       await ask({ ...me, ask: "join", name: "Anna" });
       await ask(
         createEventsRequest(0, [
@@ -128,18 +128,18 @@ describe("the class server", () => {
         lines.push(...(reply.lines as unknown[]));
         from = reply.next;
       }
-      assert.deepEqual(lines, await book.readLines(me.id));
+      assert.deepEqual(lines, await store.readLines(me.id));
       assert.equal((await ask({ ...me, ask: "leave", forget: true })).said, "bye");
-      assert.equal(book.findStudent(me.id), null);
-      assert.deepEqual(await book.readLines(me.id), []);
+      assert.equal(store.findStudent(me.id), null);
+      assert.deepEqual(await store.readLines(me.id), []);
     }));
 
   it("delivers each of the teacher's messages once, with its age, and refuses a removed student", () =>
-    withClass(async (ask, book) => {
-      await book.postNote({ kind: "text", text: "before" });
+    withClass(async (ask, store) => {
+      await store.postNote({ kind: "text", text: "before" });
       assert.equal((await ask({ ...me, ask: "join", name: "Anna" })).note, 1);
-      await book.postNote({ kind: "text", text: "look at port 6700" });
-      await book.postNote({ kind: "fault", fault: "kill-worker" });
+      await store.postNote({ kind: "text", text: "look at port 6700" });
+      await store.postNote({ kind: "fault", fault: "kill-worker" });
       const reply = await ask(createEventsRequest(0, [], { note: 1 }));
       const notes = reply.notes as {
         readonly n: number;
@@ -155,9 +155,9 @@ describe("the class server", () => {
       );
       assertEvery(notes, ({ ageMs }) => ageMs >= 0 && ageMs < 1000);
       assert.deepEqual((await ask(createEventsRequest(0, [], { note: reply.note }))).notes, []);
-      await book.postNote({ kind: "remove", student: me.id });
+      await store.postNote({ kind: "remove", student: me.id });
       assert.equal((await ask(createEventsRequest(0, []))).why, "unknown");
       assert.equal((await ask({ ...me, ask: "join", name: "Anna" })).why, "unknown");
-      assert.deepEqual(book.students, []);
+      assert.deepEqual(store.students, []);
     }));
 });

@@ -45,8 +45,8 @@ describe("a mailbox", () => {
       deliver() {},
       drop() {},
     });
-    for (const [index, way] of ["ab", "ab", "ba", "ac"].entries())
-      mailbox.put(createEnvelope(way[0] ?? "", way[1] ?? "", index));
+    for (const [index, route] of ["ab", "ab", "ba", "ac"].entries())
+      mailbox.put(createEnvelope(route[0] ?? "", route[1] ?? "", index));
     assert.deepEqual(
       mailbox.first.map(({ payload }) => payload),
       [0, 2, 3],

@@ -25,7 +25,7 @@ async function createViewer(
   }
   return new LogViewer(runtime, {
     folders: () => Promise.resolve({ n1: [directory.join("n1")] }),
-    urlOf: ({ name }) => `/${name}?`,
+    getUrl: ({ name }) => `/${name}?`,
   });
 }
 
@@ -97,8 +97,8 @@ describe("a compressed log", () => {
               `${position} ${length}`,
             );
           const where = { from: 5, count: 4 };
-          const wanted = body.subarray(0, 2).toString();
-          assert.deepEqual(await searchLog(other, wanted, where), await searchLog(one, wanted, where));
+          const searchString = body.subarray(0, 2).toString();
+          assert.deepEqual(await searchLog(other, searchString, where), await searchLog(one, searchString, where));
         },
       ),
       { numRuns: 25, seed: 3 },

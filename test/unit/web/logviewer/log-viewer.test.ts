@@ -23,7 +23,7 @@ async function createViewer(
   }
   const folders = { n1: [directory.join("n1")], n2: [directory.join("n2")] };
   const toUrl = ({ host, name }: { readonly host: string; readonly name: string }) => `http://${host}/${name}?`;
-  return new LogViewer(runtime, { folders: () => Promise.resolve(folders), urlOf: toUrl });
+  return new LogViewer(runtime, { folders: () => Promise.resolve(folders), getUrl: toUrl });
 }
 
 /** Returns the answer. The bytes of a download become text. */
@@ -133,8 +133,8 @@ describe("the log viewer", () => {
     const endpoints = ["log", "daemonlog", "download", "daemondownload", "search"];
     for (const name of hostileNames) {
       for (const endpoint of endpoints) {
-        const asked = `${endpoint}?search-string=secret&file=${encodeURIComponent(name)}`;
-        assert.equal((await request(viewer, asked)).status, 404, asked);
+        const requested = `${endpoint}?search-string=secret&file=${encodeURIComponent(name)}`;
+        assert.equal((await request(viewer, requested)).status, 404, requested);
       }
     }
     await fc.assert(
@@ -150,9 +150,9 @@ describe("the log viewer", () => {
         ),
         fc.constantFrom(...endpoints),
         async (steps, endpoint) => {
-          const asked = `${endpoint}?search-string=cret&file=${encodeURIComponent(steps.join(""))}`;
-          const { status, body } = await request(viewer, asked);
-          assert.ok(status === 404 || steps.join("") === `${id}/6700/worker.log`, asked);
+          const requested = `${endpoint}?search-string=cret&file=${encodeURIComponent(steps.join(""))}`;
+          const { status, body } = await request(viewer, requested);
+          assert.ok(status === 404 || steps.join("") === `${id}/6700/worker.log`, requested);
           assert.doesNotMatch(body, /secret/);
         },
       ),
@@ -219,8 +219,8 @@ describe("the log viewer", () => {
         fc.array(letters),
         fc.array(letters, { minLength: 1, maxLength: 3 }),
         fc.nat(9),
-        async (body, wanted, from) => {
-          const needle = Buffer.from(wanted.join(""));
+        async (body, searchString, from) => {
+          const needle = Buffer.from(searchString.join(""));
           // The file is longer than one piece, so some matches cross the end of a piece.
           const bytes = Buffer.concat([
             Buffer.alloc(256 * 1024 - body.length, "z"),

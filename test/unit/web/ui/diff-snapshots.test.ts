@@ -11,7 +11,7 @@ import { EventLog } from "../../../../src/web/ui/events/event-log.ts";
 const one = { host: "node1", port: 6700 };
 const two = { host: "node2", port: 6701 };
 
-function topology(parts: Partial<TopologySnapshot> = {}): TopologySnapshot {
+function topology(overrides: Partial<TopologySnapshot> = {}): TopologySnapshot {
   return {
     name: "wc",
     status: "ACTIVE",
@@ -20,16 +20,16 @@ function topology(parts: Partial<TopologySnapshot> = {}): TopologySnapshot {
     slots: new Map([["node1:6700", one]]),
     beating: new Map(),
     errors: new Map(),
-    ...parts,
+    ...overrides,
   };
 }
 
-function createSnapshot(parts: Partial<ClusterSnapshot> = {}): ClusterSnapshot {
-  return { ...emptySnapshot, ...parts };
+function createSnapshot(overrides: Partial<ClusterSnapshot> = {}): ClusterSnapshot {
+  return { ...emptySnapshot, ...overrides };
 }
 
-const withTopology = (parts?: Partial<TopologySnapshot>) =>
-  createSnapshot({ topologies: new Map([["wc-1-1", topology(parts)]]) });
+const withTopology = (overrides?: Partial<TopologySnapshot>) =>
+  createSnapshot({ topologies: new Map([["wc-1-1", topology(overrides)]]) });
 const createBeats = (startedSecs: number, uptimeSecs = 9) =>
   new Map([["node1:6700", { ...one, executors: 3, startedSecs, uptimeSecs }]]);
 

@@ -50,12 +50,12 @@ describe("the reaper", () => {
       tree.apply(createProposal(zxid + 1, createTxn(`/c${zxid}/x`)));
       tree.apply(createProposal(zxid + 2, deleteTxn(`/c${zxid}/x`)));
     }
-    const asked: number[] = [];
-    const reaper = reapNodes(runtime, tree, { checkMs: 30_000, perMinute: 8 }, ({ type }) => asked.push(type));
+    const requestTypes: number[] = [];
+    const reaper = reapNodes(runtime, tree, { checkMs: 30_000, perMinute: 8 }, ({ type }) => requestTypes.push(type));
     await world.run({ forMs: 31_000 });
-    assert.deepEqual(asked, new Array(4).fill(opCode.deleteContainer));
+    assert.deepEqual(requestTypes, new Array(4).fill(opCode.deleteContainer));
     reaper.cancel();
     await world.run({ forMs: 100_000 });
-    assert.equal(asked.length, 4);
+    assert.equal(requestTypes.length, 4);
   });
 });

@@ -2,8 +2,8 @@
 import type { TopologyReport } from "../../../../../src/index.ts";
 import type { ScenarioHarness } from "../harness.ts";
 
-export async function showCounters(stage: ScenarioHarness): Promise<string> {
-  return formatCounters((await stage.start()).report());
+export async function showCounters(harness: ScenarioHarness): Promise<string> {
+  return formatCounters((await harness.start()).report());
 }
 
 export function formatCounters({ components }: TopologyReport): string {

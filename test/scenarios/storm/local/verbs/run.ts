@@ -4,8 +4,8 @@ import { formatCounters } from "./counters.ts";
 
 const deadlineMs = 600_000;
 
-export async function run(stage: ScenarioHarness): Promise<string> {
-  const running = await stage.start();
-  const report = await stage.cluster.finish(running.waitForCompletion(deadlineMs), "the end", 2 * deadlineMs);
+export async function run(harness: ScenarioHarness): Promise<string> {
+  const running = await harness.start();
+  const report = await harness.cluster.finish(running.waitForCompletion(deadlineMs), "the end", 2 * deadlineMs);
   return formatCounters(report);
 }

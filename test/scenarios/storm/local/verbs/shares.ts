@@ -2,8 +2,8 @@
 import type { Block } from "../../../../kit/golden-text.ts";
 import type { Event, ScenarioHarness } from "../harness.ts";
 
-export function showShares(stage: ScenarioHarness, { args: [componentId = "", how] }: Block): string {
-  const executed = stage.events.filter((event) => event.componentId === componentId && event.what === "executes");
+export function showShares(harness: ScenarioHarness, { args: [componentId = "", how] }: Block): string {
+  const executed = harness.events.filter((event) => event.componentId === componentId && event.what === "executes");
   const byTask = [...Map.groupBy(executed, ({ taskId }) => taskId)].sort(([a], [b]) => a - b);
   return byTask
     .map(

@@ -15,12 +15,12 @@ const keys: Readonly<Record<string, string>> = {
   queue: "topology.executor.receive.buffer.size",
 };
 
-export async function defineTopology(stage: ScenarioHarness, { args, input }: Block): Promise<string> {
-  await stage.begin(Object.fromEntries(args.map(parseSetting)));
+export async function defineTopology(harness: ScenarioHarness, { args, input }: Block): Promise<string> {
+  await harness.begin(Object.fromEntries(args.map(parseSetting)));
   const builder = new TopologyBuilder();
-  for (const line of input) addComponent(builder, stage, line);
-  stage.topology = builder.createTopology();
-  const plan = planTopology(stage.topology.description, stage.conf);
+  for (const line of input) addComponent(builder, harness, line);
+  harness.topology = builder.createTopology();
+  const plan = planTopology(harness.topology.description, harness.conf);
   return [...plan.components.values()].map(({ id, tasks }) => `${id}: ${formatTasks(tasks)}`).join("\n");
 }
 

@@ -174,12 +174,12 @@ describe("a bolt in a process of its own", () => {
 
 describe("the context of a component in a process of its own", () => {
   it("throws a specific error for data that multilang lacks, such as target tasks or the worker's port", async () => {
-    const asked: string[] = [];
+    const responses: string[] = [];
     const probe = (question: () => unknown): void => {
       try {
-        asked.push(String(question()));
+        responses.push(String(question()));
       } catch (error) {
-        asked.push((error as Error).message);
+        responses.push((error as Error).message);
       }
     };
     const side = await FakeWorker.start(
@@ -202,7 +202,7 @@ describe("the context of a component in a process of its own", () => {
     );
     side.send(createSentence("1", "a"));
     const [, warning, ack] = await side.waitForMessages(3);
-    assert.deepEqual(asked, [
+    assert.deepEqual(responses, [
       'component "split" asked to which tasks its tuple went',
       'component "split" asked to which tasks its tuple went',
       'component "split" asked for the other tasks of its worker',
