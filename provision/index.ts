@@ -62,9 +62,9 @@ export { type HostFacts, type HostInspection, inspectHosts, parseHostFacts } fro
 export { readProcessorType, requireProgram } from "./hosts/program.ts";
 export { serveNode } from "./hosts/serve-node.ts";
 export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
+export { addStormLabToPath } from "./machine/add-to-path.ts";
 export { probePort } from "./machine/launch-daemon.ts";
 export { removePidFile, writePidFile } from "./machine/managed-process.ts";
-export { addStormLabToPath } from "./machine/own-command.ts";
 export { runTool } from "./machine/tool.ts";
 export { adoptFromFile } from "./operations/adopt-from-file.ts";
 export { findBusyPort } from "./operations/busy-ports.ts";

@@ -1,6 +1,6 @@
 /**
- * `node scripts/run.mjs scripts/java-launcher.ts` compiles src/storm/java/launcher/StormLabLauncher.java, and writes the class into
- * src/storm/java/launcher/launcher-class.ts. It needs a JDK. That file is committed, so that neither the build nor a user needs one.
+ * `node scripts/run.mjs scripts/java-launcher.ts` compiles src/storm/java/jar-launcher/StormLabLauncher.java, and writes the class into
+ * src/storm/java/jar-launcher/launcher-class.ts. It needs a JDK. That file is committed, so that neither the build nor a user needs one.
  */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -8,7 +8,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-const folder = join(import.meta.dirname, "..", "src", "storm", "java", "launcher");
+const folder = join(import.meta.dirname, "..", "src", "storm", "java", "jar-launcher");
 const source = join(folder, "StormLabLauncher.java");
 const classes = mkdtempSync(join(tmpdir(), "storm-lab-launcher-"));
 try {

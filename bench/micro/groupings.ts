@@ -1,5 +1,5 @@
 /** Measures how long it takes to find a tuple's task: each grouping over eight tasks, and the hashes that they use. */
-import { LoadAwareShuffleRoute } from "../../src/storm/executor/load-aware-shuffle.ts";
+
 import {
   AllRoute,
   CustomRoute,
@@ -10,7 +10,8 @@ import {
   type Route,
   ShuffleRoute,
   type Target,
-} from "../../src/storm/executor/routes.ts";
+} from "../../src/storm/executor/groupings.ts";
+import { LoadAwareShuffleRoute } from "../../src/storm/executor/load-aware-shuffle.ts";
 import { hashString, javaHashCode } from "../../src/storm/topology/index.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
 import { batch, createIds, rows, words } from "./parts.ts";

@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { writeJson } from "../../src/platform/base/index.ts";
 import { clusterLogging, workerLogging } from "../apache/log-files.ts";
 import type { DesiredFile } from "../machine/desired-file.ts";
-import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/tree.ts";
+import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
 import { buildMonitoringFiles } from "./prometheus.ts";

@@ -3,7 +3,7 @@
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import type { NetError, Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
-import { readExitReason } from "../machine/last-output.ts";
+import { readExitReason } from "../machine/exit-reason.ts";
 import { type LaunchedDaemon, probePort } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { PortHolder, ProvisionContext } from "../site/provision-context.ts";

@@ -1,7 +1,7 @@
 /** The errors of an ensemble that runs by itself, outside of a cluster. */
 import { exitCodes, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import { readExitReason } from "../machine/last-output.ts";
+import { readExitReason } from "../machine/exit-reason.ts";
 import { connectString, type EnsembleLayout, type EnsembleServer } from "./layout.ts";
 import type { ServerStatus } from "./servers.ts";
 

@@ -1,6 +1,7 @@
 /** Creates, starts, watches and stops a ZooKeeper ensemble on this machine, outside of any cluster. */
 import { pause, type Runtime } from "../../src/runtime/index.ts";
 import { noEnsembleError, noQuorumError, requireSame, startFailed } from "./errors.ts";
+import { writeEnsemble } from "./files.ts";
 import type { EnsembleLayout, EnsembleServer } from "./layout.ts";
 import {
   fetchServerStatus,
@@ -11,7 +12,6 @@ import {
   startEnsembleServer,
   stopEnsembleServer,
 } from "./servers.ts";
-import { writeEnsemble } from "./tree.ts";
 
 const quorumTimeoutMs = 60_000;
 const quorumPollMs = 100;

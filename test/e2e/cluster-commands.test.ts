@@ -14,8 +14,8 @@ import {
   timeouts,
 } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
+import { assertCommandsNeedClusterName } from "./cluster-selection.ts";
 import { assertNimbusFailover } from "./nimbus-failover.ts";
-import { assertCommandsNeedClusterName } from "./which-cluster.ts";
 
 describe("a cluster", { concurrency: 2 }, () => {
   it("starts healthy, is unchanged by a second up, and is fully removed by down", async () => {

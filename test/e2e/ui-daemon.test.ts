@@ -11,7 +11,7 @@ import { apiRoot, routeFor, routes } from "../../src/web/ui/index.ts";
 import { assertEvery, eventually, repositoryRoot, timeouts, withDeadline } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { EventReader } from "./event-reader.ts";
-import { assertSecretNotLeaked, withSecret } from "./no-secret.ts";
+import { assertSecretNotLeaked, withSecret } from "./secret-leaks.ts";
 import { assertLikeStormUi, findMissingFields, stormUiFields } from "./ui-fields.ts";
 
 const wordCount = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { after, before, describe } from "node:test";
 import { repositoryRoot } from "../kit/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
-import { type ContainerLab, startContainerLab } from "./container-steering.ts";
+import { type ContainerLab, startContainerLab } from "./container-lab.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
 describe("a cluster in three containers", { skip: hostsSkipped }, () => {

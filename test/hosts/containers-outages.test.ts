@@ -1,7 +1,7 @@
 import { after, before, describe } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { timeouts } from "../kit/index.ts";
-import { type ContainerLab, startContainerLab } from "./container-steering.ts";
+import { type ContainerLab, startContainerLab } from "./container-lab.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { describeOutagesContract } from "./outages-contract.ts";
 

@@ -8,9 +8,9 @@ import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
+import { hostsHome, program, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
-import { hostsHome, program, startStormLab } from "./steering.ts";
 
 /** A host that is off may delay a command by this time, which is less than the ten seconds that `up` waits. */
 const offMs = 9000;

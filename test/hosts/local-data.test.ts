@@ -5,9 +5,9 @@ import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
+import { hostsHome, type NamedHosts, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
-import { hostsHome, type NamedHosts, startNamedHosts, startStormLab } from "./steering.ts";
 
 describe("a topology with files on one of three hosts", { skip: hostsSkipped }, () => {
   let lab: NamedHosts;

@@ -7,8 +7,8 @@ import { must } from "../../src/platform/base/index.ts";
 import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
 import { createTemporaryDirectory, eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
+import { type NamedHosts, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { type NamedHosts, startNamedHosts, startStormLab } from "./steering.ts";
 
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const sentencesPerSecond = 100;

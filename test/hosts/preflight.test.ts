@@ -8,9 +8,9 @@ import { type Host, openSshHost } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { timeouts } from "../kit/index.ts";
+import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
-import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
 
 describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
   const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });

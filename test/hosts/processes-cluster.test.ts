@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { after, before, describe } from "node:test";
 import { createTemporaryDirectory, repositoryRoot, startProcess, type TemporaryDirectory } from "../kit/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
+import { program } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { program } from "./steering.ts";
 
 describe("a cluster of processes on this machine", { skip: hostsSkipped }, () => {
   let home: TemporaryDirectory;

@@ -14,10 +14,10 @@ import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts"
 import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { generateSeeds } from "../kit/seeds.ts";
+import { type NamedHosts, startNamedHosts } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
 import { clock, Outages, outageNames, smallDisks } from "./second-day/outages.ts";
-import { type NamedHosts, startNamedHosts } from "./steering.ts";
 
 const pauseMs = Number(process.env.STORM_LAB_PAUSE_SECONDS ?? 15) * 1000;
 const javaPerSecond = 10;

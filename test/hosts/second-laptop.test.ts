@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { timeouts, waitForOutput } from "../kit/index.ts";
+import { startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
-import { startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
 
 describe("a cluster on hosts that another machine created", { skip: hostsSkipped }, () => {
   let first: SshHosts;

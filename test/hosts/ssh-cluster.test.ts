@@ -4,9 +4,9 @@ import { after, before, describe } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
+import { changeProgram, startKnownHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
-import { changeProgram, startKnownHosts, startStormLab } from "./steering.ts";
 
 describe("a cluster on three hosts over SSH", { skip: hostsSkipped }, () => {
   let lab: SshHosts;

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
+import { hostsHome, program, startKnownHosts } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
-import { hostsHome, program, startKnownHosts } from "./steering.ts";
 
 const ctrlC = "\u0003";
 

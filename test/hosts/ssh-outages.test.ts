@@ -1,10 +1,10 @@
 import { after, before, describe } from "node:test";
 import { must } from "../../src/platform/base/index.ts";
 import { timeouts } from "../kit/index.ts";
+import { changeProgram, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { describeOutagesContract } from "./outages-contract.ts";
 import type { SshHostMachine, SshHosts } from "./ssh-hosts.ts";
-import { changeProgram, startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
 
 describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () => {
   let lab: SshHosts;

@@ -4,10 +4,11 @@
  * not change the result, because XOR is associative and commutative. An init of 0 says that the tree is complete already: no acker has to
  * remember it, and its spout, which runs here, is told at once.
  */
+
+import type { Target } from "./groupings.ts";
 import type { Loop } from "./loop.ts";
 import type { RemoteTasks } from "./outputs.ts";
 import { ackAck, ackFail, ackInit, ackResetTimeout, type StreamInfo } from "./plan.ts";
-import type { Target } from "./routes.ts";
 import { type Root, TaskTuple } from "./tuple.ts";
 
 /** The streams on which a component talks to the ackers. */

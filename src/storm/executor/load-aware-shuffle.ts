@@ -4,7 +4,7 @@
  * only the local ones again. Source: Storm's LoadAwareShuffleGrouping (weights 100, +1 near the lowest load, −10 otherwise).
  */
 import type { EdgeIds } from "./edge-ids.ts";
-import { isNear, type LoadLookup, Route, shuffle, type Target } from "./routes.ts";
+import { isNear, type LoadLookup, Route, shuffle, type Target } from "./groupings.ts";
 
 const weightMax = 100;
 const weightGain = 1;

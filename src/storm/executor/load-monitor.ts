@@ -1,8 +1,8 @@
 /** Measures once a second how busy this thread is, and tells the routes how loaded their targets are. */
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
+import type { LoadLookup, Route } from "./groupings.ts";
 import type { RemoteOutlet } from "./outputs.ts";
-import type { LoadLookup, Route } from "./routes.ts";
 import type { TaskCalls } from "./task-calls.ts";
 import type { TurnScheduler } from "./turn-scheduler.ts";
 

@@ -2,9 +2,6 @@
 import { findCycles, type InputSpec, type StormTopology } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { Executor } from "./executor.ts";
-import { LoadAwareShuffleRoute } from "./load-aware-shuffle.ts";
-import { OutStream } from "./outputs.ts";
-import { ackerId, type PlannedComponent, type StreamInfo, type TopologyPlan } from "./plan.ts";
 import {
   AllRoute,
   CustomRoute,
@@ -16,7 +13,10 @@ import {
   type Route,
   ShuffleRoute,
   type Target,
-} from "./routes.ts";
+} from "./groupings.ts";
+import { LoadAwareShuffleRoute } from "./load-aware-shuffle.ts";
+import { OutStream } from "./outputs.ts";
+import { ackerId, type PlannedComponent, type StreamInfo, type TopologyPlan } from "./plan.ts";
 import type { TaskContext } from "./task-context.ts";
 
 export interface WiringOptions {

@@ -24,7 +24,7 @@ import {
   processTimeoutError,
   tooLargeError,
 } from "./errors.ts";
-import { toHandshakeContext } from "./handshake.ts";
+import { toHandshakeContext } from "./handshake-context.ts";
 import type { ShellSettings } from "./settings.ts";
 import type { ShellCommand } from "./shell-command.ts";
 

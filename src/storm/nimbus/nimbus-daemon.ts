@@ -15,7 +15,7 @@ import { createQueryCalls } from "./calls/query-calls.ts";
 import { createTopologyCalls } from "./calls/topology-calls.ts";
 import { createWorkerCalls } from "./calls/worker-calls.ts";
 import { Cleanup } from "./cleanup.ts";
-import { createNimbusContext } from "./compose.ts";
+import { createNimbusContext } from "./create-context.ts";
 import { LeaderRole, type Term } from "./leader-role.ts";
 import { ClusterCollector } from "./metrics/cluster-collector.ts";
 import { type NimbusContext, type NimbusOptions, nowSecs } from "./nimbus-context.ts";

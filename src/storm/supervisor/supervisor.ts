@@ -35,8 +35,8 @@ import { Slot, type SlotContext } from "./slot.ts";
 import { SlotCounts } from "./slot-counts.ts";
 import { loadSupervisorId, requireUniqueId } from "./supervisor-id.ts";
 import type { FileTools } from "./topology-blobs.ts";
-import { WorkerHeartbeats } from "./worker-beats.ts";
 import { WorkerFiles } from "./worker-files.ts";
+import { WorkerHeartbeats } from "./worker-heartbeats.ts";
 import { WorkerLauncher } from "./worker-launcher.ts";
 
 export interface SupervisorOptions {

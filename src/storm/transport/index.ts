@@ -12,4 +12,4 @@ export {
   type TransportStats,
   type WaterMarks,
 } from "./transport.ts";
-export { createZeromqLinks } from "./zeromq/socket.ts";
+export { createZeromqLinks } from "./zeromq/links.ts";

@@ -15,7 +15,7 @@ export { findModuleVariable } from "./load/module-variables.ts";
 export { resolvePackageToThisProgram } from "./load/program-package.ts";
 export type { SubmissionArguments } from "./load/submission-arguments.ts";
 export { defineTopology, openModule } from "./load/user-module.ts";
-export { beginLocalRun } from "./submit/runs-local-cluster.ts";
+export { beginLocalRun } from "./submit/local-runs.ts";
 export { StormSubmitter } from "./submit/storm-submitter.ts";
 export { submissionVariable } from "./submit/submit-alone.ts";
 export { topologyFromThrift } from "./thrift/from-thrift.ts";

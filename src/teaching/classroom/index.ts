@@ -9,10 +9,10 @@ export {
   type StepState,
 } from "./board.ts";
 export { ClassStore, type NewNote } from "./class-store.ts";
+export { formatResultsCsv, formatStepsCsv } from "./csv.ts";
 export { parseClassAddress, toJoinCode } from "./join-code.ts";
 export { ClassMember, type MemberContext } from "./member.ts";
 export { type ClassFault, classFaults, type Note, noteLength, type SentNote } from "./note.ts";
 export { openJoinedClass, openServedClass, readBoardLabs } from "./open-class.ts";
 export { forgetClasses, serveClass } from "./server.ts";
 export { createLocalStudent, type Student } from "./student.ts";
-export { formatResultsCsv, formatStepsCsv } from "./table.ts";

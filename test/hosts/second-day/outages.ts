@@ -4,9 +4,9 @@ import { join } from "node:path";
 import type { ProcessRow } from "../../../provision/index.ts";
 import { createRealRuntime, pause } from "../../../src/runtime/index.ts";
 import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
-import { startAtHome } from "../at-home.ts";
+import { hostsHome, type NamedHosts, startStormLab } from "../control-machine.ts";
+import { startAtHome } from "../home-override.ts";
 import type { SshHostMachine } from "../ssh-hosts.ts";
-import { hostsHome, type NamedHosts, startStormLab } from "../steering.ts";
 
 /** Gives each host a small disk for storm-lab's folder, which keeps its files when the host is switched off. */
 export const smallDisks = {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { type ContainerLab, startContainerLab } from "../../hosts/container-steering.ts";
+import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { buildWordCountJar } from "../word-count-jar.ts";

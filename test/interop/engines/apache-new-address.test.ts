@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";
-import { startNamedHosts, startStormLab } from "../../hosts/steering.ts";
+import { startNamedHosts, startStormLab } from "../../hosts/control-machine.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickHosts } from "./engine.ts";

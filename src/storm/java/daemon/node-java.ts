@@ -14,7 +14,7 @@ import {
 } from "../../../../provision/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import { writeWorkerLogging } from "../launcher/shared-files.ts";
+import { writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { createClassArchive } from "./class-archive.ts";
 
 /** Writes a blob of the cluster into a file. */

@@ -4,7 +4,7 @@ import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JavaContext, StormInstallEvent } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { requireClass } from "../jar-errors.ts";
-import { launcherClass, writeLauncher } from "../launcher/shared-files.ts";
+import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
 import { programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm } from "../storm-home.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";

@@ -15,7 +15,7 @@ import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JavaContext } from "../context.ts";
 import { type JarClasses, listJarClasses } from "../jar-classes.ts";
 import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
-import { launcherClass, writeLauncher, writeSubmitterLogging } from "../launcher/shared-files.ts";
+import { launcherClass, writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 import { ErrorOutput, programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
 import { type ClusterAccess, openNimbusProxy } from "./nimbus-proxy.ts";

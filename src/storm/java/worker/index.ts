@@ -8,4 +8,4 @@ export {
   type JavaWorker,
   type NodeJava,
   readJavaComponents,
-} from "./java-worker.ts";
+} from "./launch-command.ts";

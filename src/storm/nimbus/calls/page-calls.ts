@@ -16,7 +16,7 @@ import type { NimbusContext } from "../nimbus-context.ts";
 import type { NimbusCalls } from "../readiness.ts";
 import { getComponentRequests, toResourcesMap } from "../resources.ts";
 import { aggregateComponentStats } from "../stats/component-stats.ts";
-import { formatSlotName } from "../stats/executor-beats.ts";
+import { formatSlotName } from "../stats/executor-heartbeats.ts";
 import { aggregateTopologyStats } from "../stats/topology-stats.ts";
 import { createEmptyTotals, toBoltAggregate, toSpoutAggregate } from "../stats/totals.ts";
 import { listWorkerSummaries } from "../stats/worker-summaries.ts";

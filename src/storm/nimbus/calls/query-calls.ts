@@ -17,7 +17,7 @@ import { parseJsonObject } from "../conf-values.ts";
 import { formatExecutor } from "../heartbeats.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
 import type { NimbusCalls } from "../readiness.ts";
-import { type ExecutorLocation, formatSlotName } from "../stats/executor-beats.ts";
+import { type ExecutorLocation, formatSlotName } from "../stats/executor-heartbeats.ts";
 import { buildSystemTopology, systemId, withCommon } from "../system-topology.ts";
 import { notAliveError, resolveTopologyId } from "../topology-names.ts";
 import { validateName } from "../validate-topology.ts";

@@ -12,7 +12,7 @@ import type {
 import { readProblem } from "../../cluster-state/index.ts";
 import { type NimbusContext, nowSecs } from "../nimbus-context.ts";
 import { computeTopologyResources } from "../resources.ts";
-import { formatSlotName, getPort } from "../stats/executor-beats.ts";
+import { formatSlotName, getPort } from "../stats/executor-heartbeats.ts";
 import { readTopologyBases } from "../topology-names.ts";
 import { countReplicas, optionalField } from "./topology-view.ts";
 

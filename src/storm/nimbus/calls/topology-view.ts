@@ -8,7 +8,12 @@ import {
 import type { ConfObject } from "../conf-values.ts";
 import { type NimbusContext, nowSecs } from "../nimbus-context.ts";
 import { computeTopologyResources, type TopologyResources } from "../resources.ts";
-import { type ExecutorBeat, type ExecutorLocation, listExecutorLocations, readBeats } from "../stats/executor-beats.ts";
+import {
+  type ExecutorBeat,
+  type ExecutorLocation,
+  listExecutorLocations,
+  readBeats,
+} from "../stats/executor-heartbeats.ts";
 import { buildSystemTopology, mapTasksToComponents } from "../system-topology.ts";
 import { notAliveError } from "../topology-names.ts";
 import { requireStored } from "./topology-calls.ts";

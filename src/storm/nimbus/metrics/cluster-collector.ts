@@ -8,7 +8,7 @@ import { gauge, type MetricFamily } from "../../../platform/metrics/index.ts";
 import type { StormBase, SupervisorInfo, TopologyStatus } from "../../../platform/wire/thrift/index.ts";
 import { withTimeout } from "../../../runtime/index.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
-import { listExecutorLocations, readBeats } from "../stats/executor-beats.ts";
+import { listExecutorLocations, readBeats } from "../stats/executor-heartbeats.ts";
 import { mapTasksToComponents } from "../system-topology.ts";
 import { readTopologyBases } from "../topology-names.ts";
 import { buildTopologyFamilies, type MeasuredTopology } from "./topology-families.ts";

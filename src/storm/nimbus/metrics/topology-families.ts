@@ -5,7 +5,7 @@
  */
 import { counter, gauge, type Labels, type MetricFamily } from "../../../platform/metrics/index.ts";
 import { isSystemId } from "../../topology/index.ts";
-import { type ExecutorBeat, type ExecutorLocation, formatSlotName } from "../stats/executor-beats.ts";
+import { type ExecutorBeat, type ExecutorLocation, formatSlotName } from "../stats/executor-heartbeats.ts";
 import { average, computeCapacity } from "../stats/sums.ts";
 import { addCounted, createEmptyTotals, getWindowTotals, type Totals } from "../stats/totals.ts";
 

@@ -3,7 +3,7 @@
 import type { Assignment, NodeInfo, WorkerResources } from "../../../platform/wire/thrift/index.ts";
 import type { AssignedWorker } from "../../scheduler/index.ts";
 import { formatExecutor } from "../heartbeats.ts";
-import { formatSlotName, getPort } from "../stats/executor-beats.ts";
+import { formatSlotName, getPort } from "../stats/executor-heartbeats.ts";
 import type { Executor } from "../system-topology.ts";
 import { listWorkers } from "./cluster-view.ts";
 

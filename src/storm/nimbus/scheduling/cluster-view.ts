@@ -11,7 +11,7 @@ import { topologyHostKey } from "../../topology/index.ts";
 import { getConfNumber } from "../conf-values.ts";
 import type { HeartbeatCache, LivenessRules } from "../heartbeats.ts";
 import type { NimbusSettings } from "../settings.ts";
-import { formatSlotName, getPort } from "../stats/executor-beats.ts";
+import { formatSlotName, getPort } from "../stats/executor-heartbeats.ts";
 import { computeExecutors, type Executor } from "../system-topology.ts";
 import type { StoredTopology, TopologyStore } from "../topology-store.ts";
 import { getTopologyShape, type TopologyShape } from "./topology-shape.ts";

@@ -13,7 +13,7 @@ import type {
   SpoutStats,
 } from "../../../platform/wire/thrift/index.ts";
 import { isSystemId } from "../../topology/index.ts";
-import type { ExecutorBeat } from "./executor-beats.ts";
+import type { ExecutorBeat } from "./executor-heartbeats.ts";
 import { computeCapacity, formatInputName, windows } from "./sums.ts";
 import {
   addCounted,

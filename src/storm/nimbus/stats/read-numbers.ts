@@ -4,7 +4,7 @@ import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
 import type { ClusterState } from "../../cluster-state/index.ts";
 import type { ConfObject } from "../conf-values.ts";
 import { mapTasksToComponents } from "../system-topology.ts";
-import { listExecutorLocations, readBeats } from "./executor-beats.ts";
+import { listExecutorLocations, readBeats } from "./executor-heartbeats.ts";
 import { aggregateTopologyStats } from "./topology-stats.ts";
 
 export interface TopologyTotals extends Pick<ReturnType<typeof aggregateTopologyStats>, "spouts" | "bolts"> {

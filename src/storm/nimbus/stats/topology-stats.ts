@@ -4,7 +4,7 @@
 
 import type { TopologyStats } from "../../../platform/wire/thrift/index.ts";
 import { isSystemId } from "../../topology/index.ts";
-import type { ExecutorBeat } from "./executor-beats.ts";
+import type { ExecutorBeat } from "./executor-heartbeats.ts";
 import { average, computeCapacity, windows } from "./sums.ts";
 import {
   addCounted,

@@ -3,7 +3,7 @@
 import type { WorkerSummary } from "../../../platform/wire/thrift/index.ts";
 import { isSystemId } from "../../topology/index.ts";
 import { optionalField, type TopologyView } from "../calls/topology-view.ts";
-import { type ExecutorLocation, formatSlotName, getPort } from "./executor-beats.ts";
+import { type ExecutorLocation, formatSlotName, getPort } from "./executor-heartbeats.ts";
 
 /** `node`: only the workers of this supervisor. */
 export function listWorkerSummaries(topology: TopologyView, includeSys: boolean, node?: string): WorkerSummary[] {

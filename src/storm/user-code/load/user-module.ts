@@ -6,7 +6,7 @@ import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../../
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
-import { hasLocalRun, waitForLocalRun, waitForLocalRunsEnd } from "../submit/runs-local-cluster.ts";
+import { hasLocalRun, waitForLocalRun, waitForLocalRunsEnd } from "../submit/local-runs.ts";
 import { receiveSubmissions, type Submission } from "../submit/submission-receiver.ts";
 import { importModule, loadError, type ModuleExports } from "./module-file.ts";
 import { resolvePackageToThisProgram } from "./program-package.ts";

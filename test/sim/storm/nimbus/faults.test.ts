@@ -8,8 +8,8 @@ import { AlreadyAliveException, NotAliveException } from "../../../../src/platfo
 import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
 import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";
+import { InvariantMonitor } from "./invariant-monitor.ts";
 import { NimbusFixture, submit } from "./nimbus-fixture.ts";
-import { InvariantMonitor } from "./watchman.ts";
 
 type ExpectedState = "alive" | "killed" | "unsure";
 

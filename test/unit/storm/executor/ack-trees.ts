@@ -5,10 +5,10 @@
 import { type Random, SeededRandom, type Timers } from "../../../../src/runtime/index.ts";
 import { AckBatcher, findAckStreams } from "../../../../src/storm/executor/ack-batcher.ts";
 import { EdgeIds } from "../../../../src/storm/executor/edge-ids.ts";
+import { AllRoute, NoneRoute } from "../../../../src/storm/executor/groupings.ts";
 import { Loop } from "../../../../src/storm/executor/loop.ts";
 import { OutStream, TaskOutputs } from "../../../../src/storm/executor/outputs.ts";
 import { ackAck, ackFail, ackInit, ackResetTimeout, StreamInfo } from "../../../../src/storm/executor/plan.ts";
-import { AllRoute, NoneRoute } from "../../../../src/storm/executor/routes.ts";
 import { Root, TaskTuple } from "../../../../src/storm/executor/tuple.ts";
 
 export interface AckMessage {

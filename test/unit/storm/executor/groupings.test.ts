@@ -4,9 +4,6 @@ import fc from "fast-check";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { EdgeIds } from "../../../../src/storm/executor/edge-ids.ts";
 import { ExecutorQueue } from "../../../../src/storm/executor/executor-queue.ts";
-import { pickJavaRandomPair } from "../../../../src/storm/executor/java-random.ts";
-import { LoadAwareShuffleRoute } from "../../../../src/storm/executor/load-aware-shuffle.ts";
-import { Loop } from "../../../../src/storm/executor/loop.ts";
 import {
   AllRoute,
   CustomRoute,
@@ -17,7 +14,10 @@ import {
   type Route,
   ShuffleRoute,
   type Target,
-} from "../../../../src/storm/executor/routes.ts";
+} from "../../../../src/storm/executor/groupings.ts";
+import { pickJavaRandomPair } from "../../../../src/storm/executor/java-random.ts";
+import { LoadAwareShuffleRoute } from "../../../../src/storm/executor/load-aware-shuffle.ts";
+import { Loop } from "../../../../src/storm/executor/loop.ts";
 
 const noTimer = { cancel: () => {} };
 const loop = new Loop({ after: () => noTimer, every: () => noTimer, soon: () => {} }, () => false);

@@ -9,7 +9,7 @@ import {
 } from "../../../../src/platform/wire/thrift/index.ts";
 import type { TopologyView } from "../../../../src/storm/nimbus/calls/topology-view.ts";
 import { aggregateComponentStats } from "../../../../src/storm/nimbus/stats/component-stats.ts";
-import type { ExecutorBeat } from "../../../../src/storm/nimbus/stats/executor-beats.ts";
+import type { ExecutorBeat } from "../../../../src/storm/nimbus/stats/executor-heartbeats.ts";
 import { windows } from "../../../../src/storm/nimbus/stats/sums.ts";
 import { aggregateTopologyStats } from "../../../../src/storm/nimbus/stats/topology-stats.ts";
 import { listWorkerSummaries } from "../../../../src/storm/nimbus/stats/worker-summaries.ts";

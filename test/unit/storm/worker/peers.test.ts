@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createAddressedTuple } from "../../../kit/addressed-tuple.ts";
-import { toAddresses, WorkerHarness } from "./bench.ts";
+import { toAddresses, WorkerHarness } from "./harness.ts";
 
 describe("a worker whose peers change", () => {
   const worker7 = new Map([

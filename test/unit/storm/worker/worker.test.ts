@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Sent, toAddresses, WorkerHarness } from "./bench.ts";
+import { type Sent, toAddresses, WorkerHarness } from "./harness.ts";
 
 describe("a worker", () => {
   it("connects to every other worker, and reconnects when one's address changes", async () => {

@@ -2,7 +2,7 @@
 import { appendFile, copyFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type RunningProcess, repositoryRoot, startProcess } from "../kit/index.ts";
-import { startAtHome } from "./at-home.ts";
+import { startAtHome } from "./home-override.ts";
 import { type HostsOptions, hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
 /** The executable that the hosts get. */

@@ -1,6 +1,7 @@
 /**
- * Chooses the target tasks of a tuple. There is one route for each subscription. `pick` returns an index into `targets`, or −1 if the
- * choice is a list, which is then in `picked`. Source of each rule: Storm, Concepts, "Stream groupings".
+ * Stream groupings choose the target tasks of a tuple. There is one route for each subscription. `pick` returns an index into `targets`, or
+ * −1 if the choice is a list, which is then in `picked`. Source of each rule: Storm, Concepts, "Stream groupings".
+ * The hash of fields grouping is in ../topology/java-hash.ts.
  */
 
 import { type CustomStreamGrouping, chooseFieldsTask, hashString, javaHashCode } from "../topology/index.ts";

@@ -4,9 +4,9 @@ import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
-import { startAtHome } from "./at-home.ts";
+import { type NamedHosts, program, startNamedHosts, startStormLab } from "./control-machine.ts";
+import { startAtHome } from "./home-override.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { type NamedHosts, program, startNamedHosts, startStormLab } from "./steering.ts";
 
 const zooConfig = `tickTime=2000
 initLimit=10
