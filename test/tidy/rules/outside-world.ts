@@ -64,7 +64,7 @@ const closed: readonly [banned: string, instead: string][] = [
 /** What tests may not use either, because they would wait for the clock or depend on chance. They may use processes and the environment. */
 const closedInTests = ["console.*", "Date.now", "performance.now", "setTimeout", "setInterval", "Math.random"];
 
-/** Labs are written like an author's code. They have no Runtime, print, and measure time. */
+/** Labs are written like user code. They have no Runtime, print, and measure time. */
 const openInLabs = ["console.*", "performance.now"];
 
 export const outsideWorldRules: readonly Rule[] = [
