@@ -3,7 +3,7 @@
  * as it asks for. Only then the topology becomes known. If something fails, the stored blobs belong to no topology, and a cleanup removes
  * them.
  */
-import { getErrorMessage, writeJson } from "../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, writeJson } from "../../platform/base/index.ts";
 import {
   AlreadyAliveException,
   applicationError,
@@ -55,6 +55,11 @@ export interface SubmitRequest {
 
 /** How often nimbus checks who has copied the code. */
 const replicationPollMs = 250;
+/** A nimbus whose session has expired needs a new session to lead again. That takes less than a second if ZooKeeper serves. */
+const newTermTimeoutMs = 10_000;
+
+/** The term has ended before the topology was created, so the submit may be repeated. */
+class LeadLostError extends Error {}
 
 export class Submissions {
   readonly #context: SubmissionContext;
@@ -75,11 +80,28 @@ export class Submissions {
   /**
    * Throws AlreadyAliveException and InvalidTopologyException. The uploaded archive stays until the inbox expires, as in Storm 2.8.3. So
    * a corrected submit, or another topology, can name it again.
+   *
+   * If this nimbus loses the lead before the topology exists, it tries once more when it leads again. If it does not lead again, it throws
+   * Storm's "not a leader".
    */
   async submit(request: SubmitRequest): Promise<void> {
-    const { conf, leader } = this.#context;
-    const { name } = request;
+    const { runtime, leader } = this.#context;
     const term = await leader.require();
+    try {
+      await this.#submitInTerm(request, term);
+    } catch (error) {
+      if (!(error instanceof LeadLostError)) throw error;
+      runtime.log.warn(`Lost the lead during the submission of ${request.name}: ${error.message}`);
+      const untilMs = runtime.clock.monotonicMs() + newTermTimeoutMs;
+      while ((leader.term ?? term) === term && runtime.clock.monotonicMs() < untilMs)
+        await pause(runtime.timers, replicationPollMs);
+      await this.#submitInTerm(request, await leader.require());
+    }
+  }
+
+  async #submitInTerm(request: SubmitRequest, term: Term): Promise<void> {
+    const { conf } = this.#context;
+    const { name } = request;
     validateName(name);
     await this.assertFree(name);
     const isJava = isJavaTopology(request.topology);
@@ -135,8 +157,10 @@ export class Submissions {
       if (!created) throw applicationError("INTERNAL_ERROR", `${id} exists already; submit again`);
     } catch (error) {
       // A topology that may have been created keeps its code.
-      if (!known) await this.#discard(id, term);
-      throw error;
+      if (known) throw error;
+      await this.#discard(id, term);
+      const isLeadLost = ["SL-STATE-NOT-LEADER", "SL-ZK-SESSION-EXPIRED"].some((code) => isStormLabError(error, code));
+      throw isLeadLost ? new LeadLostError(getErrorMessage(error)) : error;
     } finally {
       this.#ids.delete(id);
     }

@@ -1,10 +1,10 @@
 /** Follows a topology from its submission to its last trace, with the calls that Storm's commands make. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { StormLabError } from "../../../../src/platform/base/index.ts";
+import { must, StormLabError } from "../../../../src/platform/base/index.ts";
 import type { LeaderWrites } from "../../../../src/storm/cluster-state/index.ts";
 import { buildWordCountThrift as wordCount } from "../../../kit/word-count-thrift.ts";
-import { NimbusFixture, paceConf } from "./nimbus-fixture.ts";
+import { NimbusFixture, paceConf, submit } from "./nimbus-fixture.ts";
 
 async function startCluster(seed: number, supervisors = 2): Promise<NimbusFixture> {
   const fixture = new NimbusFixture(seed);
@@ -266,6 +266,28 @@ describe("a nimbus that does not lead", () => {
     await assert.rejects(
       fixture.call((calls) => calls.sendSupervisorWorkerHeartbeat({ heatbeat }), "n2"),
       refusal,
+    );
+  });
+});
+
+describe("a nimbus whose ZooKeeper session expires during a submit", () => {
+  it("finishes the submit once it leads again, and starts the topology once", async () => {
+    const fixture = await startCluster(8);
+    const { pid } = must(fixture.nimbuses.get("n1")?.process, "a running nimbus");
+    const submitted = fixture.callFrom((calls) => submit(calls, "wc", wordCount()), "n1");
+    submitted.catch(() => {});
+    await fixture.until(
+      () => fixture.logs.some((line) => line.includes("Received topology submission")),
+      "the submit begins",
+    );
+    fixture.world.pause(pid);
+    await fixture.world.run({ forMs: 2 * paceConf["storm.zookeeper.session.timeout"] });
+    fixture.world.resume(pid);
+    await fixture.finish(submitted);
+    const { topologies } = await fixture.call((calls) => calls.getClusterInfo());
+    assert.deepEqual(
+      topologies.map(({ name, status }) => `${name} ${status}`),
+      ["wc ACTIVE"],
     );
   });
 });
