@@ -332,4 +332,12 @@ export const provisionErrorCodes: ErrorCodes = {
       hint: "查看每台服务器的 zk-cluster/800N/logs/zookeeper.out。",
     },
   },
+  "SL-PATH-TAKEN": {
+    meaning: "Your ~/.local/bin or ~/bin has a file storm-lab that `storm-lab path add` has not written.",
+    hint: "Keep that program, or move it away and run `storm-lab path add` again.",
+    zh: {
+      meaning: "你的 ~/.local/bin 或 ~/bin 里有一个 storm-lab 文件，它不是 storm-lab path add 写的。",
+      hint: "保留那个程序，或者把它移走后再运行 storm-lab path add。",
+    },
+  },
 };

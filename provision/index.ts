@@ -66,6 +66,13 @@ export { addStormLabToPath } from "./machine/add-to-path.ts";
 export { probePort } from "./machine/launch-daemon.ts";
 export { removePidFile, writePidFile } from "./machine/managed-process.ts";
 export { runTool } from "./machine/tool.ts";
+export {
+  addUserCommand,
+  planUserCommand,
+  removeUserCommand,
+  type ShellEnvironment,
+  type UserCommandPlan,
+} from "./machine/user-command.ts";
 export { adoptFromFile } from "./operations/adopt-from-file.ts";
 export { findBusyPort } from "./operations/busy-ports.ts";
 export {

@@ -114,7 +114,7 @@ function replace(path: string, bytes: Uint8Array): void {
   renameSync(aside, path);
 }
 
-/** Makes `npx storm-lab` work inside the checkout. */
+/** Makes `storm-lab` a command of npm scripts in the checkout. */
 function linkCommand(): void {
   const bin = join(root, "node_modules", ".bin");
   mkdirSync(bin, { recursive: true });

@@ -27,6 +27,7 @@ import { localCommand, localWorkerCommand } from "./commands/local.ts";
 import { migrateCommand } from "./commands/migrate.ts";
 import { newCommand } from "./commands/new.ts";
 import { nimbusCommand } from "./commands/nimbus.ts";
+import { pathCommand } from "./commands/path.ts";
 import { playgroundCommand } from "./commands/playground.ts";
 import { plotCommand } from "./commands/plot.ts";
 import { prometheusCommand } from "./commands/prometheus.ts";
@@ -101,6 +102,7 @@ export const commandTable: readonly CommandSpec[] = [
   remoteConfValueCommand,
   explainCommand,
   bundleCommand,
+  pathCommand,
   completionCommand,
   completeCommand,
   versionCommand,

@@ -25,6 +25,14 @@ export const cliErrorCodes: ErrorCodes = {
       hint: "运行 topology 请用 storm-lab local FILE。",
     },
   },
+  "SL-PATH-FILE": {
+    meaning: "`storm-lab path` could not read or write the script storm-lab, or your shell's startup file.",
+    hint: "Check the permissions of the file that the error names, and the free space of its disk.",
+    zh: {
+      meaning: "storm-lab path 无法读写 storm-lab 脚本，或者你的 shell 启动文件。",
+      hint: "检查错误里提到的文件的权限，以及磁盘的剩余空间。",
+    },
+  },
   "SL-CONFIRM": {
     meaning: "The command removes data, and you have not agreed.",
     hint: "Answer with y, or give --yes; --keep-data keeps the data.",

@@ -11,6 +11,7 @@ import { type Interruption, interruptedExitCode, watchForInterruption } from "./
 import { parseCommandLine, parseGlobalsForError } from "./program.ts";
 import { getExitCode, loadExplanations, renderError } from "./render-error.ts";
 import { findMisplacedShortOptions } from "./reorder-args.ts";
+import { getShellCommand } from "./shell.ts";
 import { openTerminal } from "./terminal.ts";
 
 const argv = process.argv.slice(2);
@@ -64,16 +65,23 @@ async function runOnce({ signal }: Interruption): Promise<number> {
 }
 
 function showError(error: unknown): number {
-  stderr.write(renderError(error, errorGlobals, stderr, formatHint));
+  // `npm start` tells how to get the command only when it has succeeded.
+  const format = (text: string) =>
+    process.env.npm_command === "start" ? withShellCommand(formatHint(text)) : formatHint(text);
+  stderr.write(renderError(error, errorGlobals, stderr, format));
   return getExitCode(error);
 }
 
 function formatHint(text: string, cluster?: string): string {
   const commands = withClusterOptions(text, cluster === undefined ? given : { cluster }, commandTable);
-  // A user who starts storm-lab by npx has no command storm-lab.
-  if (process.env.npm_command !== "exec") return commands;
+  return process.env.npm_command === "exec" ? withShellCommand(commands) : commands;
+}
+
+/** A user who starts storm-lab through npm may have no command of that name. Everybody else has just typed one, or an alias. */
+function withShellCommand(text: string): string {
   const names = ["help", ...commandTable.map(({ name }) => name)].join("|");
-  return commands.replaceAll(new RegExp(`(?<![\\w/.-]|npx )storm-lab (?=(${names})\\b)`, "g"), "npx storm-lab ");
+  const command = getShellCommand();
+  return text.replaceAll(new RegExp(`(?<![\\w/.-])storm-lab(?= (${names})\\b)`, "g"), () => command);
 }
 
 /** Tells a person once what Ctrl-C does. A process that storm-lab has started leaves this to the one in the foreground. */

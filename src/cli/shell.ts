@@ -18,9 +18,18 @@ export function isOnPath(program: string): boolean {
   return onPath(program) !== null;
 }
 
-/** Returns an alias that makes `storm-lab` a command in every folder. Null: it already is one. */
-export function buildAlias(file: string, path = process.env.PATH ?? ""): string | null {
-  // npm and npx add folders to PATH that only their own children see.
+/** True: the user's shell finds `storm-lab`. npm and npx add folders to PATH that only their own children see. */
+export function isUserCommand(path = process.env.PATH ?? ""): boolean {
   const own = path.split(delimiter).filter((folder) => !/[/\\]node_modules[/\\]/.test(`${folder}/`));
-  return onPath("storm-lab", own) === null ? `alias storm-lab=${quoteShellArg(file)}` : null;
+  return onPath("storm-lab", own) !== null;
+}
+
+/** Returns what starts storm-lab in the user's shell, in any folder. It is never npx, which would ask the npm registry for the name. */
+export function getShellCommand(): string {
+  return isUserCommand() ? "storm-lab" : quoteShellArg(getProgramFile());
+}
+
+/** Returns an alias that makes `storm-lab` a command in every folder. Null: it already is one. */
+export function buildAlias(file: string, path?: string): string | null {
+  return isUserCommand(path) ? null : `alias storm-lab=${quoteShellArg(file)}`;
 }

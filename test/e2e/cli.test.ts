@@ -32,10 +32,14 @@ describe("the command in a shell", () => {
     assert.match(explaining.stdout, /^SL-USAGE\n\n/);
   });
 
-  it("prefixes the commands in its hints with npx when it is run by npx", async () => {
-    await using child = startStormLab(["explain", "SL-NONE"], { env: { ...plain, npm_command: "exec" } });
-    await child.assertExit(2, timeouts.process);
-    assert.match(child.stderr, /try {2}npx storm-lab explain /);
+  it("names its own file in hints when npm has started it and storm-lab is not on the PATH", async () => {
+    for (const npm_command of ["exec", "start"]) {
+      await using child = startStormLab(["explain", "SL-NONE"], {
+        env: { ...plain, npm_command, PATH: "/usr/bin:/bin" },
+      });
+      await child.assertExit(2, timeouts.process);
+      assert.match(child.stderr, /try {2}'?\/.*\/storm-lab(\.mjs)?'? explain /);
+    }
   });
 
   it("shows its stack only when asked, with lines of the sources", async () => {

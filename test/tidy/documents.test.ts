@@ -154,10 +154,19 @@ describe("documents", () => {
     assert.deepEqual(unknown, []);
   });
 
+  it("and hints never start storm-lab by npx, which would ask the npm registry for a name that is not ours", () => {
+    const pattern = /\b(npx|npm (i|install|exec)) (-\S+ )*storm-lab\b/;
+    const files = [...textFiles, ...codeFiles].filter(({ text }) => pattern.test(text));
+    assert.deepEqual(
+      files.map(({ path }) => path),
+      [],
+    );
+  });
+
   it("mention only commands that exist", () => {
     const known = new Set([...commandTable.map(({ name }) => name), "help"]);
     const unknown = ["README.md", "README.zh.md", "docs/hacking.md"].flatMap((path) =>
-      [...read(path).matchAll(/(?:npx|^\$?) ?storm-lab ([a-z][a-z-]*)/gm)].flatMap(([, name = ""]) =>
+      [...read(path).matchAll(/(?:`|^\$? ?)storm-lab ([a-z][a-z-]*)/gm)].flatMap(([, name = ""]) =>
         known.has(name) ? [] : [`${path}: ${name}`],
       ),
     );

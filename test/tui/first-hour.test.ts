@@ -54,13 +54,16 @@ describe("a newcomer", { skip: tuiSkipped }, () => {
       await left.waitFor(new RegExp(question));
       left.type(enter);
     }
+    await left.waitFor(/on your PATH\? \[Y\/n\]/);
+    left.type(enter);
     await left.waitFor(/1,131,840[\s\S]*storm-lab lab start 2[\s\S]*\n\$ *\n/);
     const began = left.text.length;
-    const alias = findCommand(left.text, /^ +(alias storm-lab=.*)$/gm);
-    left.type(`cd${enter}${alias}${enter}${findCommand(left.text, /^ +(storm-lab lab start 2)/gm)}${enter}`);
+    const setPath = findCommand(left.text, /^ +(export PATH=.*)$/gm);
+    left.type(`cd${enter}${setPath}${enter}${findCommand(left.text, /^ +(storm-lab lab start 2)/gm)}${enter}`);
     await left.waitFor(/step 1 of 9/);
     await using right = await openShell(home.directory.path, home.home);
-    right.type(`${findCommand(left.text, /^ +(cd .*lab-2-word-count)$/gm)}${enter}${alias}${enter}`);
+    // The shells of this test read no startup file by themselves.
+    right.type(`${findCommand(left.text, /^ +(cd .*lab-2-word-count)$/gm)}${enter}. ~/.bashrc${enter}`);
 
     const lab = { left, right, folder: join(home.directory.path, "lab-2-word-count") };
     await predict(lab, "2");
@@ -91,7 +94,7 @@ interface LabTerminals {
 
 async function openShell(cwd: string, home: string): Promise<TestTerminal> {
   const env = { STORM_LAB_HOME: home, HOME: cwd, PS1: prompt, STORM_LAB_LANG: "en", STORM_LAB_CLUSTER: "", CI: "" };
-  const terminal = new TestTerminal(["bash", "--norc", "--noprofile"], env, size, cwd);
+  const terminal = new TestTerminal(["bash", "--norc", "--noprofile"], { ...env, SHELL: "/bin/bash" }, size, cwd);
   await terminal.waitFor(/^\$ *$/m);
   return terminal;
 }

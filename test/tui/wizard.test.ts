@@ -178,17 +178,21 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
 });
 
 describe("npm start on a terminal", { skip: tuiSkipped }, () => {
-  it("starts a cluster and counts words when each answer is Enter; init then names the owner of its ports", async () => {
+  it("starts a cluster and counts words with the default answers, and respects a no to the PATH; init names the ports' owner", async () => {
     await using directory = await createTemporaryDirectory();
     const commandLine = [...getStormLabCommand(), "quickstart", "--ask"];
+    const env = { ...createEnv(directory), HOME: directory.path, SHELL: "/bin/bash", PATH: "/usr/bin:/bin" };
     try {
-      await using terminal = new TestTerminal(commandLine, createEnv(directory), { columns: 110, rows: 50 });
+      await using terminal = new TestTerminal(commandLine, env, { columns: 110, rows: 50 });
       for (const question of ["called", "How large", "How soon", "Which ports", "What else", "This is the plan"]) {
         await terminal.waitFor(new RegExp(question));
         terminal.type(enter);
       }
       await terminal.waitFor(/The cluster quickstart is up/);
-      await terminal.waitFor(/1,131,840[\s\S]*counted in [\s\S]*The cluster quickstart stays up/);
+      await terminal.waitFor(/1,131,840[\s\S]*counted in [\s\S]*on your PATH\? \[Y\/n\]/);
+      terminal.type(`n${enter}`);
+      await terminal.waitFor(/The cluster quickstart stays up[\s\S]*alias storm-lab=/);
+      assert.equal(existsSync(directory.join(".local")), false);
       assert.equal(await terminal.exit(), 0);
       const nimbus = /nimbus +127\.0\.0\.1:(\d+)/.exec(terminal.raw)?.[1];
       await assertTaken(directory, Number(nimbus) - nimbusInBlock, "the cluster quickstart");

@@ -63,7 +63,7 @@ describe("the playground", { skip: webSkipped }, () => {
   it("is prebuilt in docs, and gives the same runs as this version", async () => {
     const ready = pathToFileURL(join(repositoryRoot, "docs", "playground.html"));
     await using page = await browser.open(`${ready}#seed=3&faults=random&${end}`);
-    const hint = "write it again: npx storm-lab playground --to docs/playground.html";
+    const hint = "write it again: storm-lab playground --to docs/playground.html";
     assert.equal((await replay(await saveWithCli(page)))?.isSame, true, hint);
   });
 

@@ -66,18 +66,18 @@ export const codeErrorCodes: ErrorCodes = {
   },
   "SL-PROGRAM-ALONE": {
     meaning: "The code that calls StormSubmitter is not in a file, as with `node -e`, so workers cannot load it again.",
-    hint: "Write it into a file: `node driver.ts`, or `npx storm-lab submit driver.ts`.",
+    hint: "Write it into a file: `node driver.ts`, or `storm-lab submit driver.ts`.",
     zh: {
       meaning: "调用 StormSubmitter 的代码不在文件里（例如来自 node -e），worker 无法重新加载它。",
-      hint: "写到文件里：node driver.ts，或 npx storm-lab submit driver.ts。",
+      hint: "写到文件里：node driver.ts，或 storm-lab submit driver.ts。",
     },
   },
   "SL-PROGRAM-SUBMIT": {
     meaning: "A program that you started directly called `storm-lab submit`, which failed and printed the reason.",
-    hint: "Correct what the message names. To run without a cluster: `npx storm-lab local FILE`.",
+    hint: "Correct what the message names. To run without a cluster: `storm-lab local FILE`.",
     zh: {
       meaning: "直接运行的程序调用了 storm-lab submit，但提交失败，原因见它的输出。",
-      hint: "解决它指出的问题；没有集群时：npx storm-lab local FILE。",
+      hint: "解决它指出的问题；没有集群时：storm-lab local FILE。",
     },
   },
   "SL-TOPOLOGY-FOREIGN": {

@@ -10,9 +10,10 @@ export function canPrompt({ globals, stdout }: CommandContext): boolean {
   return stdout.interactive && globals.output === "text";
 }
 
-/** Returns true only if the answer begins with y. An interrupted command gives false. */
-export async function confirm(context: CommandContext, question: string): Promise<boolean> {
-  return /^\s*y(es)?\s*$/i.test((await readAnswer(context, `${question} [y/N] `)) ?? "");
+/** Returns true if the answer is y or yes, and `usual` if nothing is typed. An interrupted command gives false. */
+export async function confirm(context: CommandContext, question: string, usual = false): Promise<boolean> {
+  const answer = (await readAnswer(context, `${question} ${usual ? "[Y/n]" : "[y/N]"} `))?.trim();
+  return answer === "" ? usual : /^y(es)?$/i.test(answer ?? "");
 }
 
 /** Returns `usual` if nothing is typed, and null if the command is interrupted. */

@@ -30,10 +30,11 @@ import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../s
 import { type Answers, findFreeName, newDraft, toClusterFileText } from "../../../tui/wizard/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
-import { buildAlias, getProgramFile } from "../../shell.ts";
+import { buildAlias, getProgramFile, isUserCommand } from "../../shell.ts";
 import { LiveTable } from "../local/live-table.ts";
 import { renderProgress } from "../local/report-text.ts";
 import { endRun } from "../local/screen.ts";
+import { offerUserCommand } from "../path-run.ts";
 import { printSubmitEvent } from "../submit-output.ts";
 import { getCommandTranslator, printText } from "../texts.ts";
 import { removeCluster } from "./down.ts";
@@ -77,7 +78,9 @@ export async function runQuickstart(
   } finally {
     if (isMade && !keeps) await removeIfUnused(context, provisionContext, name);
   }
-  if (keeps) printText(context, await nextCommands(context, provisionContext, name));
+  const mayOffer = input.options.ask && canRunWizard(context, input.options) && !isUserCommand();
+  const hasCommand = mayOffer && (await offerUserCommand(context));
+  if (keeps) printText(context, await nextCommands(context, provisionContext, name, hasCommand));
   return exitCodes.done;
 }
 
@@ -288,9 +291,10 @@ async function nextCommands(
   context: CommandContext,
   provisionContext: ProvisionContext,
   name: string,
+  hasCommand: boolean,
 ): Promise<string> {
   const t = getCommandTranslator(context);
-  const alias = buildAlias(getProgramFile());
+  const alias = hasCommand ? null : buildAlias(getProgramFile());
   const first = alias === null ? [] : ["", t("inEachTerminal"), `  ${alias}`];
   const commands = {
     dashboard: t("lookDashboard"),

@@ -1,9 +1,10 @@
 /** Runs a topology and shows it: as a live table on a terminal, else as plain lines. With JSON output it prints one object at the end. */
 import { escapeControls, isStormLabError, quoteShellArg } from "../../../platform/base/index.ts";
-import { isSingleFile, type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
+import { type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
 import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../storm/local/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { getShellCommand } from "../../shell.ts";
 import { captureOutput } from "../../user-code-output.ts";
 import type { CommandTranslator } from "../texts.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
@@ -161,7 +162,7 @@ function renderSummary(
 }
 
 function nextCommands({ file, args, workers }: LocalArgs, t: CommandTranslator): Array<readonly [string, string]> {
-  const program = isSingleFile() ? quoteShellArg(process.execPath) : "npx storm-lab";
+  const program = getShellCommand();
   const line = [file, ...args].map(quoteShellArg).join(" ");
   if (file.endsWith(".jar")) return [[t("onCluster"), `${program} up && ${program} submit ${line}`]];
   const again = `${program} local ${line}`;

@@ -30,7 +30,7 @@ function notInFileError(name: string): StormLabError {
     code: "SL-PROGRAM-ALONE",
     what: `"${name}" is not submitted: the program is not in a file`,
     why: "its code must be packed for the workers, which load it again",
-    hint: "write it into a file: node driver.ts, or npx storm-lab submit driver.ts",
+    hint: "write it into a file: node driver.ts, or storm-lab submit driver.ts",
     exitCode: exitCodes.usage,
   });
 }
@@ -41,7 +41,7 @@ function submitFailedError(name: string, file: string, code: number | null): Sto
     what: `"${name}" is not submitted`,
     why:
       code === null ? `a signal ended storm-lab submit ${file}` : `storm-lab submit ${file} failed; its error is above`,
-    hint: `correct what the message names; to run without a cluster: npx storm-lab local ${quoteShellArg(file)}`,
+    hint: `correct what the message names; to run without a cluster: storm-lab local ${quoteShellArg(file)}`,
     exitCode: exitCodes.refused,
   });
 }

@@ -1,0 +1,153 @@
+/**
+ * Puts the command `storm-lab` on a user's PATH, and takes it away again. It needs no root: the command is a script in `~/.local/bin` or
+ * `~/bin`. If neither folder is on the PATH, one line in the shell's startup file adds the first.
+ */
+import { delimiter, dirname, join, resolve } from "node:path";
+import { exitCodes, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
+import type { FileSystem } from "../../src/runtime/index.ts";
+
+/** The user's environment variables. HOME, PATH, SHELL, ZDOTDIR and XDG_CONFIG_HOME are read. */
+export type ShellEnvironment = Readonly<Record<string, string | undefined>> & { readonly HOME: string };
+
+/** What `addUserCommand` will write. */
+export interface UserCommandPlan {
+  /** The script `storm-lab`. */
+  readonly file: string;
+  /** The line that puts the script's folder on the PATH, and the file that gets it. Null: the folder is on the PATH already. */
+  readonly startup: { readonly file: string; readonly line: string } | null;
+}
+
+/** The script's second line begins so. A file without it belongs to somebody else. */
+const scriptMark = "# storm-lab path remove deletes this file.";
+const lineMark = " # storm-lab path remove deletes this line";
+const scriptMode = 0o755;
+
+/** Changes nothing. Throws SL-PATH-TAKEN if the script's name belongs to a file that storm-lab has not written. */
+export async function planUserCommand(
+  fs: FileSystem,
+  environment: ShellEnvironment,
+  platform: string,
+): Promise<UserCommandPlan> {
+  const onPath = (environment.PATH ?? "").split(delimiter).flatMap((folder) => (folder === "" ? [] : resolve(folder)));
+  const [usual, other] = listScripts(environment);
+  const reachable = [usual, other].find((script) => onPath.includes(dirname(script)));
+  const file = reachable ?? usual;
+  if ((await exists(fs, file)) && !(await isOwnScript(fs, file))) throw takenError(file);
+  return { file, startup: reachable === undefined ? await planStartup(fs, environment, platform) : null };
+}
+
+/**
+ * Writes the script, which starts `command`: Node and storm-lab's launcher, or the executable. A second call replaces the script, and adds
+ * no second line.
+ */
+export async function addUserCommand(fs: FileSystem, plan: UserCommandPlan, command: readonly string[]): Promise<void> {
+  const { file, startup } = plan;
+  await fs.makeDirectory(dirname(file));
+  await writeAtomically(fs, file, Buffer.from(formatScript(command)), scriptMode);
+  if (startup === null) return;
+  const before = await readBytesAsText(fs, startup.file);
+  if (before.split("\n").includes(startup.line + lineMark)) return;
+  await fs.makeDirectory(dirname(startup.file));
+  const handle = await fs.open(startup.file, "append");
+  const separator = before === "" || before.endsWith("\n") ? "" : "\n";
+  await handle
+    .write(Buffer.from(`${separator}${startup.line}${lineMark}\n`), before.length)
+    .finally(() => handle.close());
+}
+
+/** Removes what `addUserCommand` has written, also for another shell. Returns the files that were changed or removed. */
+export async function removeUserCommand(fs: FileSystem, environment: ShellEnvironment): Promise<string[]> {
+  const changed: string[] = [];
+  for (const file of listScripts(environment)) {
+    if (!(await isOwnScript(fs, file))) continue;
+    await fs.remove(file);
+    changed.push(file);
+  }
+  for (const file of Object.values(listStartupFiles(environment))) {
+    const before = await readBytesAsText(fs, file);
+    const lines = before.split(/(?<=\n)/);
+    const rest = lines.filter((line) => !line.trimEnd().endsWith(lineMark)).join("");
+    if (rest === before) continue;
+    // The file may be a link into a repository of settings. That link stays.
+    const [target, folder] = [await fs.realPath(file), await fs.realPath(dirname(file))];
+    if (rest === "" && dirname(target ?? file) === folder) await fs.remove(file);
+    else await writeAtomically(fs, target ?? file, Buffer.from(rest, "latin1"), (await fs.stat(target ?? file))?.mode);
+    changed.push(file);
+  }
+  return changed;
+}
+
+function listScripts({ HOME: home }: ShellEnvironment): [usual: string, other: string] {
+  return [join(home, ".local", "bin", "storm-lab"), join(home, "bin", "storm-lab")];
+}
+
+function listStartupFiles({ HOME: home, ZDOTDIR, XDG_CONFIG_HOME }: ShellEnvironment) {
+  return {
+    bash: join(home, ".bashrc"),
+    bashLogin: join(home, ".bash_profile"),
+    zsh: join(ZDOTDIR || home, ".zshrc"),
+    fish: join(XDG_CONFIG_HOME || join(home, ".config"), "fish", "conf.d", "storm-lab.fish"),
+    other: join(home, ".profile"),
+  };
+}
+
+async function planStartup(fs: FileSystem, environment: ShellEnvironment, platform: string) {
+  const files = listStartupFiles(environment);
+  const shell = environment.SHELL?.split("/").at(-1);
+  if (shell === "fish") return { file: files.fish, line: "set -gx PATH $HOME/.local/bin $PATH" };
+  const line = 'export PATH="$HOME/.local/bin:$PATH"';
+  if (shell === "zsh") return { file: files.zsh, line };
+  if (shell === "bash" && platform !== "darwin") return { file: files.bash, line };
+  // A terminal of macOS starts a login shell. Bash then reads .profile only if there is no .bash_profile.
+  return { file: shell === "bash" && (await exists(fs, files.bashLogin)) ? files.bashLogin : files.other, line };
+}
+
+function formatScript(command: readonly string[]): string {
+  const quoted = command.map(quoteShellArg);
+  return `#!/bin/sh
+${scriptMark}
+for file in ${quoted.join(" ")}; do
+  [ -e "$file" ] && continue
+  printf '%s\\n' "storm-lab was moved or removed: $file is missing. In its new folder, type: bin/storm-lab.mjs path add" \\
+    "storm-lab 已被移动或删除：找不到 $file。请在它的新文件夹里输入：bin/storm-lab.mjs path add" >&2
+  exit 127
+done
+exec ${quoted.join(" ")} "$@"
+`;
+}
+
+async function exists(fs: FileSystem, path: string): Promise<boolean> {
+  return (await fs.stat(path)) !== null;
+}
+
+async function isOwnScript(fs: FileSystem, file: string): Promise<boolean> {
+  const stat = await fs.stat(file);
+  // The executable has this name too, and more than 100 MB.
+  if (stat?.kind !== "file" || stat.size > 65_536) return false;
+  return (await readBytesAsText(fs, file)).split("\n")[1] === scriptMark;
+}
+
+/** Each byte becomes one character, so that a file in GBK is written back as it was. A missing file is empty. */
+async function readBytesAsText(fs: FileSystem, file: string): Promise<string> {
+  return (await exists(fs, file)) ? Buffer.from(await fs.readFile(file)).toString("latin1") : "";
+}
+
+async function writeAtomically(fs: FileSystem, file: string, bytes: Uint8Array, mode?: number): Promise<void> {
+  const temporary = `${file}.storm-lab-new`;
+  try {
+    await fs.writeFile(temporary, bytes, mode);
+    await fs.rename(temporary, file);
+  } finally {
+    await fs.remove(temporary);
+  }
+}
+
+function takenError(file: string): StormLabError {
+  return new StormLabError({
+    code: "SL-PATH-TAKEN",
+    what: { en: `${file} exists already`, zh: `${file} 已经存在` },
+    why: { en: "storm-lab replaces only a file that it has written itself", zh: "storm-lab 只替换它自己写的文件" },
+    hint: `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)} && storm-lab path add`,
+    exitCode: exitCodes.conflict,
+  });
+}

@@ -1,0 +1,103 @@
+/** Asks and prints for `storm-lab path`, and for the same offer at the end of `npm start`. */
+import { homedir } from "node:os";
+import {
+  addUserCommand,
+  planUserCommand,
+  removeUserCommand,
+  type ShellEnvironment,
+  type UserCommandPlan,
+} from "../../../provision/index.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
+import { FsError, getSelfCommand, realFileSystem } from "../../runtime/index.ts";
+import type { CommandContext } from "../command.ts";
+import { canPrompt, confirm, needsYesError, notConfirmedError } from "./cluster/confirm.ts";
+import { printResult, printText, warn } from "./texts.ts";
+
+const messages = {
+  writesScript: {
+    en: "storm-lab can be a command in every folder. That needs the script {file}.",
+    zh: "storm-lab 可以在每个文件夹里使用。为此需要写入脚本 {file}。",
+  },
+  writesLine: { en: "It also needs one more line in {file}.", zh: "还需要在 {file} 里加一行。" },
+  ask: { en: "Put storm-lab on your PATH?", zh: "把 storm-lab 加入 PATH 吗？" },
+  added: {
+    en: "storm-lab is on your PATH: {file}. To undo this, type: storm-lab path remove",
+    zh: "storm-lab 已加入 PATH：{file}。要撤销，请输入：storm-lab path remove",
+  },
+  thisTerminal: {
+    en: "New terminals know the command. In this one, type first:",
+    zh: "新打开的终端可以直接使用。在这个终端里，请先输入：",
+  },
+  removed: { en: "✓ removed storm-lab from {file}", zh: "✓ 已从 {file} 移除 storm-lab" },
+  nothingAdded: { en: "storm-lab has added nothing to your PATH.", zh: "storm-lab 没有向你的 PATH 添加过任何东西。" },
+} as const satisfies Catalogue<string>;
+
+export async function runAdd(context: CommandContext, yes: boolean): Promise<void> {
+  const plan = await withPathErrors(() => planUserCommand(realFileSystem, readEnvironment(), process.platform));
+  if (plan.startup !== null && !yes) {
+    const { file } = plan.startup;
+    if (!canPrompt(context)) throw needsYesError([{ en: `add a line to ${file}`, zh: `在 ${file} 里加一行` }]);
+    if (!(await askToAdd(context, plan))) throw notConfirmedError();
+  }
+  await add(context, plan);
+}
+
+export async function runRemove(context: CommandContext): Promise<void> {
+  const t = createTranslator(messages, context.globals.language);
+  const files = await withPathErrors(() => removeUserCommand(realFileSystem, readEnvironment()));
+  const lines = files.length === 0 ? [t("nothingAdded")] : files.map((file) => t("removed", { file }));
+  printResult(context, { files }, `${lines.join("\n")}\n`);
+}
+
+/** Returns true if the command was added. A failure is only a warning, since an alias works too. */
+export async function offerUserCommand(context: CommandContext): Promise<boolean> {
+  try {
+    const plan = await withPathErrors(() => planUserCommand(realFileSystem, readEnvironment(), process.platform));
+    printText(context, "\n");
+    if (!(await askToAdd(context, plan))) return false;
+    await add(context, plan);
+    return true;
+  } catch (error) {
+    warn(context, getErrorMessage(error));
+    return false;
+  }
+}
+
+function askToAdd(context: CommandContext, { file, startup }: UserCommandPlan): Promise<boolean> {
+  const t = createTranslator(messages, context.globals.language);
+  const lines = [t("writesScript", { file }), ...(startup === null ? [] : [t("writesLine", { file: startup.file })])];
+  printText(context, `${lines.join("\n")}\n`);
+  return confirm(context, t("ask"), true);
+}
+
+async function add(context: CommandContext, plan: UserCommandPlan): Promise<void> {
+  const t = createTranslator(messages, context.globals.language);
+  const { file, startup } = plan;
+  await withPathErrors(() => addUserCommand(realFileSystem, plan, getSelfCommand()));
+  const lines = [t("added", { file }), ...(startup === null ? [] : [t("thisTerminal"), `  ${startup.line}`])];
+  printResult(context, { file, startupFile: startup?.file ?? null }, `${lines.join("\n")}\n`);
+}
+
+function readEnvironment(): ShellEnvironment {
+  return { ...process.env, HOME: homedir() };
+}
+
+async function withPathErrors<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof FsError)) throw error;
+    throw new StormLabError({
+      code: "SL-PATH-FILE",
+      what: { en: `${error.path} cannot be changed (${error.code})`, zh: `无法修改 ${error.path}（${error.code}）` },
+      why: { en: "it is not yours, it is read-only, or the disk is full", zh: "它不属于你、是只读的，或者磁盘满了" },
+      hint: {
+        en: "check the file and its folder, then run the command again",
+        zh: "检查这个文件和它的文件夹，然后再运行一次",
+      },
+      exitCode: exitCodes.preflight,
+      cause: error,
+    });
+  }
+}
