@@ -34,7 +34,7 @@ const messages = {
 } as const satisfies Catalogue<string>;
 
 export async function runAdd(context: CommandContext, yes: boolean): Promise<void> {
-  const plan = await withPathErrors(() => planUserCommand(realFileSystem, readEnvironment(), process.platform));
+  const plan = await makePlan();
   if (plan.startup !== null && !yes) {
     const { file } = plan.startup;
     if (!canPrompt(context)) throw needsYesError([{ en: `add a line to ${file}`, zh: `在 ${file} 里加一行` }]);
@@ -53,7 +53,7 @@ export async function runRemove(context: CommandContext): Promise<void> {
 /** Returns true if the command was added. A failure is only a warning, since an alias works too. */
 export async function offerUserCommand(context: CommandContext): Promise<boolean> {
   try {
-    const plan = await withPathErrors(() => planUserCommand(realFileSystem, readEnvironment(), process.platform));
+    const plan = await makePlan();
     printText(context, "\n");
     if (!(await askToAdd(context, plan))) return false;
     await add(context, plan);
@@ -62,6 +62,10 @@ export async function offerUserCommand(context: CommandContext): Promise<boolean
     warn(context, getErrorMessage(error));
     return false;
   }
+}
+
+function makePlan(): Promise<UserCommandPlan> {
+  return withPathErrors(() => planUserCommand(realFileSystem, readEnvironment(), process.platform));
 }
 
 function askToAdd(context: CommandContext, { file, startup }: UserCommandPlan): Promise<boolean> {
