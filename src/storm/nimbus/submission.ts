@@ -55,7 +55,7 @@ export interface SubmitRequest {
 
 /** How often nimbus checks who has copied the code. */
 const replicationPollMs = 250;
-/** A nimbus whose session has expired needs a new session to lead again. That takes less than a second if ZooKeeper serves. */
+/** A nimbus whose session has expired needs a new session to lead again. A submit waits this long for that. */
 const newTermTimeoutMs = 10_000;
 
 /** The term has ended before the topology was created, so the submit may be repeated. */
