@@ -94,6 +94,9 @@ for (const file of entriesLast) {
 const inside = listPackageFolders({ ...result.metafile.inputs, ...page.metafile.inputs });
 replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
 written.add("LICENSES");
+// `bundle export` leaves out the chunks that this list does not name.
+replace(join(dist, ".chunks"), Buffer.from([...written].filter((name) => name.startsWith("chunk-")).join("\n")));
+written.add(".chunks");
 for (const name of readdirSync(dist)) {
   const path = join(dist, name);
   // Another build may rename or remove its files meanwhile.

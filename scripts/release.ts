@@ -1,6 +1,7 @@
 /**
  * `npm run release` builds everything that a release consists of into `release/VERSION`, and checks each file as a user would use it. It
- * publishes nothing. It needs Linux, tar, and the package registry for the Node of other systems.
+ * builds in a fresh clone, so that no old chunk and no file that git ignores gets in. It publishes nothing. It needs Linux, git, tar, and
+ * the package registry for the Node of other systems.
  */
 import {
   copyFileSync,
@@ -38,7 +39,11 @@ const built: string[] = [];
 rmSync(unfinished, { recursive: true, force: true });
 mkdirSync(unfinished, { recursive: true });
 try {
-  await buildAll();
+  await withFolder(async (clone) => {
+    runTool("git", ["clone", "--quiet", root, clone], root);
+    runTool("npm", ["run", "--silent", "build"], clone);
+    await buildAll(clone);
+  });
   const files = built.map((name) => [name, readFileSync(join(unfinished, name))] as const);
   writeFileSync(join(unfinished, "SHA256SUMS"), formatChecksums(files));
   runTool("sha256sum", ["--check", "--strict", "SHA256SUMS"], unfinished);
@@ -48,10 +53,10 @@ try {
   rmSync(unfinished, { recursive: true, force: true });
 }
 
-async function buildAll(): Promise<void> {
-  const runNode = (...args: string[]) => runTool(process.execPath, args, root);
+async function buildAll(clone: string): Promise<void> {
+  const runNode = (...args: string[]) => runTool(process.execPath, args, clone);
   await addFile(`storm-lab-${version}.tgz`, (file, folder) => {
-    runTool("npm", ["pack", "--silent", "--pack-destination", unfinished], root);
+    runTool("npm", ["pack", "--silent", "--pack-destination", unfinished], clone);
     return checkTarball(file, folder, version);
   });
   for (const arch of architectures) {
@@ -67,7 +72,7 @@ async function buildAll(): Promise<void> {
     });
   }
   await addFile(`storm-lab-${version}-playground.html`, (file) => {
-    copyFileSync(join(root, "dist", "playground.html"), file);
+    copyFileSync(join(clone, "dist", "playground.html"), file);
     return checkPlayground(file);
   });
 }

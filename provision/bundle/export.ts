@@ -1,12 +1,12 @@
 /** Writes the program, as it is installed here, into one archive. */
 import { createHash } from "node:crypto";
-import { dirname, join, relative } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
 import { encodeTarEntry, type TarFile, tarEnd } from "../../src/platform/base/tar.ts";
-import { type FileSystem, listFiles } from "../../src/runtime/index.ts";
+import { type FileSystem, listFiles, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ProvisionContext } from "../index.ts";
 import { listMavenFiles } from "./bundled-maven.ts";
 import { type FetchedNode, fetchNode, findNodePackage } from "./bundled-node.ts";
@@ -144,6 +144,7 @@ async function listBundleFiles(
   const found = new Map<string, string>();
   for (const part of parts) await addFiles(fs, found, join(root, part), part);
   for (const path of needed) if (!found.has(path)) throw bundleIncompleteError(path);
+  await removeOldChunks(fs, found, root);
   const packages = new Map<string, string>();
   await addPackages(fs, packages, root, root);
   if (node !== null) {
@@ -152,6 +153,15 @@ async function listBundleFiles(
   }
   for (const [path, folder] of packages) await addFiles(fs, found, folder, path);
   return found;
+}
+
+/** A checkout keeps the chunks of earlier builds for a day. `dist/.chunks` names those of the last build. */
+async function removeOldChunks(fs: FileSystem, found: Map<string, string>, root: string): Promise<void> {
+  const list = "dist/.chunks";
+  if (!found.has(list)) throw bundleIncompleteError(list);
+  const current = new Set((await readTextIfExists(fs, join(root, list)))?.split("\n"));
+  for (const path of found.keys())
+    if (path.startsWith("dist/chunk-") && !current.has(basename(path))) found.delete(path);
 }
 
 /** A package's own `node_modules` holds other packages, which are added by themselves. */

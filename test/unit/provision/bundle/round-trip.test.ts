@@ -12,11 +12,18 @@ const installed: Readonly<Record<string, string>> = {
   "package.json": JSON.stringify({ dependencies: { a: "1" }, optionalDependencies: { absent: "1" } }),
   "bin/storm-lab.mjs": "launcher",
   "dist/cli.js": "program",
+  "dist/chunk-NEW.js": "a chunk of the last build",
+  "dist/.chunks": "chunk-NEW.js",
   "labs/projects/java/pom.xml": "<project/>",
   "node_modules/a/package.json": JSON.stringify({ dependencies: { b: "1" } }),
   "node_modules/a/node_modules/b/package.json": "{}",
 };
-const notBundled = ["test/a.test.ts", "node_modules/unused/package.json", "node_modules/a/node_modules/c/package.json"];
+const notBundled = [
+  "test/a.test.ts",
+  "dist/chunk-OLD.js",
+  "node_modules/unused/package.json",
+  "node_modules/a/node_modules/c/package.json",
+];
 
 async function setUp(missing: string | null = null) {
   const directory = await createTemporaryDirectory();
