@@ -27,6 +27,8 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
       warn(context, translate("ignoredInTopology", { key: event.key, name: event.name }));
       break;
     case "uploadProgress":
+    case "killed":
+    case "waitingForName":
     case "submitted":
       printSubmitEvent(context, cluster, event);
       break;

@@ -52,6 +52,7 @@ export async function runSubmitJar(
       overrides: options.conf,
       stormHome: options.stormHome ?? process.env.STORM_HOME,
       jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+      replace: options.replace ? () => true : undefined,
       wait: options.wait,
       // With JSON, standard output is only for the list of submitted topologies.
       inheritStdout: context.globals.output === "text",

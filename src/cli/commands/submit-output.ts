@@ -22,6 +22,9 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "featureLimited":
       warn(context, translate("lessThere", { feature: event.feature[language], reason: event.reason[language] }));
       break;
+    case "killed":
+      printText(context, `${translate("killedOld", { name: escapeControls(event.name) })}\n`);
+      break;
     case "waitingForName":
       context.stderr.write(`${context.formatHint(translate("awaitsEnd", { name: quoteShellArg(event.name) }))}\n`);
       break;

@@ -33,6 +33,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       workingDirectory: process.cwd(),
       name: options.name,
       conf: parseOverrides(options.conf),
+      replace: options.replace ? () => true : undefined,
       inactive: options.inactive,
       wait: options.wait,
       dryRun,

@@ -14,6 +14,10 @@ export const submitCommand = defineCommand({
       { en: "once more under another name", zh: "换个名字再提交一次" },
     ],
     [
+      "submit labs/02-word-count/solution/topology.ts --replace",
+      { en: "in place of the one that runs", zh: "替换正在运行的那个" },
+    ],
+    [
       "submit labs/02-word-count/starter/driver.ts cluster",
       { en: "a program that calls StormSubmitter", zh: "一个调用 StormSubmitter 的程序" },
     ],
@@ -58,6 +62,13 @@ export const submitCommand = defineCommand({
   options: [
     ...clientOptions,
     { flags: "--name <name>", summary: { en: "submit it under another name", zh: "用另一个名字提交" } },
+    {
+      flags: "--replace",
+      summary: {
+        en: "kill a running topology of the same name, without a wait for its pending tuples",
+        zh: "终止正在运行的同名 topology，不等待它在途的 tuple",
+      },
+    },
     {
       flags: "--inactive",
       summary: { en: "its spouts wait until storm-lab activate", zh: "spout 先不工作，直到 storm-lab activate" },

@@ -161,6 +161,7 @@ const texts = {
     en: "{short} is behind the file, so the program gets it. Write {long} for storm-lab's own option",
     zh: "{short} 写在文件后面，所以传给了程序；如果指的是 storm-lab 的选项，请写成 {long}",
   },
+  killedOld: { en: "Killed the old {name}.", zh: "已终止旧的 {name}。" },
   awaitsEnd: {
     en: "waiting until the old {name} has ended; storm-lab kill {name} -w 0   ends it at once",
     zh: "正在等待旧的 {name} 结束；storm-lab kill {name} -w 0   让它立即结束",

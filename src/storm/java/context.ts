@@ -37,4 +37,4 @@ export type JavaEvent =
   | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly line: string }
   /** A submitted topology sets a key that has no effect on storm-lab's own engine. */
   | { readonly type: "keyIgnored"; readonly key: string; readonly name: string }
-  | Extract<SubmitEvent, { readonly type: "uploadProgress" | "submitted" }>;
+  | Extract<SubmitEvent, { readonly type: "uploadProgress" | "killed" | "waitingForName" | "submitted" }>;

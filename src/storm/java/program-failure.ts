@@ -95,7 +95,10 @@ function adviseKill(name: string): Advice {
   const kill = `storm-lab kill ${quoteShellArg(name)} -w 0`;
   return {
     why: { en: `a topology named ${name} runs on this cluster`, zh: `这个集群上已有名为 ${name} 的 topology` },
-    hint: { en: `${kill}   ends it; then submit again`, zh: `${kill}   会终止它；然后再提交` },
+    hint: {
+      en: `${kill}   ends it; or add --replace to the same command`,
+      zh: `${kill}   会终止它；也可以在同一条命令后加上 --replace`,
+    },
   };
 }
 

@@ -8,7 +8,11 @@ import type { SubmitContext } from "./context.ts";
 const assignmentTimeoutMs = 30_000;
 /** The maximum time once nimbus has given a reason why there is no slot, since the reason will not change soon. */
 const refusedWithinMs = 3000;
-const assignmentPollMs = 200;
+
+/** Returns the pause before nimbus is asked again. It usually needs only milliseconds, so the first pauses are short. */
+export function computePollMs(waitedMs: number): number {
+  return Math.min(200, 10 + waitedMs / 4);
+}
 
 /**
  * Waits until the executors have slots, and returns nimbus' description of the topology. If the time runs out, it returns the last
@@ -22,8 +26,8 @@ export async function waitForAssignment(
   for (;;) {
     const info = await client.calls.getTopologyInfoByName({ name });
     const timeoutMs = (info.sched_status ?? "") === "" ? assignmentTimeoutMs : refusedWithinMs;
-    const late = runtime.clock.monotonicMs() - startMs >= timeoutMs;
-    if (info.executors.length > 0 || late || signal.aborted) return info;
-    await pause(runtime.timers, assignmentPollMs);
+    const waitedMs = runtime.clock.monotonicMs() - startMs;
+    if (info.executors.length > 0 || waitedMs >= timeoutMs || signal.aborted) return info;
+    await pause(runtime.timers, computePollMs(waitedMs));
   }
 }

@@ -6,12 +6,12 @@ import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";
 
-export interface SubmitContext {
+export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;
   readonly client: NimbusClient;
   /** Ends the waits for a free name and for slots. */
   readonly signal: AbortSignal;
-  readonly onEvent: (event: SubmitEvent) => void;
+  readonly onEvent: (event: Event) => void;
 }
 
 export interface SubmittedTopology {
@@ -30,11 +30,16 @@ export interface DryRun {
   readonly codeBytes: number;
 }
 
+/** What is reported while a name becomes free. */
+export type NameEvent = Extract<SubmitEvent, { readonly type: "killed" | "waitingForName" }>;
+
 export type SubmitEvent =
   /** The topology is valid, but probably not what its author meant. */
   | { readonly type: "warning"; readonly text: string }
   /** The code uses a feature that does less on Apache Storm. */
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
+  /** The topology that had the name is killed, since the new one replaces it. */
+  | { readonly type: "killed"; readonly name: string }
   /** A killed topology still holds the name. */
   | { readonly type: "waitingForName"; readonly name: string }
   | { readonly type: "uploadProgress"; readonly sentBytes: number; readonly totalBytes: number }

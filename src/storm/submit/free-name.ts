@@ -1,17 +1,17 @@
 /** Checks whether a topology's name is free. A killed topology still holds its name for a moment. */
 import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
 import { pause } from "../../runtime/index.ts";
-import type { SubmitContext } from "./context.ts";
+import { computePollMs } from "./assignment.ts";
+import type { NameEvent, SubmitContext } from "./context.ts";
 
 /** A killed topology may still process its tuples, for `topology.message.timeout.secs` by default. nimbus then needs some seconds more. */
 const goneWithinMs = 60_000;
 /** After this long, the user is told what the command waits for. */
 const silentMs = 1000;
-const pollMs = 200;
 
 /** Throws SL-TOPOLOGY-NAME-TAKEN. */
 export async function requireFreeName(
-  { runtime, client: { calls }, signal, onEvent }: SubmitContext,
+  { runtime, client: { calls }, signal, onEvent }: SubmitContext<NameEvent>,
   name: string,
 ): Promise<void> {
   const startMs = runtime.clock.monotonicMs();
@@ -26,7 +26,7 @@ export async function requireFreeName(
       onEvent({ type: "waitingForName", name });
       isReported = true;
     }
-    await pause(runtime.timers, pollMs);
+    await pause(runtime.timers, computePollMs(waitedMs));
   }
 }
 
@@ -42,10 +42,8 @@ function nameTakenError(name: string): StormLabError {
       zh: "两个 topology 不能同名；旧的可能还在运行",
     },
     hint: {
-      en:
-        `add --name ${quoteShellArg(`${name}-2`)} to the same command, or end the old one first: ` +
-        `storm-lab kill ${quoteShellArg(name)} -w 0`,
-      zh: `在同一条命令后加上 --name ${quoteShellArg(`${name}-2`)}，或先终止旧的：storm-lab kill ${quoteShellArg(name)} -w 0`,
+      en: `add --replace to the same command, which kills the old one; or add --name ${quoteShellArg(`${name}-2`)} to run both`,
+      zh: `在同一条命令后加上 --replace，它会终止旧的；或加上 --name ${quoteShellArg(`${name}-2`)}，让两个同时运行`,
     },
     exitCode: exitCodes.conflict,
   });

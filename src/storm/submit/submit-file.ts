@@ -24,6 +24,7 @@ import {
 import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
 import { requireFreeName } from "./free-name.ts";
+import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
 
 export interface SubmitFileOptions extends SubmissionArguments {
   /** Default: the name that the file gives. */
@@ -32,6 +33,8 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly conf?: Conf;
   /** True: the spouts wait until the topology is activated. Default: false. */
   readonly inactive?: boolean;
+  /** Decides whether a running topology of the same name is killed. Default: its name is refused. */
+  readonly replace?: ReplaceFilter | undefined;
   /** False: does not wait until the topology has slots. Default: true. */
   readonly wait?: boolean;
   /** True: checks each topology and reports it, without a call to nimbus. Default: false. */
@@ -114,7 +117,8 @@ async function submitTopology(
   }
   const isApache = (await detectEngine(client.calls)) === "apache-storm";
   if (isApache) checkForApacheStorm(description);
-  await requireFreeName(context, name);
+  const replaces = await canReplace(client, name, options.replace);
+  if (!replaces) await requireFreeName(context, name);
   const { executable } = options;
   const sent = isApache
     ? await (await import("./apache.ts")).prepareForApacheStorm(context, { description, packed, conf, executable })
@@ -122,6 +126,7 @@ async function submitTopology(
   const location = await uploadFile(client, archive, (sentBytes, totalBytes) =>
     onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
   );
+  if (replaces) await killForReplacement(context, name);
   await client.calls.submitTopologyWithOpts({
     name,
     uploadedJarLocation: location,

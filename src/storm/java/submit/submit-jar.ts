@@ -18,25 +18,20 @@ import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassErro
 import { launcherClass, writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 import { ErrorOutput, programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
-import { type ClusterAccess, openNimbusProxy } from "./nimbus-proxy.ts";
+import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 
-export interface SubmitJarContext extends JavaContext, ClusterAccess {
-  readonly client: NimbusClient;
-  /** Ends the program with SIGTERM, and the wait for slots. */
-  readonly signal: AbortSignal;
+export interface SubmitJarContext extends ProxyContext {
   /** Where the cluster lives. Null: `up` has not made it. */
   readonly site: Pick<Site, "javaSource" | "sharesDownloads" | "software"> | null;
 }
 
-export interface SubmitJarOptions extends JarOptions {
+export interface SubmitJarOptions extends JarOptions, ProxyOptions {
   /** Further jars for the program and the workers, as absolute paths. Default: none. */
   readonly jars?: readonly string[];
   /** Maven artifacts for the program and the workers. Default: none. */
   readonly artifacts?: readonly Artifact[];
   /** Further repositories for `artifacts`. Default: none. */
   readonly repositories?: readonly ArtifactRepository[];
-  /** `KEY=VALUE`, as Storm's `-c` has them; each overrides storm.yaml. Default: none. */
-  readonly overrides?: readonly string[];
   /** False: does not wait until the topologies have slots. Default: true. */
   readonly wait?: boolean;
   /** True: the program shares this process's standard output, and only its errors come as events. Default: false. */
@@ -84,11 +79,11 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const run = `run-${runtime.random.uint32()}`;
   const logging = `-Dlog4j.configurationFile=${await writeSubmitterLogging(runtime, labHome)}`;
   // The proxy writes into `labHome`, which the line above has made.
-  await using proxy = await openNimbusProxy(client, context, labHome);
+  await using proxy = await openNimbusProxy(context, options);
   const { args } = buildJarProcess({
     ...{ home: storm.home, library: "lib-worker", jar, jars, artifacts, config: proxy.config },
     ...{ launcher: await writeLauncher(runtime, labHome), mainClass: launcherClass, args: argv },
-    overrides: [...(options.overrides ?? []), `${runKey}=${run}`],
+    overrides: [...proxy.overrides, `${runKey}=${run}`],
     flags: [quickStart, logging, ...(options.jvmOptions ?? [])],
   });
   const { code, errors } = await runJava(context, java, args, options.inheritStdout === true ? "terminal" : "pipe");

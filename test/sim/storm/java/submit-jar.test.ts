@@ -29,6 +29,12 @@ async function setUp(java: Java, compiledFor?: number) {
         num_executors: 1,
         num_workers: 1,
       })),
+    isTopologyNameAllowed: ({ name }) => !topologies.has(name),
+    killTopologyWithOpts: ({ name, options }) => void (options?.wait_secs === 0 && topologies.delete(name)),
+    submitTopology: ({ name, jsonConf }) => {
+      assert.ok(!topologies.has(name));
+      topologies.set(name, JSON.parse(jsonConf) as object);
+    },
     getTopologyConf: ({ id }) => JSON.stringify(topologies.get(id)),
     getTopologyInfoByName: ({ name }) => ({ ...describeTopology(name), executors: [], errors: new Map() }),
   };
@@ -111,6 +117,25 @@ describe("submitJar", () => {
     world.at(world.nowMs + 5000, () => controller.abort());
     assert.deepEqual(await submit(), { status: "interrupted" });
     assert.equal(world.processes.filter(({ name }) => name === "-cp").length, 0);
+  });
+
+  it("kills a topology that it replaces only when the program submits, and never one that the filter refuses", async () => {
+    const seen: unknown[] = [];
+    const { submit, topologies, events } = await setUp(async (own, args) => {
+      const yaml = (await readTextIfExists(own.fs, readProperty(args, "storm.conf.file"))) ?? "";
+      const proxy = { "nimbus.seeds": ["127.0.0.1"], "nimbus.thrift.port": Number(/port: (\d+)/.exec(yaml)?.[1]) };
+      const { calls } = new NimbusClient({ runtime: own, conf: new StormConf({ ...proxy, ...readOverrides(args) }) });
+      for (const name of ["mine", "theirs"]) seen.push(await calls.isTopologyNameAllowed({ name }));
+      seen.push(topologies.get("mine"));
+      const topology = { spouts: new Map(), bolts: new Map(), state_spouts: new Map() };
+      await calls.submitTopology({ name: "mine", uploadedJarLocation: "a.jar", jsonConf: '{"run":2}', topology });
+      return 0;
+    });
+    topologies.set("mine", { run: 1 }).set("theirs", {});
+    await submit({ replace: (conf) => conf.run === 1, overrides: ['nimbus.seeds=["nimbus"]'] });
+    assert.deepEqual(seen, [true, false, { run: 1 }]);
+    assert.deepEqual(Object.fromEntries(topologies), { mine: { run: 2 }, theirs: {} });
+    assert.deepEqual(events, [{ type: "killed", name: "mine" }]);
   });
 
   it("gives the program a proxy to a nimbus behind a jump host, and removes its storm.yaml after a failure", async () => {
