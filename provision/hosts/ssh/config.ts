@@ -42,7 +42,7 @@ export function readSshConfig(text: string, host: string, included: IncludedText
     let applies = true;
     for (const { key, args } of parseSettings(lines)) {
       if (key === "host") applies = matchesPatterns(host, args);
-      else if (key === "match") applies = matchApplies(args, host);
+      else if (key === "match") applies = matchApplies(args, host, values.get("hostname")?.[0]?.replaceAll("%h", host));
       else if (!applies) continue;
       else if (key === "include" && depth < includesDeep) {
         for (const pattern of args) for (const inner of included.get(pattern) ?? []) readLines(inner, depth + 1);
@@ -82,12 +82,16 @@ function parseSettings(text: string): { key: string; args: string[] }[] {
   });
 }
 
-/** Only ssh itself can check other criteria, so their settings are ignored. */
-function matchApplies([criterion = "", patterns = "", ...more]: readonly string[], host: string): boolean {
-  if (criterion.toLowerCase() === "all") return true;
-  return ["host", "originalhost"].includes(criterion.toLowerCase()) && more.length === 0
-    ? matchesPatterns(host, patterns.split(","))
-    : false;
+/** `hostName`: what an earlier `HostName` has made of `host`. Only ssh itself can check other criteria, so their settings are ignored. */
+function matchApplies(
+  [keyword = "", patterns = "", ...more]: readonly string[],
+  host: string,
+  hostName = host,
+): boolean {
+  const criterion = keyword.toLowerCase();
+  if (criterion === "all") return true;
+  const name = criterion === "host" ? hostName : criterion === "originalhost" ? host : null;
+  return name !== null && more.length === 0 && matchesPatterns(name, patterns.split(","));
 }
 
 function parsePort(argv: readonly string[] | undefined): { port?: number } {

@@ -15,6 +15,8 @@ const cases: Readonly<Record<string, string>> = {
   "? needs one character": "Host node?\n User wrong\nHost nod?\n User right\n",
   "! excludes a host": "Host * !node\n User wrong\n",
   "a comma does not divide the patterns of Host": "Host other,node\n User wrong\n",
+  "Match host sees the HostName": "HostName %h.lab\nMatch host node\n User wrong\nMatch host node.lab\n User right\n",
+  "Match originalhost does not see it": "HostName other\nMatch originalhost node\n User right\n",
   "a comma divides the patterns of Match": "Match host other,node\n User right\n",
   "# inside a value begins no comment": "User a#b # comment\n",
   "keys have any case, and values may follow = in quotes": 'uSER = "a b"\r\n',

@@ -15,7 +15,7 @@ Host node1 lab-* !lab-9
 Host node2
   HostName 10.0.0.2
   ProxyJump gate,student@inner:2200
-Match host node1,node2
+Match originalhost node1,node2
   IdentityFile ~/.ssh/second
 Match exec "true"
   User nobody
