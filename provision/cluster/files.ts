@@ -31,7 +31,7 @@ export function buildClusterFiles(
   return [
     { path: `${folder}/cluster.yaml`, text: clusterFile },
     ...(part === layout ? [] : [node]),
-    ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.seats),
+    ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers),
     ...part.nodes.flatMap((each) => buildStormFiles(layout, each)),
     ...(part === layout ? buildMonitoringFiles(layout, folder) : []),
     { path: clientYaml, text: buildClientStormYaml({ ...layout, clientYaml }), isPrivate: true },

@@ -135,7 +135,7 @@ export function layoutCluster(
       .slice(first - 1, first - 1 + count)
       .map((node, index) => createStormDaemon(folder, ports, node, role, index + 1, engine));
   const daemons = [
-    ...ensemble.seats.map((server) => createZooKeeperDaemon(folder, ensemble, server)),
+    ...ensemble.servers.map((server) => createZooKeeperDaemon(folder, ensemble, server)),
     ...createDaemons(1, spec.nimbus.count, "nimbus", storm),
     ...createDaemons(firstSupervisorNode, spec.supervisors.count, "supervisor", storm),
     ...createDaemons(1, spec.drpc.count, "drpc"),
@@ -149,7 +149,7 @@ export function layoutCluster(
     const [host = "", port] = address.split(":");
     return { id: index + 1, host, clientPort: Number(port) };
   });
-  const zooKeepers = existing.length > 0 ? existing : ensemble.seats;
+  const zooKeepers = existing.length > 0 ? existing : ensemble.servers;
   const clientYaml = getClientYamlPath(folder);
   return { spec, folder, nodes, daemons, ensemble, zooKeepers, software, clientYaml, ports, secret: null };
 }

@@ -34,6 +34,6 @@ export function extractNodeLayout(fullLayout: ClusterLayout, nodeName: string): 
     daemons,
     software: layout.software.filter(({ home }) => daemons.some(({ args }) => args.includes(home))),
     nodes: layout.nodes.filter(({ name }) => name === nodeName),
-    ensemble: { ...ensemble, seats: ensemble.seats.filter(({ id }) => own.has(`zookeeper${id}`)) },
+    ensemble: { ...ensemble, servers: ensemble.servers.filter(({ id }) => own.has(`zookeeper${id}`)) },
   };
 }

@@ -32,7 +32,7 @@ function buildPrometheusYaml(layout: ClusterLayout): string {
   const configured = Number(spec.storm["storm-lab.worker.metrics.port.offset"] ?? getWorkerMetricsOffset(spec));
   const offset = configured === -1 ? stormsOffset : configured;
   const targets = {
-    zookeeper: ensemble.seats.flatMap((server) => toTargets(server.host, getMetricsPort(ensemble, server))),
+    zookeeper: ensemble.servers.flatMap((server) => toTargets(server.host, getMetricsPort(ensemble, server))),
     nimbus: listOwnEngineNodes("nimbus").flatMap(({ address, nimbusMetricsPort }) =>
       toTargets(address, nimbusMetricsPort),
     ),

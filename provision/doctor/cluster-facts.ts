@@ -56,7 +56,7 @@ export async function gatherClusterFacts(
 
 async function gatherServers(runtime: Runtime, layout: ClusterLayout, attempts: Attempts): Promise<ServerFacts[]> {
   const found = await Promise.all(
-    layout.ensemble.seats.map(({ id, configFile }) => {
+    layout.ensemble.servers.map(({ id, configFile }) => {
       const start = `storm-lab start zookeeper${id} --cluster ${layout.spec.name}`;
       return attempts.to(configFile, null, () => gatherServerFacts(runtime, { configFile, ownId: id, start }));
     }),

@@ -87,6 +87,6 @@ function listConfigFiles({ folder, clientYaml, nodes, ensemble }: ClusterLayout)
     `${folder}/cluster.yaml`,
     clientYaml,
     ...nodes.map(({ stormYaml }) => stormYaml),
-    ...ensemble.seats.flatMap(({ configFile, dataDir }) => [configFile, `${dataDir}/myid`]),
+    ...ensemble.servers.flatMap(({ configFile, dataDir }) => [configFile, `${dataDir}/myid`]),
   ];
 }

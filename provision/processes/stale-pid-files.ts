@@ -8,7 +8,7 @@ export async function findStalePidFiles(
   { folder, ensemble }: ClusterLayout,
 ): Promise<{ readonly path: string; readonly pid: number }[]> {
   const names = (await listFolderIfExists(runtime.fs, `${folder}/run`)).filter((name) => name.endsWith(".pid"));
-  const paths = [...names.map((name) => `${folder}/run/${name}`), ...ensemble.seats.map(({ pidFile }) => pidFile)];
+  const paths = [...names.map((name) => `${folder}/run/${name}`), ...ensemble.servers.map(({ pidFile }) => pidFile)];
   const found = await Promise.all(
     paths.map(async (path) => {
       const text = await readTextIfExists(runtime.fs, path);

@@ -53,7 +53,7 @@ async function findUnmetCondition(
 ): Promise<string | null> {
   const roles = await Promise.all(layout.zooKeepers.map((server) => fetchServerRole(runtime, server)));
   if (!isServing(roles)) return `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`;
-  const idle = layout.ensemble.seats.find((_, index) => roles[index] === "stopped" || roles[index] === "looking");
+  const idle = layout.ensemble.servers.find((_, index) => roles[index] === "stopped" || roles[index] === "looking");
   if (needsAllServers && idle !== undefined) return `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`;
   const summary = await fetchClusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);

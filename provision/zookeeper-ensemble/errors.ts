@@ -7,13 +7,13 @@ import type { ServerStatus } from "./servers.ts";
 
 export function requireSame(found: EnsembleLayout, expected: EnsembleLayout): void {
   const listPorts = (layout: EnsembleLayout) =>
-    JSON.stringify(layout.seats.map((server) => [server.clientPort, server.quorumPort, server.electionPort]));
+    JSON.stringify(layout.servers.map((server) => [server.clientPort, server.quorumPort, server.electionPort]));
   if (listPorts(found) === listPorts(expected)) return;
   throw new StormLabError({
     code: "SL-ZK-ENSEMBLE-EXISTS",
     what: {
-      en: `${found.dir}/zk-cluster holds another ensemble: ${found.seats.length} servers, clients at ${connectString(found.seats)}`,
-      zh: `${found.dir}/zk-cluster 里是另一个集群：${found.seats.length} 台服务器，客户端地址 ${connectString(found.seats)}`,
+      en: `${found.dir}/zk-cluster holds another ensemble: ${found.servers.length} servers, clients at ${connectString(found.servers)}`,
+      zh: `${found.dir}/zk-cluster 里是另一个集群：${found.servers.length} 台服务器，客户端地址 ${connectString(found.servers)}`,
     },
     why: {
       en: "its servers, ports or both differ from what was asked for, and it may hold data",

@@ -5,11 +5,11 @@ import { type DesiredFile, makeExecutable } from "../machine/desired-file.ts";
 import { type EnsembleLayout, type EnsembleServer, formatZooConfig } from "./layout.ts";
 import { buildZkServerScript } from "./script.ts";
 
-/** `program`: the command that starts storm-lab. `seats`: the servers whose files are returned. This function is pure. */
+/** `program`: the command that starts storm-lab. `servers`: the servers whose files are returned. This function is pure. */
 export function buildEnsembleFiles(
   layout: EnsembleLayout,
   program: readonly string[],
-  servers: readonly EnsembleServer[] = layout.seats,
+  servers: readonly EnsembleServer[] = layout.servers,
 ): DesiredFile[] {
   return servers.flatMap((server) => [
     { path: `${server.dataDir}/myid`, text: `${server.id}\n` },
@@ -20,7 +20,7 @@ export function buildEnsembleFiles(
 }
 
 export function listEnsembleFolders(layout: EnsembleLayout): string[] {
-  return layout.seats.flatMap(({ home, dataDir, dataLogDir }) => [
+  return layout.servers.flatMap(({ home, dataDir, dataLogDir }) => [
     `${home}/conf`,
     `${home}/bin`,
     `${home}/logs`,
@@ -38,6 +38,6 @@ export async function writeEnsemble(
   for (const folder of listEnsembleFolders(layout)) await runtime.fs.makeDirectory(folder);
   const files = buildEnsembleFiles(layout, program);
   for (const { path, text } of files) await runtime.fs.writeFile(path, Buffer.from(text));
-  const scripts = layout.seats.map(({ scriptFile }) => scriptFile);
+  const scripts = layout.servers.map(({ scriptFile }) => scriptFile);
   await makeExecutable(runtime, scripts);
 }

@@ -12,7 +12,7 @@ export interface EnsembleLayout {
   readonly metricsBase: number | null;
   /** The home folder of Apache ZooKeeper, when the servers run it. Null: they run storm-lab. */
   readonly apacheHome: string | null;
-  readonly seats: readonly EnsembleServer[];
+  readonly servers: readonly EnsembleServer[];
   /** The `user:hash` that may change every node. Null: nobody may. */
   readonly superDigest: string | null;
 }
@@ -60,13 +60,13 @@ export interface EnsembleOptions {
   readonly isOnePort?: boolean;
 }
 
-export function layoutEnsemble(dir: string, servers: number, options: EnsembleOptions): EnsembleLayout {
+export function layoutEnsemble(dir: string, count: number, options: EnsembleOptions): EnsembleLayout {
   const { portBase, tickTimeMs, metricsBase = null, apacheHome = null, hosts = [], isOnePort = false } = options;
   const base =
     portBase === null
       ? tutorialPorts
       : { client: portBase, quorum: portBase + portsPerBlock, election: portBase + 2 * portsPerBlock };
-  const seats = Array.from({ length: servers }, (_, index) => {
+  const servers = Array.from({ length: count }, (_, index) => {
     const id = index + 1;
     const ports = { clientPort: base.client + id, quorumPort: base.quorum + id, electionPort: base.election + id };
     const host = hosts[index];
@@ -74,7 +74,7 @@ export function layoutEnsemble(dir: string, servers: number, options: EnsembleOp
     const clientPort = isOnePort ? base.client + 1 : own.clientPort;
     return { ...getServerPaths(dir, id), host: host ?? "127.0.0.1", ...own, clientPort };
   });
-  return { dir, tickTimeMs, metricsBase, apacheHome, seats, superDigest: null };
+  return { dir, tickTimeMs, metricsBase, apacheHome, servers, superDigest: null };
 }
 
 /** Null: the server serves no metrics. */
@@ -112,11 +112,11 @@ export function connectString(servers: readonly EnsembleServer[]): string {
 
 /** Returns the tutorial's text, followed by further settings for a classroom, each with its reason. */
 export function formatZooConfig(layout: EnsembleLayout, server: EnsembleServer): string {
-  const servers = layout.seats.map(
+  const servers = layout.servers.map(
     ({ id, host, quorumPort, electionPort }) => `server.${id}=${host}:${quorumPort}:${electionPort}`,
   );
   const metricsPort = getMetricsPort(layout, server);
-  return `# Server ${server.id} of ${layout.seats.length}.
+  return `# Server ${server.id} of ${layout.servers.length}.
 # The length of one tick in milliseconds.
 tickTime=${layout.tickTimeMs}
 # Ticks that a follower may take to connect to the leader and catch up with it.

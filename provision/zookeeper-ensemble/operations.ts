@@ -45,13 +45,13 @@ export async function launchEnsemble(
   const found = await readEnsemble(runtime, expected.dir);
   if (found !== null) requireSame(found, expected);
   const layout = found ?? expected;
-  const idle = await listStoppedServers(runtime, layout.seats);
+  const idle = await listStoppedServers(runtime, layout.servers);
   await requireFreePorts(runtime, idle);
   if (found === null) await writeEnsemble(runtime, layout, options.program);
   options.onFiles(found === null);
   for (const server of idle) await startEnsembleServer(runtime, server, options.background);
   try {
-    await awaitQuorum(runtime, layout, layout.seats, options.signal);
+    await awaitQuorum(runtime, layout, layout.servers, options.signal);
     const states = await fetchEnsembleStatus(runtime, layout);
     options.onReady(layout, states);
     if (!options.background) await watchRoles(runtime, layout, idle, states, options);
@@ -71,7 +71,7 @@ export interface ServerSelection {
 export async function selectServers(runtime: Runtime, dir: string, id?: number): Promise<ServerSelection> {
   const layout = await readEnsemble(runtime, dir);
   if (layout === null) throw noEnsembleError(dir);
-  const servers = layout.seats.filter((server) => id === undefined || server.id === id);
+  const servers = layout.servers.filter((server) => id === undefined || server.id === id);
   if (servers.length === 0) throw noEnsembleError(dir, id);
   return { layout, servers };
 }
@@ -98,11 +98,11 @@ export async function stopServers(
 }
 
 /** Returns the role of each server, in the order of their ids. */
-export function fetchEnsembleStatus(runtime: Runtime, { seats }: EnsembleLayout): Promise<ServerStatus[]> {
-  return Promise.all(seats.map((server) => fetchServerStatus(runtime, server)));
+export function fetchEnsembleStatus(runtime: Runtime, { servers }: EnsembleLayout): Promise<ServerStatus[]> {
+  return Promise.all(servers.map((server) => fetchServerStatus(runtime, server)));
 }
 
-/** Resolves when a majority of the ensemble serves, and every one of `seats` either belongs to it or is still starting. */
+/** Resolves when a majority of the ensemble serves, and every one of `servers` either belongs to it or is still starting. */
 async function awaitQuorum(
   runtime: Runtime,
   layout: EnsembleLayout,
@@ -119,7 +119,7 @@ async function awaitQuorum(
     const leads = serving.some(({ role }) => role === "leader" || role === "standalone");
     if (leads && serving.length === running) return;
     // Less than a majority runs, so waiting cannot help. The user must start the other servers.
-    if (running <= layout.seats.length / 2) return;
+    if (running <= layout.servers.length / 2) return;
     if (signal.aborted) return;
     if (runtime.clock.monotonicMs() > deadlineMs) throw noQuorumError(states, quorumTimeoutMs);
     await pause(runtime.timers, quorumPollMs);

@@ -26,13 +26,13 @@ export async function readEnsemble(runtime: Runtime, dir: string): Promise<Ensem
   if (ids.length === 0) return null;
   const { readZooConfig, getLocalClientHost } = await loadZooKeeperServer();
   let tickTimeMs = 0;
-  const seats: EnsembleServer[] = [];
+  const servers: EnsembleServer[] = [];
   for (const id of ids) {
     const files = getServerPaths(dir, id);
     const config = await readZooConfig(runtime, files.configFile);
     tickTimeMs = config.tickTimeMs;
     const spec = config.servers.get(id);
-    seats.push({
+    servers.push({
       ...files,
       host: getLocalClientHost(config, id),
       dataDir: config.dataDir,
@@ -43,7 +43,7 @@ export async function readEnsemble(runtime: Runtime, dir: string): Promise<Ensem
       electionPort: spec?.electionPort ?? 0,
     });
   }
-  return { dir, tickTimeMs, metricsBase: null, apacheHome: null, seats, superDigest: null };
+  return { dir, tickTimeMs, metricsBase: null, apacheHome: null, servers, superDigest: null };
 }
 
 export async function fetchServerStatus(runtime: Runtime, server: EnsembleServer): Promise<ServerStatus> {

@@ -85,7 +85,7 @@ function parseSelection(runtime: Runtime, dir: string, id?: number): Promise<Ser
 
 function report(context: CommandContext, layout: EnsembleLayout, states: readonly ServerStatus[]): void {
   const lines = states.map((server) => formatServerStatus(context, server));
-  const connect = getCommandTranslator(context)("connectTo", { servers: connectString(layout.seats) });
+  const connect = getCommandTranslator(context)("connectTo", { servers: connectString(layout.servers) });
   printResult(context, states, `${lines.join("")}${connect}\n`);
 }
 

@@ -57,6 +57,7 @@ export interface SubmitRequest {
 const replicationPollMs = 250;
 /** A nimbus whose session has expired needs a new session to lead again. A submit waits this long for that. */
 const newTermTimeoutMs = 10_000;
+const newTermPollMs = 250;
 
 /** The term has ended before the topology was created, so the submit may be repeated. */
 class LeadLostError extends Error {}
@@ -94,7 +95,7 @@ export class Submissions {
       runtime.log.warn(`Lost the lead during the submission of ${request.name}: ${error.message}`);
       const untilMs = runtime.clock.monotonicMs() + newTermTimeoutMs;
       while ((leader.term ?? term) === term && runtime.clock.monotonicMs() < untilMs)
-        await pause(runtime.timers, replicationPollMs);
+        await pause(runtime.timers, newTermPollMs);
       await this.#submitInTerm(request, await leader.require());
     }
   }

@@ -163,7 +163,7 @@ describe("the cluster's secret", () => {
     assert.match(secret, /^storm:[0-9a-f]{32}$/);
     const again = withSecret(layoutCluster(defaultSpec, folder, true), client, random);
     for (const node of again.nodes) assert.equal(findSecret(buildNodeStormYaml(again, node), payload), `"${secret}"`);
-    const [server] = again.ensemble.seats;
+    const [server] = again.ensemble.servers;
     const zoo = server === undefined ? "" : formatZooConfig(again.ensemble, server);
     assert.match(zoo, /^DigestAuthenticationProvider\.superDigest=storm:[\w+/]{27}=$/m);
     assert.ok(!zoo.includes(secret));

@@ -74,7 +74,7 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
   const drpc = nodes.slice(0, spec.drpc.count).map(({ address }) => `${address}:${ports.drpc}`);
   const ui = listUiUrls(layout);
   const prometheus = listUiUrls(layout, "prometheus");
-  const zookeeper = ensemble.seats.map(({ host, clientPort }) => `${host}:${clientPort}`);
+  const zookeeper = ensemble.servers.map(({ host, clientPort }) => `${host}:${clientPort}`);
   const slots = spec.supervisors.count * spec.supervisors.slots;
   const event = { v: 1, type: "up", name: spec.name, folder, seconds, nimbus, zookeeper, slots, drpc, ui };
   const t = getCommandTranslator(context);

@@ -1,5 +1,5 @@
 /**
- * Message links between the threads of one process. Each thread has a seat in one shared memory: a bell, and a ring from every other seat.
+ * Message links between the threads of one process. Each thread has a slot in one shared memory: a bell, and a ring from every other slot.
  * Whoever writes a frame, or makes room for a writer that waits, rings the other's bell. A thread reads its bell before it looks at its
  * rings, and sleeps only while the bell is unchanged. So no wake-up is lost.
  */
@@ -29,7 +29,7 @@ export function formatRingAddress(slot: number): string {
   return `${scheme}${slot}`;
 }
 
-/** The links of one seat. It pulls at its own address, once. */
+/** The links of one slot. It pulls at its own address, once. */
 export class RingLinks {
   readonly #threads: Pick<Threads, "wait" | "notify">;
   readonly #memory: RingMemory;
@@ -41,7 +41,7 @@ export class RingLinks {
   #onFrame: ((frame: Uint8Array) => void) | null = null;
   #isPaused = false;
   #isPolling = false;
-  /** The seat that is read first. It changes, so that a busy sender cannot keep the others out. */
+  /** The slot that is read first. It changes, so that a busy sender cannot keep the others out. */
   #first = 0;
 
   constructor(threads: Pick<Threads, "wait" | "notify">, memory: RingMemory, slot: number) {

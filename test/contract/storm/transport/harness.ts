@@ -118,7 +118,7 @@ export function createSimulatedHarness(): TransportHarness {
   };
 }
 
-/** Makes a stage with a seat for each of the two addresses of three workers. */
+/** Makes a stage with a slot for each of the two addresses of three workers. */
 export function createRingHarness(
   getRuntime: () => Runtime,
   capacityBytes?: number,
