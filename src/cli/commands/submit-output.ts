@@ -7,6 +7,7 @@ import type { SubmitEvent, SubmittedTopology } from "../../storm/submit/index.ts
 import type { CommandContext } from "../command.ts";
 import type { ConfInput } from "./storm-conf.ts";
 import { printDryRun } from "./submit-dry-run.ts";
+import { printStateNotice } from "./submit-state.ts";
 import { getCommandTranslator, printText, warn } from "./texts.ts";
 
 const uploadBarColumns = 30;
@@ -33,6 +34,9 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       break;
     case "programUnavailable":
       warn(context, translate("programNotCarried"));
+      break;
+    case "state":
+      printStateNotice(context, event.name, event.notice);
       break;
     case "dryRun":
       printDryRun(context, event.topology);

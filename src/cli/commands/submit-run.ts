@@ -34,6 +34,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       name: options.name,
       conf: parseOverrides(options.conf),
       inactive: options.inactive,
+      fresh: options.fresh,
       wait: options.wait,
       dryRun,
       executable: findOwnExecutable(),

@@ -62,6 +62,13 @@ export const submitCommand = defineCommand({
       flags: "--inactive",
       summary: { en: "its spouts wait until storm-lab activate", zh: "spout 先不工作，直到 storm-lab activate" },
     },
+    {
+      flags: "--fresh",
+      summary: {
+        en: "start anew: forget how far the spouts have read under this name, and the states of its bolts",
+        zh: "从头开始：清除这个名字下 spout 的读取进度和 bolt 的状态",
+      },
+    },
     { flags: "--no-wait", summary: { en: "return as soon as nimbus has taken it", zh: "nimbus 收下后立即返回" } },
     {
       flags: "--dry-run",

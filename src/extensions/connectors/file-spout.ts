@@ -3,10 +3,13 @@ import { resolve } from "node:path";
 import {
   BaseRichSpout,
   type Conf,
+  getFileOffsetsPath,
   MemoryTransactionalState,
   type OutputFieldsDeclarer,
+  resolveStatePath,
   type SpoutOutputCollector,
   type SystemContext,
+  stateKeys,
   type TopologyContext,
   type TransactionalState,
   toSystemContext,
@@ -48,7 +51,8 @@ class EmittedLine {
  * The spout's tasks share the files, so each task must see all of them: on one machine, or in a folder that all machines have. Renamed
  * files are read to their end, and new ones are found within a second. A failed line is emitted again, ever less often. ZooKeeper keeps
  * how far all lines are acked, under the names of topology and spout. A restarted worker, or a topology that is submitted again, continues
- * there. `storm-lab local` ends when every file is read. If a task comes to a host without these files, the whole topology moves back.
+ * there; `submit --fresh` starts anew. `storm-lab local` ends when every file is read.
+ * If a task comes to a host without these files, the whole topology moves back.
  *
  * @example
  * new TopologyBuilder().setSpout("lines", new FileSpout("/var/log/nginx/access.log*"), 2);
@@ -74,6 +78,11 @@ export class FileSpout extends BaseRichSpout {
     return declarer.declare(["line", "file"]);
   }
 
+  /** Returns the conf key by which `submit` knows that the spout continues where it stopped. */
+  getComponentConfiguration(): Conf {
+    return { [stateKeys.kind]: "position" };
+  }
+
   /** Loads the saved offsets, and begins to follow this task's share of the files. */
   override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = toSystemContext(context);
@@ -81,7 +90,8 @@ export class FileSpout extends BaseRichSpout {
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
     this.backoff = new RetryBackoff(runtime.timers);
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
-    const offsets = new FileOffsets(this.state, `files/${context.topologyName}/${thisComponentId}`, this.context.host);
+    const path = resolveStatePath(context, `${getFileOffsetsPath(context.topologyName)}/${thisComponentId}`);
+    const offsets = new FileOffsets(this.state, path, this.context.host);
     const kept = await offsets.load();
     await requireFilesHost(this.context, kept);
     const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;

@@ -6,6 +6,7 @@ import {
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type SystemContext,
+  stateKeys,
   type TopologyContext,
   toSystemContext,
 } from "../../storm/topology/index.ts";
@@ -90,9 +91,9 @@ export class KafkaSpout extends BaseRichSpout {
     return declarer.declare(["topic", "partition", "offset", "key", "value"]);
   }
 
-  /** Returns the conf keys by which the spout's lag is looked up. */
+  /** Returns the conf keys by which the spout's lag is looked up, and by which `submit` knows that it continues where it stopped. */
   getComponentConfiguration(): Conf {
-    return createLagConf(this.config);
+    return { ...createLagConf(this.config), [stateKeys.kind]: "kafka" };
   }
 
   /** Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */

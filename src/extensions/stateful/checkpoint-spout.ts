@@ -56,7 +56,7 @@ export class CheckpointSpout extends BaseRichSpout {
     this.intervalMs = Math.max(intervalMsMin, conf["topology.state.checkpoint.interval.ms"] as number);
     this.store = await openStateStore(conf, this.context);
     this.context.addFailureCleanup(() => this.close());
-    this.storedAt = `${await findState(this.store, context)}/step`;
+    this.storedAt = `${await findState(this.store, this.context)}/step`;
     const [text] = await this.store.get([this.storedAt]);
     if (text !== undefined) this.step = JSON.parse(text) as CheckpointStep;
   }

@@ -1,7 +1,8 @@
 /** The topology's conf says where its states are kept. Source of the keys: StateFactory and RedisKeyValueStateProvider of Storm 2.8. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import type { Conf, SystemContext, TopologyContext } from "../../storm/topology/index.ts";
+import type { Conf, SystemContext } from "../../storm/topology/index.ts";
 import { openStateDatabase } from "./state-database.ts";
+import { enterGeneration } from "./state-generation.ts";
 import { MemoryStore, type StateStore } from "./state-store.ts";
 
 const providerKey = "topology.state.provider";
@@ -19,12 +20,12 @@ const providers: Readonly<Record<string, Provider>> = {
 };
 
 /**
- * Returns the name of this task's state in the store. It holds the topology's name and the task's index, so a topology that is submitted
- * again finds its states. Storm takes the task's id, which changes with the number of ackers, and so with the number of workers.
- * An older storm-lab did so, too. A state under such a name is moved to the new one.
+ * Returns the name of this task's state in the store. It holds the topology's name, its generation and the task's index, so a topology that
+ * is submitted again finds its states. Storm takes the task's id, which changes with the number of ackers, and so with the number of
+ * workers. An older storm-lab did so, too. A state under such a name is moved to the new one.
  */
-export async function findState(store: StateStore, context: TopologyContext): Promise<string> {
-  const component = `${context.topologyName}/${context.thisComponentId}`;
+export async function findState(store: StateStore, context: SystemContext): Promise<string> {
+  const component = `${await enterGeneration(store, context)}${context.thisComponentId}`;
   const [name, oldName] = [`${component}#${context.thisTaskIndex}`, `${component}-${context.thisTaskId}`];
   const old = await store.scan(`${oldName}/`);
   if (old.size === 0 || (await store.scan(`${name}/`)).size > 0) return name;

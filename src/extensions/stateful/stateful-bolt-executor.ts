@@ -7,6 +7,7 @@ import {
   type Conf,
   type OutputCollector,
   type OutputFieldsDeclarer,
+  stateKeys,
   type TopologyContext,
   type TopologyFrame,
   type Tuple,
@@ -48,7 +49,11 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
 
   /** The bolt gets one tuple at a time, so a checkpoint has everything that a tuple changed, or nothing. */
   override getComponentConfiguration(): Conf {
-    return { ...this.bolt.getComponentConfiguration?.(), "storm-lab.task.execute.max.in.flight": 1 };
+    return {
+      ...this.bolt.getComponentConfiguration?.(),
+      "storm-lab.task.execute.max.in.flight": 1,
+      [stateKeys.kind]: "keyed",
+    };
   }
 
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
@@ -56,7 +61,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     this.collector = collector;
     this.markers = new CheckpointMarkers(context, collector, (action, txid) => this.take(action, txid));
     this.store = await openStateStore(conf, system);
-    this.state = new StoredState(this.store, await findState(this.store, context));
+    this.state = new StoredState(this.store, await findState(this.store, system));
     this.foreignStateError = await checkStormRedisState(conf, this.store, context.thisComponentId);
     await this.bolt.prepare(
       conf,

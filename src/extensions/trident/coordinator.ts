@@ -8,6 +8,7 @@ import {
   BaseRichSpout,
   type Conf,
   type OutputFieldsDeclarer,
+  resolveStatePath,
   type SpoutOutputCollector,
   type SystemContext,
   type TopologyContext,
@@ -83,7 +84,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     this.pendingMax = (conf["topology.max.spout.pending"] as number | null) ?? 1;
     this.everyMs = conf["topology.trident.batch.emit.interval.millis"] as number;
     this.by = Buffer.from(this.context.runtime.random.bytes(8)).toString("hex");
-    this.path = `${this.given.map(({ streamId }) => streamId).join("+")}/coordinator`;
+    this.path = resolveStatePath(context, `${this.given.map(({ streamId }) => streamId).join("+")}/coordinator`);
     this.sources = await Promise.all(
       this.given.map(async ({ streamId, spout }) => ({
         streamId,

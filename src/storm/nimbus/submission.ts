@@ -21,6 +21,7 @@ import { type ConfObject, getConfNumber } from "./conf-values.ts";
 import type { Term } from "./leader-role.ts";
 import type { NimbusContext } from "./nimbus-context.ts";
 import { normalizeConf, normalizeTopology } from "./normalize.ts";
+import { assignStateGeneration } from "./state-generations.ts";
 import { startExecutors } from "./system-topology.ts";
 import { findTopology } from "./topology-names.ts";
 import {
@@ -145,7 +146,8 @@ export class Submissions {
     let known = false;
     this.#ids.add(id);
     try {
-      await this.#storeCode(id, request.uploadedJarLocation, topologyConf, topology, term);
+      const storedConf = await assignStateGeneration(this.#context, name, topologyConf, topology);
+      await this.#storeCode(id, request.uploadedJarLocation, storedConf, topology, term);
       await this.#awaitReplication(id, merged, term);
       await term.writes.setupTopology(id);
       // A supervisor opens this node to the login of Java workers when it starts them, so it must exist by then.

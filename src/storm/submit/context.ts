@@ -5,6 +5,7 @@ import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";
+import type { StateNotice } from "./state-notice.ts";
 
 export interface SubmitContext {
   readonly runtime: Runtime;
@@ -42,5 +43,7 @@ export type SubmitEvent =
   | { readonly type: "programUploaded"; readonly key: string }
   /** There is no executable to upload, so the nodes need a storm-lab of their own. */
   | { readonly type: "programUnavailable" }
+  /** Components of the submitted topology go on where an earlier one stopped. */
+  | { readonly type: "state"; readonly name: string; readonly notice: StateNotice }
   | { readonly type: "dryRun"; readonly topology: DryRun }
   | { readonly type: "submitted"; readonly topology: SubmittedTopology };

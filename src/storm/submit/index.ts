@@ -4,4 +4,5 @@
  */
 export { waitForAssignment } from "./assignment.ts";
 export type { DryRun, SubmitEvent, SubmittedTopology } from "./context.ts";
+export type { StateNotice } from "./state-notice.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";

@@ -24,6 +24,7 @@ import {
 import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
 import { requireFreeName } from "./free-name.ts";
+import { createFreshConf, reportState } from "./state-notice.ts";
 
 export interface SubmitFileOptions extends SubmissionArguments {
   /** Default: the name that the file gives. */
@@ -32,6 +33,8 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly conf?: Conf;
   /** True: the spouts wait until the topology is activated. Default: false. */
   readonly inactive?: boolean;
+  /** True: spouts and stateful bolts start anew, and what they kept under this name is removed. Default: false. */
+  readonly fresh?: boolean;
   /** False: does not wait until the topology has slots. Default: true. */
   readonly wait?: boolean;
   /** True: checks each topology and reports it, without a call to nimbus. Default: false. */
@@ -116,9 +119,15 @@ async function submitTopology(
   if (isApache) checkForApacheStorm(description);
   await requireFreeName(context, name);
   const { executable } = options;
+  const sentConf = options.fresh === true ? { ...conf, ...createFreshConf(context, isApache) } : conf;
   const sent = isApache
-    ? await (await import("./apache.ts")).prepareForApacheStorm(context, { description, packed, conf, executable })
-    : ours;
+    ? await (await import("./apache.ts")).prepareForApacheStorm(context, {
+        description,
+        packed,
+        conf: sentConf,
+        executable,
+      })
+    : { ...ours, jsonConf: confToJson(sentConf, "the topology's conf") };
   const location = await uploadFile(client, archive, (sentBytes, totalBytes) =>
     onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
   );
@@ -130,6 +139,7 @@ async function submitTopology(
   });
   const info = options.wait === false ? null : await waitForAssignment(context, name);
   onEvent({ type: "submitted", topology: { name, codeBytes, info } });
+  await reportState(context, name, description, options.fresh === true);
   return { name, codeBytes, info, topology };
 }
 

@@ -48,6 +48,14 @@ export type {
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export { NamedValues } from "./named-values.ts";
 export {
+  getFileOffsetsPath,
+  getGenerationsPath,
+  getStateGeneration,
+  getStateKind,
+  resolveStatePath,
+  stateKeys,
+} from "./state-generation.ts";
+export {
   type AlsoEmits,
   Constants,
   type DeclaredStream,

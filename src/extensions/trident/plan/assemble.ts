@@ -7,12 +7,14 @@ import {
   type BoltDeclarer,
   type StormTopology,
   type StreamFields,
+  stateKeys,
   TopologyBuilder,
 } from "../../../storm/topology/index.ts";
 import { BatchBolt } from "../batch-bolt.ts";
 import { CallSpout } from "../call-spout.ts";
 import { MasterBatchCoordinator } from "../coordinator.ts";
 import { groupStreams } from "../group-streams.ts";
+import { MemoryMapStateFactory } from "../state/memory-map-state.ts";
 import type { Edge, Node, Repartition } from "./node.ts";
 import type { GroupPlan, Reporter, SegmentPlan, StepPlan } from "./segment-plan.ts";
 import { assignBatchGroups, buildSegments, type Segment } from "./segments.ts";
@@ -31,10 +33,15 @@ interface Link {
 export function assemble(nodes: readonly Node[]): StormTopology {
   const blueprint = new Blueprint(nodes);
   const builder = new TopologyBuilder();
+  // A state in the user's database counts by the stream's transaction ids, so a fresh submit must not begin them again.
+  const hasDatabase = nodes.some(writesDatabase);
+  const generation = hasDatabase ? { [stateKeys.generation]: 0 } : {};
   for (const group of blueprint.groups) {
     const sources = nodes.filter((node) => blueprint.getGroup(node) === group).flatMap(({ source }) => source ?? []);
     if (sources.length > 0)
-      builder.setSpout(formatCoordinatorId(group), () => new MasterBatchCoordinator(group, sources));
+      builder
+        .setSpout(formatCoordinatorId(group), () => new MasterBatchCoordinator(group, sources))
+        .addConfigurations({ ...generation, [stateKeys.kind]: hasDatabase ? "database" : "position" });
   }
   for (const segment of blueprint.segments) {
     const parallelism = Math.max(1, ...segment.nodes.map((node) => node.parallelism ?? 1));
@@ -42,7 +49,7 @@ export function assemble(nodes: readonly Node[]): StormTopology {
     const plan = blueprint.plan(segment);
     if (calls === undefined)
       subscribe(
-        builder.setBolt(plan.id, () => new BatchBolt(plan), parallelism),
+        builder.setBolt(plan.id, () => new BatchBolt(plan), parallelism).addConfigurations(generation),
         plan,
         blueprint,
       );
@@ -185,6 +192,11 @@ function formatCoordinatorId(group: string): string {
 function formatSegmentId(segment: Segment): string {
   const names = segment.nodes.flatMap(({ name }) => name ?? []);
   return [isCalls(segment) ? "spout" : "b", segment.index, ...new Set(names)].join("-");
+}
+
+/** A state of the author's own may lie anywhere, so it counts as a database. */
+function writesDatabase({ isPersisting, state }: Node): boolean {
+  return isPersisting === true && !(state?.factory instanceof MemoryMapStateFactory);
 }
 
 function isCalls({ nodes }: Segment): boolean {

@@ -4,6 +4,7 @@ import {
   type Conf,
   type FieldList,
   ReportedFailedException,
+  resolveStatePath,
   type SystemContext,
   type TopologyContext,
   toSystemContext,
@@ -41,7 +42,7 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
     return new FileBatches(
       system,
       this.pattern,
-      new FileOffsets(system.transactional, `${streamId}/files`, system.host),
+      new FileOffsets(system.transactional, resolveStatePath(context, `${streamId}/files`), system.host),
     );
   }
 

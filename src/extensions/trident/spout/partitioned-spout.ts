@@ -6,6 +6,7 @@ import type { MaybeAsync } from "../../../platform/base/index.ts";
 import {
   type Conf,
   type FieldList,
+  resolveStatePath,
   type TopologyContext,
   type TransactionalState,
   toSystemContext,
@@ -92,7 +93,7 @@ export class PartitionedSpoutExecutor<M> implements ITridentSpout<PartitionSlots
 
   async getEmitter(streamId: string, conf: Conf, context: TopologyContext): Promise<Emitter<PartitionSlots>> {
     await this.spout.open?.(conf, context);
-    return new PartitionEmitter(this.spout, `${streamId}/user`, context);
+    return new PartitionEmitter(this.spout, resolveStatePath(context, `${streamId}/user`), context);
   }
 }
 

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { inspect } from "node:util";
 import { findState, getStateAddress } from "../../../../src/extensions/stateful/state-provider.ts";
 import { MemoryStore } from "../../../../src/extensions/stateful/state-store.ts";
-import { type TopologyContext, topologyDefaults } from "../../../../src/storm/topology/index.ts";
+import { type Conf, type SystemContext, topologyDefaults } from "../../../../src/storm/topology/index.ts";
 
 function getAddress(provider?: string, config?: string): string | null {
   const given = provider === undefined ? {} : { "topology.state.provider": provider };
@@ -45,7 +45,14 @@ describe("the state provider", () => {
 
 describe("a state that an older storm-lab saved under a task's id", () => {
   const createContext = (thisTaskId: number) =>
-    ({ topologyName: "wc", thisComponentId: "count", thisTaskId, thisTaskIndex: 0 }) as TopologyContext;
+    ({
+      conf: {},
+      host: null,
+      topologyName: "wc",
+      thisComponentId: "count",
+      thisTaskId,
+      thisTaskIndex: 0,
+    }) as SystemContext;
 
   it("moves to the task's index, and never replaces a state that is there", async () => {
     const store = new MemoryStore();
@@ -55,6 +62,50 @@ describe("a state that an older storm-lab saved under a task's id", () => {
       assert.equal(await findState(store, createContext(id)), "wc/count#0");
       assert.deepEqual(Object.fromEntries(await store.scan("")), { "wc/count#0/value/a": "3", ...others });
     }
+  });
+});
+
+describe("the generations of a state", () => {
+  /** A task of a topology that was submitted at `second`. */
+  const createContext = (second: number, generation: number) => {
+    const conf: Conf = { "storm-lab.state.generation": generation };
+    const topology = { topologyName: "wc", topologyId: `wc-1-${second}`, host: "node1" };
+    return { ...topology, conf, thisComponentId: "count", thisTaskId: 3, thisTaskIndex: 0 } as SystemContext;
+  };
+  const put = async (store: MemoryStore, context: SystemContext, text: string) =>
+    store.write(new Map([[`${await findState(store, context)}/value/a`, text]]));
+  const get = async (store: MemoryStore, context: SystemContext) =>
+    (await store.get([`${await findState(store, context)}/value/a`]))[0];
+
+  it("keep a late worker of the replaced topology out of the fresh state, also within one second", async () => {
+    for (const before of [0, 5000]) {
+      const store = new MemoryStore();
+      const [old, fresh] = [createContext(10, before), createContext(10, 10_500)];
+      await put(store, old, "old");
+      assert.equal(await get(store, fresh), undefined);
+      await put(store, fresh, "new");
+      await put(store, old, "late");
+      assert.equal(await get(store, fresh), "new");
+    }
+  });
+
+  it("do not pile up, and leave the user's keys and other topologies alone", async () => {
+    const store = new MemoryStore();
+    const others = { "wc/totals": "1", "wc/day-1/total": "2", "wc2/count#0/value/a": "3" };
+    await store.write(new Map(Object.entries(others)));
+    await put(store, createContext(0, 0), "first");
+    for (const second of [1, 2, 3]) {
+      await put(store, createContext(second - 1, (second - 1) * 1000), "late");
+      await put(store, createContext(second, second * 1000), "new");
+    }
+    const own = { "wc/__generation": "3000", "wc/__3000/count#0/value/a": "new" };
+    assert.deepEqual(Object.fromEntries(await store.scan("")), { ...others, ...own });
+  });
+
+  it("go on with the newest one on a cluster whose ZooKeeper does not know it", async () => {
+    const store = new MemoryStore();
+    await put(store, createContext(10, 10_500), "kept");
+    assert.equal(await get(store, createContext(60, 0)), "kept");
   });
 });
 

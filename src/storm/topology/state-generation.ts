@@ -1,0 +1,54 @@
+/**
+ * A topology that is submitted again continues with the state of its name. `submit --fresh` begins a new generation of that state, under
+ * other keys. So a worker of the old topology that is still ending cannot write into it (docs/decisions/077).
+ */
+import type { Conf } from "./config.ts";
+import type { TopologyContext } from "./context.ts";
+
+export const stateKeys = {
+  /** In a component's conf: a `StateKind`. */
+  kind: "storm-lab.state.kind",
+  /** In a submitted conf: true asks nimbus for a new generation. Nimbus does not store it. */
+  fresh: "storm-lab.state.fresh",
+  /** The time of the last fresh submit, in milliseconds since 1970. Absent or 0: there was none. */
+  generation: "storm-lab.state.generation",
+  /** Set by nimbus: the components that have run in this generation before, with the number of tasks that each began with. */
+  earlierTasks: "storm-lab.state.earlier.tasks",
+} as const;
+
+/**
+ * What a component keeps beyond its topology. `position`: how far it has read, in ZooKeeper. `keyed`: a `KeyValueState` for each task.
+ * `kafka`: the offsets of a consumer group. `database`: a Trident stream's position, which must fit a state in the user's database.
+ */
+type StateKind = "position" | "keyed" | "kafka" | "database";
+
+/** `conf`: a component's, over its topology's. Null: the component keeps nothing beyond its worker. */
+export function getStateKind(conf: Conf): StateKind | null {
+  const kind = (conf[stateKeys.kind] ?? null) as StateKind | null;
+  return kind === "keyed" && /memory/i.test(String(conf["topology.state.provider"] ?? "memory")) ? null : kind;
+}
+
+/** Returns 0 for a topology that was never submitted fresh. */
+export function getStateGeneration(conf: Conf): number {
+  const generation = conf[stateKeys.generation];
+  return Number.isSafeInteger(generation) ? (generation as number) : 0;
+}
+
+/** Returns the node of the `TransactionalState` that has the generations of a topology's name as its children. */
+export function getGenerationsPath(topologyName: string): string {
+  return `__topologies/${topologyName}`;
+}
+
+/** Returns the node below which the file spouts of a topology keep their offsets. */
+export function getFileOffsetsPath(topologyName: string): string {
+  return `files/${topologyName}`;
+}
+
+/** Returns where the task's generation keeps `path` in the `TransactionalState`. */
+export function resolveStatePath(
+  { conf, topologyName }: Pick<TopologyContext, "conf" | "topologyName">,
+  path: string,
+): string {
+  const generation = getStateGeneration(conf);
+  return generation === 0 ? path : `${getGenerationsPath(topologyName)}/${generation}/${path}`;
+}

@@ -1,0 +1,69 @@
+/** Topologies that count the lines of a file, and append `RUN TOTAL` to another file for each. Arguments: kind, folder, run, tasks. */
+import { appendFileSync } from "node:fs";
+import {
+  BaseStatefulBolt,
+  type Conf,
+  FileSpout,
+  type KeyValueState,
+  type OutputCollector,
+  TopologyBuilder,
+  type TopologyContext,
+  type Tuple,
+} from "storm-lab";
+import {
+  Count,
+  DatabaseMapStateFactory,
+  FileBatchSpout,
+  MemoryMapStateFactory,
+  TridentTopology,
+} from "storm-lab/trident";
+
+type Counts = KeyValueState<string, number>;
+
+class CountBolt extends BaseStatefulBolt<Counts> {
+  readonly #report: (total: number) => void;
+  #collector!: OutputCollector;
+  #counts!: Counts;
+
+  constructor(report: (total: number) => void) {
+    super();
+    this.#report = report;
+  }
+
+  override prepare(_conf: Conf, _context: TopologyContext, collector: OutputCollector): void {
+    this.#collector = collector;
+  }
+
+  override initState(counts: Counts): void {
+    this.#counts = counts;
+  }
+
+  override execute(tuple: Tuple): void {
+    this.#counts.put("lines", this.#counts.get("lines", 0) + 1);
+    this.#report(this.#counts.get("lines", 0));
+    this.#collector.ack(tuple);
+  }
+}
+
+export default ([kind = "", folder, run, tasks = "1"]: readonly string[]) => {
+  const input = `${folder}/input.txt`;
+  const report = (total: number) => appendFileSync(`${folder}/${kind}.txt`, `${run} ${total}\n`);
+  if (kind === "bolt") {
+    const builder = new TopologyBuilder();
+    builder.setSpout("lines", new FileSpout(input));
+    builder.setBolt("count", () => new CountBolt(report), Number(tasks)).globalGrouping("lines");
+    const conf = { "topology.state.provider": "sqlite", "topology.state.checkpoint.interval.ms": 100 };
+    return { name: kind, conf, topology: builder.createTopology() };
+  }
+  const state =
+    kind === "memory"
+      ? new MemoryMapStateFactory<number>("total")
+      : new DatabaseMapStateFactory<number>(`sqlite:${folder}/own.db`, "total");
+  const trident = new TridentTopology();
+  trident
+    .newStream(`${kind}-lines`, new FileBatchSpout(input))
+    .persistentAggregate(state, ["line"], new Count(), ["total"])
+    .newValuesStream()
+    .each(["total"], (tuple) => report(tuple.getNumber(0)), []);
+  return { name: kind, topology: trident.build() };
+};

@@ -1,0 +1,88 @@
+/** Submits topologies again under their names, on a cluster of real processes: they go on and say so, or start anew with --fresh. */
+import assert from "node:assert/strict";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { Engine } from "../interop/engines/engine.ts";
+import { eventually, timeouts } from "../kit/index.ts";
+
+const topology = join(import.meta.dirname, "fresh-submit-topology.ts");
+
+describe("a second submit under the same name", { timeout: timeouts.job }, () => {
+  let engine: Engine;
+  before(async () => {
+    engine = await Engine.start("zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\n");
+  });
+  after(() => engine.lab[Symbol.asyncDispose]());
+
+  /** Returns what `submit` has said beside its result. */
+  async function submit(kind: string, run: string, ...more: string[]): Promise<string> {
+    await using child = engine.lab.start(["submit", "--no-wait", topology, kind, engine.getPath(""), run, ...more]);
+    await child.assertExit(0, timeouts.largeCluster);
+    return child.stderr;
+  }
+  const waitForTotal = (kind: string, run: string, total: number) =>
+    eventually(
+      async () => {
+        const lines = (await readFile(engine.getPath(`${kind}.txt`), "utf8").catch(() => "")).split("\n");
+        return lines.includes(`${run} ${total}`) ? lines.filter((line) => line.startsWith(`${run} `)) : undefined;
+      },
+      timeouts.largeCluster,
+      `the total ${total} of ${kind} in the run ${run}`,
+    );
+  const listNodes = async (path: string): Promise<readonly string[]> =>
+    (await engine.run(["zk", "ls", `/transactional/${path}`])).match(/\d+/g) ?? [];
+  /** Waits until the spout of the only generation has stored that the input is acked up to this byte. */
+  const waitForOffset = (position: number) =>
+    eventually(
+      async () => {
+        const [generation] = await listNodes("__topologies/bolt");
+        const folder =
+          generation === undefined ? "files/bolt/lines" : `__topologies/bolt/${generation}/files/bolt/lines`;
+        const [inode] = await listNodes(folder).catch(() => []);
+        const text = inode === undefined ? "" : await engine.run(["zk", "get", `/transactional/${folder}/${inode}`]);
+        return text.includes(`"position":${position},`) || undefined;
+      },
+      timeouts.largeCluster,
+      `the offset ${position}`,
+    );
+  const kill = (...names: string[]) => engine.run(["kill", ...names, "-w", "0"]);
+
+  it("goes on with offsets and states and says so, and --fresh starts anew while the old worker ends", async () => {
+    await writeFile(engine.getPath("input.txt"), "a\nb\n");
+    assert.match(await submit("bolt", "first"), /^If the database has a state of an earlier bolt.*\(count\).*--fresh/m);
+    await waitForOffset(4);
+    await kill("bolt");
+    assert.doesNotMatch(await submit("bolt", "fresh", "--fresh"), /--fresh/);
+    assert.deepEqual(await waitForTotal("bolt", "fresh", 2), ["fresh 1", "fresh 2"]);
+    await waitForOffset(4);
+    await engine.killTopologies("bolt");
+
+    await appendFile(engine.getPath("input.txt"), "c\n");
+    const said = await submit("bolt", "again", "2");
+    assert.match(
+      said,
+      /^bolt goes on where its last run stopped \(count, lines\)\. To start anew, submit it with --fresh\.$/m,
+    );
+    assert.match(said, /The number of tasks of count was 1 when its state began, and is 2 now/);
+    assert.deepEqual(await waitForTotal("bolt", "again", 3), ["again 3"]);
+    await engine.killTopologies("bolt");
+
+    const [old] = await listNodes("__topologies/bolt");
+    assert.doesNotMatch(await submit("bolt", "last", "2", "--fresh"), /--fresh/);
+    assert.deepEqual(await waitForTotal("bolt", "last", 3), ["last 1", "last 2", "last 3"]);
+    assert.ok(old !== undefined && !(await listNodes("__topologies/bolt")).includes(old), "the old generation is gone");
+    await kill("bolt");
+  });
+
+  it("begins a Trident stream anew with --fresh, unless the user's database has its state", async () => {
+    await writeFile(engine.getPath("input.txt"), "a\nb\n");
+    for (const kind of ["memory", "database"]) assert.doesNotMatch(await submit(kind, "first"), /--fresh/);
+    for (const kind of ["memory", "database"]) await waitForTotal(kind, "first", 2);
+    await engine.killTopologies("memory", "database");
+    await appendFile(engine.getPath("input.txt"), "c\n");
+    assert.doesNotMatch(await submit("memory", "fresh", "--fresh"), /--fresh/);
+    assert.match(await submit("database", "fresh", "--fresh"), /goes on with the Trident state in your database/);
+    for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
+  });
+});
