@@ -35,6 +35,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       conf: parseOverrides(options.conf),
       replace: options.replace ? () => true : undefined,
       inactive: options.inactive,
+      fresh: options.fresh,
       wait: options.wait,
       dryRun,
       executable: findOwnExecutable(),
