@@ -30,7 +30,9 @@ export {
   getText,
   parseStormMajorFromName,
   resolveSoftware,
+  storm1Version,
 } from "./apache/software.ts";
+export { findXml, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
 export {
   type ClusterSpec,
   defaultSpec,
@@ -65,7 +67,7 @@ export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
 export { addStormLabToPath } from "./machine/add-to-path.ts";
 export { probePort } from "./machine/launch-daemon.ts";
 export { removePidFile, writePidFile } from "./machine/managed-process.ts";
-export { runTool } from "./machine/tool.ts";
+export { runTool, type ToolRun } from "./machine/tool.ts";
 export {
   addUserCommand,
   planUserCommand,

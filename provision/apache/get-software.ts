@@ -2,8 +2,17 @@
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { unpackArchive } from "./archive.ts";
-import { assemble, type OnDownload } from "./maven.ts";
-import { type ApacheSoftware, formatSoftwareTitle, getSoftwareKind } from "./software.ts";
+import { downloadJars, type PinnedJar } from "./download-jars.ts";
+import { getArtifacts } from "./get-artifacts.ts";
+import { storm1Checksums, stormChecksums } from "./jar-checksums.ts";
+import { type Artifact, allThatItNeeds, assemble, type OnDownload } from "./maven.ts";
+import {
+  type ApacheSoftware,
+  apacheStormVersion,
+  formatSoftwareTitle,
+  getSoftwareKind,
+  storm1Version,
+} from "./software.ts";
 
 export async function isSoftwareInstalled({ fs }: Runtime, { home }: ApacheSoftware): Promise<boolean> {
   return (await fs.stat(`${home}/lib`))?.kind === "directory";
@@ -19,8 +28,50 @@ export async function getSoftware(
   const kind = getSoftwareKind(software.source);
   if (kind === "folder") throw softwareMissingError(software);
   await install(runtime, software, (work) =>
-    kind === "version" ? assemble(runtime, software, work, onDownload) : unpackArchive(runtime, software, work),
+    kind === "version" ? download(runtime, software, work, onDownload) : unpackArchive(runtime, software, work),
   );
+}
+
+async function download(
+  runtime: Runtime,
+  software: ApacheSoftware,
+  into: string,
+  onDownload: OnDownload,
+): Promise<void> {
+  const pinned = listPinnedJars(software);
+  if (pinned.length === 0) await assemble(runtime, software, into, onDownload);
+  else {
+    await runtime.fs.makeDirectory(`${into}/lib`);
+    await downloadJars(runtime, pinned, `${into}/lib`, onDownload).catch(async (error: unknown) => {
+      // Maven also knows encrypted passwords and Java's certificates. It fills its own folder, whose files are checked again.
+      const isFetched = await getArtifacts(
+        runtime,
+        pinned.map(({ artifact }) => artifact),
+        [],
+      ).then(
+        () => true,
+        () => false,
+      );
+      if (!isFetched) throw error;
+      await downloadJars(runtime, pinned, `${into}/lib`, onDownload);
+    });
+  }
+  // Storm's archive has a folder of its own for workers; here it is the same one.
+  if (software.program === "apache-storm") await runtime.fs.link("lib", `${into}/lib-worker`);
+}
+
+/** Returns no jars for a version that only Maven can resolve. */
+export function listPinnedJars({ program, source }: ApacheSoftware): (PinnedJar & { readonly artifact: Artifact })[] {
+  const checksums: Readonly<Record<string, string>> = {
+    [apacheStormVersion]: stormChecksums,
+    [storm1Version]: storm1Checksums,
+  };
+  const lines = program === "apache-storm" ? (checksums[source]?.trim().split("\n") ?? []) : [];
+  return lines.map((line) => {
+    const [group = "", artifact = "", version = "", bytes, sha256 = ""] = line.split(/[: ]/);
+    const path = `${group.replaceAll(".", "/")}/${artifact}/${version}/${artifact}-${version}.jar`;
+    return { path, bytes: Number(bytes), sha256, artifact: { group, artifact, version, without: allThatItNeeds } };
+  });
 }
 
 /** `fill` puts the missing program into a new folder, which then gets its name. */

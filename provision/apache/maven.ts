@@ -56,8 +56,8 @@ export function listArtifacts(program: ApacheProgram, version: string): Artifact
   ];
 }
 
-/** Gets the number of bytes that have been downloaded so far. What Maven has already is not downloaded. */
-export type OnDownload = (bytes: number) => void;
+/** Gets the bytes that have been downloaded so far, and their total if it is known. What Maven has already is not downloaded. */
+export type OnDownload = (bytes: number, totalBytes?: number) => void;
 
 /** Builds in the existing, empty folder `into`. Throws SL-APACHE-MAVEN. */
 export async function assemble(
@@ -78,8 +78,6 @@ export async function assemble(
   const options = [`-DoutputDirectory=${into}/lib`];
   const run = await runMaven(runtime, into, project, "copy-dependencies", options, onLine);
   if (run?.code !== 0) throw mavenFailedError(software, run);
-  // Storm's archive has a folder of its own for workers; here it is the same one.
-  if (program === "apache-storm") await runtime.fs.link("lib", `${into}/lib-worker`);
 }
 
 const unitBytes: Readonly<Record<string, number>> = { B: 1, kB: 1000, MB: 1_000_000 };

@@ -4,6 +4,9 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 /** The version that clusters use unless somebody names another. */
 export const apacheStormVersion = "2.8.3";
 
+/** The version whose classes compile sources that were written for Storm 1. */
+export const storm1Version = "1.1.1";
+
 /** Nodes without Maven find a version in this blob, a tar archive. `submit` stores it for the cluster. */
 export function getStormBlobKey(version: string): string {
   return `storm-lab-apache-storm-${version}.tar`;

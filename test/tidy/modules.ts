@@ -124,9 +124,17 @@ export const modules: readonly Module[] = [
       "nimbus",
       "local",
       "submit",
+      "user-code",
       "provision",
     ],
-    entryPoints: ["index.ts", "local/index.ts", "worker/index.ts", "daemon/index.ts", "java-exception.ts"],
+    entryPoints: [
+      "index.ts",
+      "local/index.ts",
+      "sources/index.ts",
+      "worker/index.ts",
+      "daemon/index.ts",
+      "java-exception.ts",
+    ],
   },
   {
     path: "src/storm/supervisor",

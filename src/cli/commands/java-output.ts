@@ -1,8 +1,8 @@
 /** Prints what the functions for Java programs report. */
-import { getSoftwareKind, getText } from "../../../provision/index.ts";
-import type { JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
+import { getSoftwareKind, getText, storm1Version } from "../../../provision/index.ts";
+import type { BuildEvent, JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
 import type { CommandContext } from "../command.ts";
-import { printSubmitEvent } from "./submit-output.ts";
+import { printSubmitEvent, renderBar } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
 /** `cluster` is what people call it. */
@@ -15,14 +15,6 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
         `${translate("givesStorm", { version: event.version, megabytes: toMegabytes(event.totalBytes) })}\n`,
       );
       break;
-    case "artifactsDownloadStarted": {
-      const names = event.artifacts.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`).join(", ");
-      stderr.write(`${translate("getArtifacts", { names })}\n`);
-      break;
-    }
-    case "output":
-      stderr.write(`${event.line}\n`);
-      break;
     case "keyIgnored":
       warn(context, translate("ignoredInTopology", { key: event.key, name: event.name }));
       break;
@@ -31,22 +23,48 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
       printSubmitEvent(context, cluster, event);
       break;
     default:
-      printStormInstallEvent(context, event);
+      printBuildEvent(context, event);
   }
+}
+
+export function printBuildEvent(context: CommandContext, event: BuildEvent): void {
+  const translate = getCommandTranslator(context);
+  if (event.type === "artifactsDownloadStarted") {
+    const names = event.artifacts.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`).join(", ");
+    context.stderr.write(`${translate("getArtifacts", { names })}\n`);
+  } else if (event.type === "mavenBuildStarted")
+    context.stderr.write(`${translate("mavenBuilds", { folder: event.folder })}\n`);
+  else if (event.type === "output") context.stderr.write(`${event.line}\n`);
+  else printStormInstallEvent(context, event);
 }
 
 export function printStormInstallEvent(context: CommandContext, event: StormInstallEvent): void {
   const { globals, stderr } = context;
   const translate = getCommandTranslator(context);
   if (event.type === "stormInstallStarted") {
-    const size = getSoftwareKind(event.software.source) === "version" ? ` ${translate("stormSize")}` : "";
+    const { source } = event.software;
+    const size =
+      getSoftwareKind(source) === "version"
+        ? ` ${translate(source === storm1Version ? "storm1Size" : "stormSize")}`
+        : "";
     stderr.write(`${getText(event.software)[globals.language]}${size}\n`);
-  } else if (stderr.interactive) {
-    const isFinished = event.type === "stormInstallFinished";
+  } else if (stderr.interactive)
     stderr.write(
-      isFinished ? "\r\u001b[K" : `\r${translate("gotBytes", { megabytes: toMegabytes(event.receivedBytes) })}`,
+      event.type === "stormInstallFinished"
+        ? "\r\u001b[K"
+        : `\r${renderDownload(context, event.receivedBytes, event.totalBytes)}`,
     );
-  }
+}
+
+function renderDownload(context: CommandContext, receivedBytes: number, totalBytes: number | undefined): string {
+  const translate = getCommandTranslator(context);
+  const megabytes = toMegabytes(receivedBytes);
+  if (totalBytes === undefined) return translate("gotBytes", { megabytes });
+  return translate("downloading", {
+    bar: renderBar(context, receivedBytes, totalBytes),
+    megabytes,
+    total: toMegabytes(totalBytes),
+  });
 }
 
 function toMegabytes(bytes: number): number {

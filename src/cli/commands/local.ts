@@ -4,6 +4,7 @@ import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { fluxOptions } from "./flux-options.ts";
+import { isJavaProgram } from "./java-program.ts";
 import { integer } from "./option-values.ts";
 
 const workersMax = 64;
@@ -65,7 +66,7 @@ export const localCommand = defineCommand({
   takesRest: true,
   run: async (context, input) => {
     const file = input.args.file;
-    if (file.endsWith(".jar")) {
+    if (await isJavaProgram(file)) {
       const { runLocalJar } = await import("./local/local-jar.ts");
       return runLocalJar(context, file, input.rest);
     }

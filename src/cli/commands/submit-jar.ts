@@ -9,6 +9,7 @@ import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
 import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
+import { prepareJavaProgram } from "./java-build.ts";
 import { printJavaEvent } from "./java-output.ts";
 import { createRetryReporter } from "./nimbus-call.ts";
 import { openClient } from "./storm-conf.ts";
@@ -22,7 +23,6 @@ const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxy
 export async function runSubmitJar(
   context: CommandContext,
   input: CommandInput<typeof submitCommand>,
-  jar: string,
 ): Promise<number> {
   const { options, rest } = input;
   if (options.name !== undefined) throw notForJarsError("name");
@@ -32,6 +32,16 @@ export async function runSubmitJar(
   }
   const artifacts = parseArtifactsOptions(options);
   const { runtime, conf, cluster, file, isBehindJump } = await openClient(context, input, "submit");
+  const jars = (options.jars ?? []).map((path) => resolve(path));
+  const stormHome = options.stormHome ?? process.env.STORM_HOME;
+  const program = await prepareJavaProgram(context, runtime, {
+    command: "submit",
+    path: input.args.file,
+    argv: rest,
+    jars,
+    stormHome,
+    ...artifacts,
+  });
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
@@ -45,12 +55,10 @@ export async function runSubmitJar(
       onEvent: (event) => printJavaEvent(context, cluster, event),
     },
     {
-      jar,
-      argv: rest,
-      jars: (options.jars ?? []).map((path) => resolve(path)),
+      ...program,
       ...artifacts,
       overrides: options.conf,
-      stormHome: options.stormHome ?? process.env.STORM_HOME,
+      stormHome,
       jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
       wait: options.wait,
       // With JSON, standard output is only for the list of submitted topologies.

@@ -88,14 +88,17 @@ export function printNextCommands(context: CommandContext, topology: string, { c
   printText(context, `\n${getCommandTranslator(context)("next")}  ${context.formatHint(commands)}\n`);
 }
 
+export function renderBar({ globals }: CommandContext, done: number, total: number): string {
+  const full = Math.round((total === 0 ? 1 : Math.min(1, done / total)) * uploadBarColumns);
+  return (globals.ascii ? "#" : "█").repeat(full).padEnd(uploadBarColumns);
+}
+
 /** Draws a progress bar on a terminal, and removes it when everything is sent. Elsewhere it prints nothing. */
 function drawUploadBar(context: CommandContext, sent: number, total: number): void {
   const { globals, stderr } = context;
   const t = getCommandTranslator(context);
   if (!stderr.interactive || globals.output !== "text") return;
-  const share = total === 0 ? 1 : sent / total;
-  const full = Math.round(share * uploadBarColumns);
-  const bar = (globals.ascii ? "#" : "█").repeat(full).padEnd(uploadBarColumns);
+  const bar = renderBar(context, sent, total);
   const text = t("uploading", { bar, sent: Math.ceil(sent / 1024), total: Math.ceil(total / 1024) });
   stderr.write(sent === total ? "\r\u001b[K" : `\r${text}`);
 }

@@ -9,6 +9,7 @@ import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import { findOwnExecutable } from "./cluster/provision-context.ts";
 import { refuseJarsOptions } from "./jar-options.ts";
+import { isJavaProgram } from "./java-program.ts";
 import { checkConfForEngine, createRetryReporter } from "./nimbus-call.ts";
 import { openClient } from "./storm-conf.ts";
 import type { submitCommand } from "./submit.ts";
@@ -17,7 +18,7 @@ import { printNextCommands, printSubmitEvent } from "./submit-output.ts";
 export async function runSubmit(context: CommandContext, input: CommandInput<typeof submitCommand>): Promise<number> {
   const { options } = input;
   const path = resolve(input.args.file);
-  if (path.endsWith(".jar")) return (await import("./submit-jar.ts")).runSubmitJar(context, input, path);
+  if (await isJavaProgram(path)) return (await import("./submit-jar.ts")).runSubmitJar(context, input);
   refuseJarsOptions(options, path);
   const { runtime, conf, cluster, ifOwn } = await openClient(context, input, "submit");
   const signal = context.interrupted;

@@ -166,6 +166,13 @@ const texts = {
     zh: "正在等待旧的 {name} 结束；storm-lab kill {name} -w 0   让它立即结束",
   },
   stormSize: { en: "(150 MB, once for all clusters here)", zh: "（150 MB，本机的所有集群共用）" },
+  storm1Size: { en: "(24 MB, to compile code for Storm 1)", zh: "（24 MB，用于编译 Storm 1 的代码）" },
+  downloading: { en: "downloading {bar} {megabytes} of {total} MB", zh: "正在下载 {bar} {megabytes}/{total} MB" },
+  mavenBuilds: { en: "build {folder} with Maven", zh: "用 Maven 构建 {folder}" },
+  staleJar: {
+    en: "{jar} is older than {source}, so your last change is not in it. Run mvn package, or: {command}",
+    zh: "{jar} 比 {source} 旧，里面没有你最近的修改。请运行 mvn package，或者：{command}",
+  },
   givesStorm: {
     en: "give the cluster Apache Storm {version} ({megabytes} MB, once for all its nodes)",
     zh: "把 Apache Storm {version} 交给集群（{megabytes} MB，所有节点共用，只需一次）",

@@ -16,6 +16,8 @@ export interface JarOptions {
   readonly jar: string;
   /** The class with `main`, followed by its arguments. */
   readonly argv: readonly string[];
+  /** Further jars for the program and the workers, as absolute paths. Default: none. */
+  readonly jars?: readonly string[];
   /** Apache Storm's folder, archive or version. Absent or empty: the cluster's version, or storm-lab's default without a cluster. */
   readonly stormHome?: string | undefined;
   /** Further options of `java`, as Storm's STORM_JAR_JVM_OPTS has them. Default: none. */
@@ -25,16 +27,21 @@ export interface JarOptions {
 export type StormInstallEvent =
   /** Apache Storm is missing on this machine, and is downloaded or unpacked now. */
   | { readonly type: "stormInstallStarted"; readonly software: ApacheSoftware }
-  | { readonly type: "stormInstallProgress"; readonly receivedBytes: number }
+  | { readonly type: "stormInstallProgress"; readonly receivedBytes: number; readonly totalBytes?: number | undefined }
   | { readonly type: "stormInstallFinished" };
 
-export type JavaEvent =
+export type BuildEvent =
   | StormInstallEvent
+  | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
+  /** The compiler or the program has printed a line. */
+  | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly line: string }
+  /** The pom in this folder needs Maven, and its jar is missing or older than its sources. */
+  | { readonly type: "mavenBuildStarted"; readonly folder: string };
+
+export type JavaEvent =
+  | BuildEvent
   /** The cluster lacks Apache Storm for its nodes, and gets it now. */
   | { readonly type: "stormUploadStarted"; readonly version: string; readonly totalBytes: number }
-  | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
-  /** The program has printed a line. */
-  | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly line: string }
   /** A submitted topology sets a key that has no effect on storm-lab's own engine. */
   | { readonly type: "keyIgnored"; readonly key: string; readonly name: string }
   | Extract<SubmitEvent, { readonly type: "uploadProgress" | "submitted" }>;

@@ -42,6 +42,14 @@ export const javaErrorCodes: ErrorCodes = {
       hint: "改正程序，或在类名后面写上它需要的参数。",
     },
   },
+  "SL-JAVA-COMPILE": {
+    meaning: "Java sources do not compile. The error shows the first message of javac or Maven.",
+    hint: "Correct the line that the message names, and run the command again.",
+    zh: {
+      meaning: "Java 源文件无法编译。错误里有 javac 或 Maven 的第一条消息。",
+      hint: "改正消息指出的那一行，再运行一次。",
+    },
+  },
   "SL-APACHE-JAVA": {
     meaning:
       "Apache's servers and topologies in a jar need Java, but this machine or the cluster has no suitable Java.",

@@ -1,9 +1,10 @@
 /**
- * Runs topologies that are written in Java, with Apache Storm's own jars. There are five entry points, so that each process loads only its
+ * Runs topologies that are written in Java, with Apache Storm's own jars. There are six entry points, so that each process loads only its
  * part:
  *
  * - `index.ts` submits a jar, and gets Apache Storm for this machine and for a cluster.
  * - `local/index.ts` runs a jar in Storm's local mode.
+ * - `sources/index.ts` compiles a source file or a folder into a jar.
  * - `worker/index.ts` makes the command and the storm.yaml of a Java worker, for the supervisor.
  * - `daemon/index.ts` finds Java and Storm for a supervisor's node, and makes the commands of Apache's own daemons.
  * - `java-exception.ts` reads Java's stack traces.
@@ -21,7 +22,7 @@
  * - `provision/hosts/containers/java-files.ts` brings this machine's Java into containers.
  */
 export { requireBytecode } from "./bytecode.ts";
-export type { JavaEvent, StormInstallEvent } from "./context.ts";
+export type { BuildEvent, JavaEvent, StormInstallEvent } from "./context.ts";
 export { listJarClasses } from "./jar-classes.ts";
 export { parseJavaOptions } from "./jvm.ts";
 export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";

@@ -1,5 +1,5 @@
 /** Checks the Java of this machine, and reads the options for it. */
-import { type JavaFacts, javaMin } from "../../../provision/index.ts";
+import { type Java, type JavaFacts, javaMin } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 
 /** Splits the options in a variable or a key, as a shell would: blanks within quotes stay, and the quotes go. */
@@ -9,8 +9,22 @@ export function parseJavaOptions(text: unknown): string[] {
 }
 
 /** Returns Java's folder. Throws SL-APACHE-JAVA if Java is missing, or too old for Storm 3. */
-export function requireJavaHome({ java, javaNeeded }: JavaFacts): string {
-  if (typeof java !== "string" && java.version >= (javaNeeded ?? 0)) return java.home;
+export function requireJavaHome(facts: JavaFacts): string {
+  return requireJava(facts).home;
+}
+
+export function noCompilerError({ home }: Java): StormLabError {
+  return new StormLabError({
+    code: "SL-APACHE-JAVA",
+    what: { en: "this machine's Java cannot compile", zh: "本机的 Java 不能编译" },
+    why: { en: `${home} is a JRE, and only a JDK has a compiler`, zh: `${home} 是 JRE，而只有 JDK 才带编译器` },
+    hint: { en: "install a JDK", zh: "安装 JDK" },
+    exitCode: exitCodes.preflight,
+  });
+}
+
+export function requireJava({ java, javaNeeded }: JavaFacts): Java {
+  if (typeof java !== "string" && java.version >= (javaNeeded ?? 0)) return java;
   const needed = javaNeeded ?? javaMin;
   throw new StormLabError({
     code: "SL-APACHE-JAVA",

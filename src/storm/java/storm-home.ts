@@ -9,6 +9,7 @@ import {
   packSoftware,
   parseStormMajorFromName,
   resolveSoftware,
+  storm1Version,
 } from "../../../provision/index.ts";
 import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 import { keepBlob, type NimbusClient } from "../client/index.ts";
@@ -31,17 +32,35 @@ export function resolveStorm(labHome: string, source: string): ApacheSoftware {
 
 /** Downloads or unpacks Storm if it is missing. Throws SL-APACHE-HOME for a folder of Storm 0 or 1. */
 export async function installStorm(
-  { runtime, onEvent }: JavaContext<StormInstallEvent>,
+  context: JavaContext<StormInstallEvent>,
   software: ApacheSoftware,
 ): Promise<StormInstallation> {
+  const { runtime } = context;
   const { home } = software;
   const version = await readStormVersion(runtime, home);
-  if (version !== null && (parseStormMajorFromName(version) ?? 2) < 2) throw stormTooOldError(home, version);
-  if (await isSoftwareInstalled(runtime, software)) return { home, version };
+  const named = version ?? (getSoftwareKind(software.source) === "version" ? software.source : null);
+  if (named !== null && (parseStormMajorFromName(named) ?? 2) < 2) throw stormTooOldError(home, named);
+  await installIfMissing(context, software);
+  return { home, version: version ?? (await readStormVersion(runtime, home)) };
+}
+
+/** Returns the path of Storm 1's own jar, which is only for the compiler. Downloads it if it is missing. Throws SL-APACHE-MAVEN. */
+export async function installStorm1(context: JavaContext<StormInstallEvent>): Promise<string> {
+  const home = `${context.labHome}/java/storm-core-${storm1Version}`;
+  await installIfMissing(context, { program: "apache-storm", source: storm1Version, home });
+  return `${home}/lib/storm-core-${storm1Version}.jar`;
+}
+
+async function installIfMissing(
+  { runtime, onEvent }: JavaContext<StormInstallEvent>,
+  software: ApacheSoftware,
+): Promise<void> {
+  if (await isSoftwareInstalled(runtime, software)) return;
   onEvent({ type: "stormInstallStarted", software });
-  await getSoftware(runtime, software, (receivedBytes) => onEvent({ type: "stormInstallProgress", receivedBytes }));
+  await getSoftware(runtime, software, (receivedBytes, totalBytes) =>
+    onEvent({ type: "stormInstallProgress", receivedBytes, totalBytes }),
+  );
   onEvent({ type: "stormInstallFinished" });
-  return { home, version: await readStormVersion(runtime, home) };
 }
 
 /** Stores Apache Storm in the cluster, once, for the nodes that run Java topologies. `home`: the folder of Storm on this machine. */

@@ -2,20 +2,22 @@
 import { type JavaProgram, parseJavaOptions, prepareLocalJar } from "../../../storm/java/local/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getClusterHome } from "../cluster/provision-context.ts";
+import { prepareJavaProgram } from "../java-build.ts";
 import { printStormInstallEvent } from "../java-output.ts";
 import { type RunLoader, runLocal } from "./run-local.ts";
 
-/** `argv` is the class with `main`, followed by its arguments. */
-export async function runLocalJar(context: CommandContext, jar: string, argv: readonly string[]): Promise<void> {
+/** `path`: a jar, a source file or a folder. `argv`: the class with `main`, which sources may leave out, and its arguments. */
+export async function runLocalJar(context: CommandContext, path: string, argv: readonly string[]): Promise<void> {
   let program: JavaProgram | null = null;
   const load: RunLoader = async (screen) => {
     const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
+    const stormHome = process.env.STORM_HOME;
+    const built = await prepareJavaProgram(context, runtime, { command: "local", path, argv, stormHome });
     const prepared = await prepareLocalJar(
       { runtime, labHome: getClusterHome(), onEvent: (event) => printStormInstallEvent(context, event) },
       {
-        jar,
-        argv,
-        stormHome: process.env.STORM_HOME,
+        ...built,
+        stormHome,
         jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
         onOutput: screen.printed,
         onOpenPort: (port) => screen.printNote(`! ${screen.t("opensZooKeeper", { port })}`),
@@ -26,7 +28,7 @@ export async function runLocalJar(context: CommandContext, jar: string, argv: re
     return program.run();
   };
   try {
-    await runLocal(context, { file: jar, args: argv, workers: 1 }, load);
+    await runLocal(context, { file: path, args: argv, workers: 1, isJava: true }, load);
   } finally {
     // Ctrl-C may come before there is a topology.
     await (program as JavaProgram | null)?.stop();

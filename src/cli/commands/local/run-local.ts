@@ -16,6 +16,8 @@ export interface LocalArgs {
   readonly file: string;
   readonly args: readonly string[];
   readonly workers: number;
+  /** True: `file` is a jar, a Java source or a folder of them. Default: false. */
+  readonly isJava?: boolean;
 }
 
 /** Starts what runs. Null: it has already ended. */
@@ -161,10 +163,13 @@ function renderSummary(
   ];
 }
 
-function nextCommands({ file, args, workers }: LocalArgs, t: CommandTranslator): Array<readonly [string, string]> {
+function nextCommands(
+  { file, args, workers, isJava }: LocalArgs,
+  t: CommandTranslator,
+): Array<readonly [string, string]> {
   const program = getShellCommand();
   const line = [file, ...args].map(quoteShellArg).join(" ");
-  if (file.endsWith(".jar")) return [[t("onCluster"), `${program} up && ${program} submit ${line}`]];
+  if (isJava) return [[t("onCluster"), `${program} up && ${program} submit ${line}`]];
   const again = `${program} local ${line}`;
   const next: Array<readonly [string, string]> = [];
   if (workers === 1) next.push([t("inWorkers"), `${again} --workers 2`]);

@@ -29,7 +29,7 @@ export async function prepareLocalJar(
   options: LocalJarOptions,
 ): Promise<LocalJar> {
   const { runtime, labHome } = context;
-  const { jar, argv, jvmOptions = [], onOutput, onOpenPort } = options;
+  const { jar, argv, jars = [], jvmOptions = [], onOutput, onOpenPort } = options;
   const classes = await listJarClasses(runtime.fs, jar);
   const [mainClass, args] = [requireClass("local", jar, argv, new Set(classes.keys())), argv.slice(1)];
   const software = resolveStorm(labHome, options.stormHome || apacheStormVersion);
@@ -42,7 +42,7 @@ export async function prepareLocalJar(
     java,
     argsWith: (flags) =>
       buildJarProcess({
-        ...{ home, library: "lib", launcher, jar, jars: [], artifacts: {}, config: null, overrides: exactNumbers },
+        ...{ home, library: "lib", launcher, jar, jars, artifacts: {}, config: null, overrides: exactNumbers },
         flags: [...jvmOptions, ...flags],
         mainClass: "org.apache.storm.LocalCluster",
         args: [launcherClass, ...argv],

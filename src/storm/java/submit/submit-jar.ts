@@ -29,8 +29,6 @@ export interface SubmitJarContext extends JavaContext, ClusterAccess {
 }
 
 export interface SubmitJarOptions extends JarOptions {
-  /** Further jars for the program and the workers, as absolute paths. Default: none. */
-  readonly jars?: readonly string[];
   /** Maven artifacts for the program and the workers. Default: none. */
   readonly artifacts?: readonly Artifact[];
   /** Further repositories for `artifacts`. Default: none. */

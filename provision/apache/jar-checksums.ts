@@ -1,0 +1,54 @@
+/** Each line has the coordinates of a jar, its size in bytes and its SHA-256. scripts/pin-jars.ts writes this file. */
+
+export const stormChecksums = `
+com.esotericsoftware:kryo:5.6.2 373885 4e8b1d2f4977187af8a51a957329722dc1cdc56a7c94fbb5a791e82897629cff
+com.esotericsoftware:minlog:1.3.1 5923 5d4d632cfbebfe0a7644501cc303570b691406181bee65e9916b921c767d7c72
+com.esotericsoftware:reflectasm:1.11.9 72265 712b44da79a5b7f47a28cbfcb3d8ecfc872fae349c48aa4d3e38a5d69956afce
+com.fasterxml.jackson.core:jackson-annotations:2.20 79195 959a2ffb2d591436f51f183c6a521fc89347912f711bf0cae008cdf045d95319
+com.fasterxml.jackson.core:jackson-core:2.20.0 593063 bc0cf46075877201f8406ee7de2741ae7df6c066f5f0457bd80632a718c06e72
+com.fasterxml.jackson.core:jackson-databind:2.20.0 1688471 a70e146a6bf2cba4f9cd367169787f50adcfbb57122bc2e9c8390cd0b397ac30
+com.rabbitmq:amqp-client:5.26.0 698716 2e201b3f7fd26883c2845278aba1ecaaaf97be15d23d4cabf8e7e0b9a611b62e
+com.sun.activation:jakarta.activation:1.2.1 65690 d84d4ba8b55cdb7fdcbb885e6939386367433f56f5ab8cfdc302a7c3587fa92b
+commons-codec:commons-codec:1.19.0 374716 5c3881e4f556855e9c532927ee0c9dfde94cc66760d5805c031a59887070af5f
+commons-io:commons-io:2.20.0 563971 df90bba0fe3cb586b7f164e78fe8f8f4da3f2dd5c27fa645f888100ccc25dd72
+commons-lang:commons-lang:2.6 284220 50f11b09f877c294d56f24463f47d28f929cf5044f648661c0f0cfbae9a2f49c
+commons-logging:commons-logging:1.2 61829 daddea1ea0be0f56978ab3006b8ac92834afeefbd9b7e4e6316fca57df0fa636
+io.dropwizard.metrics:metrics-core:4.2.37 131928 3c70d19049d10f474ab803706b9c0677bcf5fd9e1afeb4f6c496f62e38b27678
+io.dropwizard.metrics:metrics-graphite:4.2.37 24109 75b93cbf33760173e7ab448326bd5bfc9334b054c4ce0348eb907d907db85218
+io.dropwizard.metrics:metrics-jmx:4.2.37 21753 26f96d12d14c18940778521454e08ddfc6022666557d8c6f06caf3a8a322603a
+io.dropwizard.metrics:metrics-jvm:4.2.37 24835 5428a69086194193fcde3a0efc51520f5cf6a0453c928d65fbe52f8325f57537
+jakarta.activation:jakarta.activation-api:1.2.1 44399 8b0a0f52fa8b05c5431921a063ed866efaa41dadf2e3a7ee3e1961f2b0d9645b
+jakarta.servlet:jakarta.servlet-api:6.1.0 398424 8a31f465f3593bf2351531a5c952014eb839da96a605b5825b93dd54714c48c4
+jakarta.xml.bind:jakarta.xml.bind-api:4.0.4 131188 c507ca69a8c6dd11bf4afeec9e0d412c4fa3933fffb0a84680ea5727e8472124
+javax.annotation:javax.annotation-api:1.3.2 26586 e04ba5195bcd555dc95650f7cc614d151e4bcd52d29a10b8aa2197f3ab89ab9b
+jline:jline:2.14.6 268780 97d1acaac82409be42e622d7a54d3ae9d08517e8aefdea3d2ba9791150c2f02d
+net.minidev:accessors-smart:2.6.0 30245 222c9f547bb20a99fc486403a398352d1306fb671b38abd7ecab6401df170e61
+net.minidev:json-smart:2.6.0 122808 1ae4b561458afb540be8ec5c6dbb4f2e715a319a7ae64854998aaf924770d61b
+org.apache.commons:commons-collections4:4.5.0 898652 00f93263c267be201b8ae521b44a7137271b16688435340bf629db1bac0a5845
+org.apache.commons:commons-compress:1.28.0 1117221 e1522945218456f3649a39bc4afd70ce4bd466221519dba7d378f2141a4642ca
+org.apache.commons:commons-exec:1.5.0 67874 d52d35801747902527826cca30734034e65baa7f36836cc0facf67131025f703
+org.apache.commons:commons-lang3:3.18.0 702952 4eeeae8d20c078abb64b015ec158add383ac581571cddc45c68f0c9ae0230720
+org.apache.httpcomponents:httpclient:4.5.14 785639 c8bc7e1c51a6d4ce72f40d2ebbabf1c4b68bfe76e732104b04381b493478e9d6
+org.apache.httpcomponents:httpcore:4.4.16 327891 6c9b3dd142a09dc468e23ad39aad6f75a0f2b85125104469f026e52a474e464f
+org.apache.logging.log4j:log4j-api:2.25.2 349595 9fd66c9fe0bea06fa9666c147989a46cafaa92b4a88753697d3945cc43338cbb
+org.apache.logging.log4j:log4j-core:2.25.2 2018265 e50db7701430ff907981850ef527a41d51a53dd0017f53a0860afcbab8570277
+org.apache.logging.log4j:log4j-slf4j2-impl:2.25.2 30232 faffe8c867d59f813fb4bd1edf5354bfe86125811a7c9b305e5d225da8e7ea54
+org.apache.storm:storm-client:2.8.3 5117312 d46b78a04fa8fee470a4eb1bb4e2ba6ed13682d8a61c18857785b7b154257594
+org.apache.storm:storm-core:2.8.3 100331 3fa03788cc76b08588f56db19df45115fd8186b79c863c082284bf17bf27cc52
+org.apache.storm:storm-server:2.8.3 939765 0d6eaa34066dddfbc394b96b751acff3e12768cfe0a2dd4b120563c42a838c1e
+org.apache.storm:storm-shaded-deps:2.8.3 39536286 9d97a492159e7664a2cca8368d519023ae17ac2e9de6c4ce2b318ffdacf591ec
+org.bouncycastle:bcpkix-jdk18on:1.82 1151390 bdc723e20834832ac6af136cb5b5ff05e43b71d4fa151cc6510d9212ee086e63
+org.bouncycastle:bcprov-jdk18on:1.82 8451859 14cde2fdfaa8890480a8e5b67aceef0c90f96682c1e23c133bafdc9e0b3255ce
+org.bouncycastle:bcutil-jdk18on:1.82 706248 4420691958ad1c0ba275a6d6d8a6317adbdbdc9277055b6a72aa89c88cda8c7d
+org.jspecify:jspecify:1.0.0 3819 1fad6e6be7557781e4d33729d49ae1cdc8fdda6fe477bb0cc68ce351eafdfbab
+org.objenesis:objenesis:3.4 49076 95488102feaf2e2858adf6b299353677dac6c15294006f8ed1c5556f8e3cd251
+org.ow2.asm:asm:9.7.1 126093 8cadd43ac5eb6d09de05faecca38b917a040bb9139c7edeb4cc81c740b713281
+org.rocksdb:rocksdbjni:10.2.1 72769957 4358a08bb96652dca35247137ec42db26e6b71f0a02633a3d7508cf2971f2f8b
+org.slf4j:log4j-over-slf4j:2.0.17 26532 cbf30eaf95357ab7babf9be123da9cc702f0fe83b23392b7a62589d60b5862d1
+org.slf4j:slf4j-api:2.0.17 69908 7b751d952061954d5abfed7181c1f645d336091b679891591d63329c622eb832
+org.yaml:snakeyaml:2.2 334352 1467931448a0817696ae2805b7b8b20bfb082652bf9c4efaed528930dc49389b
+`;
+
+export const storm1Checksums = `
+org.apache.storm:storm-core:1.1.1 23632995 b730b3f1e9d3f612a7fb8d421e3dc46e0e6a0b1e9581f78c5cb7dd1124518266
+`;

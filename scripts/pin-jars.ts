@@ -1,0 +1,30 @@
+/**
+ * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm needs, and writes their sizes and checksums into
+ * provision/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion`.
+ */
+import { createHash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import { allThatItNeeds, apacheStormVersion, getArtifacts, listArtifacts, storm1Version } from "../provision/index.ts";
+import { createRealRuntime } from "../src/runtime/index.ts";
+
+const runtime = createRealRuntime({ name: "pin-jars", self: { command: [] } });
+const storm1 = { group: "org.apache.storm", artifact: "storm-core", version: storm1Version, without: allThatItNeeds };
+
+function formatJars(files: Readonly<Record<string, string>>): string {
+  const lines = Object.entries(files).map(([coordinates, file]) => {
+    const [group, artifact, , version] = coordinates.split(":");
+    const bytes = readFileSync(file);
+    return `${group}:${artifact}:${version} ${bytes.length} ${createHash("sha256").update(bytes).digest("hex")}`;
+  });
+  return `\`\n${lines.sort().join("\n")}\n\``;
+}
+
+writeFileSync(
+  new URL("../provision/apache/jar-checksums.ts", import.meta.url),
+  `/** Each line has the coordinates of a jar, its size in bytes and its SHA-256. scripts/pin-jars.ts writes this file. */
+
+export const stormChecksums = ${formatJars(await getArtifacts(runtime, listArtifacts("apache-storm", apacheStormVersion), []))};
+
+export const storm1Checksums = ${formatJars(await getArtifacts(runtime, [storm1], []))};
+`,
+);

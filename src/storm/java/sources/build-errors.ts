@@ -1,0 +1,112 @@
+/** The errors of a build from Java sources. This code is pure. */
+import { basename, relative } from "node:path";
+import { describeMavenFailure, type ToolRun } from "../../../../provision/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import type { CompileError } from "./javac.ts";
+
+export function noSourceError(path: string): StormLabError {
+  return new StormLabError({
+    code: "SL-FILE-MISSING",
+    what: path.endsWith(".java")
+      ? { en: `there is no file ${path}`, zh: `没有文件 ${path}` }
+      : { en: `${path} has no Java source`, zh: `${path} 里没有 Java 源文件` },
+    why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+    hint: {
+      en: "give the path of a .java file, or of a folder with such files",
+      zh: "指定一个 .java 文件，或含有这类文件的文件夹",
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** `commands`: one for each class with a `main` that could be meant. */
+export function mainClassError(path: string, isAmbiguous: boolean, commands: readonly string[]): StormLabError {
+  return new StormLabError({
+    code: "SL-JAR-CLASS",
+    what: isAmbiguous
+      ? {
+          en: `${path} has ${commands.length} classes with a main method`,
+          zh: `${path} 里有 ${commands.length} 个类带有 main 方法`,
+        }
+      : { en: `${path} has no main method`, zh: `${path} 里没有 main 方法` },
+    why: {
+      en: "storm-lab runs one class, whose main submits the topology",
+      zh: "storm-lab 只运行一个类，由它的 main 提交 topology",
+    },
+    hint:
+      commands.length > 0
+        ? commands.join("\n")
+        : {
+            en: "name the file with public static void main(String[] args)",
+            zh: "请指定含有 public static void main(String[] args) 的文件",
+          },
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Returns javac's lines, with the path of the user's own file from `folder` on. */
+export function formatCompileError(folder: string, { source, line, message, details }: CompileError): string[] {
+  return [`${source === null ? "" : `${relative(folder, source.path)}:${line}: `}error: ${message}`, ...details];
+}
+
+/** `errors` has at least one. Paths are shown from `folder` on. */
+export function compileFailedError(folder: string, errors: readonly CompileError[]): StormLabError {
+  const [first = { source: null, line: 0, message: "", details: [] }] = errors;
+  const file = first.source === null ? basename(folder) : relative(folder, first.source.path);
+  // An error is one line, in which a mark would point at nothing.
+  const said = formatCompileError(folder, first)
+    .map((line) => line.trim().replace(/ +/g, " "))
+    .filter((line) => line !== "^");
+  const count =
+    errors.length === 1 ? { en: "", zh: "" } : { en: ` (${errors.length} errors)`, zh: `（${errors.length} 个错误）` };
+  return new StormLabError({
+    code: "SL-JAVA-COMPILE",
+    what: { en: `${file} does not compile${count.en}`, zh: `${file} 无法编译${count.zh}` },
+    why: said.join("\n"),
+    hint: advise(errors),
+    exitCode: exitCodes.usage,
+  });
+}
+
+function advise(errors: readonly CompileError[]): Text {
+  const missing = errors.flatMap(({ message }) => /^package (\S+) does not exist/.exec(message)?.[1] ?? []);
+  if (missing.some((name) => /^(backtype\.storm|storm\.trident)\b/.test(name)))
+    return {
+      en: "this code is for Storm 0.x: write org.apache.storm for backtype.storm, and org.apache.storm.trident for storm.trident",
+      zh: "这是 Storm 0.x 的代码：把 backtype.storm 改成 org.apache.storm，把 storm.trident 改成 org.apache.storm.trident",
+    };
+  const [name] = missing;
+  if (name !== undefined && errors[0]?.message.includes(name) === true)
+    return {
+      en: `if ${name} is a library, name it among the dependencies of a pom.xml in this folder; if it is yours, put its sources here`,
+      zh: `如果 ${name} 是第三方库，把它写进这个文件夹里 pom.xml 的 dependencies；如果是你自己的代码，把源文件放到这里`,
+    };
+  if (errors[0]?.details.some((line) => /symbol: +class /.test(line)) === true)
+    return {
+      en: "import that class, or put its source into the same folder, with the same package line",
+      zh: "import 这个类；或把它的源文件放进同一个文件夹，并写上相同的 package 行",
+    };
+  return { en: "correct that line, and run the command again", zh: "改正这一行，再运行一次" };
+}
+
+/** `firstError`: Maven's first line with `[ERROR]` that names a cause. */
+export function mavenBuildError(folder: string, run: ToolRun | null, firstError: string | undefined): StormLabError {
+  const command = `mvn -f ${quoteShellArg(folder)} package`;
+  return new StormLabError({
+    code: "SL-JAVA-COMPILE",
+    what: { en: `Maven has built no jar in ${folder}`, zh: `Maven 没有在 ${folder} 里构建出 jar` },
+    why:
+      run?.code === 0
+        ? { en: "its folder target has no jar with the main class", zh: "它的 target 文件夹里没有包含主类的 jar" }
+        : describeMavenFailure(run === null ? null : { ...run, output: firstError ?? run.output }),
+    hint:
+      run === null
+        ? {
+            en: "install Maven, such as the package maven; this pom has a parent, modules, profiles, folders or plugins that need it",
+            zh: "安装 Maven，例如软件包 maven；这个 pom 里的 parent、module、profile、目录设置或插件需要它",
+          }
+        : { en: `${command}   shows all of Maven's messages`, zh: `${command}   会显示 Maven 的全部输出` },
+    exitCode: run === null ? exitCodes.preflight : exitCodes.usage,
+  });
+}

@@ -1,0 +1,81 @@
+/** Runs the compiler of a JDK, and reads its errors. */
+import { dirname, join } from "node:path";
+import { type Java, runTool } from "../../../../provision/index.ts";
+import { createTemporaryFolder, listFiles, type Runtime } from "../../../runtime/index.ts";
+import { noCompilerError } from "../jvm.ts";
+import type { SourceFile } from "./source-file.ts";
+
+export interface CompileOptions {
+  readonly java: Java;
+  readonly sources: readonly SourceFile[];
+  readonly classPath: readonly string[];
+  /** The Java that the classes are for; at most that of `java`. */
+  readonly release: number;
+}
+
+export interface CompileError {
+  /** Null: the error is in no source, such as a damaged jar. */
+  readonly source: SourceFile | null;
+  readonly line: number;
+  readonly message: string;
+  /** The further lines of javac: the code, a mark below it, and often the symbol. */
+  readonly details: readonly string[];
+}
+
+/** `classes` has the files by their paths in a jar. It is empty if there are errors. */
+export interface Compilation {
+  readonly classes: ReadonlyMap<string, Uint8Array>;
+  readonly errors: readonly CompileError[];
+}
+
+/** javac ends before Java's better compiler and collector pay. */
+const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
+const plainOutput = [
+  "-Duser.language=en",
+  ...["file", "stderr", "sun.stderr"].map((name) => `-D${name}.encoding=UTF-8`),
+];
+
+/** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
+export async function compile(
+  runtime: Runtime,
+  { java, sources, classPath, release }: CompileOptions,
+): Promise<Compilation> {
+  const { fs } = runtime;
+  await using work = await createTemporaryFolder(runtime, "storm-lab-javac-");
+  const copies = sources.map(({ name }, at) => join(work.path, `${at}`, `${name}.java`));
+  for (const [at, copy] of copies.entries()) {
+    await fs.makeDirectory(dirname(copy));
+    await fs.writeFile(copy, Buffer.from(sources[at]?.text ?? ""));
+  }
+  const out = join(work.path, "classes");
+  const args = [
+    ...[...quickStart, ...plainOutput, "-m", "jdk.compiler/com.sun.tools.javac.Main"],
+    ...["-encoding", "UTF-8", "-g", "-proc:none", "-nowarn", "-Xlint:none", "-Xmaxerrs", "1000"],
+    ...(release < java.version ? ["--release", `${release}`] : []),
+    ...["-cp", classPath.join(":"), "-sourcepath", "", "-d", out, ...copies],
+  ];
+  const lines: string[] = [];
+  const run = await runTool(runtime, `${java.home}/bin/java`, args, (line) => lines.push(line));
+  if (run === null || run.output.includes("jdk.compiler not found")) throw noCompilerError(java);
+  if (run.code !== 0)
+    return { classes: new Map(), errors: parseErrors(lines, (copy) => sources[copies.indexOf(copy)]) };
+  const classes = new Map<string, Uint8Array>();
+  for (const path of await listFiles(fs, out)) classes.set(path, await fs.readFile(join(out, path)));
+  return { classes, errors: [] };
+}
+
+/** Returns at least one error. */
+function parseErrors(lines: readonly string[], findSource: (copy: string) => SourceFile | undefined): CompileError[] {
+  const errors: CompileError[] = [];
+  let details: string[] = [];
+  for (const text of lines) {
+    const [, copy = "", line = "0", kind, message = ""] =
+      /^(?:(\/.*\.java):(\d+): )?(error|warning|Note): (.*)/.exec(text) ?? [];
+    if (kind !== undefined || /^\d+ (error|warning)s?$/.test(text)) details = [];
+    else details.push(text);
+    if (kind === "error") errors.push({ source: findSource(copy) ?? null, line: Number(line), message, details });
+  }
+  if (errors.length > 0) return errors;
+  const message = lines.find((line) => !line.startsWith("Picked up ")) ?? "javac has ended without a message";
+  return [{ source: null, line: 0, message, details: [] }];
+}

@@ -1,0 +1,92 @@
+/** Reads what a build must know of a Java source file, without a compiler. This code is pure. */
+import { basename } from "node:path";
+
+export interface SourceFile {
+  /** An absolute path. */
+  readonly path: string;
+  /** What javac gets. It has the lines of the file. */
+  readonly text: string;
+  /** The text with blanks for comments and literals. */
+  readonly code: string;
+  /** Empty: the file has no package line. */
+  readonly packageName: string;
+  /** The simple names of its top-level types. */
+  readonly types: readonly string[];
+  /** The name that javac demands for the file, without `.java`. */
+  readonly name: string;
+  /** The binary names of its classes with a `main`, top-level ones first. */
+  readonly mainClasses: readonly string[];
+}
+
+/** Source: The Java Language Specification, 3.7 and 3.10. */
+const commentOrLiteral = /\/\/.*|\/\*[\s\S]*?\*\/|"""(?:\\[\s\S]|[^\\])*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'/g;
+/** Web pages indent code with these blanks, which javac refuses. */
+const webBlank = /[\u00a0\u2000-\u200b\u202f\u3000\ufeff]/g;
+const identifier = String.raw`[\p{L}_$][\p{L}\p{N}_$]*`;
+const typeStart = String.raw`(?<![\w$.])(?:class|interface|enum|record(?=\s+${identifier}\s*[(<]))\s+(?<type>${identifier})`;
+const mainStart = String.raw`(?<main>\bvoid\s+main\s*\(\s*(?:final\s+)?(?:java\.lang\.)?String\b)`;
+const structure = new RegExp(String.raw`[{};]|\bpublic\b|${typeStart}|${mainStart}`, "gu");
+
+export function parseSourceFile(path: string, bytes: Uint8Array): SourceFile {
+  const original = decodeSource(bytes);
+  const masked = original.replace(commentOrLiteral, (part) => part.replace(/[^\n]/g, " "));
+  const text = original.replace(webBlank, (blank, at: number) => (masked[at] === blank ? " " : blank));
+  const code = masked.replace(webBlank, " ");
+  const packageName = /^\s*package\s+([^;{}()]+);/.exec(code)?.[1]?.replace(/[^\p{L}\p{N}_$.]/gu, "") ?? "";
+  const { types, publicType, mains } = readTypes(code);
+  const mainClasses = mains.map((main) => (packageName === "" ? main : `${packageName}.${main}`));
+  return { path, text, code, packageName, types, name: publicType ?? basename(path, ".java"), mainClasses };
+}
+
+/** Editors of a Chinese Windows save GBK, which GB 18030 contains. Its Notepad also saves UTF-16. */
+function decodeSource(bytes: Uint8Array): string {
+  const encodings = bytes[0] === 0xff && bytes[1] === 0xfe ? ["utf-16le"] : ["utf-8", "gb18030"];
+  for (const encoding of encodings) {
+    try {
+      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    } catch {
+      // The next encoding may fit.
+    }
+  }
+  return Buffer.from(bytes).toString("latin1");
+}
+
+function readTypes(code: string) {
+  const types: string[] = [];
+  const mains: string[] = [];
+  /** The type of each open brace. Null: another block. */
+  const open: (string | null)[] = [];
+  let [declared, publicType, isPublic] = [null as string | null, null as string | null, false];
+  for (const { 0: token, groups = {} } of code.matchAll(structure)) {
+    if (token === "public") isPublic = true;
+    else if (groups.type !== undefined) {
+      declared = groups.type;
+      if (open.length === 0) types.push(declared);
+      if (open.length === 0 && isPublic) publicType ??= declared;
+    } else if (groups.main !== undefined) {
+      if (open.length > 0 && !open.includes(null)) mains.push(open.join("$"));
+    } else {
+      if (token === "{") open.push(declared);
+      if (token === "}") open.pop();
+      [declared, isPublic] = [null, false];
+    }
+  }
+  return { types, publicType, mains: mains.sort((a, b) => a.split("$").length - b.split("$").length) };
+}
+
+/** Returns every word of the code that could name a type. */
+export function listIdentifiers({ code }: SourceFile): Set<string> {
+  return new Set(code.match(new RegExp(identifier, "gu")));
+}
+
+/** Returns the packages that the code names, in imports or in full names. By custom, only a type's name begins with a capital. */
+export function listPackages({ code }: SourceFile): Set<string> {
+  const names = [...code.matchAll(/(?<![\w.])((?:[a-z_]\w*\.)+)(?:[A-Z]|\*)|\bimport\s+((?:\w+\.)+)[\w*]+\s*;/g)];
+  return new Set(names.map(([, named, imported]) => (named ?? imported ?? "").slice(0, -1)));
+}
+
+/** The constructor of LocalCluster has a checked exception from Storm 2 on. */
+export function looksLikeStorm1({ code }: SourceFile): boolean {
+  const handlesAll = /\b(?:throws|catch)\b[^{;]*\b(?:Exception|Throwable)\b/.test(code);
+  return /\bnew\s+LocalCluster\s*\(/.test(code) && !handlesAll;
+}
