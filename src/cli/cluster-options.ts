@@ -18,7 +18,7 @@ export function withClusterOptions(
   const given = addressOptions.flatMap((name) =>
     [options[name] ?? []]
       .flat()
-      .filter((value) => typeof value === "string" && (name !== "conf" || addressKeys.test(value)))
+      .filter((value) => typeof value === "string" && value !== "" && (name !== "conf" || addressKeys.test(value)))
       .map((value) => ({ flag: `--${name} `, optionText: ` --${name} ${quoteShellArg(String(value))}` })),
   );
   return text.replaceAll(command, (all, first: string, second = "") => {

@@ -19,6 +19,7 @@ import { upCommand } from "./commands/cluster/up.ts";
 import { completeCommand, completionCommand } from "./commands/completion.ts";
 import { componentCommand } from "./commands/component.ts";
 import { localConfValueCommand } from "./commands/conf-value.ts";
+import { devCommand, devRunCommand } from "./commands/dev.ts";
 import { doctorCommand } from "./commands/doctor.ts";
 import { drpcCommand } from "./commands/drpc.ts";
 import { explainCommand } from "./commands/explain.ts";
@@ -81,6 +82,8 @@ export const commandTable: readonly CommandSpec[] = [
   newCommand,
   localCommand,
   localWorkerCommand,
+  devCommand,
+  devRunCommand,
   runCommand,
   componentCommand,
   labCommand,

@@ -46,7 +46,10 @@ export interface ArgumentSpec {
 export type CompletionKind = "file" | "cluster" | "process" | "topology" | "error-code";
 
 export interface OptionSpec {
-  /** Such as `-w, --workers <count>`, or `--background` for a switch. */
+  /**
+   * Such as `-w, --workers <count>`, or `--background` for a switch. With `takesRest`, `--cluster [name]` may lack its value, which is then
+   * empty.
+   */
   readonly flags: string;
   readonly summary: Text;
   /** Converts and checks the value. Without it the value is a string, or a boolean for a switch. */

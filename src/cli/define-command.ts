@@ -80,7 +80,7 @@ type OptionName<O> = O extends { readonly passedOn: true }
     ? CamelCase<Long extends `${infer Name} ${string}` ? Name : Long extends `no-${infer Name}` ? Name : Long>
     : never;
 
-type OptionValue<O> = O extends { readonly flags: `${string}<${string}` }
+type OptionValue<O> = O extends { readonly flags: `${string}${"<" | "["}${string}` }
   ? O extends { readonly repeatable: true }
     ? readonly Value<O>[]
     : O extends { readonly default: string | number }

@@ -35,7 +35,7 @@ export function parseOptions(
 }
 
 function getOmittedValue({ flags, repeatable = false }: OptionSpec): RawValue {
-  if (!flags.includes("<")) return false;
+  if (!/[<[]/.test(flags)) return false;
   return repeatable ? [] : undefined;
 }
 

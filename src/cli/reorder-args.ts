@@ -59,7 +59,10 @@ function groupArgs(argv: readonly string[], options: readonly Option[]): ArgGrou
   for (let at = 0, next = 0; at < argv.length; at = next) {
     const option = findOptionAt(argv, at, options);
     next = at + countOptionTokens(argv, at, option);
-    groups.push({ tokens: argv.slice(at, next), option, isComplete: next <= argv.length });
+    const tokens = argv.slice(at, next);
+    // Commander would take the next word for an optional value. So a missing one is given as an empty one.
+    if (hasOptionalValue(option) && tokens.length === 1 && !tokens[0]?.includes("=")) tokens.push("");
+    groups.push({ tokens, option, isComplete: next <= argv.length });
   }
   return groups;
 }
@@ -110,5 +113,12 @@ function findOptionAt(argv: readonly string[], at: number, options: readonly Opt
 
 /** With its value, unless that is part of the word. */
 function countOptionTokens(argv: readonly string[], at: number, option: Option | undefined): number {
-  return option !== undefined && / <.+>$/.test(option.flags) && argv[at]?.includes("=") !== true ? 2 : 1;
+  if (option === undefined || argv[at]?.includes("=") === true) return 1;
+  // An optional value is a name. A file or another option is not.
+  if (hasOptionalValue(option)) return /^\w[\w-]*$/.test(argv[at + 1] ?? "") ? 2 : 1;
+  return / <.+>$/.test(option.flags) ? 2 : 1;
+}
+
+function hasOptionalValue(option: Option | undefined): boolean {
+  return option?.flags.endsWith("]") === true;
 }

@@ -9,8 +9,10 @@ export async function readVariableSources(
   runtime: Runtime,
   args: readonly string[],
   workingDirectory: string,
+  onRead: (path: string) => void,
 ): Promise<VariableSources> {
   const { filter, inEnvironment } = parseFluxArgs(args);
+  if (filter !== null) onRead(resolve(workingDirectory, filter));
   const properties = filter === null ? null : await readFilter(runtime, filter, workingDirectory);
   return { properties, environment: inEnvironment ? runtime.processes.environment : null };
 }

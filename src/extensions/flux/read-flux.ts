@@ -18,6 +18,8 @@ export interface FluxFile {
   readonly workingDirectory: string;
   /** True: `formatResolvedYaml` has made the file. Then nothing in it is a variable, and its lines are not the author's. */
   readonly isResolved: boolean;
+  /** Gets the path of each included file, and of the file of the variables, before it is read. Default: nobody. */
+  readonly onRead?: (path: string) => void;
 }
 
 export interface FluxTopology extends ReadDefinition {
@@ -28,8 +30,8 @@ export interface FluxTopology extends ReadDefinition {
 
 /** Throws SL-FLUX-FILE, SL-FLUX-VARIABLE, SL-TOPOLOGY-ARGUMENT and SL-CONF-VALUE. Errors in the file name the line. */
 export async function readFlux(runtime: Runtime, file: FluxFile): Promise<FluxTopology> {
-  const { path, args, workingDirectory, isResolved } = file;
-  const variables = isResolved ? null : await readVariableSources(runtime, args, workingDirectory);
+  const { path, args, workingDirectory, isResolved, onRead = () => {} } = file;
+  const variables = isResolved ? null : await readVariableSources(runtime, args, workingDirectory, onRead);
   const locations = new SourceLocations();
   const files = { runtime, root: dirname(path), workingDirectory, variables, locations };
   const main = await readOne(files, path);
@@ -38,6 +40,7 @@ export async function readFlux(runtime: Runtime, file: FluxFile): Promise<FluxTo
   for (const include of definition.includes ?? []) {
     const found = await findIncluded(files, path, include);
     if (found === null) throw includeNotFoundError(locations.get(include, "file"), include);
+    onRead(found);
     const included = await readOne(files, found);
     warnings.push(...included.warnings);
     if (included.definition.includes !== undefined)

@@ -13,6 +13,7 @@ export { type LoadedTopology, loadTopology } from "./load/load-topology.ts";
 export { checkModuleFile, importModule } from "./load/module-file.ts";
 export { findModuleVariable } from "./load/module-variables.ts";
 export { resolvePackageToThisProgram } from "./load/program-package.ts";
+export { observeSources } from "./load/source-observer.ts";
 export type { SubmissionArguments } from "./load/submission-arguments.ts";
 export { defineTopology, openModule } from "./load/user-module.ts";
 export { beginLocalRun } from "./submit/local-runs.ts";

@@ -18,6 +18,8 @@ export interface LocalArgs {
   readonly workers: number;
   /** True: `file` is a jar, a Java source or a folder of them. Default: false. */
   readonly isJava?: boolean;
+  /** False: the last lines name no further commands. Default: true. */
+  readonly showsNext?: boolean;
 }
 
 /** Starts what runs. Null: it has already ended. */
@@ -154,7 +156,7 @@ function renderSummary(
   t: CommandTranslator,
 ): string[] {
   const lines = [t(isStopped ? "stoppedAfter" : "doneIn", { seconds: seconds.toFixed(1) }), ""];
-  if (isStopped) return lines;
+  if (isStopped || localArgs.showsNext === false) return lines;
   if (run.hasOwnCluster === true) return [...lines, t("ownCluster")];
   return [
     ...lines,

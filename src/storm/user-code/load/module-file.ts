@@ -12,6 +12,7 @@ import {
 import { FsError, type Runtime } from "../../../runtime/index.ts";
 import { findMistakeHint } from "../errors/mistake-hints.ts";
 import { listUserFrames } from "../errors/user-frames.ts";
+import { reportSource } from "./source-observer.ts";
 
 export type ModuleExports = Readonly<Record<string, unknown>>;
 
@@ -69,6 +70,7 @@ function otherLanguageError(path: string, language: string): StormLabError {
  * that the module's code has caused.
  */
 export async function importModule(runtime: Runtime, path: string, imported: Iterable<string>): Promise<ModuleExports> {
+  reportSource(path);
   try {
     return (await import(pathToFileURL(path).href)) as ModuleExports;
   } catch (thrown) {

@@ -5,6 +5,7 @@ import type { Runtime } from "../../../runtime/index.ts";
 import type { TopologyFunction } from "../../topology/index.ts";
 import type { ImportRecord } from "../archive/import-record.ts";
 import { importModule, type ModuleExports } from "./module-file.ts";
+import { reportSource } from "./source-observer.ts";
 import { type SubmissionArguments, useArguments } from "./submission-arguments.ts";
 
 export function isYaml(path: string): boolean {
@@ -25,7 +26,7 @@ export async function openYaml(
   );
   // Node resolves links to the modules, so the file's own path must be resolved, too.
   const path = (await runtime.fs.realPath(given.path)) ?? given.path;
-  const flux = await readFlux(runtime, { ...given, path, isResolved: given.isResolved ?? false });
+  const flux = await readFlux(runtime, { ...given, path, isResolved: given.isResolved ?? false, onRead: reportSource });
   imports.entry = path;
   imports.files.add(path);
   imports.contents.set(path, new TextEncoder().encode(formatResolvedYaml(flux)));

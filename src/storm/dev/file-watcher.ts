@@ -1,0 +1,65 @@
+/**
+ * Notices changes of a few files by polling. Unlike the system's own notifications, that works with every editor's way to save, and on the
+ * shared folders of virtual machines and WSL.
+ */
+import { pause, type Runtime } from "../../runtime/index.ts";
+
+const pollMs = 50;
+/** Many files are polled less often, so that waiting costs little. */
+const pollMsPerFile = 2;
+/** An editor may save in several steps. A change counts when the files have stayed the same for this long. */
+const settleMs = 15;
+const missing = "missing";
+
+export class FileWatcher {
+  readonly #runtime: Runtime;
+  readonly #list: () => Promise<readonly string[]>;
+  readonly #added = new Set<string>();
+  /** The size, time and inode of each file at the last poll. */
+  #versions = new Map<string, string>();
+  /** When the last change was reported, on the wall clock. */
+  #reportedMs: number;
+
+  /** `list` returns further files at each poll, such as the sources in a folder. */
+  constructor(runtime: Runtime, list: () => Promise<readonly string[]>) {
+    this.#runtime = runtime;
+    this.#list = list;
+    this.#reportedMs = runtime.clock.nowMs();
+  }
+
+  /** Watches one more file, which need not exist. */
+  add(path: string): void {
+    this.#added.add(path);
+  }
+
+  /** Returns the files that were written, made or removed since the last call; none when `signal` is aborted. */
+  async waitForChange(signal: AbortSignal): Promise<string[]> {
+    const { timers, clock } = this.#runtime;
+    const changed = new Set<string>();
+    // A file that is written without end must not hold the change back.
+    for (let settling = 0; !signal.aborted; ) {
+      const found = await this.#poll();
+      for (const path of found) changed.add(path);
+      if (changed.size > 0 && (found.length === 0 || ++settling > 20)) {
+        this.#reportedMs = clock.nowMs();
+        return [...changed];
+      }
+      await pause(timers, changed.size > 0 ? settleMs : Math.max(pollMs, this.#versions.size * pollMsPerFile));
+    }
+    return [];
+  }
+
+  async #poll(): Promise<string[]> {
+    const before = this.#versions;
+    const paths = [...new Set([...this.#added, ...(await this.#list()), ...before.keys()])];
+    const stats = await Promise.all(paths.map((path) => this.#runtime.fs.stat(path).catch(() => null)));
+    this.#versions = new Map();
+    return paths.filter((path, at) => {
+      const stat = stats[at] ?? null;
+      const version = stat === null ? missing : `${stat.size} ${stat.modifiedMs} ${stat.inode}`;
+      this.#versions.set(path, version);
+      // A file that is seen for the first time may have been saved after the run has read it.
+      return before.has(path) ? before.get(path) !== version : stat !== null && stat.modifiedMs > this.#reportedMs;
+    });
+  }
+}

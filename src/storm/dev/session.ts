@@ -1,0 +1,26 @@
+/** Tells the topologies that one `storm-lab dev --cluster` has submitted from all others. It replaces and kills only its own. */
+import type { NimbusClient } from "../client/index.ts";
+import { canReplace, ignoreNotAlive, type ReplaceFilter } from "../submit/index.ts";
+
+/** A key in the conf of these topologies. Its value is the id of the session. */
+export const sessionKey = "storm-lab.dev.session";
+
+export function createSessionFilter(sessionId: string): ReplaceFilter {
+  return (conf) => conf[sessionKey] === sessionId;
+}
+
+/** Kills the session's topologies without a wait, except those named in `kept`. Returns their names. */
+export async function killSessionTopologies(
+  client: NimbusClient,
+  sessionId: string,
+  kept: readonly string[] = [],
+): Promise<string[]> {
+  const killed: string[] = [];
+  for (const { name, status } of await client.calls.getTopologySummaries()) {
+    if (status === "KILLED" || kept.includes(name)) continue;
+    if (!(await canReplace(client, name, createSessionFilter(sessionId)))) continue;
+    await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).catch(ignoreNotAlive);
+    killed.push(name);
+  }
+  return killed;
+}
