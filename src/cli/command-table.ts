@@ -32,6 +32,7 @@ import { playgroundCommand } from "./commands/playground.ts";
 import { plotCommand } from "./commands/plot.ts";
 import { prometheusCommand } from "./commands/prometheus.ts";
 import { remoteConfValueCommand } from "./commands/remote-conf-value.ts";
+import { resultsCommand } from "./commands/results.ts";
 import { runCommand } from "./commands/run.ts";
 import { simulateCommand } from "./commands/simulate.ts";
 import { submitCommand } from "./commands/submit.ts";
@@ -69,6 +70,7 @@ export const commandTable: readonly CommandSpec[] = [
   upgradeCommand,
   migrateCommand,
   submitCommand,
+  resultsCommand,
   listCommand,
   killCommand,
   activateCommand,

@@ -46,6 +46,11 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts", "ui-api/index.ts", "ui-snapshot.ts"],
   },
   {
+    path: "src/storm/results",
+    mayImport: ["base", "runtime", "i18n", "wire", "rpc", "client"],
+    entryPoints: ["index.ts", "format.ts", "values.ts"],
+  },
+  {
     path: "src/storm/multilang",
     mayImport: ["base", "runtime", "topology", "wire", "executor"],
     entryPoints: ["index.ts", "child/index.ts"],
@@ -89,6 +94,7 @@ export const modules: readonly Module[] = [
       "wire",
       "rpc",
       "client",
+      "results",
       "cluster-state",
       "user-code",
       "transport",
@@ -130,7 +136,19 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/supervisor",
-    mayImport: ["base", "runtime", "conf", "wire", "cluster-state", "rpc", "client", "metrics", "http", "java"],
+    mayImport: [
+      "base",
+      "runtime",
+      "conf",
+      "wire",
+      "cluster-state",
+      "rpc",
+      "client",
+      "results",
+      "metrics",
+      "http",
+      "java",
+    ],
     entryPoints: ["index.ts"],
   },
   {
@@ -181,6 +199,7 @@ export const modules: readonly Module[] = [
       "zookeeper",
       "cluster-state",
       "client",
+      "results",
       "connectors",
     ],
     entryPoints: ["index.ts"],
@@ -275,7 +294,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/tui",
-    mayImport: ["base", "runtime", "conf", "i18n", "client", "provision", "lab-engine", "classroom"],
+    mayImport: ["base", "runtime", "conf", "i18n", "client", "results", "provision", "lab-engine", "classroom"],
     entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
   {
@@ -291,6 +310,7 @@ export const modules: readonly Module[] = [
       "zookeeper",
       "cluster-state",
       "client",
+      "results",
       "scheduler",
       "flux",
       "user-code",

@@ -86,6 +86,8 @@ export function printNextCommands(context: CommandContext, topology: string, { c
   const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteShellArg(topology)} -w 0`];
   const commands = suggestions.map((suggestion) => `storm-lab ${suggestion}`).join("   ");
   printText(context, `\n${getCommandTranslator(context)("next")}  ${context.formatHint(commands)}\n`);
+  const hint = getCommandTranslator(context)("resultsHint", { name: quoteShellArg(topology) });
+  printText(context, `${context.formatHint(hint)}\n`);
 }
 
 /** Draws a progress bar on a terminal, and removes it when everything is sent. Elsewhere it prints nothing. */

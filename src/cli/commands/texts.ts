@@ -2,10 +2,10 @@
  * The texts that commands show to people. Data for programs (`-o json`), lines that Storm's own commands print in exactly these words
  * (list, kill, activate, monitor …), and logs are elsewhere.
  */
-import { type Catalogue, createTranslator, formatTable, type Row, type Translate } from "../../platform/i18n/index.ts";
+import { type Catalogue, createTranslator, formatTable, type Row, type Translator } from "../../platform/i18n/index.ts";
 import type { CommandContext, GlobalOptions } from "../command.ts";
 
-export type CommandTranslator = Translate<keyof typeof texts>;
+export type CommandTranslator = Translator<keyof typeof texts>;
 
 export function getCommandTranslator({
   globals,
@@ -320,8 +320,18 @@ const texts = {
     en: "the tutorial's version: what is wrong with its counts?",
     zh: "教程里的版本：它的计数有什么问题？",
   },
-  inAll: { en: "{name}: {total} in all, {count} different", zh: "{name}：共 {total}，{count} 种" },
   metrics: { en: "metrics:", zh: "指标：" },
+
+  // results
+  resultsHint: {
+    en: "storm-lab results {name} --watch   shows what it publishes and prints",
+    zh: "storm-lab results {name} --watch   显示它发布和打印的内容",
+  },
+  resultsWatched: { en: "{id}   Ctrl-C ends the watch", zh: "{id}   按 Ctrl-C 结束" },
+  resultsAwaited: {
+    en: "No topology {name} runs. Waiting for one; Ctrl-C ends the wait.",
+    zh: "没有叫 {name} 的 topology 在运行。正在等待；按 Ctrl-C 结束。",
+  },
 
   // bundle
   bundleWritten: {

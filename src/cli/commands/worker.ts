@@ -58,6 +58,7 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
     log,
     portHolder: describePortHolder,
     openFile: openRotatingFile,
+    servesResults: true,
   });
   startLoopWatchdog(worker.blocked);
   context.claimErrors((thrown) => {

@@ -6,6 +6,7 @@ import type {
   ensembleShape,
   logsShape,
   nimbusSummaryShape,
+  resultsShape,
   ShapeType,
   sessionsShape,
   supervisorSummaryShape,
@@ -45,6 +46,9 @@ export type UiBoltNumbers = UiTopology["bolts"][number];
 export type UiTopologyMetrics = ShapeType<typeof topologyMetricsShape>;
 /** The last hour of a topology. */
 export type UiCurves = NonNullable<ShapeType<typeof curvesShape>["curves"]>;
+/** What the tasks of a topology publish and print. */
+export type UiResults = ShapeType<typeof resultsShape>;
+export type UiResultTable = UiResults["tables"][number];
 /** The graph by component. */
 export type UiGraph = ShapeType<typeof visualizationShape>;
 

@@ -12,6 +12,7 @@ import { BlobSync } from "./blobs/blob-sync.ts";
 import { BlobService } from "./calls/blob-calls.ts";
 import { createPageCalls } from "./calls/page-calls.ts";
 import { createQueryCalls } from "./calls/query-calls.ts";
+import { createResultsCalls } from "./calls/results-calls.ts";
 import { createTopologyCalls } from "./calls/topology-calls.ts";
 import { createWorkerCalls } from "./calls/worker-calls.ts";
 import { Cleanup } from "./cleanup.ts";
@@ -110,6 +111,7 @@ export class NimbusDaemon {
       ...createTopologyCalls(this.#context),
       ...createQueryCalls(this.#context),
       ...createPageCalls(this.#context),
+      ...createResultsCalls(this.#context),
       ...createWorkerCalls(this.#context),
       ...this.#blobService.calls,
     });

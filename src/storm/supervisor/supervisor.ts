@@ -26,6 +26,7 @@ import {
 } from "../cluster-state/index.ts";
 import { getZooKeeperSettings, type StormConf } from "../conf/index.ts";
 import type { NodeJava } from "../java/worker/index.ts";
+import type { WorkerResultsReader } from "../results/index.ts";
 import { computeAssignedSlots } from "./assigned-slots.ts";
 import { CodeStore, type Unpack } from "./code-store.ts";
 import { JavaRoutes } from "./java-routes.ts";
@@ -93,6 +94,7 @@ class SupervisorDaemon implements RunningDaemon {
   readonly #timers: Timer[] = [];
   readonly #fail: (error: StormLabError) => void;
   readonly #startedMs: number;
+  #results: Promise<WorkerResultsReader> | null = null;
   #id = "";
   #server: ThriftServer | null = null;
   #metrics: AsyncDisposable | null = null;
@@ -241,8 +243,22 @@ class SupervisorDaemon implements RunningDaemon {
           }
           return null;
         },
+        getWorkerResults: ({ id }) => this.#readResults(id),
       },
     });
+  }
+
+  /** Returns JSON. The id is the caller's, so it names a folder only if a slot has that topology. */
+  async #readResults(topologyId: string): Promise<string> {
+    this.#results ??= import("../results/index.ts").then((module) => new module.WorkerResultsReader(this.#runtime));
+    const reader = await this.#results;
+    const { logDir } = this.#settings;
+    const reads = [...this.#slots.values()].flatMap(({ port, desired }) =>
+      desired?.topology_id === topologyId
+        ? reader.read({ logDir, topologyId, port, executors: desired.executors })
+        : [],
+    );
+    return JSON.stringify(await Promise.all(reads));
   }
 
   async #serveMetrics(): Promise<void> {

@@ -1,9 +1,7 @@
 /** Merges what tasks publish, over all tasks and workers. */
 import { aggregateMetrics, type ComponentMetrics, type TaskMetrics } from "../executor/index.ts";
+import { copyObject, mergeByName, type ResultValue } from "../results/values.ts";
 import type { Published } from "../topology/index.ts";
-
-/** A value that JSON can hold; maps have become objects. */
-export type ResultValue = null | boolean | number | string | ResultValue[] | { [key: string]: ResultValue };
 
 /** The published values and counters of one worker, as plain data. */
 export interface WorkerReport {
@@ -38,26 +36,9 @@ export function joinReports(reports: readonly WorkerReport[]): WorkerReport {
 }
 
 export function mergeReports(reports: readonly WorkerReport[], uptimeMs: number): TopologyReport {
-  const results = copyObject({});
-  for (const report of reports) {
-    for (const [name, values] of Object.entries(report.results)) {
-      for (const value of values)
-        results[name] = Object.hasOwn(results, name) ? mergeValues(results[name] as ResultValue, value) : value;
-    }
-  }
+  const results = mergeByName(reports.map((report) => report.results));
   const tasks = reports.flatMap((report) => report.tasks);
   return { results, components: aggregateMetrics(tasks, uptimeMs) };
-}
-
-/** Adds numbers, joins lists, and merges objects key by key. For everything else the later value counts. */
-function mergeValues(a: ResultValue, b: ResultValue): ResultValue {
-  if (typeof a === "number" && typeof b === "number") return a + b;
-  if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b];
-  if (!isObject(a) || !isObject(b)) return b;
-  const merged = copyObject(a);
-  for (const [key, value] of Object.entries(b))
-    merged[key] = Object.hasOwn(merged, key) ? mergeValues(merged[key] as ResultValue, value) : value;
-  return merged;
 }
 
 function toPlain(value: unknown): ResultValue {
@@ -74,13 +55,4 @@ function toPlain(value: unknown): ResultValue {
   const object = copyObject({});
   for (const [key, item] of Object.entries(value)) object[key] = toPlain(item);
   return object;
-}
-
-/** The copy has no prototype, so words such as "constructor" and "__proto__" are ordinary keys. */
-function copyObject(object: { [key: string]: ResultValue }): { [key: string]: ResultValue } {
-  return Object.assign(Object.create(null), object);
-}
-
-function isObject(value: ResultValue): value is { [key: string]: ResultValue } {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,7 +1,8 @@
 /** Puts a topology's report into words. This code does not know what the topology computes, and formats results by their type. */
 import { escapeControls } from "../../../platform/base/index.ts";
 import { displayWidth, formatLeftTable, formatTable, type Row } from "../../../platform/i18n/index.ts";
-import type { ResultValue, TopologyReport } from "../../../storm/local/index.ts";
+import type { TopologyReport } from "../../../storm/local/index.ts";
+import { formatValues } from "../../../storm/results/format.ts";
 import type { CommandTranslator } from "../texts.ts";
 
 export type Components = TopologyReport["components"];
@@ -87,19 +88,9 @@ export function renderProgress(
   return `${t("elapsed", { seconds: seconds.toFixed(0).padStart(4) })}  ${parts.join("  ")}`;
 }
 
-/** Formats each published result: a number, a map's sum, size and largest entries, or JSON. */
+/** Formats each published result: as `storm-lab results` does, without bars. */
 export function renderResults({ results }: Pick<TopologyReport, "results">, t: CommandTranslator): string[] {
-  return Object.entries(results).flatMap(([name, value]) => renderResult(escapeControls(name), value, t));
-}
-
-function renderResult(name: string, value: ResultValue, t: CommandTranslator): string[] {
-  const entries = toNumberEntries(value);
-  if (entries === null)
-    return [`${name}: ${typeof value === "number" ? count(value) : escapeControls(JSON.stringify(value))}`];
-  const total = entries.reduce((sum, [, number]) => sum + number, 0);
-  const top = entries.sort((a, b) => b[1] - a[1]).slice(0, shownEntries);
-  const rows = top.map(([key, number]) => [`  ${escapeControls(key)}`, count(number)]);
-  return [t("inAll", { name, total: count(total), count: count(entries.length) }), ...formatTable(rows)];
+  return formatValues(results, { language: t.language });
 }
 
 /** Formats the components' own metrics: a counter's sum, and a gauge's value for each task. */
@@ -118,13 +109,6 @@ function formatGauge(readings: Readonly<Record<number, number>>): string {
   const entries = Object.entries(readings);
   const shown = entries.slice(0, shownEntries).map(([taskId, value]) => `${count(value)} (task ${taskId})`);
   return [...shown, ...(entries.length > shown.length ? ["…"] : [])].join(", ");
-}
-
-function toNumberEntries(value: ResultValue): Array<[string, number]> | null {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return null;
-  const entries = Object.entries(value);
-  const numbers = entries.every((entry): entry is [string, number] => typeof entry[1] === "number");
-  return numbers ? entries : null;
 }
 
 function count(value: number): string {

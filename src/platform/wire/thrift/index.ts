@@ -24,6 +24,7 @@ export * from "./storm/local-state.ts";
 export { Nimbus } from "./storm/nimbus-service.ts";
 export * from "./storm/options.ts";
 export * from "./storm/page-infos.ts";
+export { WorkerService } from "./storm/results.ts";
 export * from "./storm/summaries.ts";
 export { Supervisor } from "./storm/supervisor-service.ts";
 export * from "./storm/topology.ts";

@@ -8,6 +8,7 @@ import { listenHost, type Runtime } from "../../../runtime/index.ts";
 import { type ClusterState, TransactionalZnodes, tupleStepsFile } from "../../cluster-state/index.ts";
 import { getTransactionalSettings, type StormConf } from "../../conf/index.ts";
 import { type ComponentFailure, planTopology, readTracingConf, type TopologyPlan } from "../../executor/index.ts";
+import { serveResults } from "../../results/index.ts";
 import { type Conf, mergeConf, type TupleStep, topologyDefaults } from "../../topology/index.ts";
 import { createFrameTransport } from "../../transport/index.ts";
 import type { LoadedCode } from "../../user-code/index.ts";
@@ -34,6 +35,7 @@ export interface AssignedWorkerOptions {
   /** The folder of its logs. */
   readonly artifacts: string;
   readonly openFile: StartWorkerOptions["openFile"];
+  readonly servesResults: boolean;
   /** The topology's folder in `stormdist`. */
   readonly directory: string;
   readonly hangs: Pick<ThreadOptions, "hangSecs" | "onHang">;
@@ -63,6 +65,7 @@ export class AssignedWorker {
   readonly #steps: LineFile;
   readonly #transactional: TransactionalZnodes;
   #metrics: Promise<AsyncDisposable | null> | null = null;
+  #resultsServer: Promise<AsyncDisposable | null> | null = null;
   #spans: SpanExporter | null = null;
   #debugged = "";
   #isDebugged = false;
@@ -235,10 +238,11 @@ export class AssignedWorker {
       this.#transactional.close(),
       this.#spans?.close(),
       (await this.#metrics)?.[Symbol.asyncDispose](),
+      (await this.#resultsServer)?.[Symbol.asyncDispose](),
     ]);
   }
 
-  /** Serves metrics and sends spans, if the conf asks for them. */
+  /** Serves results. Serves metrics and sends spans, if the conf asks for them. */
   #startMonitoring(plan: TopologyPlan): void {
     const readMetrics = () => (this.#life === "running" ? this.#worker.metrics() : []);
     const readCounters = async () => {
@@ -251,11 +255,26 @@ export class AssignedWorker {
       counters: readCounters,
       registered: readMetrics,
     });
+    if (this.#options.servesResults) this.#resultsServer = this.#serveResults();
     const { runtime, conf, slot } = this.#options;
     const tracing = readTracingConf(plan.conf);
     const topology = { id: slot.topologyId, name: String(plan.conf["topology.name"]) };
     const worker = { host: getLocalHostname(conf) ?? slot.node, port: slot.port };
     if (tracing !== null) this.#spans = new SpanExporter(runtime, tracing, { plan, topology, worker });
+  }
+
+  /** Never rejects: the topology runs, even if nobody can see its results. */
+  #serveResults(): Promise<AsyncDisposable | null> {
+    const { runtime, artifacts, slot } = this.#options;
+    const read = async () => {
+      if (this.#life !== "running") return null;
+      await this.#worker.gather(true);
+      return this.#life === "running" ? this.#worker.report(true).results : null;
+    };
+    return serveResults(runtime, { artifacts, ...slot }, read).catch((error: unknown) => {
+      runtime.log.warn(`The results of this worker cannot be shown: ${getErrorMessage(error)}`);
+      return null;
+    });
   }
 
   #step(step: TupleStep): void {

@@ -61,6 +61,7 @@ export class ClusterWorker {
   readonly #log: WorkerLog | null;
   readonly #portHolder: PortHolder;
   readonly #openFile: StartWorkerOptions["openFile"];
+  readonly #servesResults: boolean;
   readonly #paths: NodePaths;
   readonly #state: ClusterState;
   readonly #heartbeats: Heartbeats;
@@ -80,13 +81,14 @@ export class ClusterWorker {
   #hasPlacement = false;
   #over = false;
 
-  constructor({ runtime, conf, slot, loadCode: load, log, portHolder, openFile }: StartWorkerOptions) {
+  constructor({ runtime, conf, slot, loadCode: load, log, portHolder, openFile, servesResults }: StartWorkerOptions) {
     this.#runtime = runtime;
     this.#conf = conf;
     this.#slot = slot;
     this.#loadCode = load ?? loadCode;
     this.#log = log ?? null;
     this.#openFile = openFile;
+    this.#servesResults = servesResults ?? false;
     this.#portHolder = portHolder ?? (() => Promise.resolve(null));
     this.#paths = new NodePaths(conf.getString("storm.local.dir"), conf.getString("storm.log.dir"));
     this.#state = openClusterState(runtime, {
@@ -189,6 +191,7 @@ export class ClusterWorker {
       placement,
       artifacts: this.#paths.artifacts(this.#slot.topologyId, this.#slot.port),
       openFile: this.#openFile,
+      servesResults: this.#servesResults,
       directory: this.#paths.stormDist(this.#slot.topologyId),
       hangs: { hangSecs, onHang: (hang) => void this.#onThreadHang(hang) },
       resourcesDirectory: `${this.#paths.stormDist(this.#slot.topologyId)}/resources`,

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
+import type { ResultValue } from "../../../../src/storm/results/values.ts";
 import type { Published } from "../../../../src/storm/topology/index.ts";
-import { createWorkerReport, mergeReports, type ResultValue } from "../../../../src/storm/worker/results.ts";
+import { createWorkerReport, mergeReports } from "../../../../src/storm/worker/results.ts";
 
 const awkward = ["__proto__", "constructor", "toString", "hasOwnProperty", "length", "", "a", "牛"];
 

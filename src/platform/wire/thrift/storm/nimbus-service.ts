@@ -25,6 +25,7 @@ import {
   SubmitOptions,
 } from "./options.ts";
 import { ComponentPageInfo, SupervisorPageInfo, TopologyPageInfo } from "./page-infos.ts";
+import { nimbusResults } from "./results.ts";
 import {
   ClusterSummary,
   NimbusSummary,
@@ -155,4 +156,4 @@ const workers = {
   isRemoteBlobExists: method({ blobKey: required(1, string) }, bool, guarded),
 };
 
-export const Nimbus = service("Nimbus", { ...topologies, ...blobs, ...queries, ...workers });
+export const Nimbus = service("Nimbus", { ...topologies, ...blobs, ...queries, ...workers, ...nimbusResults });

@@ -5,6 +5,7 @@ import { string } from "../types.ts";
 import { Assignment, SupervisorAssignments } from "./cluster-state.ts";
 import { AuthorizationException, NotAliveException } from "./exceptions.ts";
 import { SupervisorWorkerHeartbeat } from "./heartbeats.ts";
+import { supervisorResults } from "./results.ts";
 
 export const Supervisor = service("Supervisor", {
   sendSupervisorAssignments: method({ assignments: required(1, SupervisorAssignments) }, voidType, [
@@ -17,4 +18,5 @@ export const Supervisor = service("Supervisor", {
   sendSupervisorWorkerHeartbeat: method({ heartbeat: required(1, SupervisorWorkerHeartbeat) }, voidType, [
     AuthorizationException,
   ]),
+  ...supervisorResults,
 });

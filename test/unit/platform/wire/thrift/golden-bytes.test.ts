@@ -92,7 +92,12 @@ describe("a struct of Apache Storm", () => {
 });
 
 /** Methods that Storm does not have. A Storm server answers that it does not know them. */
-const ownMethods = ["DistributedRPCInvocations.fetchRequests", "DistributedRPCInvocations.results"];
+const ownMethods = [
+  "DistributedRPCInvocations.fetchRequests",
+  "DistributedRPCInvocations.results",
+  "Nimbus.getWorkerResults",
+  "Supervisor.getWorkerResults",
+];
 
 describe("a message of Apache Storm", () => {
   it("is recorded for every method of every service, except storm-lab's own methods", () => {

@@ -1,0 +1,120 @@
+/** Runs `storm-lab results`: it prints the results once, or again at each change. */
+
+import { escapeControls } from "../../platform/base/index.ts";
+import { displayWidth, truncateLine, wrapText } from "../../platform/i18n/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
+import { NimbusClient } from "../../storm/client/index.ts";
+import { formatResults, ResultsClient, type TopologyResults } from "../../storm/results/index.ts";
+import type { CommandContext } from "../command.ts";
+import type { CommandInput } from "../define-command.ts";
+import { createProvisionContext } from "./cluster/provision-context.ts";
+import { checkNames, createRetryReporter } from "./nimbus-call.ts";
+import type { resultsCommand } from "./results.ts";
+import { type ClientContext, openClient } from "./storm-conf.ts";
+import { getCommandTranslator } from "./texts.ts";
+
+/** An output that is no terminal keeps every version, so it gets fewer of them. */
+const appendMs = 1000;
+const linesPerTaskMax = 10;
+
+export async function runResults(context: CommandContext, input: CommandInput<typeof resultsCommand>): Promise<void> {
+  const { args, options } = input;
+  await checkNames([args.name]);
+  const opened = await openClient(context, input, "results");
+  const { runtime, conf } = opened;
+  const signal = context.interrupted;
+  await using nimbus = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  const client = createResultsClient(context, opened, nimbus);
+  if (options.watch) return await watchResults(context, runtime, client, args.name, options.rows);
+  const results = await client.fetch(args.name);
+  const isText = context.globals.output === "text";
+  printLines(context, isText ? renderResults(context, results, options.rows) : [toJson(args.name, results)]);
+}
+
+/** The client also finds the files of Apache Storm's workers, if their cluster is on this machine. */
+export function createResultsClient(
+  context: CommandContext,
+  { runtime, cluster }: Pick<ClientContext, "runtime" | "cluster">,
+  { calls }: Pick<NimbusClient, "calls">,
+): ResultsClient {
+  const listLocalNodes = async () => {
+    const { createSite, listClusterNames, loadCluster } = await import("../../../provision/index.ts");
+    const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
+    if (!(await listClusterNames(provisionContext)).includes(cluster)) return [];
+    return createSite(provisionContext, await loadCluster(provisionContext, cluster)).localLayout?.nodes ?? [];
+  };
+  let nodes: ReturnType<typeof listLocalNodes> | null = null;
+  const findLogDir = async (host: string) => {
+    nodes ??= listLocalNodes();
+    const node = (await nodes).find(({ address }) => address === host);
+    return node === undefined ? null : `${node.folder}/logs`;
+  };
+  return new ResultsClient({ runtime, calls, findLogDir });
+}
+
+async function watchResults(
+  context: CommandContext,
+  { timers }: Runtime,
+  client: ResultsClient,
+  name: string,
+  rowsMax: number,
+): Promise<void> {
+  const { globals, stdout, interrupted } = context;
+  const t = getCommandTranslator(context);
+  const render = (results: TopologyResults | null, linesMax?: number) =>
+    results === null
+      ? [t("resultsAwaited", { name: escapeControls(name) })]
+      : [
+          t("resultsWatched", { id: escapeControls(results.id) }),
+          "",
+          ...renderResults(context, results, rowsMax, linesMax),
+        ];
+  let drawnRows = 0;
+  for await (const results of client.watch(name, interrupted)) {
+    if (globals.output !== "text") printLines(context, [toJson(name, results)]);
+    else if (!stdout.interactive) {
+      printLines(context, [...render(results), ""]);
+      await pause(timers, appendMs, interrupted);
+    } else {
+      const lines = fitScreen(context, (linesMax) => render(results, linesMax));
+      stdout.hideCursor();
+      stdout.write(`${drawnRows === 0 ? "" : `\u001b[${drawnRows}A\r\u001b[J`}${lines.join("\n")}\n`);
+      drawnRows = lines.length;
+    }
+  }
+}
+
+/** Lines that have scrolled off the screen cannot be replaced. So each task gets as many lines as fit. */
+function fitScreen({ stdout }: CommandContext, render: (linesMax: number) => string[]): string[] {
+  const [rows, columns] = [Math.max(2, stdout.rows - 1), Math.max(1, stdout.columns - 1)];
+  // Only notes and titles begin at the margin.
+  const fit = (line: string) =>
+    line.startsWith(" ") || displayWidth(line) <= columns ? [truncateLine(line, columns)] : wrapText(line, columns);
+  let lines: string[] = [];
+  for (let linesMax = linesPerTaskMax; linesMax > 0; linesMax--) {
+    lines = render(linesMax).flatMap(fit);
+    if (lines.length <= rows) return lines;
+  }
+  return [...lines.slice(0, rows - 1), "…"];
+}
+
+function renderResults(context: CommandContext, results: TopologyResults, rowsMax: number, linesMax = linesPerTaskMax) {
+  const { globals, stdout } = context;
+  return formatResults(results, {
+    language: globals.language,
+    ascii: globals.ascii,
+    ...(stdout.interactive ? { columns: stdout.columns } : {}),
+    rowsMax,
+    linesMax,
+    formatHint: (text) => context.formatHint(text),
+  });
+}
+
+/** Null: no topology has the name. */
+function toJson(name: string, results: TopologyResults | null): string {
+  return JSON.stringify({ v: 1, type: "results", ...(results ?? { id: null, name }) });
+}
+
+function printLines({ stdout }: CommandContext, lines: readonly string[]): void {
+  stdout.write(`${lines.join("\n")}\n`);
+}

@@ -1,0 +1,40 @@
+/** Collects the results of a topology's workers from their supervisors. Nimbus passes them on unread, and keeps nothing. */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { connectThrift } from "../../../platform/rpc/index.ts";
+import { Supervisor } from "../../../platform/wire/thrift/index.ts";
+import type { NimbusContext } from "../nimbus-context.ts";
+import type { NimbusCalls } from "../readiness.ts";
+
+const connectTimeoutMs = 2000;
+/** A supervisor waits for its workers half as long. */
+const timeoutMs = 4000;
+/** The answer must fit into a frame of Thrift, which has 16 MB. */
+const bytesMax = 15_000_000;
+
+export function createResultsCalls(context: NimbusContext) {
+  return {
+    async getWorkerResults({ id }) {
+      const assignment = await context.state.getAssignment(id);
+      const nodes = [...(assignment?.node_host ?? [])];
+      const answers = await Promise.all(nodes.map(([node, host]) => askSupervisor(context, id, node, host)));
+      let bytes = 0;
+      return answers.flat().filter(({ json }) => {
+        bytes += Buffer.byteLength(json);
+        return bytes <= bytesMax;
+      });
+    },
+  } satisfies Partial<NimbusCalls>;
+}
+
+/** Returns nothing if the supervisor does not answer. The client says so. */
+async function askSupervisor({ runtime, state }: NimbusContext, id: string, node: string, host: string) {
+  const port = (await state.getSupervisorInfo(node))?.server_port;
+  if (port === undefined) return [];
+  try {
+    await using client = await connectThrift({ runtime, host, port, service: Supervisor, connectTimeoutMs, timeoutMs });
+    return [{ host, json: await client.calls.getWorkerResults({ id }) }];
+  } catch (error) {
+    runtime.log.debug(`No results of ${id} from the supervisor at ${host}:${port}: ${getErrorMessage(error)}`);
+    return [];
+  }
+}

@@ -1,0 +1,94 @@
+/** Turns results into lines for a terminal. The lines hold no control characters. This code is pure. */
+import { escapeControls } from "../../platform/base/index.ts";
+import { createTranslator, displayWidth, type Language, padEnd, truncateLine } from "../../platform/i18n/index.ts";
+import type { UiResults, UiResultTable } from "../client/index.ts";
+import { tabulate } from "./tables.ts";
+import { texts } from "./texts.ts";
+import type { TopologyResults } from "./types.ts";
+import type { ResultValue } from "./values.ts";
+import { buildResultsView } from "./view.ts";
+
+export interface FormatResultsOptions {
+  readonly language: Language;
+  /** The terminal's width. Bars fill a part of it, and long cells are cut. Default: no bars, and nothing is cut. */
+  readonly columns?: number;
+  /** True: bars consist of `#`. Default: false. */
+  readonly ascii?: boolean;
+  /** The most rows of each table. Default: 8. */
+  readonly rowsMax?: number;
+  /** The most lines of each task. Default: all that are kept, which is 10. */
+  readonly linesMax?: number;
+  /** Rewrites the commands in a note, so that they work as they are printed. Default: they stay. */
+  readonly formatHint?: (text: string) => string;
+}
+
+const defaultRowsMax = 8;
+const barColumnsMax = 40;
+const cellColumnsMin = 16;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: programs print colours
+const colours = /\u001b\[[0-9:;]*m/g;
+
+/** Returns the notes, the published values and the printed lines. It never returns nothing: without results, a note says why. */
+export function formatResults(results: TopologyResults, options: FormatResultsOptions): string[] {
+  return formatResultsView(buildResultsView(results, options.rowsMax ?? defaultRowsMax), options);
+}
+
+/** Like `formatResults`, for what the ui daemon answers. Its tables have their length already. */
+export function formatResultsView({ tables, printed, notes }: UiResults, options: FormatResultsOptions): string[] {
+  const { language, linesMax, formatHint = (text) => text } = options;
+  const t = createTranslator(texts, language);
+  const blocks = [
+    ...notes.map((note) => formatHint(note[language]).split("\n").map(escapeControls)),
+    ...tables.map((table) => formatResultTable(table, options)),
+    ...printed.map(({ task, lines }) => [
+      task === null ? t("printedOutside") : t("printedBy", { task: escapeControls(task) }),
+      ...lines
+        .slice(linesMax === undefined ? 0 : -linesMax)
+        .map((line) => `  ${escapeControls(line.replace(colours, "").replaceAll("\t", "  "))}`),
+    ]),
+  ];
+  return blocks.flatMap((block, index) =>
+    index === 0 || (block.length === 1 && blocks[index - 1]?.length === 1) ? block : ["", ...block],
+  );
+}
+
+/** Formats the merged values of a local run. */
+export function formatValues(values: Readonly<Record<string, ResultValue>>, options: FormatResultsOptions): string[] {
+  const tables = tabulate({ values, omitted: {} }, options.rowsMax ?? defaultRowsMax);
+  return tables.flatMap((table) => formatResultTable(table, options));
+}
+
+function formatResultTable(table: UiResultTable, { language, columns, ascii }: FormatResultsOptions): string[] {
+  const { text, total, size, head, rows, isCut } = table;
+  const name = escapeControls(table.name);
+  if (text !== null) return [`${name}: ${escapeControls(text)}`];
+  const key = total !== null ? (isCut ? "inAllCut" : "inAll") : size > rows.length ? "someRows" : "allRows";
+  const values = { name, total: total ?? "", count: size.toLocaleString("en-US"), shown: rows.length };
+  const all = [...(head.length === 0 ? [] : [{ cells: head, share: null }]), ...rows];
+  const cellColumns = columns === undefined ? null : Math.max(cellColumnsMin, Math.floor(columns / 2));
+  const cells = all.map((row) => row.cells.map((cell) => shorten(escapeControls(cell), cellColumns)));
+  const lines = alignCells(cells, head.length === 0 ? 0 : 1).map((line, index) => {
+    const share = all[index]?.share ?? null;
+    const room = Math.min(barColumnsMax, (columns ?? 0) - displayWidth(line) - 5);
+    const bar = share === null || room < 1 ? "" : (ascii ? "#" : "█").repeat(Math.ceil(share * room));
+    return `  ${line}  ${bar}`.trimEnd();
+  });
+  return [createTranslator(texts, language)(key, values), ...lines];
+}
+
+/** Columns of numbers are right-aligned, except the first. */
+function alignCells(rows: readonly (readonly string[])[], headRows: number): string[] {
+  const layout = (rows[0] ?? []).map((_, column) => ({
+    width: Math.max(...rows.map((row) => displayWidth(row[column] ?? ""))),
+    isRight: column > 0 && rows.slice(headRows).every((row) => /^-?[\d,.]*$/.test(row[column] ?? "")),
+  }));
+  const align = (cell: string, column: number) => {
+    const { width = 0, isRight = false } = layout[column] ?? {};
+    return isRight ? " ".repeat(width - displayWidth(cell)) + cell : padEnd(cell, width);
+  };
+  return rows.map((row) => row.map(align).join("  "));
+}
+
+function shorten(cell: string, columns: number | null): string {
+  return columns === null || displayWidth(cell) <= columns ? cell : `${truncateLine(cell, columns - 1)}…`;
+}

@@ -1,0 +1,84 @@
+/**
+ * Finds the last lines of each task in a worker's log. storm-lab's workers and Apache Storm's write the same form:
+ * `2026-01-31 12:00:00.000 LOGGER count-executor[3, 4] [INFO] text`. This code is pure.
+ */
+import { truncateText } from "../../platform/base/index.ts";
+import type { TaskOutput } from "./types.ts";
+
+const linesMax = 10;
+const lineCharactersMax = 300;
+const outputsMax = 64;
+
+const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}) (\S+) (.{1,300}?) \[(TRACE|DEBUG|INFO|WARN|ERROR)\] ?/;
+const executor = /-executor\[(\d+), (\d+)\]$/;
+/** Both kinds of workers write this before a line that a component in another language logs. */
+const shellLog = /^ShellLog pid:\d+, name:(\S+)(?: exitCode:-?\d+, errorString:\S*)? ?/;
+/**
+ * The loggers of Storm and of the libraries in it, as Log4j shortens them (`%c{1.}`). The examples of storm-starter and the classes for
+ * tests and for Trident's debugging are the exceptions: they are there to print.
+ */
+const stormLogger = /^o\.a\.s\.(?!(?:s\.(?:[bst]\.)?(?!Shell)[A-Z]|t\.Test|t\.o\.b\.Debug|f\.w\.b\.LogInfoBolt))/;
+
+type Output = TaskOutput & { readonly lines: TaskOutput["lines"][number][] };
+
+export class PrintedLines {
+  readonly #outputs = new Map<string, Output>();
+  /** A line without a time belongs to the entry before it. */
+  #open: { readonly output: Output; readonly time: string } | null = null;
+
+  /** Takes the next line of the log. */
+  add(line: string): void {
+    const [prefix, time = "", logger = "", thread = "", level = ""] = head.exec(line) ?? [];
+    let text = line;
+    if (prefix !== undefined) {
+      const [shellPrefix = "", component = null] = shellLog.exec(line.slice(prefix.length)) ?? [];
+      const [, first, last] = executor.exec(thread) ?? [];
+      const tasks = first === undefined ? null : ([Number(first), Number(last)] as const);
+      const isPrinted = component !== null || logger === "STDIO" || (tasks !== null && isOfAuthor(logger, level));
+      const output = isPrinted ? this.#getOutput(component, tasks) : null;
+      this.#open = output === null ? null : { output, time };
+      text = line.slice(prefix.length + shellPrefix.length);
+    }
+    if (this.#open === null || text.trim() === "") return;
+    const { lines } = this.#open.output;
+    lines.push({ time: this.#open.time, text: truncateText(text.trimEnd(), lineCharactersMax) });
+    if (lines.length > linesMax) lines.shift();
+  }
+
+  /** Call it when a part of the log was skipped. */
+  skip(): void {
+    this.#open = null;
+  }
+
+  /** The log does not tell the component of most tasks, so it is null here. */
+  list(): TaskOutput[] {
+    const outputs = [...this.#outputs.values()].filter(({ lines }) => lines.length > 0);
+    return outputs.map((output) => ({ ...output, lines: [...output.lines] }));
+  }
+
+  #getOutput(component: string | null, tasks: TaskOutput["tasks"]): Output | null {
+    const key = tasks === null ? `component ${component ?? ""}` : `tasks ${tasks[0]} ${tasks[1]}`;
+    if (!this.#outputs.has(key) && this.#outputs.size < outputsMax)
+      this.#outputs.set(key, { component, tasks, lines: [] });
+    return this.#outputs.get(key) ?? null;
+  }
+}
+
+/** Sorts the outputs of all workers by task. Lines without a task come from several workers, and are joined by their time. */
+export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
+  const unnamed = Map.groupBy(
+    outputs.filter(({ tasks }) => tasks === null),
+    ({ component }) => component,
+  );
+  const joined = [...unnamed].map(([component, own]): TaskOutput => {
+    const lines = own.flatMap((output) => output.lines).sort((a, b) => a.time.localeCompare(b.time));
+    return { component, tasks: null, lines: lines.slice(-linesMax) };
+  });
+  const getOrder = ({ tasks }: TaskOutput) => tasks?.[0] ?? 0;
+  return [...outputs.filter(({ tasks }) => tasks !== null).sort((a, b) => getOrder(a) - getOrder(b)), ...joined];
+}
+
+/** In storm-lab's workers, a component logs through the worker's own logger. Errors there are the worker's reports. */
+function isOfAuthor(logger: string, level: string): boolean {
+  return logger === "worker" ? level !== "ERROR" : !stormLogger.test(logger);
+}

@@ -1,0 +1,150 @@
+/**
+ * Fetches the results of a running topology. storm-lab's nimbus collects them from the supervisors, so whoever reaches nimbus can see
+ * them. Apache Storm's nimbus cannot: then the workers' files are read, if they are on this machine.
+ */
+import { isApplicationError, NotAliveException, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
+import { detectEngine, type Engine, type NimbusCalls } from "../client/index.ts";
+import { joinOutputs } from "./printed-lines.ts";
+import type { TaskOutput, TopologyResults, WorkerResults } from "./types.ts";
+import { mergeByName } from "./values.ts";
+import { WorkerResultsReader } from "./worker-reader.ts";
+
+export interface ResultsClientOptions {
+  readonly runtime: Runtime;
+  readonly calls: NimbusCalls;
+  /** Returns `storm.log.dir` of a host. Null: it is not on this machine. Only Apache Storm needs it. Default: no host is. */
+  readonly findLogDir?: (host: string) => Promise<string | null>;
+}
+
+type Executors = TopologyInfo["executors"];
+
+interface NodeResults {
+  readonly host: string;
+  readonly workers: readonly WorkerResults[];
+}
+
+/** How often `watch` asks. */
+const pollMs = 100;
+/** Nimbus waits less than half of this for its supervisors. */
+const timeoutMs = 20_000;
+
+export class ResultsClient {
+  readonly #options: ResultsClientOptions;
+  readonly #reader: WorkerResultsReader;
+  /** Null: nimbus has not refused to collect results so far. */
+  #engineWithoutResults: Engine | null = null;
+
+  constructor(options: ResultsClientOptions) {
+    this.#options = options;
+    this.#reader = new WorkerResultsReader(options.runtime);
+  }
+
+  /** Rejects with NotAliveException if no topology has this name, and with the errors of `NimbusClient`. */
+  async fetch(name: string): Promise<TopologyResults> {
+    const request = { name, options: { num_err_choice: "ONE" } } as const;
+    return this.#collect(await this.#options.calls.getTopologyInfoByNameWithOpts(request, { timeoutMs }));
+  }
+
+  /** Like `fetch`, for a topology's id. */
+  async fetchById(id: string): Promise<TopologyResults> {
+    const request = { id, options: { num_err_choice: "ONE" } } as const;
+    return this.#collect(await this.#options.calls.getTopologyInfoWithOpts(request, { timeoutMs }));
+  }
+
+  /**
+   * Yields the results at once, and then whenever they have changed, until `signal` is aborted. Null: no topology has this name now. It
+   * goes on with a new topology of the same name. Rejects with the errors of `NimbusClient`.
+   */
+  async *watch(name: string, signal: AbortSignal): AsyncGenerator<TopologyResults | null> {
+    let previous = "";
+    while (!signal.aborted) {
+      const results = await this.fetch(name).catch((error: unknown) => {
+        if (signal.aborted || NotAliveException.is(error)) return null;
+        throw error;
+      });
+      const json = JSON.stringify(results);
+      if (json !== previous && !signal.aborted) yield results;
+      previous = json;
+      await pause(this.#options.runtime.timers, pollMs, signal);
+    }
+  }
+
+  async #collect(info: TopologyInfo): Promise<TopologyResults> {
+    const slots = [...Map.groupBy(info.executors, ({ host, port }) => `${host}:${port}`).values()];
+    const answers = (await this.#askNimbus(info.id)) ?? (await this.#readFiles(info.id, slots));
+    return assembleResults(info, slots, answers, this.#engineWithoutResults ?? "storm-lab");
+  }
+
+  /** Null: this nimbus does not know the call. */
+  async #askNimbus(id: string): Promise<NodeResults[] | null> {
+    const { calls } = this.#options;
+    if (this.#engineWithoutResults === "apache-storm") return null;
+    try {
+      const nodes = await calls.getWorkerResults({ id }, { timeoutMs });
+      return nodes.map(({ host, json }) => ({ host, workers: JSON.parse(json) as WorkerResults[] }));
+    } catch (error) {
+      if (!isApplicationError(error, "UNKNOWN_METHOD")) throw error;
+      this.#engineWithoutResults ??= await detectEngine(calls);
+      return null;
+    }
+  }
+
+  async #readFiles(topologyId: string, slots: readonly Executors[]): Promise<NodeResults[]> {
+    const answers: NodeResults[] = [];
+    for (const slot of slots) {
+      const { host = "", port = 0 } = slot[0] ?? {};
+      const logDir = (await this.#options.findLogDir?.(host)) ?? null;
+      const executors = slot.map(({ executor_info }) => executor_info);
+      if (logDir !== null)
+        answers.push({ host, workers: [await this.#reader.read({ logDir, topologyId, port, executors })] });
+    }
+    return answers;
+  }
+}
+
+function assembleResults(
+  info: TopologyInfo,
+  slots: readonly Executors[],
+  nodes: readonly NodeResults[],
+  engine: Engine,
+): TopologyResults {
+  const reached = new Set(nodes.map(({ host }) => host));
+  const workers = slots.map((executors) => {
+    const { host = "", port = 0 } = executors[0] ?? {};
+    const own = nodes.flatMap((node) => (node.host === host ? node.workers : []));
+    return { host, port, executors, answer: own.find((worker) => worker.port === port) };
+  });
+  const found = workers.flatMap(({ answer }) => answer ?? []);
+  const merge = (key: "values" | "omitted") =>
+    mergeByName(found.map((one) => Object.fromEntries(Object.entries(one[key]).map(([name, own]) => [name, [own]]))));
+  const printed = workers.flatMap(({ answer, executors }) =>
+    (answer?.printed ?? []).flatMap((output) => nameOutput(output, executors)),
+  );
+  return {
+    id: info.id,
+    name: info.name,
+    status: info.status,
+    scheduling: info.sched_status ?? "",
+    engine,
+    isJava: engine === "apache-storm" || found.some(({ isJava }) => isJava),
+    values: merge("values"),
+    omitted: merge("omitted") as Record<string, number>,
+    printed: joinOutputs(printed),
+    workers: workers.map(({ host, port, answer }) => {
+      // A supervisor that answers without this worker has not read its assignment yet.
+      return { host, port, state: answer?.state ?? (reached.has(host) ? "starting" : "unreachable") };
+    }),
+    errors: [...info.errors].flatMap(([component, [newest]]) => (newest ? [{ component, error: newest.error }] : [])),
+  };
+}
+
+/** Leaves out Storm's own tasks, and those that have moved to another worker. */
+function nameOutput(output: TaskOutput, executors: Executors): TaskOutput[] {
+  if (output.tasks === null) return [output];
+  const [first, last] = output.tasks;
+  const owner = executors.find(({ executor_info: own }) => own.task_start === first && own.task_end === last);
+  return owner === undefined || owner.component_id.startsWith("__")
+    ? []
+    : [{ ...output, component: owner.component_id }];
+}

@@ -1,0 +1,59 @@
+/** Chooses the form in which a published value is shown. This code does not know what the topology computes, and goes by the type. */
+import type { UiResultTable } from "../client/index.ts";
+import { isObject, type PublishedValues, type ResultValue, toNumberEntries } from "./values.ts";
+
+const columnsMax = 8;
+
+/** A map of numbers gets bars, its largest entries first. Lists of records and other maps become tables. All else is one line. */
+export function tabulate({ values, omitted }: PublishedValues, rowsMax: number): UiResultTable[] {
+  return Object.entries(values).map(([name, value]) => {
+    const isCut = Object.hasOwn(omitted, name);
+    const empty = { name, isCut, text: null, total: null, size: 0, head: [], rows: [] };
+    const numbers = toNumberEntries(value);
+    if (numbers !== null) {
+      const total = numbers.reduce((sum, [, number]) => sum + number, isCut ? (omitted[name] ?? 0) : 0);
+      const top = numbers.sort((a, b) => b[1] - a[1]).slice(0, rowsMax);
+      return { ...empty, total: formatCell(total), size: numbers.length, rows: toRows(top) };
+    }
+    const table = toTable(value, rowsMax);
+    if (table !== null) return { ...empty, ...table };
+    return { ...empty, text: typeof value === "number" ? formatCell(value) : JSON.stringify(value) };
+  });
+}
+
+function toTable(value: ResultValue, rowsMax: number): Pick<UiResultTable, "size" | "head" | "rows"> | null {
+  if (isObject(value)) {
+    const entries = Object.entries(value);
+    return { size: entries.length, head: [], rows: toRows(entries.slice(0, rowsMax)) };
+  }
+  if (!Array.isArray(value) || value.length === 0) return null;
+  const shown = value.slice(0, rowsMax);
+  const isList = (item: ResultValue) => Array.isArray(item);
+  if (shown.every(isList)) {
+    const width = Math.max(...shown.map(({ length }) => length));
+    const rows = toRows(shown.map((row) => Array.from({ length: width }, (_, column) => row[column])));
+    return width === 0 || width > columnsMax ? null : { size: value.length, head: [], rows };
+  }
+  if (!shown.every(isObject)) return null;
+  const head = [...new Set(shown.flatMap((record) => Object.keys(record)))];
+  const rows = toRows(shown.map((record) => head.map((key) => (Object.hasOwn(record, key) ? record[key] : undefined))));
+  return head.length === 0 || head.length > columnsMax ? null : { size: value.length, head, rows };
+}
+
+/** Rows get bars if they have one column of numbers that are not negative, and it is the last one. */
+function toRows(rows: readonly (readonly (ResultValue | undefined)[])[]): UiResultTable["rows"] {
+  const lengths = rows.map((row) =>
+    row.findIndex((cell) => typeof cell === "number") === row.length - 1 ? row.at(-1) : -1,
+  );
+  const hasBars = lengths.every((length) => typeof length === "number" && length >= 0);
+  const longest = hasBars ? Math.max(...(lengths as number[])) : 0;
+  return rows.map((row, index) => ({
+    cells: row.map(formatCell),
+    share: longest > 0 ? (lengths[index] as number) / longest : null,
+  }));
+}
+
+function formatCell(value: ResultValue | undefined): string {
+  if (typeof value === "number") return value.toLocaleString("en-US");
+  return typeof value === "string" ? value : (JSON.stringify(value) ?? "");
+}

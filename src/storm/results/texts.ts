@@ -1,0 +1,62 @@
+/** What is said about results. */
+
+export const texts = {
+  inAll: { en: "{name}: {total} in all, {count} different", zh: "{name}：共 {total}，{count} 种" },
+  inAllCut: { en: "{name}: {total} in all, {count} or more different", zh: "{name}：共 {total}，至少 {count} 种" },
+  allRows: { en: "{name}:", zh: "{name}：" },
+  someRows: { en: "{name}: the first {shown} of {count}", zh: "{name}：{count} 项中的前 {shown} 项" },
+  printedBy: { en: "{task} printed:", zh: "{task} 打印的内容：" },
+  printedOutside: { en: "printed outside of the tasks:", zh: "在 task 之外打印的内容：" },
+  cut: {
+    en: "{names} is too large to send whole. Each worker sends only its largest or first entries, so a number may be too small.",
+    zh: "{names} 太大，无法完整发送。每个 worker 只发送最大的或最前面的条目，所以某些数字可能偏小。",
+  },
+  error: {
+    en: "{component} has reported an error: {error}\nstorm-lab get-errors {name}   shows all of it",
+    zh: "{component} 报告了错误：{error}\nstorm-lab get-errors {name}   显示完整内容",
+  },
+  silent: {
+    en: "No answer from the worker at {workers}. Its values are the last ones that it has saved.\nstorm-lab logs {name}   shows its log",
+    zh: "{workers} 上的 worker 没有应答。显示的是它最后保存的值。\nstorm-lab logs {name}   显示它的日志",
+  },
+  unreachable: {
+    en: "The results of {workers} are missing: no answer from the supervisor there.\nstorm-lab status   shows what runs",
+    zh: "缺少 {workers} 的结果：那里的 supervisor 没有应答。\nstorm-lab status   显示哪些进程在运行",
+  },
+  apacheElsewhere: {
+    en:
+      "The results of {workers} cannot be shown. Apache Storm does not pass results on, and the files of its workers are on another " +
+      "machine.\nstorm-lab logs {name}   shows what the tasks print",
+    zh:
+      "无法显示 {workers} 的结果。Apache Storm 不转发结果，而它的 worker 的文件在另一台机器上。\n" +
+      "storm-lab logs {name}   显示各个 task 打印的内容",
+  },
+  someStarting: {
+    en: "The results of {workers} are missing: the worker there is starting.",
+    zh: "缺少 {workers} 的结果：那里的 worker 正在启动。",
+  },
+  noWorkers: {
+    en: "No results yet: the topology has no worker. {scheduling}\nstorm-lab status   shows the free slots",
+    zh: "还没有结果：这个 topology 没有 worker。{scheduling}\nstorm-lab status   显示空闲的 slot",
+  },
+  inactive: {
+    en: "No results yet: the topology is not active.\nstorm-lab activate {name}   starts its spouts",
+    zh: "还没有结果：这个 topology 没有激活。\nstorm-lab activate {name}   启动它的 spout",
+  },
+  starting: {
+    en: "No results yet: the workers are starting.\nstorm-lab results {name} --watch   shows the results when they come",
+    zh: "还没有结果：worker 正在启动。\nstorm-lab results {name} --watch   在有结果时立即显示",
+  },
+  nothing: {
+    en:
+      "No results yet: no task has published a value or printed a line.\n" +
+      'Call context.publish("counts", this.counts) in prepare, or console.log in execute.',
+    zh: '还没有结果：没有 task 发布过值，也没有打印过内容。\n在 prepare 里调用 context.publish("counts", this.counts)，或在 execute 里调用 console.log。',
+  },
+  nothingInJava: {
+    en:
+      "No results yet: no task has printed a line. A Java worker needs some seconds to start.\n" +
+      "Print in execute: cleanup runs only when the topology ends.",
+    zh: "还没有结果：没有 task 打印过内容。Java worker 启动需要几秒钟。\n请在 execute 里打印：cleanup 只在 topology 结束时才运行。",
+  },
+} as const;

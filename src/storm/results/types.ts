@@ -1,0 +1,44 @@
+/** The results of a worker and of a topology, as plain data. */
+import type { Engine } from "../client/index.ts";
+import type { PublishedValues } from "./values.ts";
+
+/**
+ * `running`: its results are current. `starting`: its components are not open yet. `silent`: it is dead or blocked, so its values are the
+ * ones that it has saved last. `unreachable`: nothing is known of it.
+ */
+export type WorkerState = "running" | "starting" | "silent" | "unreachable";
+
+/** The last lines that one executor has printed. */
+export interface TaskOutput {
+  /** Null: the lines come from code outside of all tasks, such as the top of a module. */
+  readonly component: string | null;
+  /** The first and the last task of the executor. Null: the log does not name them. */
+  readonly tasks: readonly [number, number] | null;
+  /** Oldest first. `time` is that of the worker's log, such as `2026-01-31 12:00:00.000`. */
+  readonly lines: readonly { readonly time: string; readonly text: string }[];
+}
+
+export interface WorkerResults extends PublishedValues {
+  readonly port: number;
+  readonly state: WorkerState;
+  readonly isJava: boolean;
+  readonly printed: readonly TaskOutput[];
+}
+
+export interface TopologyResults extends PublishedValues {
+  /** A topology that is submitted again has the same name, but another id. */
+  readonly id: string;
+  readonly name: string;
+  /** Storm's word, such as `ACTIVE` or `KILLED`. */
+  readonly status: string;
+  /** The scheduler's words, in English. */
+  readonly scheduling: string;
+  readonly engine: Engine;
+  /** True: Apache Storm's own workers run it. */
+  readonly isJava: boolean;
+  /** In the order of the tasks. */
+  readonly printed: readonly TaskOutput[];
+  readonly workers: readonly { readonly host: string; readonly port: number; readonly state: WorkerState }[];
+  /** The newest error of each component that has one, as nimbus has it. */
+  readonly errors: readonly { readonly component: string; readonly error: string }[];
+}

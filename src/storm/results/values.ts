@@ -1,0 +1,100 @@
+/** Merges published values, and cuts them to a size that can be sent. This code is pure. */
+
+/** A value that JSON can hold; maps have become objects. */
+export type ResultValue = null | boolean | number | string | ResultValue[] | { [key: string]: ResultValue };
+
+export type ResultObject = { [key: string]: ResultValue };
+
+/** Published values by their name, with one value for each task. */
+export type ValuesByTask = Readonly<Record<string, readonly ResultValue[]>>;
+
+export interface PublishedValues {
+  /** The merged value of each published name. */
+  readonly values: Readonly<Record<string, ResultValue>>;
+  /** Has the names whose values were too large, and are cut. For a map of numbers it has the sum of the missing ones, otherwise 0. */
+  readonly omitted: Readonly<Record<string, number>>;
+}
+
+/** The values of one worker take about this many characters of JSON at most. */
+const charactersMax = 256 * 1024;
+
+/** Returns one value for each name. */
+export function mergeByName(sources: readonly ValuesByTask[]): ResultObject {
+  const merged = copyObject({});
+  for (const source of sources)
+    for (const [name, values] of Object.entries(source)) for (const value of values) mergeInto(merged, name, value);
+  return merged;
+}
+
+/** Small values stay whole, and the large ones share the room that is left. Of a map of numbers, the largest entries stay. */
+export function limitValues(values: ResultObject): PublishedValues {
+  const sized = Object.entries(values).map(([name, value]) => ({ name, value, size: measure(value) }));
+  const kept = copyObject(values);
+  const omitted: Array<[string, number]> = [];
+  let left = charactersMax;
+  for (const [index, { name, value, size }] of sized.sort((a, b) => a.size - b.size).entries()) {
+    const room = Math.floor(left / (sized.length - index));
+    left -= Math.min(size, room);
+    if (size <= room) continue;
+    const part = cut(value, room);
+    kept[name] = part;
+    omitted.push([name, sumEntries(value) - sumEntries(part)]);
+  }
+  return { values: kept, omitted: Object.fromEntries(omitted) };
+}
+
+/** Null: the value is no map of numbers. */
+export function toNumberEntries(value: ResultValue): Array<[string, number]> | null {
+  if (!isObject(value)) return null;
+  const entries = Object.entries(value);
+  return entries.every((entry): entry is [string, number] => typeof entry[1] === "number") ? entries : null;
+}
+
+/** The copy has no prototype, so words such as "constructor" and "__proto__" are ordinary keys. */
+export function copyObject(object: ResultObject): ResultObject {
+  return Object.assign(Object.create(null), object);
+}
+
+export function isObject(value: ResultValue): value is ResultObject {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+function mergeInto(object: ResultObject, key: string, value: ResultValue): void {
+  object[key] = Object.hasOwn(object, key) ? mergeValues(object[key] as ResultValue, value) : value;
+}
+
+/** Adds numbers, joins lists, and merges objects key by key. For everything else the later value counts. */
+function mergeValues(a: ResultValue, b: ResultValue): ResultValue {
+  if (typeof a === "number" && typeof b === "number") return a + b;
+  if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b];
+  if (!isObject(a) || !isObject(b)) return b;
+  const merged = copyObject(a);
+  for (const [key, value] of Object.entries(b)) mergeInto(merged, key, value);
+  return merged;
+}
+
+function cut(value: ResultValue, room: number): ResultValue {
+  if (typeof value === "string") return value.slice(0, Math.max(0, room));
+  if (typeof value !== "object" || value === null) return value;
+  const entries = toNumberEntries(value)?.sort((a, b) => b[1] - a[1]) ?? Object.entries(value);
+  const kept: Array<[string, ResultValue]> = [];
+  let left = room;
+  for (const [key, item] of entries) {
+    // A key has two quotes, a colon and a comma.
+    left -= key.length + 4;
+    const size = measure(item);
+    if (size > left && left > 0 && kept.length === 0) kept.push([key, cut(item, left)]);
+    if (size > left) break;
+    kept.push([key, item]);
+    left -= size;
+  }
+  return Array.isArray(value) ? kept.map(([, item]) => item) : Object.fromEntries(kept);
+}
+
+function sumEntries(value: ResultValue): number {
+  return (toNumberEntries(value) ?? []).reduce((sum, [, number]) => sum + number, 0);
+}
+
+function measure(value: ResultValue): number {
+  return JSON.stringify(value).length;
+}

@@ -1,0 +1,67 @@
+/** Prepares results for people: tables of a limited size, and notes that say what is missing and why. This code is pure. */
+import { quoteShellArg, truncateText } from "../../platform/base/index.ts";
+import {
+  createTranslator,
+  type Language,
+  type Text,
+  type Translate,
+  translateScheduling,
+} from "../../platform/i18n/index.ts";
+import type { UiResults } from "../client/index.ts";
+import { tabulate } from "./tables.ts";
+import { texts } from "./texts.ts";
+import type { TaskOutput, TopologyResults, WorkerState } from "./types.ts";
+
+const errorCharactersMax = 200;
+
+/** `rowsMax`: the most rows of each table. */
+export function buildResultsView(results: TopologyResults, rowsMax: number): UiResults {
+  const zh = listNotes(results, "zh");
+  return {
+    id: results.id,
+    tables: tabulate(results, rowsMax),
+    printed: results.printed.map((output) => ({
+      task: formatTask(output),
+      lines: output.lines.map(({ text }) => text),
+    })),
+    notes: listNotes(results, "en").map((en, index): Text => ({ en, zh: zh[index] ?? en })),
+  };
+}
+
+/** Returns `count[3-4]`, as `submit` names an executor. */
+function formatTask({ component, tasks }: TaskOutput): string | null {
+  if (tasks === null) return component;
+  return `${component}[${tasks[0] === tasks[1] ? tasks[0] : tasks.join("-")}]`;
+}
+
+function listNotes(results: TopologyResults, language: Language): string[] {
+  const translate = createTranslator(texts, language);
+  const t: Translate<keyof typeof texts> = (key, values) =>
+    translate(key, { name: quoteShellArg(results.name), ...values });
+  const noteWorkers = (key: keyof typeof texts, wanted: WorkerState) => {
+    const found = results.workers.filter(({ state }) => state === wanted).map(({ host, port }) => `${host}:${port}`);
+    return found.length === 0 ? [] : [t(key, { workers: found.join(", ") })];
+  };
+  const isEmpty = Object.keys(results.values).length === 0 && results.printed.length === 0;
+  const reason = isEmpty ? explainEmpty(results) : null;
+  const cut = Object.keys(results.omitted);
+  return [
+    ...(reason === null ? [] : [t(reason, { scheduling: translateScheduling(results.scheduling, language) })]),
+    ...(isEmpty ? [] : noteWorkers("someStarting", "starting")),
+    ...noteWorkers("silent", "silent"),
+    ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),
+    ...(cut.length === 0 ? [] : [t("cut", { names: cut.join(", ") })]),
+    ...results.errors.map(({ component, error }) =>
+      t("error", { component, error: truncateText(error.split("\n", 1)[0] ?? "", errorCharactersMax) }),
+    ),
+  ];
+}
+
+/** Null: another note has the reason. */
+function explainEmpty({ workers, status, errors, isJava }: TopologyResults): keyof typeof texts | null {
+  if (workers.length === 0) return "noWorkers";
+  if (errors.length > 0 || workers.some(({ state }) => state === "unreachable" || state === "silent")) return null;
+  if (status === "INACTIVE") return "inactive";
+  if (workers.some(({ state }) => state === "starting")) return "starting";
+  return isJava ? "nothingInJava" : "nothing";
+}
