@@ -93,6 +93,8 @@ export function printNextCommands(context: CommandContext, topology: string, { c
   const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteShellArg(topology)} -w 0`];
   const commands = suggestions.map((suggestion) => `storm-lab ${suggestion}`).join("   ");
   printText(context, `\n${getCommandTranslator(context)("next")}  ${context.formatHint(commands)}\n`);
+  const hint = getCommandTranslator(context)("resultsHint", { name: quoteShellArg(topology) });
+  printText(context, `${context.formatHint(hint)}\n`);
 }
 
 export function renderBar({ globals }: CommandContext, done: number, total: number): string {
