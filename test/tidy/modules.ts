@@ -115,6 +115,11 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts", "apache.ts"],
   },
   {
+    path: "src/storm/dev",
+    mayImport: ["runtime", "client", "submit"],
+    entryPoints: ["index.ts"],
+  },
+  {
     path: "src/storm/java",
     mayImport: [
       "base",
@@ -334,6 +339,7 @@ export const modules: readonly Module[] = [
       "connectors",
       "trident",
       "submit",
+      "dev",
       "java",
       "supervisor",
       "simulation",

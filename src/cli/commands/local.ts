@@ -68,7 +68,7 @@ export const localCommand = defineCommand({
     const file = input.args.file;
     if (await isJavaProgram(file)) {
       const { runLocalJar } = await import("./local/local-jar.ts");
-      return runLocalJar(context, file, input.rest);
+      return runLocalJar(context, { file, args: input.rest, workers: 1 });
     }
     const { runLocal } = await import("./local/run-local.ts");
     const workers = input.options.workers;

@@ -52,12 +52,13 @@ export function createResultsClient(
   return new ResultsClient({ runtime, calls, findLogDir });
 }
 
-async function watchResults(
+/** Prints the results again at each change, until the command is interrupted. */
+export async function watchResults(
   context: CommandContext,
   { timers }: Runtime,
   client: ResultsClient,
   name: string,
-  rowsMax: number,
+  rowsMax?: number,
 ): Promise<void> {
   const { globals, stdout, interrupted } = context;
   const t = getCommandTranslator(context);
@@ -98,7 +99,12 @@ function fitScreen({ stdout }: CommandContext, render: (linesMax: number) => str
   return [...lines.slice(0, rows - 1), "…"];
 }
 
-function renderResults(context: CommandContext, results: TopologyResults, rowsMax: number, linesMax = linesPerTaskMax) {
+function renderResults(
+  context: CommandContext,
+  results: TopologyResults,
+  rowsMax?: number,
+  linesMax = linesPerTaskMax,
+) {
   const { globals, stdout } = context;
   return formatResults(results, {
     language: globals.language,

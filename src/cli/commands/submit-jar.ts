@@ -4,7 +4,9 @@ import { resolve } from "node:path";
 import { createSite, listClusterNames, loadCluster } from "../../../provision/index.ts";
 import { exitCodes } from "../../platform/base/index.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
-import { parseJavaOptions, submitJar } from "../../storm/java/index.ts";
+import { parseJavaOptions, type SubmitJarOptions, submitJar } from "../../storm/java/index.ts";
+import type { BuildOptions } from "../../storm/java/sources/index.ts";
+import type { SubmittedTopology } from "../../storm/submit/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
@@ -12,7 +14,7 @@ import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
 import { prepareJavaProgram } from "./java-build.ts";
 import { printJavaEvent } from "./java-output.ts";
 import { createRetryReporter } from "./nimbus-call.ts";
-import { openClient } from "./storm-conf.ts";
+import { type ClientContext, openClient } from "./storm-conf.ts";
 import type { submitCommand } from "./submit.ts";
 import { printNextCommands } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
@@ -31,23 +33,37 @@ export async function runSubmitJar(
     if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }
   const artifacts = parseArtifactsOptions(options);
-  const { runtime, conf, cluster, file, isBehindJump } = await openClient(context, input, "submit");
-  const jars = (options.jars ?? []).map((path) => resolve(path));
-  const stormHome = options.stormHome ?? process.env.STORM_HOME;
-  const program = await prepareJavaProgram(context, runtime, {
-    command: "submit",
-    path: input.args.file,
-    argv: rest,
-    jars,
-    stormHome,
-    ...artifacts,
-  });
+  const opened = await openClient(context, input, "submit");
+  const { runtime, conf } = opened;
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  const [first] = await submitJavaProgram(context, opened, client, {
+    ...{ path: input.args.file, argv: rest, overrides: options.conf, stormHome: options.stormHome, wait: options.wait },
+    ...artifacts,
+    jars: (options.jars ?? []).map((path) => resolve(path)),
+    replace: options.replace ? () => true : undefined,
+  });
+  if (signal.aborted) return exitCodes.interrupted;
+  if (first !== undefined) printNextCommands(context, first.name, options);
+  return exitCodes.done;
+}
+
+/** `path`: a jar, a source file or a folder. */
+export type JavaSubmission = Omit<BuildOptions, "command"> & Pick<SubmitJarOptions, "overrides" | "replace" | "wait">;
+
+/** Builds the program if need be, runs it, and prints what it reports. Returns its topologies; none after an interruption. */
+export async function submitJavaProgram(
+  context: CommandContext,
+  { runtime, cluster, file, isBehindJump }: ClientContext,
+  client: NimbusClient,
+  submission: JavaSubmission,
+): Promise<readonly SubmittedTopology[]> {
+  const stormHome = submission.stormHome ?? process.env.STORM_HOME;
+  const program = await prepareJavaProgram(context, runtime, { ...submission, command: "submit", stormHome });
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
   const result = await submitJar(
     {
-      ...{ runtime, client, signal, labHome: provisionContext.home, confFile: file, isBehindJump },
+      ...{ runtime, client, signal: context.interrupted, labHome: provisionContext.home, confFile: file, isBehindJump },
       site: (await listClusterNames(provisionContext)).includes(cluster)
         ? createSite(provisionContext, await loadCluster(provisionContext, cluster))
         : null,
@@ -55,21 +71,16 @@ export async function runSubmitJar(
       onEvent: (event) => printJavaEvent(context, cluster, event),
     },
     {
+      ...submission,
       ...program,
-      ...artifacts,
-      overrides: options.conf,
       stormHome,
       jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
-      replace: options.replace ? () => true : undefined,
-      wait: options.wait,
       // With JSON, standard output is only for the list of submitted topologies.
       inheritStdout: context.globals.output === "text",
     },
   );
-  if (result.status === "interrupted") return exitCodes.interrupted;
-  const [first] = result.topologies;
-  if (first === undefined)
+  if (result.status === "interrupted") return [];
+  if (result.topologies.length === 0)
     warn(context, getCommandTranslator(context)("nothingSubmitted", { program: result.mainClass }));
-  else printNextCommands(context, first.name, options);
-  return exitCodes.done;
+  return result.topologies;
 }

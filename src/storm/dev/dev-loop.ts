@@ -10,7 +10,7 @@ export type DevEvent =
   | { readonly type: "runEnded"; readonly hasFailed: boolean; readonly signal: string | null };
 
 export interface DevLoopOptions extends RunProcessOptions {
-  /** Returns the files to watch. Each run adds those that it imports. It is called at every poll. */
+  /** Returns the files to watch. Each run adds those that it imports. It is called every second. */
   readonly listSources: () => Promise<readonly string[]>;
   /** The process of the next run is started in advance, but only this long after a run has begun, which needs the processor first. */
   readonly standbyAfterMs: number;

@@ -9,6 +9,8 @@ const pollMs = 50;
 const pollMsPerFile = 2;
 /** An editor may save in several steps. A change counts when the files have stayed the same for this long. */
 const settleMs = 15;
+/** Listing may have to read files, so new files are looked for less often. */
+const listMs = 1000;
 const missing = "missing";
 
 export class FileWatcher {
@@ -19,8 +21,9 @@ export class FileWatcher {
   #versions = new Map<string, string>();
   /** When the last change was reported, on the wall clock. */
   #reportedMs: number;
+  #listedMs = Number.NEGATIVE_INFINITY;
 
-  /** `list` returns further files at each poll, such as the sources in a folder. */
+  /** `list` returns further files, such as the sources in a folder. */
   constructor(runtime: Runtime, list: () => Promise<readonly string[]>) {
     this.#runtime = runtime;
     this.#list = list;
@@ -51,7 +54,12 @@ export class FileWatcher {
 
   async #poll(): Promise<string[]> {
     const before = this.#versions;
-    const paths = [...new Set([...this.#added, ...(await this.#list()), ...before.keys()])];
+    const nowMs = this.#runtime.clock.monotonicMs();
+    if (nowMs - this.#listedMs >= listMs) {
+      this.#listedMs = nowMs;
+      for (const path of await this.#list()) this.add(path);
+    }
+    const paths = [...this.#added];
     const stats = await Promise.all(paths.map((path) => this.#runtime.fs.stat(path).catch(() => null)));
     this.#versions = new Map();
     return paths.filter((path, at) => {

@@ -59,7 +59,7 @@ export class RunProcess {
     const kill = () => this.#child.signal("SIGKILL");
     this.#child.send({ type: "stop" } satisfies ToRun);
     await withTimeout(timers, this.#isStarted ? answerMs : stopMs, this.#answered.promise, kill);
-    await withTimeout(timers, stopMs, this.exited.then(), kill);
+    await withTimeout<unknown>(timers, stopMs, this.exited, kill);
     await this.exited;
   }
 }

@@ -26,4 +26,4 @@ export type { BuildEvent, JavaEvent, StormInstallEvent } from "./context.ts";
 export { listJarClasses } from "./jar-classes.ts";
 export { parseJavaOptions } from "./jvm.ts";
 export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";
-export { submitJar } from "./submit/submit-jar.ts";
+export { type SubmitJarOptions, submitJar } from "./submit/submit-jar.ts";

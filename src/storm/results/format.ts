@@ -15,7 +15,7 @@ export interface FormatResultsOptions {
   /** True: bars consist of `#`. Default: false. */
   readonly ascii?: boolean;
   /** The most rows of each table. Default: 8. */
-  readonly rowsMax?: number;
+  readonly rowsMax?: number | undefined;
   /** The most lines of each task. Default: all that are kept, which is 10. */
   readonly linesMax?: number;
   /** Rewrites the commands in a note, so that they work as they are printed. Default: they stay. */

@@ -1,5 +1,7 @@
 /** Brings an author's code from a file to the workers. */
 
+import { findErrorLine } from "./load/module-file.ts";
+
 export { type PackedCode, packCode } from "./archive/pack.ts";
 export { readArchive } from "./archive/read-archive.ts";
 export { unpackCode, unpackZip } from "./archive/unpack.ts";
@@ -22,6 +24,12 @@ export { submissionVariable } from "./submit/submit-alone.ts";
 export { topologyFromThrift } from "./thrift/from-thrift.ts";
 export { confFromJson, confToJson } from "./thrift/json-conf.ts";
 export { bundledProgram, topologyToThrift } from "./thrift/to-thrift.ts";
+
+/** Loads the packer and Node's parser of TypeScript now, so that the first topology does not wait for them. */
+export async function preloadTools(): Promise<void> {
+  findErrorLine("let preloaded: true;");
+  await import("./archive/zip.ts");
+}
 
 /** Returns a zip archive of these files, by path. The first call loads the packer. */
 export async function zipFiles(files: ReadonlyMap<string, Uint8Array>): Promise<Uint8Array> {

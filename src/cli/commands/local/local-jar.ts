@@ -4,10 +4,11 @@ import type { CommandContext } from "../../command.ts";
 import { getClusterHome } from "../cluster/provision-context.ts";
 import { prepareJavaProgram } from "../java-build.ts";
 import { printStormInstallEvent } from "../java-output.ts";
-import { type RunLoader, runLocal } from "./run-local.ts";
+import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 
-/** `path`: a jar, a source file or a folder. `argv`: the class with `main`, which sources may leave out, and its arguments. */
-export async function runLocalJar(context: CommandContext, path: string, argv: readonly string[]): Promise<void> {
+/** `file`: a jar, a source file or a folder. `args`: the class with `main`, which sources may leave out, and its arguments. */
+export async function runLocalJar(context: CommandContext, localArgs: LocalArgs): Promise<void> {
+  const { file: path, args: argv } = localArgs;
   let program: JavaProgram | null = null;
   const load: RunLoader = async (screen) => {
     const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
@@ -28,7 +29,7 @@ export async function runLocalJar(context: CommandContext, path: string, argv: r
     return program.run();
   };
   try {
-    await runLocal(context, { file: path, args: argv, workers: 1, isJava: true }, load);
+    await runLocal(context, { ...localArgs, isJava: true }, load);
   } finally {
     // Ctrl-C may come before there is a topology.
     await (program as JavaProgram | null)?.stop();

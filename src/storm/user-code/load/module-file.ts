@@ -146,7 +146,8 @@ async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Prom
   return null;
 }
 
-function findErrorLine(text: string): string | null {
+/** Returns the number of the first line that is no valid TypeScript. Null: there is none. */
+export function findErrorLine(text: string): string | null {
   const { emitWarning } = process;
   // Node warns that the function is new.
   process.emitWarning = () => {};

@@ -1,0 +1,25 @@
+/** What `dev` and the processes of its runs both read from their command line and environment. */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { CommandInput } from "../../define-command.ts";
+import type { devCommand } from "../dev.ts";
+import type { ConfSource } from "../storm-conf.ts";
+
+export type DevInput = CommandInput<typeof devCommand>;
+
+/** Holds the id that all runs of one `dev` share. */
+export const sessionVariable = "STORM_LAB_DEV_SESSION";
+
+/** Returns null for runs on this machine, without a cluster. Throws SL-USAGE. */
+export function parseCluster({ options: { cluster, config, conf, replace } }: DevInput): ConfSource | null {
+  if (cluster !== undefined || config !== undefined)
+    return { file: config, cluster: cluster === "" ? undefined : cluster, overrides: conf };
+  if (!replace && conf.length === 0) return null;
+  const flag = replace ? "--replace" : "--conf";
+  throw new StormLabError({
+    code: "SL-USAGE",
+    what: { en: `${flag} works only on a cluster`, zh: `${flag} 只用于集群` },
+    why: { en: "dev runs the topology without a cluster by default", zh: "dev 默认不使用集群" },
+    hint: { en: `add --cluster, or leave ${flag} out`, zh: `加上 --cluster，或去掉 ${flag}` },
+    exitCode: exitCodes.usage,
+  });
+}

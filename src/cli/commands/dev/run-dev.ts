@@ -1,0 +1,92 @@
+/** Runs `storm-lab dev`: it prints a line before and after each run. The runs print everything else themselves. */
+import { relative, resolve } from "node:path";
+import { escapeControls, getErrorMessage } from "../../../platform/base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { NimbusClient } from "../../../storm/client/index.ts";
+import { type DevEvent, killSessionTopologies, listScripts, runDevLoop } from "../../../storm/dev/index.ts";
+import { checkModuleFile } from "../../../storm/user-code/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { isJavaProgram } from "../java-program.ts";
+import { createRetryReporter } from "../nimbus-call.ts";
+import { type ClientContext, openClientFrom } from "../storm-conf.ts";
+import { warn } from "../texts.ts";
+import { type DevInput, parseCluster, sessionVariable } from "./dev-input.ts";
+import { getDevTranslator, printNote } from "./texts.ts";
+
+/** About the time that a run needs until its first result. */
+const standbyAfterMs = { node: 1500, java: 6000 };
+/** The time for killing the topology at the end. */
+const killMs = 10_000;
+const namedFilesMax = 3;
+
+export async function runDev(context: CommandContext, input: DevInput): Promise<void> {
+  const source = parseCluster(input);
+  const opened = source === null ? null : await openClientFrom(context, source, "dev");
+  const runtime = opened?.runtime ?? context.openRuntime({ name: "dev", level: "error" });
+  const { file } = input.args;
+  const isJava = await isJavaProgram(file);
+  if (!isJava) await checkModuleFile(runtime, resolve(file));
+  if (opened !== null) await requireNimbus(context, opened);
+  // The prefix keeps Storm from reading the id as a number.
+  const sessionId = `dev-${Buffer.from(runtime.random.bytes(8)).toString("hex")}`;
+  const argv = process.argv.slice(2);
+  printNote(context, getDevTranslator(context)("watches", { file: escapeControls(file) }));
+  try {
+    await runDevLoop(runtime, {
+      args: argv.with(argv.indexOf("dev"), "dev-run"),
+      env: { [sessionVariable]: sessionId },
+      listSources: () => listSources(runtime, resolve(file), isJava),
+      standbyAfterMs: standbyAfterMs[isJava ? "java" : "node"],
+      signal: context.interrupted,
+      onEvent: (event) => printDevEvent(context, event),
+    });
+  } finally {
+    if (opened !== null) await killTopologies(context, opened, sessionId);
+  }
+}
+
+async function listSources({ fs }: Runtime, path: string, isJava: boolean): Promise<string[]> {
+  if (!isJava) return [path, ...(await listScripts(fs, path))];
+  if (path.endsWith(".jar")) return [path];
+  const { listJavaSources } = await import("../../../storm/java/sources/index.ts");
+  // The run reports a pom that cannot be read.
+  return [...(path.endsWith(".java") ? [path] : []), ...(await listJavaSources(fs, path).catch(() => []))];
+}
+
+/** No save mends a cluster that is down, so the command ends with that error. */
+async function requireNimbus(context: CommandContext, { runtime, conf }: ClientContext): Promise<void> {
+  const signal = context.interrupted;
+  await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  await client.calls.getLeader();
+}
+
+async function killTopologies(context: CommandContext, { runtime, conf }: ClientContext, id: string): Promise<void> {
+  const t = getDevTranslator(context);
+  const timeout = new AbortController();
+  const timer = runtime.timers.after(killMs, () => timeout.abort());
+  try {
+    await using client = new NimbusClient({ runtime, conf, signal: timeout.signal });
+    for (const name of await killSessionTopologies(client, id))
+      printNote(context, t("killed", { name: escapeControls(name) }));
+  } catch (error) {
+    warn(context, context.formatHint(t("notKilled", { reason: getErrorMessage(error) })));
+  } finally {
+    timer.cancel();
+  }
+}
+
+function printDevEvent(context: CommandContext, event: DevEvent): void {
+  const { stdout, globals } = context;
+  const t = getDevTranslator(context);
+  if (event.type === "runEnded") {
+    const key = event.signal !== null ? "signalled" : event.hasFailed ? "failed" : "ended";
+    printNote(context, stdout.style(key === "ended" ? "green" : "red", t(key, { signal: event.signal ?? "" })));
+  } else if (event.changed.length > 0) {
+    const names = event.changed.map((path) => escapeControls(relative(".", path)));
+    const files = [...names.slice(0, namedFilesMax), ...(names.length > namedFilesMax ? ["..."] : [])].join(", ");
+    const rule = (globals.ascii ? "-" : "─").repeat(8);
+    printNote(context, `\n${stdout.style("cyan", `${rule} ${t("changed", { files })} ${rule}`)}`);
+  }
+  // A run that was killed has left the cursor hidden.
+  if (stdout.interactive) stdout.write("\u001b[?25h");
+}

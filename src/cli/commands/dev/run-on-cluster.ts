@@ -1,0 +1,55 @@
+/** One run of `storm-lab dev --cluster`: it replaces the topology, and shows its results until the next save. */
+import { resolve } from "node:path";
+import { NimbusClient } from "../../../storm/client/index.ts";
+import { parseOverrides } from "../../../storm/conf/index.ts";
+import { createSessionFilter, killSessionTopologies, sessionKey } from "../../../storm/dev/index.ts";
+import { type SubmittedTopology, submitFile } from "../../../storm/submit/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { findOwnExecutable } from "../cluster/provision-context.ts";
+import { createRetryReporter } from "../nimbus-call.ts";
+import { createResultsClient, watchResults } from "../results-run.ts";
+import { type ClientContext, type ConfSource, openClientFrom } from "../storm-conf.ts";
+import { submitJavaProgram } from "../submit-jar.ts";
+import { printSubmitEvent } from "../submit-output.ts";
+
+export interface ClusterRun {
+  readonly source: ConfSource;
+  readonly sessionId: string;
+  readonly file: string;
+  readonly args: readonly string[];
+  readonly isJava: boolean;
+  /** True: it also replaces a topology that this session has not submitted. */
+  readonly replacesAny: boolean;
+}
+
+export async function runOnCluster(context: CommandContext, run: ClusterRun): Promise<void> {
+  const opened = await openClientFrom(context, run.source, "dev");
+  const { runtime, conf } = opened;
+  const signal = context.interrupted;
+  await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  const names = (await submit(context, opened, client, run)).map(({ name }) => name);
+  const [first] = names;
+  if (first === undefined) return;
+  // The user may have changed the topology's name.
+  await killSessionTopologies(client, run.sessionId, names);
+  await watchResults(context, runtime, createResultsClient(context, opened, client), first);
+}
+
+async function submit(
+  context: CommandContext,
+  opened: ClientContext,
+  client: NimbusClient,
+  { source, sessionId, file, args, isJava, replacesAny }: ClusterRun,
+): Promise<readonly SubmittedTopology[]> {
+  const { runtime, cluster } = opened;
+  const overrides = [...(source.overrides ?? []), `${sessionKey}=${sessionId}`];
+  const replace = replacesAny ? () => true : createSessionFilter(sessionId);
+  if (isJava) return submitJavaProgram(context, opened, client, { path: file, argv: args, overrides, replace });
+  return submitFile(
+    { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, cluster, event) },
+    {
+      ...{ path: resolve(file), args, workingDirectory: process.cwd(), executable: findOwnExecutable() },
+      ...{ conf: parseOverrides(overrides), replace, fresh: true },
+    },
+  );
+}

@@ -1,0 +1,55 @@
+/** One run of `storm-lab dev`. It loads its code before the user saves, and reads the user's files only afterwards. */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { waitForAbort } from "../../../runtime/index.ts";
+import { connectToDev } from "../../../storm/dev/index.ts";
+import { observeSources, preloadTools } from "../../../storm/user-code/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { isJavaProgram } from "../java-program.ts";
+import { type DevInput, parseCluster, sessionVariable } from "./dev-input.ts";
+
+export async function runOnce(given: CommandContext, input: DevInput): Promise<void> {
+  const runtime = given.openRuntime({ name: "dev-run", level: "error" });
+  const parent = runtime.processes.parentChannel();
+  const sessionId = process.env[sessionVariable];
+  if (parent === null || sessionId === undefined) throw startedManuallyError();
+  const control = connectToDev(parent);
+  const context = { ...given, interrupted: AbortSignal.any([given.interrupted, control.stopped]) };
+  const isJava = await isJavaProgram(input.args.file);
+  const run = await loadRun(input, isJava, sessionId);
+  if (!isJava) await preloadTools();
+  // Without a timer, Node would end the process while it waits.
+  const alive = runtime.timers.every(60_000, () => {});
+  await Promise.race([control.started, waitForAbort(context.interrupted)]);
+  alive.cancel();
+  if (context.interrupted.aborted) return;
+  observeSources(control.reportSource);
+  await run(context).catch((error: unknown) => {
+    // The error of a run that was stopped is only a result of that.
+    if (!control.stopped.aborted) throw error;
+  });
+}
+
+async function loadRun(input: DevInput, isJava: boolean, sessionId: string) {
+  const { args, options, rest } = input;
+  const source = parseCluster(input);
+  if (source !== null) {
+    const { runOnCluster } = await import("./run-on-cluster.ts");
+    const run = { source, sessionId, isJava, file: args.file, args: rest, replacesAny: options.replace };
+    return (context: CommandContext) => runOnCluster(context, run);
+  }
+  const localArgs = { file: args.file, args: rest, workers: 1, showsNext: false };
+  const runLocal = isJava
+    ? (await import("../local/local-jar.ts")).runLocalJar
+    : (await import("../local/run-local.ts")).runLocal;
+  return (context: CommandContext) => runLocal(context, localArgs);
+}
+
+function startedManuallyError(): StormLabError {
+  return new StormLabError({
+    code: "SL-USAGE",
+    what: { en: "dev-run was started by hand", zh: "dev-run 是手工启动的" },
+    why: { en: "only storm-lab dev can start and control it", zh: "只有 storm-lab dev 能启动和控制它" },
+    hint: "storm-lab dev TOPOLOGY.ts",
+    exitCode: exitCodes.usage,
+  });
+}
