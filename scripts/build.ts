@@ -21,6 +21,7 @@ import { collectLicences, listPackageFolders } from "./binary/licences.ts";
 import { packagesOutside, wasmInside, withRequire } from "./bundled-packages.ts";
 import { buildPlayground } from "./playground/build.ts";
 import { buildInputsDigest } from "./prepare.mjs";
+import { buildProjectTypes } from "./project-types.ts";
 
 /** A program that runs during a build may still load a chunk of the previous one. */
 const keepOldChunksMs = 24 * 60 * 60_000;
@@ -80,6 +81,7 @@ const pageFiles = ["page.html", "page.css"].map((name) => ({
   contents: readFileSync(join(root, "src", "web", "page", name)),
 }));
 pageFiles.push({ path: join(dist, "playground.html"), contents: playground });
+pageFiles.push({ path: join(dist, "types.json.gz"), contents: buildProjectTypes(root) });
 const programFiles = result.outputFiles.map(({ path, contents }) => ({
   path,
   contents: path.endsWith(".js") ? withRequire(contents) : contents,

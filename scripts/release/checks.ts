@@ -43,6 +43,8 @@ function checkCommand(command: string, folder: string, version: string): string 
     runTool("env", [`STORM_LAB_HOME=${join(folder, "home")}`, command, ...args], folder);
   assert.equal((JSON.parse(run("version", "--output", "json")) as { version: string }).version, version);
   run("new", "typescript", "project");
+  assert.match(readFileSync(join(folder, "project/.types/storm-lab/index.d.ts"), "utf8"), /\bTopologyBuilder\b/);
+  assert.match(runTool("npm", ["test"], join(folder, "project")), /^. pass 1$/m);
   assert.match(run("local", "project/topology.ts", "--workers", "2", "--output", "json"), /"acked":[1-9]/);
   return "it has run a new project in two workers";
 }

@@ -59,10 +59,14 @@ class SplitBolt extends BaseBasicBolt {
   }
 }
 
-/** Counts words, prints each new count, and emits it. */
+/** Counts words and publishes the counts. It also prints and emits each new count. */
 class WordCountBolt extends BaseBasicBolt {
   private readonly counts = new Map<string, number>();
 
+  override prepare(_conf: Conf, context: TopologyContext): void {
+    // storm-lab reads the map whenever it shows the result, and merges the maps of all tasks.
+    context.publish("counts", this.counts);
+  }
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
     const word = tuple.getString(0);
     const count = (this.counts.get(word) ?? 0) + tuple.getNumber(1);
@@ -81,5 +85,5 @@ export default ([file]: readonly string[]): TopologyDefinition => {
   builder.setBolt("splitbolt", new SplitBolt(), 4).shuffleGrouping("readfilesspout");
   // Equal words go to the same task, so that each word has one count.
   builder.setBolt("wordcountbolt", new WordCountBolt(), 2).fieldsGrouping("splitbolt", ["word"]);
-  return { name: "wordcount", topology: builder.createTopology() };
+  return { name: "word-count", topology: builder.createTopology() };
 };

@@ -5,6 +5,7 @@ import { quoteShellArg } from "../../platform/base/index.ts";
 import { getPackageFolder, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext, CommandSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
+import { isUserCommand } from "../shell.ts";
 import { requireNewFile } from "./new-file.ts";
 import { badOptionError } from "./option-values.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
@@ -50,7 +51,12 @@ async function writeProject(context: CommandContext, name: string, language: "ja
     });
   await requireNewFile(name);
   const { createProject } = await import("../../teaching/lab-engine/new-project.ts");
-  await createProject(realFileSystem, join(getPackageFolder(), "labs"), language, name);
+  await createProject(realFileSystem, getPackageFolder(), { language, name, locale: context.globals.language });
+  if (language === "typescript" && !isUserCommand()) {
+    // npm looks for the commands of its scripts in this folder, too.
+    const { addStormLabToPath } = await import("../../../provision/index.ts");
+    await addStormLabToPath(context.openRuntime({ name: "new" }), join(name, "node_modules", ".bin"));
+  }
   const first = language === "java" ? "mvn package" : "storm-lab local topology.ts";
   const message = getCommandTranslator(context)("wroteProject", { folder: name });
   printResult(context, { folder: name }, `${message}\n\n  cd ${quoteShellArg(name)}\n  ${context.formatHint(first)}\n`);

@@ -39,9 +39,10 @@ export const runCommand = defineCommand({
     const file = resolve(args.file);
     const runtime = context.openRuntime({ name: "run" });
     await checkModuleFile(runtime, file);
+    const quiet = "--disable-warning=MODULE_TYPELESS_PACKAGE_JSON";
     const nodeArgs = isSingleFile()
       ? [file]
-      : [...process.execArgv, "--import", join(getPackageFolder(), "bin", "own-package.mjs"), file];
+      : [...process.execArgv, quiet, "--import", join(getPackageFolder(), "bin", "own-package.mjs"), file];
     const inherited = runtime.processes.environment;
     const env = isSingleFile() ? { ...inherited, [asNodeVariable]: "1" } : inherited;
     const { execPath } = process;

@@ -11,7 +11,7 @@ import { type Fields, StructType, type StructValue } from "./struct.ts";
 /** What the error says besides the exception's own message. */
 export type ExceptionMessages = Pick<ErrorParts, "code" | "why" | "hint" | "exitCode">;
 
-interface Message {
+export interface Message {
   readonly msg: string;
 }
 

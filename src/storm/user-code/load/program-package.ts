@@ -29,6 +29,7 @@ let resolving = false;
 export function resolvePackageToThisProgram(): void {
   if (resolving) return;
   resolving = true;
+  hideTypelessWarning();
   registerHooks({
     resolve: (specifier, context, next) => {
       const entryPoint = entryPoints.get(specifier);
@@ -44,6 +45,18 @@ export function resolvePackageToThisProgram(): void {
 
 export function isOwnPackage(specifier: string): boolean {
   return entryPoints.has(specifier);
+}
+
+/**
+ * Node 24 warns about an ES module whose package.json has no `type`, and then loads it all the same. On a worker, the file that it tells the
+ * author to change is only a copy.
+ */
+function hideTypelessWarning(): void {
+  const { emitWarning } = process;
+  process.emitWarning = (...args: unknown[]) => {
+    const code = (args[1] as { readonly code?: string } | undefined)?.code;
+    if (code !== "MODULE_TYPELESS_PACKAGE_JSON") Reflect.apply(emitWarning, process, args);
+  };
 }
 
 function decodeSource(source: string | ArrayBuffer | NodeJS.TypedArray | undefined): string {

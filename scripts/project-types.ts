@@ -1,0 +1,44 @@
+/** Collects the declaration files that `storm-lab new typescript` writes into a project: storm-lab's own, and Node's (docs/decisions/073). */
+import { spawnSync } from "node:child_process";
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { gzipSync } from "node:zlib";
+
+const entryPoints = ["index.d.ts", "extensions/trident/index.d.ts"];
+/** Node's types import those of undici. The keys are folders in the project's types. */
+const packages = { node: "@types/node", "undici-types": "undici-types" };
+
+/** Returns a compressed JSON object with the text of each file, by its path. The same sources give the same bytes. */
+export function buildProjectTypes(root: string): Buffer<ArrayBuffer> {
+  const files = emitDeclarations(root);
+  files.set("storm-lab/LICENSE", readFileSync(join(root, "LICENSE"), "utf8"));
+  for (const [folder, name] of Object.entries(packages)) {
+    const cwd = join(root, "node_modules", name);
+    for (const path of globSync(["**/*.d.ts", "package.json", "LICENSE"], { cwd }).sort())
+      files.set(`${folder}/${path}`, readFileSync(join(cwd, path), "utf8"));
+  }
+  return gzipSync(JSON.stringify(Object.fromEntries(files)));
+}
+
+/** Keeps only the files that the entry points reach. The compiler's errors matter only if one of these is missing. */
+function emitDeclarations(root: string): Map<string, string> {
+  const output = mkdtempSync(join(tmpdir(), "storm-lab-types-"));
+  try {
+    const args = ["node_modules/typescript-7/bin/tsc", "-p", "scripts/tsconfig.types.json", "--outDir", output];
+    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
+    const files = new Map<string, string>();
+    const reached = new Set(entryPoints);
+    for (const path of reached) {
+      const file = join(output, "src", path);
+      if (!existsSync(file)) throw new Error(`The compiler wrote no src/${path}:\n${stdout}${stderr}`);
+      const text = readFileSync(file, "utf8");
+      files.set(`storm-lab/${path}`, text);
+      const imports = text.replace(/\/\*\*.*?\*\//gs, "").matchAll(/(?:from |import\(?) ?"(\.[^"]+)\.[jt]s"/g);
+      for (const [, specifier] of imports) reached.add(join(dirname(path), `${specifier}.d.ts`));
+    }
+    return files;
+  } finally {
+    rmSync(output, { recursive: true, force: true });
+  }
+}
