@@ -10,8 +10,9 @@ import type { Host, ProgramFile } from "./site/host.ts";
 export type { NetworkFault } from "../src/runtime/index.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
 export { getSoftware, install, isSoftwareInstalled } from "./apache/get-software.ts";
+export { describeJdkInstall } from "./apache/install-java.ts";
 export { findLocalJava, type Java, type JavaFacts, javaMin, readLocalJavaFacts } from "./apache/java.ts";
-export { buildJarProcess, buildZooKeeperProcess, describeStormProcess } from "./apache/java-process.ts";
+export { buildJarProcess, buildZooKeeperProcess, describeStormProcess, listStormJars } from "./apache/java-process.ts";
 export { submitterLogging, workerLogging } from "./apache/log-files.ts";
 export {
   type Artifact,

@@ -61,6 +61,8 @@ export interface JarProcessOptions {
   readonly home: string;
   /** The folder in `home` with Storm's jars. `lib` has the daemons, too, which the local mode needs. */
   readonly library: "lib" | "lib-worker";
+  /** Jars whose classes replace Storm's own. Default: none. */
+  readonly replacements?: readonly string[];
   /** The folder with the launcher's class. */
   readonly launcher: string;
   readonly jar: string;
@@ -80,8 +82,9 @@ export interface JarProcessOptions {
 
 /** Runs a program that submits a topology. Storm's StormSubmitter reads from system properties what to upload. */
 export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }: JarProcessOptions): JavaProcess {
+  const storm = [...(rest.replacements ?? []), ...listStormJars(home, library)];
   const args = [
-    ...["-cp", [...listStormJars(home, library), jar, ...jars, ...Object.values(artifacts), rest.launcher].join(":")],
+    ...["-cp", [...storm, jar, ...jars, ...Object.values(artifacts), rest.launcher].join(":")],
     `-Dstorm.home=${home}`,
     `-Dstorm.conf.file=${rest.config ?? ""}`,
     `-Dstorm.options=${rest.overrides.map(formEncode).join(",")}`,
@@ -96,7 +99,7 @@ export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }
 }
 
 /** Storm 3 keeps the jars that daemons and workers share in `lib-common`. Java skips a folder that is missing. */
-function listStormJars(home: string, library: JarProcessOptions["library"]): string[] {
+export function listStormJars(home: string, library: JarProcessOptions["library"]): string[] {
   return ["", "/lib-common", `/${library}`, "/extlib"].map((folder) => `${home}${folder}/*`);
 }
 

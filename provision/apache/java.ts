@@ -40,38 +40,53 @@ export interface JavaFacts {
   readonly java: JavaLookup;
   /** The major version. Default: `javaMin`. */
   readonly javaNeeded?: number;
-  /** That of JAVA_HOME or PATH. Default: `java`. */
+  /** The one that storm-lab's own supervisors take. Default: `java`. */
   readonly usualJava?: JavaLookup;
 }
 
-/** Packages and version managers install Java there. */
-const otherJavas = `for home in /usr/lib/jvm/* /usr/java/* /opt/*j[dr][ke]* "$HOME"/.sdkman/candidates/java/*; do
-  [ ! -x "$home/bin/java" ] || sed -n "s|^JAVA_VERSION=\\"\\([0-9]*\\).*|java-other \\1 $home|p" "$home/release" 2>/dev/null
+/** Packages, installers, IDEs and version managers put Java there. On Windows, storm-lab runs in WSL, and needs a Java of Linux. */
+const javaFolders = [
+  "/usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/local/*j[dr][ke]* /usr/local/java/* /opt/*j[dr][ke]* /opt/java/* /export/server*/*jdk*",
+  "/Library/Java/JavaVirtualMachines/*/Contents/Home ~/Library/Java/JavaVirtualMachines/*/Contents/Home",
+  "/opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home",
+  "~/.sdkman/candidates/java/* ~/.jdks/* ~/.gradle/jdks/* ~/.asdf/installs/java/* ~/.local/share/mise/installs/java/* ~/*jdk*",
+  '"$CONDA_PREFIX"/lib/jvm ~/*conda*/lib/jvm ~/*conda*/envs/*/lib/jvm ~/.conda/envs/*/lib/jvm ~/*forge*/lib/jvm ~/*forge*/envs/*/lib/jvm',
+  "~/micromamba/envs/*/lib/jvm",
+].join(" ");
+
+/** JAVA_HOME may name an old Java while PATH has a new one. Only the shell's own commands run for each folder. */
+const otherJavas = `onPath=$(readlink -f "$(command -v java)" 2>/dev/null)
+for home in "\${onPath%/bin/java}" ${javaFolders}; do
+  [ -x "$home/bin/java" ] && [ -r "$home/release" ] || continue
+  [ -x "$home/bin/javac" ] && kind=other || kind=runtime
+  while IFS='=".-+' read -r key _ major _; do
+    [ "$key" != JAVA_VERSION ] || echo "java-$kind $major $home"
+  done <"$home/release"
 done
 `;
 
 /** Prints what `parseJavaFacts` reads. A folder's name need not tell which Storm it holds, but the names of its jars do. */
 export function buildJavaProbeScript(software: readonly ApacheSoftware[]): string {
   const locations = software.flatMap(({ program, source, home }) => (program === "apache-storm" ? [source, home] : []));
-  if (locations.length === 0) return javaScript;
+  if (locations.length === 0) return `${otherJavas}${javaScript}`;
   const names = locations.map(
     (location) => `${quoteShellArg(location)} ${quoteShellArg(location)}/lib*/storm-client-*.jar`,
   );
   return `printf 'storm-name %s\\n' ${names.join(" ")}\n${otherJavas}${javaScript}`;
 }
 
-/** The machine's usual Java counts. If that is too old for Storm 3, the oldest other one that fits does. */
+/** The Java of JAVA_HOME or PATH counts. If that is missing or too old, the oldest other one that fits does; a JDK comes before a JRE. */
 export function parseJavaFacts(text: string): JavaFacts {
   const usual = parseJava(text);
-  if (parseStormMajor(text) < 3) return { java: usual };
-  const others = [...text.matchAll(/^java-other (\d+) (.+)$/gm)].map(([, version, home = ""]) => ({
-    home,
-    version: Number(version),
-  }));
-  const fit = [usual, ...others.sort((a, b) => a.version - b.version)].find(
-    (java) => typeof java !== "string" && java.version >= javaMinOfStorm3,
+  const others = ["other", "runtime"].flatMap((kind) =>
+    [...text.matchAll(new RegExp(`^java-${kind} (\\d+) (.+)$`, "gm"))]
+      .map(([, version, home = ""]) => ({ home, version: Number(version) }))
+      .sort((a, b) => a.version - b.version),
   );
-  return { java: fit ?? usual, javaNeeded: javaMinOfStorm3, usualJava: usual };
+  const choose = (needed: number) =>
+    [usual, ...others].find((java) => typeof java !== "string" && java.version >= needed) ?? usual;
+  if (parseStormMajor(text) < 3) return { java: choose(javaMin) };
+  return { java: choose(javaMinOfStorm3), javaNeeded: javaMinOfStorm3, usualJava: choose(javaMin) };
 }
 
 /** 0: no name tells it. */
@@ -89,7 +104,7 @@ function parseJava(text: string): JavaLookup {
   return text.includes("java-missing") ? "missing" : "unneeded";
 }
 
-/** Returns this machine's usual Java. */
+/** Returns this machine's Java for the default Apache Storm. */
 export async function findLocalJava(runtime: Runtime): Promise<JavaLookup> {
   return (await readLocalJavaFacts(runtime, [])).java;
 }

@@ -1,10 +1,10 @@
 /** Finds this machine's Java for a jar, and refuses a jar that was compiled for a newer Java than the one that has to run it. */
 import { basename } from "node:path";
-import { type ApacheSoftware, readLocalJavaFacts } from "../../../provision/index.ts";
+import { type ApacheSoftware, getSoftwareKind, javaMin, readLocalJavaFacts } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { JarClasses } from "./jar-classes.ts";
-import { requireJavaHome } from "./jvm.ts";
+import { requireJava } from "./jvm.ts";
 
 /**
  * Returns the path of `java`. `jars`: the classes of each jar, by its path. `onNodes`: the oldest Java that may run a worker; null: it is
@@ -18,9 +18,12 @@ export async function findCompatibleJava(
   storm: ApacheSoftware,
 ): Promise<string> {
   const facts = await readLocalJavaFacts(runtime, [storm]);
-  const oldest = Math.min(onNodes ?? Infinity, typeof facts.java === "string" ? Infinity : facts.java.version);
+  // An older Storm, which a user has named, runs with an older Java.
+  const isOlderStorm = /(^|storm-)2\.[0-7]\.[^/]*$/.test(storm.source) || getSoftwareKind(storm.source) === "folder";
+  const java = await requireJava(runtime, facts, facts.javaNeeded ?? (isOlderStorm ? 0 : javaMin));
+  const oldest = Math.min(onNodes ?? Infinity, java.version);
   requireBytecode(jars, mainClass, oldest, oldest === onNodes);
-  return `${requireJavaHome(facts)}/bin/java`;
+  return `${java.home}/bin/java`;
 }
 
 /** Throws SL-JAR-JAVA if the Java `oldest` cannot run a class. */

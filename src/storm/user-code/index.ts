@@ -26,3 +26,8 @@ export { bundledProgram, topologyToThrift } from "./thrift/to-thrift.ts";
 export async function zipFiles(files: ReadonlyMap<string, Uint8Array>): Promise<Uint8Array> {
   return (await import("./archive/zip.ts")).zip(files);
 }
+
+/** Returns one file of a trusted zip archive, or null if it has none of that path. The first call loads the packer. */
+export async function readZipEntry(archive: Uint8Array, path: string): Promise<Uint8Array | null> {
+  return (await import("./archive/zip.ts")).unzipEntry(archive, path);
+}

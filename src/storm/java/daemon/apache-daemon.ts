@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { buildZooKeeperProcess, describeStormProcess, readLocalJavaFacts } from "../../../../provision/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { readStormConf } from "../../conf/index.ts";
-import { parseJavaOptions, requireJavaHome } from "../jvm.ts";
+import { parseJavaOptions, requireJava } from "../jvm.ts";
 
 /** `home` is Apache's folder, and `config` the daemon's zoo.cfg or storm.yaml. Both are absolute paths. */
 export type ApacheDaemonOptions = { readonly home: string; readonly config: string } & (
@@ -27,7 +27,8 @@ export async function buildApacheDaemonCommand(
 ): Promise<ApacheDaemonCommand> {
   const { home, config } = options;
   const program = options.daemon === "zookeeper" ? "apache-zookeeper" : "apache-storm";
-  const javaHome = requireJavaHome(await readLocalJavaFacts(runtime, [{ program, source: home, home }]));
+  const facts = await readLocalJavaFacts(runtime, [{ program, source: home, home }]);
+  const { home: javaHome } = await requireJava(runtime, facts, facts.javaNeeded ?? 0);
   const { args, env } =
     options.daemon === "zookeeper"
       ? buildZooKeeperProcess(home, config, options.jvmOptions)

@@ -3,13 +3,11 @@
  * lists the classes that it loads, and Java makes the archive from that list in the background. It holds no class of a topology. Java
  * checks it against its own version and Storm's jars, and starts without it if they differ.
  */
-import { createHash } from "node:crypto";
 import { runTool } from "../../../../provision/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { pause, type Runtime, readTextIfExists } from "../../../runtime/index.ts";
+import { identifyJava, runningClass } from "../class-sharing.ts";
 
-/** A worker loads this class when it runs its first executor. */
-const runningClass = "org/apache/storm/executor/Executor";
 /** The worker gets so long to start, and then so long for its first tuples. */
 const wait = { looks: 120, lookMs: 1000, tuplesMs: 3000 } as const;
 
@@ -25,13 +23,11 @@ export function createClassArchive(runtime: Runtime, storm: string): (javaHome: 
   return async (javaHome) => {
     // Options on the command line would override the archive that the user has named.
     if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:SharedArchiveFile=")) return [];
-    // An update of Java keeps its folder.
-    const modules = await fs.stat(`${javaHome}/lib/modules`);
-    const ofJava = createHash("sha1").update(`${javaHome} ${modules?.size} ${modules?.modifiedMs}`).digest("hex");
-    const archive = `${storm}/classes-${ofJava.slice(0, 8)}.jsa`;
+    const ofJava = await identifyJava(fs, javaHome);
+    if (ofJava === null) return [];
+    const archive = `${storm}/classes-${ofJava}.jsa`;
     if ((await fs.stat(archive)) !== null) return [`-XX:SharedArchiveFile=${archive}`];
-    // A Java without an archive of its own classes, such as OpenJ9, has other options.
-    if (tried.has(archive) || (await fs.stat(`${javaHome}/lib/server/classes.jsa`)) === null) return [];
+    if (tried.has(archive)) return [];
     tried.add(archive);
     const work = `${archive}.${processes.pid}`;
     await fs.makeDirectory(work);

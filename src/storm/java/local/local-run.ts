@@ -23,6 +23,8 @@ export interface JavaRunOptions {
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
   /** Called when the program opens a ZooKeeper server of Apache's, which listens on every address. */
   readonly onOpenPort: (port: number) => void;
+  /** Called at the end of each `stop`, when Java has ended. */
+  readonly onStopped: () => PromiseLike<void>;
   /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
   readonly failed: (code: number | null, errors: string) => StormLabError;
 }
@@ -181,6 +183,7 @@ export class JavaProgram {
     this.#states.clear();
     await this.#stopServer();
     await this.#options.runtime.fs.remove(this.#folder);
+    await this.#options.onStopped();
     return late;
   }
 

@@ -65,7 +65,7 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
   const [project, facts] = await Promise.all([readProject(runtime.fs, path), readLocalJavaFacts(runtime, [software])]);
   const { pom, sources } = project;
   if (sources.length === 0) throw noSourceError(path);
-  const java = requireJava(facts);
+  const java = await requireJava(runtime, facts);
   if (pom?.needsMaven === true) {
     const { source, mainClass, args } = chooseMainClass(command, path, argv, project);
     return { jar: await buildWithMaven(context, project, { source, mainClass }, java), jars: [], mainClass, args };
@@ -133,7 +133,7 @@ async function compileForAnyStorm(
   const compileWith = async (isStorm1: boolean) => {
     const classPath = isStorm1 ? await listStorm1Jars(context, storm) : storm;
     const options: CompileOptions = { java, sources, release, classPath: [...classPath, ...libraries] };
-    return compile(context.runtime, options);
+    return compile(context, options);
   };
   const isStorm1 = pom?.stormVersion?.startsWith("1.") === true || sources.some(looksLikeStorm1);
   const first = await compileWith(isStorm1);

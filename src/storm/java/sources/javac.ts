@@ -2,6 +2,8 @@
 import { dirname, join } from "node:path";
 import { type Java, runTool } from "../../../../provision/index.ts";
 import { createTemporaryFolder, listFiles, type Runtime } from "../../../runtime/index.ts";
+import { identifyJava } from "../class-sharing.ts";
+import type { JavaContext } from "../context.ts";
 import { noCompilerError } from "../jvm.ts";
 import type { SourceFile } from "./source-file.ts";
 
@@ -37,7 +39,7 @@ const plainOutput = [
 
 /** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
 export async function compile(
-  runtime: Runtime,
+  { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
   { java, sources, classPath, release }: CompileOptions,
 ): Promise<Compilation> {
   const { fs } = runtime;
@@ -48,20 +50,43 @@ export async function compile(
     await fs.writeFile(copy, Buffer.from(sources[at]?.text ?? ""));
   }
   const out = join(work.path, "classes");
+  const archive = await chooseArchive(runtime, labHome, java);
   const args = [
-    ...[...quickStart, ...plainOutput, "-m", "jdk.compiler/com.sun.tools.javac.Main"],
+    ...[...quickStart, ...archive.flags, ...plainOutput, "-m", "jdk.compiler/com.sun.tools.javac.Main"],
     ...["-encoding", "UTF-8", "-g", "-proc:none", "-nowarn", "-Xlint:none", "-Xmaxerrs", "1000"],
     ...(release < java.version ? ["--release", `${release}`] : []),
     ...["-cp", classPath.join(":"), "-sourcepath", "", "-d", out, ...copies],
   ];
   const lines: string[] = [];
   const run = await runTool(runtime, `${java.home}/bin/java`, args, (line) => lines.push(line));
-  if (run === null || run.output.includes("jdk.compiler not found")) throw noCompilerError(java);
+  await archive.keep(run?.code === 0);
+  if (run === null || run.output.includes("jdk.compiler not found")) throw await noCompilerError(runtime, java);
   if (run.code !== 0)
     return { classes: new Map(), errors: parseErrors(lines, (copy) => sources[copies.indexOf(copy)]) };
   const classes = new Map<string, Uint8Array>();
   for (const path of await listFiles(fs, out)) classes.set(path, await fs.readFile(join(out, path)));
   return { classes, errors: [] };
+}
+
+/** The first compilation that succeeds leaves an archive of javac's classes, from which later ones start sooner. */
+async function chooseArchive({ fs, processes, random }: Runtime, labHome: string, java: Java) {
+  const isTuned = processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true;
+  const key = isTuned ? null : await identifyJava(fs, java.home);
+  const archive = `${labHome}/java/javac-${key}.jsa`;
+  const keepNothing = async (_isComplete: boolean) => {};
+  if (key === null) return { flags: [], keep: keepNothing };
+  if ((await fs.stat(archive)) !== null)
+    return { flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:disable"], keep: keepNothing };
+  const work = `${archive}.${random.uint32()}`;
+  await fs.makeDirectory(dirname(archive));
+  const keep = async (isComplete: boolean) => {
+    if (!isComplete || (await fs.stat(work)) === null) return fs.remove(work);
+    // Java trusts the archive's content, so a power failure must not leave half of it.
+    const file = await fs.open(work, "read");
+    await file.sync().finally(() => file.close());
+    await fs.rename(work, archive);
+  };
+  return { flags: [`-XX:ArchiveClassesAtExit=${work}`, "-Xlog:disable"], keep };
 }
 
 /** Returns at least one error. */

@@ -1,5 +1,5 @@
 /** Writes and reads zip archives, which Storm calls jars. Only this file knows fflate, and it is loaded only when needed. */
-import { Unzip, UnzipInflate, UnzipPassThrough, type Zippable, zipSync } from "fflate";
+import { Unzip, UnzipInflate, UnzipPassThrough, unzipSync, type Zippable, zipSync } from "fflate";
 import { getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import { invalidArchiveError } from "../errors/code-errors.ts";
 
@@ -43,6 +43,11 @@ export function unzip(
     throw invalidArchiveError(`it is broken: ${getErrorMessage(error)}`);
   }
   return unpacked.complete();
+}
+
+/** Returns one file of a trusted archive, or null if it has none of that path. */
+export function unzipEntry(archive: Uint8Array, path: string): Uint8Array | null {
+  return unzipSync(archive, { filter: ({ name }) => name === path })[path] ?? null;
 }
 
 /** A piece may expand a thousandfold, and that still fits into memory. */
