@@ -48,11 +48,12 @@ export const devCommand = defineCommand({
   description: {
     en:
       "Runs the topology as storm-lab local does. When you save the file, or one that it imports, the run ends and a new one begins. " +
+      "Each run starts anew: it removes the offsets and states that storm-lab keeps under the topology's name. " +
       "Arguments after the file go to the topology.\n" +
       "With --cluster or --config, each run is a submit --replace --fresh. Ctrl-C kills the topology.",
     zh:
       "像 storm-lab local 一样运行 topology。保存这个文件或它 import 的文件后，本次运行结束，新的一次开始。" +
-      "写在文件后面的参数都交给 topology。\n" +
+      "每次运行都从头开始：storm-lab 以这个 topology 的名字保存的 offset 和状态会被删除。写在文件后面的参数都交给 topology。\n" +
       "加上 --cluster 或 --config 后，每次运行相当于 submit --replace --fresh。Ctrl-C 会终止这个 topology。",
   },
   args,

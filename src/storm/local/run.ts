@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
-import { type Conf, mergeConf } from "../topology/index.ts";
+import { type Conf, mergeConf, stateKeys } from "../topology/index.ts";
 import { type LoadedTopology, loadTopology } from "../user-code/index.ts";
 import { describeScope, type Hang, hangError, type TopologyReport } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
@@ -21,6 +21,8 @@ export interface LocalRunOptions {
   /** The number of worker processes; 1 runs in this process. */
   readonly workers: number;
   readonly workerCommand: string;
+  /** True: states in a database start anew, as after `submit --fresh`. Default: false. */
+  readonly fresh?: boolean;
   /** Gets reported errors and problems; the run goes on. */
   readonly onError: (error: StormLabError) => void;
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
@@ -59,31 +61,32 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
   const { runtime, file, args } = options;
   const loaded = await runInModuleScope(() => loadTopology(runtime, file, args));
   const topologyId = `${loaded.name}-1-${Math.floor(runtime.clock.nowMs() / 1000)}`;
-  const conf = { "topology.workers": options.workers };
+  const generation = options.fresh === true ? { [stateKeys.generation]: Math.floor(runtime.clock.nowMs()) } : {};
+  const conf = { "topology.workers": options.workers, ...generation };
   const plan = planTopology(loaded.topology.description, mergeConf(loaded.conf, conf));
   const workers = assignTasks(plan, options.workers).size;
   const { warnings, components } = loaded.topology.description;
   const described = { name: loaded.name, conf: loaded.conf, workers, warnings, flow: sortByFlow(components) };
-  if (workers === 1) return { ...described, ...runHere(options, loaded, topologyId) };
+  if (workers === 1) return { ...described, ...runHere(options, loaded, topologyId, generation) };
   return { ...described, ...runInProcesses(options, { file: resolve(file), args, topologyId, conf, workers }) };
 }
 
 type Running = Omit<LocalRun, "name" | "workers" | "warnings" | "flow">;
 
-function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: string): Running {
+function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: string, overrides: Conf): Running {
   const { runtime, file, args, onError } = options;
-  const { name, conf, topology, codeDirectory } = loaded;
+  const { name, topology, codeDirectory } = loaded;
   const running: InProcessTopology = new InProcessTopology({
     runtime,
     topologyId,
     name,
-    conf,
+    conf: { ...loaded.conf, ...overrides },
     topology,
     workers: 1,
     codeDirectory,
     onError,
     threads: {
-      code: { file: resolve(file), args, conf: { "topology.workers": 1 } },
+      code: { file: resolve(file), args, conf: { "topology.workers": 1, ...overrides } },
       cores: runtime.threads.cores,
       hangSecs,
       onHang: (hang) => (hang.isFatal ? running.fail(hangError(hang)) : options.onHang?.(hang)),

@@ -37,7 +37,7 @@ async function loadRun(input: DevInput, isJava: boolean, sessionId: string) {
     const run = { source, sessionId, isJava, file: args.file, args: rest, replacesAny: options.replace };
     return (context: CommandContext) => runOnCluster(context, run);
   }
-  const localArgs = { file: args.file, args: rest, workers: 1, showsNext: false };
+  const localArgs = { file: args.file, args: rest, workers: 1, fresh: true, showsNext: false };
   const runLocal = isJava
     ? (await import("../local/local-jar.ts")).runLocalJar
     : (await import("../local/run-local.ts")).runLocal;

@@ -18,6 +18,8 @@ export interface LocalArgs {
   readonly workers: number;
   /** True: `file` is a jar, a Java source or a folder of them. Default: false. */
   readonly isJava?: boolean;
+  /** True: states in a database start anew. Default: false. */
+  readonly fresh?: boolean;
   /** False: the last lines name no further commands. Default: true. */
   readonly showsNext?: boolean;
 }

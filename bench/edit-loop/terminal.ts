@@ -1,0 +1,51 @@
+/** Runs a command in a terminal, and waits for what it shows. */
+import { spawn } from "@lydell/node-pty";
+
+const timeoutMs = 120_000;
+const keptCharacters = 20_000;
+
+export interface TerminalOptions {
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+}
+
+export class Terminal implements AsyncDisposable {
+  readonly exited: Promise<number>;
+  readonly #child: ReturnType<typeof spawn>;
+  #text = "";
+  #onText = (): void => {};
+
+  constructor([program = "", ...args]: readonly string[], { cwd, env }: TerminalOptions) {
+    this.#child = spawn(program, args, { cwd, env: { ...env }, cols: 120, rows: 50 });
+    this.#child.onData((more) => {
+      this.#text += more;
+      this.#onText();
+      this.#text = this.#text.slice(-keptCharacters);
+    });
+    this.exited = new Promise((resolve) => this.#child.onExit(({ exitCode }) => resolve(exitCode)));
+  }
+
+  /** Rejects with the last output if the text does not come. */
+  waitFor(text: string): Promise<void> {
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    const fail = () => reject(new Error(`${text} did not appear:\n${this.#text}`));
+    const timer = setTimeout(fail, timeoutMs);
+    this.#onText = () => {
+      if (this.#text.includes(text)) resolve();
+    };
+    this.#onText();
+    void this.exited.then(fail);
+    return promise.finally(() => clearTimeout(timer));
+  }
+
+  /** Rejects with the last output if the command fails. */
+  async waitForSuccess(): Promise<void> {
+    if ((await this.exited) !== 0) throw new Error(`a command has failed:\n${this.#text}`);
+  }
+
+  /** Presses Ctrl-C. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#child.write("\u0003");
+    await this.exited;
+  }
+}

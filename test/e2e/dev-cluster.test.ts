@@ -1,0 +1,56 @@
+/** Replaces topologies on a cluster of real processes: by `submit --replace`, and by `dev --cluster`. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { after, before, describe, it } from "node:test";
+import { Engine } from "../interop/engines/engine.ts";
+import { eventually, timeouts } from "../kit/index.ts";
+import { writeText, writeTopology } from "./dev-project.ts";
+
+describe("replacing a topology", { timeout: timeouts.job }, () => {
+  let engine: Engine;
+  before(async () => {
+    engine = await Engine.start("zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\n");
+  });
+  after(() => engine.lab[Symbol.asyncDispose]());
+
+  const saveText = (text: string) => writeFile(engine.getPath("text.mjs"), text);
+  const saveTopology = (name: string) =>
+    writeFile(engine.getPath("topology.mjs"), writeTopology(name, engine.getPath("state.db")));
+  const waitForNames = (...names: string[]) =>
+    eventually(
+      async () => (await engine.list()).map(({ name }) => name).join() === names.join() || undefined,
+      timeouts.cluster,
+      `the topologies [${names.join()}]`,
+    );
+  const waitForResult = (pattern: RegExp) =>
+    eventually(async () => pattern.exec(await engine.run(["results", "mine"]))?.[0], timeouts.cluster, `${pattern}`);
+
+  it("submit --replace keeps the old topology if the new one does not load, and else kills it", async () => {
+    await saveTopology("mine");
+    await saveText(writeText("first"));
+    assert.doesNotMatch(await engine.run(["submit", "topology.mjs", "--replace"]), /Killed/);
+    await waitForResult(/acked first/);
+    assert.match(await engine.run(["submit", "topology.mjs"], { exitCode: 5 }), /add --replace to the same command/);
+    await saveText("export const text = ;");
+    assert.match(await engine.run(["submit", "topology.mjs", "--replace"], { exitCode: 2 }), /SL-TOPOLOGY-PARSE/);
+    assert.equal((await engine.list())[0]?.status, "ACTIVE");
+    await saveText(writeText("second"));
+    assert.match(await engine.run(["submit", "topology.mjs", "--replace"]), /^Killed the old mine\.$/m);
+    await waitForResult(/second 2/);
+  });
+
+  it("dev --cluster replaces and kills only its own topologies, and starts each anew", async () => {
+    await using dev = engine.lab.start(["dev", "topology.mjs", "--cluster"]);
+    await dev.waitForLine(/SL-TOPOLOGY-NAME-TAKEN/, timeouts.cluster);
+    await saveTopology("other");
+    await dev.waitForLine(/acked second/, timeouts.cluster);
+    await saveText(writeText("third"));
+    await dev.waitForLine(/third 1$/, timeouts.cluster);
+    await saveTopology("renamed");
+    await waitForNames("mine", "renamed");
+    dev.signal("SIGINT");
+    await dev.assertExit(130, timeouts.cluster);
+    assert.match(dev.stdout, /^Killed renamed\.$/m);
+    await waitForNames("mine");
+  });
+});
