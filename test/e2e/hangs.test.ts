@@ -52,5 +52,9 @@ describe("an infinite loop in a bolt", () => {
     await log.waitForLine(/Halting process: Worker died: component "b"/, timeouts.command);
     await eventually(async () => (await checkRestarted()) || undefined, timeouts.command, "the worker's next start");
     assert.match(JSON.parse(await lab.run(["get-errors", "limited"]))["Comp-Errors"].b, line);
+    assert.match(
+      await lab.onTerminal(["get-errors", "limited", "--no-color"], ""),
+      /^b {2}\d+ (s|min) ago, in the worker \S+\n {2}\S/m,
+    );
   });
 });

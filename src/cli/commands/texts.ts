@@ -165,6 +165,7 @@ const texts = {
     en: "waiting until the old {name} has ended; storm-lab kill {name} -w 0   ends it at once",
     zh: "正在等待旧的 {name} 结束；storm-lab kill {name} -w 0   让它立即结束",
   },
+  noComponentErrors: { en: "No component of {name} has reported an error.", zh: "{name} 的组件都没有报告错误。" },
   stormSize: { en: "(150 MB, once for all clusters here)", zh: "（150 MB，本机的所有集群共用）" },
   givesStorm: {
     en: "give the cluster Apache Storm {version} ({megabytes} MB, once for all its nodes)",

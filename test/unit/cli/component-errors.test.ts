@@ -1,0 +1,41 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import type { CommandContext } from "../../../src/cli/command.ts";
+import { formatComponentErrors } from "../../../src/cli/commands/component-errors.ts";
+import type { ErrorInfo } from "../../../src/platform/wire/thrift/index.ts";
+
+function format(errors: Record<string, ErrorInfo[]>, language = "en"): string {
+  const context = { globals: { language }, stdout: { style: (_colour: string, text: string) => text } };
+  return formatComponentErrors(context as unknown as CommandContext, new Map(Object.entries(errors)), 1_000_000);
+}
+
+it("shows each component's newest error with its lines, the earliest component first", () => {
+  const count = [
+    {
+      error: "java.lang.NullPointerException\r\n\tat Count.execute(Count.java:7)\n",
+      error_time_secs: 997,
+      host: "node1",
+      port: 6700,
+    },
+    { error: "an older one", error_time_secs: 1 },
+  ];
+  const lines = [{ error: "Error: ENOENT", error_time_secs: 700 }];
+  assert.deepEqual(format({ count, split: [], lines }).split("\n"), [
+    "lines  5 min ago",
+    "  Error: ENOENT",
+    "",
+    "count  3 s ago, in the worker node1:6700",
+    "  java.lang.NullPointerException",
+    "      at Count.execute(Count.java:7)",
+    "",
+  ]);
+  assert.equal(format({ lines }, "zh"), "lines  5 分钟前\n  Error: ENOENT\n");
+  assert.equal(format({ split: [] }), "");
+});
+
+it("lets no error steer the terminal", () => {
+  const text = format({
+    "a\u001b[2J": [{ error: "b\u001b[2J\nc\u001b[2J", error_time_secs: 0, host: "d\u001b[2J", port: 1 }],
+  });
+  assert.equal(text.split("\\x1b[2J").length, 5, text);
+});
