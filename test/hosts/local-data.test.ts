@@ -71,6 +71,17 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await countMore();
   });
 
+  it("forgets its totals with --fresh, on the host of its file", async () => {
+    await run("kill", "stateful", "-w", "0");
+    const [input, totals] = [join(lab.shared, "fresh-input.txt"), join(lab.shared, "fresh-totals")];
+    file = new CountedFile(input, totals);
+    file.append(50);
+    await run("submit", "--fresh", statefulTopology, input, totals);
+    await countMore();
+    assert.equal(file.compare().surplus, 0);
+    assert.deepEqual(await listWorkerNodes(), [dataHost]);
+  });
+
   it("stops when its file vanishes, and reports a host that the user has chosen instead", async () => {
     await run("ssh", dataHost, `rm ${hostsHome}/state/stateful.db*`);
     await run("rebalance", "stateful", "-w", "0", "-n", "1");

@@ -16,7 +16,9 @@ export function printStateNotice(context: CommandContext, name: string, notice: 
     zh: `${name} 从上次运行停下的地方继续（${components}）。要从头开始，请在提交时加上 --fresh。`,
   }));
   print(notice.maybeResumed, (components) => ({
-    en: `If the database has a state of an earlier ${name}, this run goes on with it (${components}). To start anew, submit it with --fresh.`,
+    en:
+      `If the database has a state of an earlier ${name}, this run goes on with it (${components}). ` +
+      "To start anew, submit it with --fresh.",
     zh: `如果数据库里有以前的 ${name} 留下的状态，这次运行会接着使用它（${components}）。要从头开始，请在提交时加上 --fresh。`,
   }));
   print(notice.kafka, (components) => ({
@@ -32,8 +34,8 @@ export function printStateNotice(context: CommandContext, name: string, notice: 
   for (const { id, before, now } of notice.resized) {
     const text: Text = {
       en:
-        `The number of tasks of ${id} was ${before} when its state began, and is ${now} now. Keys go to other tasks, so its results are wrong. ` +
-        `Go back to ${before}, or submit with --fresh.`,
+        `The number of tasks of ${id} was ${before} when its state began, and is ${now} now. ` +
+        `Keys go to other tasks, so its results are wrong. Go back to ${before}, or submit with --fresh.`,
       zh: `${id} 的状态开始时有 ${before} 个 task，现在有 ${now} 个。key 会分到别的 task，所以结果是错的。请改回 ${before} 个，或在提交时加上 --fresh。`,
     };
     warn(context, text[language]);

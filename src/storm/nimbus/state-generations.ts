@@ -16,7 +16,7 @@ import { getAllComponents, getComponentConf } from "./system-topology.ts";
 /** The text of the node at `getGenerationsPath`. */
 interface GenerationRecord {
   readonly generation: number;
-  /** By component: the number of tasks with which it began in this generation. */
+  /** The number of tasks with which each component began in this generation. */
   readonly tasks: Readonly<Record<string, number>>;
 }
 
