@@ -73,6 +73,7 @@ web page mark such workers with \`(Java)\`.
 - Workers find the blobs of \`topology.blobstore.map\` in their working folder, each under its \`localname\`. \`uncompress\` unpacks a
   blob whose key ends in \`.zip\`, \`.jar\`, \`.tar\`, \`.tar.gz\` or \`.tgz\`. A zip or jar may hold 10,000 files and 128 MB. A new version
   replaces the old one while the workers run; \`workerRestart\` starts them again. Nimbus refuses a submit whose blob is missing.
+  \`storm-lab blobstore\` stores blobs. All this holds for workers in TypeScript, too ([blobs](topologies.md#blobs)).
 - A worker has 10 seconds to end, for \`cleanup()\` and worker hooks. Raise \`supervisor.worker.shutdown.sleep.secs\` on the nodes for more.
   Storm's worker skips the hooks if it notices by itself that it has lost its tasks.
 - \`storm-lab migrate\` moves Java topologies to Apache Storm and back, with their blobs and credentials.
@@ -101,7 +102,8 @@ worker, so the column "on Apache Storm" says what it can do.
 
 ## Other commands on Apache Storm
 
-\`list\`, \`kill\`, \`activate\`, \`deactivate\`, \`rebalance\`, \`monitor\`, \`get-errors\`, \`set_log_level\` and \`remoteconfvalue\`
+\`list\`, \`kill\`, \`activate\`, \`deactivate\`, \`rebalance\`, \`monitor\`, \`get-errors\`, \`blobstore\`,
+\`set_log_level\` and \`remoteconfvalue\`
 take the same \`--config\`. \`storm-lab ui --config storm.yaml\` serves [the web page](ui.md), Storm's REST API and the events of that
 cluster. There, a topology's statistics arrive once a minute (\`executor.metrics.frequency.secs\`).
 
@@ -147,7 +149,7 @@ brings it to the workers that need it. For this, storm-lab must be a single file
 (\`npm run build:binary\`), or the file that \`STORM_LAB_EXECUTABLE\` names. If there is no such file, \`submit\` says so, and the workers
 look for \`storm-lab\` on their PATH. They also do this on a node whose processor does not match the file.
 
-The blob stays when its topologies are gone: \`storm blobstore list\` shows it, \`storm blobstore delete KEY\` removes it.
+The blob stays when its topologies are gone: \`storm-lab blobstore list\` shows it, \`storm-lab blobstore delete KEY\` removes it.
 `;
 }
 

@@ -27,7 +27,7 @@ export async function findIncompatibility(
     }
     checkForOwnEngine(
       checkConf(conf, () => "in its configuration"),
-      isJava,
+      { isJava },
     );
     const cluster = new StormConf(migration.desiredLayout.spec.storm);
     validateTopology(topology, { ...cluster.values, ...conf }, cluster);

@@ -1,7 +1,7 @@
 /** Runs Apache Storm's daemons on loopback. They are the most important users of a ZooKeeper here. */
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fetchStormJars } from "./apache-storm-jars.ts";
+import { fetchStormCommandJars, fetchStormJars } from "./apache-storm-jars.ts";
 
 export interface ApacheStormOptions {
   /** The folder for configuration, data and logs. */
@@ -28,6 +28,8 @@ export interface ApacheStorm {
   readonly supervisor: readonly string[];
   /** The command behind `storm jar`. */
   submit(jar: string, mainClass: string, args: readonly string[]): readonly string[];
+  /** The command behind `storm blobstore`. */
+  blobstore(): Promise<readonly string[]>;
 }
 
 /** Makes a home folder for the daemons of one node. */
@@ -56,6 +58,10 @@ export async function prepareApacheStorm(options: ApacheStormOptions): Promise<A
     supervisor: [
       ...buildJavaCommand(daemons, ["-server", "-Xmx256m"]),
       "org.apache.storm.daemon.supervisor.Supervisor",
+    ],
+    blobstore: async () => [
+      ...buildJavaCommand(`${daemons}:${join(await fetchStormCommandJars(), "*")}`, ["-client"]),
+      "org.apache.storm.command.Blobstore",
     ],
     submit: (jar, mainClass, args) => [
       ...buildJavaCommand(`${join(jars, "*")}:${jar}:${conf}`, ["-client"]),

@@ -1,5 +1,6 @@
 /** The table of all commands, in the order in which help lists them. */
 import type { CommandSpec } from "./command.ts";
+import { blobstoreCommand } from "./commands/blobstore.ts";
 import { bundleCommand } from "./commands/bundle.ts";
 import { classCommand } from "./commands/class.ts";
 import { reloadCommand, scaleCommand, upgradeCommand } from "./commands/cluster/change.ts";
@@ -78,6 +79,7 @@ export const commandTable: readonly CommandSpec[] = [
   monitorCommand,
   plotCommand,
   setLogLevelCommand,
+  blobstoreCommand,
   newCommand,
   localCommand,
   localWorkerCommand,

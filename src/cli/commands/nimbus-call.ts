@@ -3,7 +3,7 @@
 import { isStormLabError } from "../../platform/base/index.ts";
 import { localize } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import type { NimbusCalls } from "../../storm/client/index.ts";
+import type { NimbusCalls, NimbusClient } from "../../storm/client/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { ConfInput } from "./storm-conf.ts";
 import { type OwnEngineProblems, openClient, reportConfProblems } from "./storm-conf.ts";
@@ -14,7 +14,7 @@ export async function withNimbus<T>(
   context: CommandContext,
   input: ConfInput,
   command: string,
-  work: (calls: NimbusCalls, runtime: Runtime) => Promise<T>,
+  work: (calls: NimbusCalls, runtime: Runtime, client: NimbusClient) => Promise<T>,
 ): Promise<T> {
   const { NimbusClient } = await import("../../storm/client/index.ts");
   const { runtime, conf, ifOwn } = await openClient(context, input, command);
@@ -25,7 +25,7 @@ export async function withNimbus<T>(
     onRetry: createRetryReporter(context),
   });
   await checkConfForEngine(context, ifOwn, client.calls);
-  return await work(client.calls, runtime);
+  return await work(client.calls, runtime, client);
 }
 
 /**

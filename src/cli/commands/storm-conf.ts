@@ -181,7 +181,7 @@ async function readConfFile(
   return read;
 }
 
-function listDaemonConfFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.ProcessEnv): string[] {
+export function listDaemonConfFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.ProcessEnv): string[] {
   return [...(confDir === "" ? [] : [resolve(confDir, "storm.yaml")]), resolve("conf/storm.yaml")];
 }
 

@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 import { exitCodes } from "../../platform/base/index.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
-import { parseOverrides } from "../../storm/conf/index.ts";
+import { allowSubmitKeys, parseOverrides } from "../../storm/conf/index.ts";
 import { submitFile } from "../../storm/submit/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
@@ -24,7 +24,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const dryRun = options.dryRun;
   // A dry run needs no cluster.
-  if (!dryRun) await checkConfForEngine(context, ifOwn, client.calls);
+  if (!dryRun) await checkConfForEngine(context, allowSubmitKeys(ifOwn, options.conf), client.calls);
   const [submitted] = await submitFile(
     { runtime, client, signal, onEvent: (event) => printSubmitEvent(context, cluster, event) },
     {

@@ -1,5 +1,6 @@
 /** `storm-lab supervisor`, `kill_workers` and `node-health-check` are the commands of a worker node. */
 
+import { existsSync } from "node:fs";
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { exitCodes } from "../../platform/base/index.ts";
@@ -9,7 +10,7 @@ import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
 import { getClusterHome } from "./cluster/provision-context.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
-import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
+import { confOptions, listDaemonConfFiles, parseConfSource, readConf } from "./storm-conf.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 
 export const supervisorCommand = defineCommand({
@@ -102,7 +103,9 @@ function buildWorkerArgs(
   { options }: OptionsInput<(typeof confOptions)[number]>,
   isSecretKey: (key: string) => boolean,
 ): string[] {
-  const file = options.config === undefined ? [] : ["--config", resolve(options.config)];
+  // A worker with blobs has another working folder, so it would not find conf/storm.yaml by itself.
+  const path = options.config ?? listDaemonConfFiles(process.env).find((candidate) => existsSync(candidate));
+  const file = path === undefined ? [] : ["--config", resolve(path)];
   const confArgs = options.conf;
   const overrides = confArgs
     .filter((confArg) => !isSecretKey(confArg.split("=")[0]?.trim() ?? ""))

@@ -14,7 +14,14 @@ export { listMappedBlobs, type MappedBlob } from "./blob-map.ts";
 export { classroomTimeouts, shortBlacklist } from "./classroom-pace.ts";
 export type { KeySpec, KeySupport, Keys } from "./key.ts";
 export { knownKeys } from "./known-keys.ts";
-export { type ConfSources, parseOverrides, parseStormYaml, type ReadConf, readStormConf } from "./read-conf.ts";
+export {
+  allowSubmitKeys,
+  type ConfSources,
+  parseOverrides,
+  parseStormYaml,
+  type ReadConf,
+  readStormConf,
+} from "./read-conf.ts";
 export { findSchedulerFile, hasSchedulerIn, parseSchedulerFailure, schedulerFailed } from "./scheduler-file.ts";
 export { isSecretKey, redactConf, redactNested } from "./secrets.ts";
 export {

@@ -20,6 +20,8 @@ export interface KeySpec {
   readonly isSecret?: true;
   /** True: the key is not refused when a Java topology is submitted. */
   readonly isForJava?: true;
+  /** True: the key is not refused when any topology is submitted. */
+  readonly isForSubmit?: true;
 }
 
 export type Keys = Readonly<Record<string, KeySpec>>;
@@ -40,6 +42,12 @@ export function unsupported(byDefault: unknown, rule: Rule, meaning: string, why
 export function javaOnly(rule: Rule, meaning: string): KeySpec {
   const why = "only a Java topology can set it, and only when it is submitted";
   return { ...unsupported(null, nullable(rule), meaning, why), isForJava: true };
+}
+
+/** Makes a key that neither storm.yaml nor a rebalance may set. */
+export function submitOnly(rule: Rule, meaning: string): KeySpec {
+  const why = "only a topology can set it, and only when it is submitted";
+  return { ...unsupported(null, nullable(rule), meaning, why), isForSubmit: true };
 }
 
 /** Marks a key whose value no answer, log or report may show. See `../secrets.ts`. */

@@ -6,6 +6,7 @@ import { dirname, resolve } from "node:path";
 import { exitCodes, getErrorMessage, readJson, StormLabError } from "../../platform/base/index.ts";
 import { FsError, type Runtime } from "../../runtime/index.ts";
 import type { Conf } from "../topology/index.ts";
+import { knownKeys } from "./known-keys.ts";
 import { findSchedulerFile } from "./scheduler-file.ts";
 import { type CheckedConf, checkConf, StormConf } from "./storm-conf.ts";
 import { listRepeatedKeyWarnings, parseYaml } from "./yaml-text.ts";
@@ -76,6 +77,16 @@ export function parseOverrides(choices: readonly string[]): Conf {
       }
     }),
   );
+}
+
+/** Leaves out the refusals of keys that `-c` may give to a submitted topology, such as `topology.blobstore.map`. */
+export function allowSubmitKeys<T extends Pick<CheckedConf, "refusals">>(checked: T, choices: readonly string[]): T {
+  const given = parseOverrides(choices);
+  const isAllowed = (key: string) => Object.hasOwn(given, key) && knownKeys[key]?.isForSubmit === true;
+  return {
+    ...checked,
+    refusals: Object.fromEntries(Object.entries(checked.refusals).filter(([key]) => !isAllowed(key))),
+  };
 }
 
 /** The path of a scheduler counts from the folder of the file that names it. */

@@ -93,10 +93,15 @@ const ofConnections: ReadonlySet<string> = new Set([
   "storm.zookeeper.ssl.enable",
 ]);
 
-/** Returns the configuration for storm-lab's own engine. Throws the first of its refusals. `isJava`: a Java topology brings it. */
-export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(checked: T, isJava = false): T {
-  for (const [key, refusal] of Object.entries(checked.refusals))
-    if (!(isJava && (knownKeys[key]?.isForJava || isOfDaemons(key)))) throw refusal;
+/** Returns the configuration for storm-lab's own engine. Throws the first of its refusals. `submitted`: the topology that brings it. */
+export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(
+  checked: T,
+  submitted?: { readonly isJava: boolean },
+): T {
+  for (const [key, refusal] of Object.entries(checked.refusals)) {
+    if (submitted !== undefined && knownKeys[key]?.isForSubmit) continue;
+    if (!(submitted?.isJava && (knownKeys[key]?.isForJava || isOfDaemons(key)))) throw refusal;
+  }
   return checked;
 }
 

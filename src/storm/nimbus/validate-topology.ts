@@ -52,7 +52,7 @@ export function validateConfText(jsonConf: string, isJava = false): ConfObject {
   try {
     checkForOwnEngine(
       checkConf(conf, () => "in the topology's conf,"),
-      isJava,
+      { isJava },
     );
   } catch (error) {
     throw isStormLabError(error) ? invalidTopologyError(`${error.message}: ${error.why}; ${error.hint}`) : error;
@@ -80,7 +80,8 @@ export function validateBlobs(conf: ConfObject, stored: { has(key: string): bool
   const taken = new Set(namesOfNodes);
   for (const { key, name } of listMappedBlobs(conf)) {
     const blob = `The blob "${formatName(key)}" of topology.blobstore.map`;
-    if (!stored.has(key)) throw invalidTopologyError(`${blob} does not exist: store it before the submit`);
+    if (!stored.has(key))
+      throw invalidTopologyError(`${blob} does not exist: store it first, with storm-lab blobstore create KEY -f FILE`);
     if (!isBlobKey(name))
       throw invalidTopologyError(
         `${blob} cannot be named "${formatName(name)}": a localname has letters, digits, blanks, . _ and -`,

@@ -34,7 +34,7 @@ export class CodeStore {
   /** How often each topology's conf or code has changed here; missing: never. */
   readonly #generations = new Map<string, number>();
 
-  /** `localDir`: storm.local.dir. Only Java topologies need `tools`. */
+  /** `localDir`: storm.local.dir. Only topologies with blobs need `tools`. */
   constructor(runtime: Runtime, localDir: string, nimbus: NimbusClient, unpack: Unpack, tools?: FileTools) {
     this.#runtime = runtime;
     this.#root = `${localDir}/supervisor/stormdist`;

@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import { must, writeJson } from "../../platform/base/index.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
-import type { Child, Runtime } from "../../runtime/index.ts";
+import type { Child, Runtime, SpawnOptions } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
 import { listMappedBlobs, type StormConf } from "../conf/index.ts";
 import {
@@ -75,7 +75,7 @@ export class WorkerLauncher {
   /** The worker is recorded as approved first, so that a supervisor that dies on the way finds it again. */
   async launch(port: number, assignment: LocalAssignment, codeDirectory: string): Promise<LaunchedWorker> {
     const { fs, processes, log, random } = this.#runtime;
-    const { supervisorId, logDir, workerArgs } = this.#options;
+    const { supervisorId, logDir } = this.#options;
     const topologyId = assignment.topology_id;
     const topologyConf = await readTopologyConf(this.#runtime, codeDirectory);
     const java = await this.#prepareJava(topologyId, codeDirectory, topologyConf);
@@ -87,15 +87,15 @@ export class WorkerLauncher {
     const home = this.#files.getHome(workerId);
     const worker = { ...this.#options, topologyConf, assignment, port, workerId, codeDirectory, artifacts, home };
     const env = buildEnvironment(topologyConf);
+    for (const { name } of listMappedBlobs(topologyConf))
+      await fs.link(resolve(codeDirectory, name), `${home}/${name}`);
     if (java !== undefined) env.PATH = await this.#prepareFolder({ ...worker, ...java }, env.PATH);
     log.info(
       `Launching worker with assignment ${topologyId} for this supervisor ${supervisorId} on port ${port} with id ${workerId}`,
     );
     const readStartError = java === undefined ? null : await watchStart(fs, artifacts);
     const child: Child = await processes.spawn({
-      ...(java === undefined
-        ? { program: "storm-lab", args: ["worker", topologyId, supervisorId, String(port), workerId, ...workerArgs] }
-        : buildJavaCommand({ ...worker, ...java })),
+      ...(java === undefined ? buildNodeCommand(worker) : buildJavaCommand({ ...worker, ...java })),
       env,
       detached: true,
       output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
@@ -126,7 +126,7 @@ export class WorkerLauncher {
 
   /** Fills the working folder of a Java worker, and returns its PATH. Source: Container.setup of Storm 2.8. */
   async #prepareFolder(worker: JavaWorker, path?: string): Promise<string> {
-    const { home, codeDirectory, artifacts, topologyConf } = worker;
+    const { home, codeDirectory, artifacts } = worker;
     const { fs } = this.#runtime;
     const java = must(this.#options.java, "Java on this node");
     const conf = {
@@ -135,8 +135,7 @@ export class WorkerLauncher {
     };
     await fs.writeFile(`${home}/storm.yaml`, Buffer.from(writeJson(conf)));
     await fs.link(resolve(artifacts), `${home}/artifacts`);
-    for (const name of ["resources", ...listMappedBlobs(topologyConf).map((blob) => blob.name)])
-      await fs.link(resolve(codeDirectory, name), `${home}/${name}`);
+    await fs.link(resolve(codeDirectory, "resources"), `${home}/resources`);
     return java.preparePath(`${home}/tmp/bin`, path);
   }
 
@@ -181,6 +180,18 @@ export class WorkerLauncher {
   #onExit(workerId: string, port: number, code: number | null, signal: string | null): void {
     this.#runtime.log.info(`Worker process ${workerId} on port ${port} exited with ${signal ?? `code: ${code}`}`);
   }
+}
+
+/** A worker with blobs works in its own folder, where it finds them. Any other works where the supervisor does. */
+function buildNodeCommand(
+  worker: LauncherOptions & Pick<JavaWorker, "topologyConf" | "assignment" | "port" | "workerId" | "home">,
+): Pick<SpawnOptions, "program" | "args" | "cwd"> {
+  const { assignment, supervisorId, port, workerId, workerArgs, localDir, logDir } = worker;
+  const args = ["worker", assignment.topology_id, supervisorId, String(port), workerId, ...workerArgs];
+  if (listMappedBlobs(worker.topologyConf).length === 0) return { program: "storm-lab", args };
+  // The conf may name these folders relative to the supervisor's working folder.
+  const folders = ["-c", `storm.local.dir=${resolve(localDir)}`, "-c", `storm.log.dir=${resolve(logDir)}`];
+  return { program: "storm-lab", args: [...args, ...folders], cwd: worker.home };
 }
 
 function buildEnvironment(topologyConf: Readonly<Record<string, unknown>>): Record<string, string> {

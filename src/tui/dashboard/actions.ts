@@ -9,6 +9,7 @@ import type { Row } from "./view.ts";
 
 /** The commands that change nothing on the cluster. A list names the permitted first arguments. */
 const readOnlyCommands: Readonly<Record<string, readonly string[] | "all">> = {
+  blobstore: ["list"],
   clusters: "all",
   drpc: ["call"],
   explain: "all",

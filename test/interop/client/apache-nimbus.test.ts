@@ -17,6 +17,7 @@ import { runtime } from "../../contract/zookeeper/world.ts";
 import { createTemporaryDirectory, findFreePort, startProcess } from "../../kit/index.ts";
 import { basicBolt, bolt, spout } from "../../kit/scripted-components.ts";
 import { interopSkipped } from "../interop.ts";
+import { checkBlobstoreCommand } from "./blobstore-case.ts";
 
 const host = "127.0.0.1";
 const file = Uint8Array.from({ length: 700_000 }, (_, index) => index % 251);
@@ -97,7 +98,7 @@ test("our client finds Apache Storm's nimbus, uploads files and topologies, and 
   const thriftPort = await findFreePort();
   const zooKeeperPort = ours.servers[0]?.clientPort ?? 0;
   const options = { zooKeeperHosts: [host], zooKeeperPort, sessionTimeoutMs: 4000, hostName: host, thriftPort };
-  const { nimbus: nimbusArgs } = await prepareApacheStorm({ folder: directory.path, ...options });
+  const { nimbus: nimbusArgs, blobstore } = await prepareApacheStorm({ folder: directory.path, ...options });
   const [java = "", ...args] = nimbusArgs;
   try {
     await using nimbus = startProcess(java, args, { cwd: directory.path });
@@ -115,6 +116,8 @@ test("our client finds Apache Storm's nimbus, uploads files and topologies, and 
     const location = await uploadFile(client, file);
     assert.ok((await readFile(location)).equals(file));
     await checkBlobs(client);
+    const address = ["-c", `nimbus.seeds=["${host}"]`, "-c", `nimbus.thrift.port=${thriftPort}`];
+    await checkBlobstoreCommand(directory, address, await blobstore());
     await checkSubmit(client, location);
     await nimbus.kill();
   } finally {

@@ -4,7 +4,7 @@ import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { zipSync } from "fflate";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { keepBlob, type NimbusCalls, NimbusClient } from "../../../src/storm/client/index.ts";
+import { NimbusClient } from "../../../src/storm/client/index.ts";
 import { readStormConf } from "../../../src/storm/conf/index.ts";
 import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
@@ -22,8 +22,8 @@ export async function checkMixedTopology(engine: Engine): Promise<void> {
   });
   await using client = new NimbusClient({ runtime, conf });
   const { calls } = client;
-  await keepBlob(client, "note", async () => Buffer.from("old"));
-  await keepBlob(client, "notes.zip", async () => zipText("old"));
+  await storeBlob(engine, "create", "note", Buffer.from("old"));
+  await storeBlob(engine, "create", "notes.zip", zipText("old"));
   await forget(engine);
   const output = await engine.run(["submit", ...(await buildJars(engine)), "Mixed", name, engine.getPath("facts")]);
   await waitForFacts(engine, "hook started, with 10 s to end");
@@ -35,12 +35,12 @@ export async function checkMixedTopology(engine: Engine): Promise<void> {
 
   await waitForFacts(engine, "credentials {fetched=ticket, given=first}");
   await calls.uploadNewCredentials({ name, creds: { creds: new Map([["given", "second"]]) } });
-  await update(calls, "note", Buffer.from("new"));
+  await storeBlob(engine, "update", "note", Buffer.from("new"));
   await assert.rejects(calls.deleteBlob({ key: "note" }), /active topology mixed-/);
   await isSteered(engine, output);
   await waitForFacts(engine, "blobs new, old");
 
-  await waitForNewWorker(engine, () => update(calls, "notes.zip", zipText("new")));
+  await waitForNewWorker(engine, () => storeBlob(engine, "update", "notes.zip", zipText("new")));
   await waitForFacts(engine, "blobs new, new");
   await engine.run(["rebalance", name, "-w", "0", "-e", "last=2"]);
   await waitForFacts(engine, "last-executor[5, 5]", "last-executor[6, 6]");
@@ -113,10 +113,9 @@ function forget(engine: Engine): Promise<void> {
   return writeFile(engine.getPath("facts"), "");
 }
 
-async function update(calls: NimbusCalls, key: string, chunk: Uint8Array): Promise<void> {
-  const session = await calls.beginUpdateBlob({ key });
-  await calls.uploadBlobChunk({ session, chunk });
-  await calls.finishBlobUpload({ session });
+async function storeBlob(engine: Engine, action: "create" | "update", key: string, bytes: Uint8Array): Promise<void> {
+  await writeFile(engine.getPath("blob"), bytes);
+  await engine.run(["blobstore", action, key, "-f", engine.getPath("blob")]);
 }
 
 /** Builds both jars, and returns the words that name them to `submit`. */

@@ -57,8 +57,11 @@ export const thriftErrorCodes: ErrorCodes = {
   },
   "SL-STORM-KEY-NOT-FOUND": {
     meaning: "The blob store has no such key (KeyNotFoundException).",
-    hint: "Look at the keys that the cluster has.",
-    zh: { meaning: "blob store 里没有这个键（KeyNotFoundException）。", hint: "看看集群里有哪些键。" },
+    hint: "storm-lab blobstore list   shows the keys.",
+    zh: {
+      meaning: "blob store 里没有这个键（KeyNotFoundException）。",
+      hint: "storm-lab blobstore list 会显示集群里有哪些键。",
+    },
   },
   "SL-STORM-KEY-ALREADY-EXISTS": {
     meaning: "The blob store has this key already (KeyAlreadyExistsException).",

@@ -14,6 +14,7 @@ import {
   mapping,
   nullable,
   positive,
+  submitOnly,
   supported,
   text,
   textOrTexts,
@@ -130,7 +131,7 @@ export const topologyKeys: Keys = {
     nullable(text),
     "Storm 3.2: the class that traces tuples; workers that are not Java know only OpenTelemetryTupleTracer, see docs/monitoring.md",
   ),
-  "topology.blobstore.map": javaOnly(blobMap, "blobs that the workers need"),
+  "topology.blobstore.map": submitOnly(blobMap, "blobs that the workers need"),
   "topology.auto-credentials": javaOnly({ wants: "a list", isValid: Array.isArray }, "classes that fetch credentials"),
   "topology.metrics.consumer.register": javaOnly(
     {

@@ -166,7 +166,9 @@ export class BlobService {
     for (const id of await state.listTopologyIds()) {
       const mapped = listMappedBlobs((await store.read(id))?.conf ?? {});
       if (id === findBlobTopologyId(key) || mapped.some((blob) => blob.key === key))
-        throw IllegalStateException.error({ msg: `Attempting to delete blob ${key} from under active topology ${id}` });
+        throw IllegalStateException.error({
+          msg: `Attempting to delete blob ${key} from under active topology ${id}; kill it first`,
+        });
     }
     await blobs.delete(key, term.writes);
   }

@@ -79,7 +79,8 @@ describe("a topology's conf", () => {
     assertRejected(() => validateConfText("[]"), /not a JSON object/);
     assertRejected(() => validateConfText("null"), /not a JSON object/);
     assertRejected(() => validateConfText('{"topology.workers": "three"}'), /topology\.workers.*whole number/);
-    assertRejected(() => validateConfText('{"topology.blobstore.map": {}}'), /topology\.blobstore\.map/);
+    assertRejected(() => validateConfText('{"topology.blobstore.map": []}'), /topology\.blobstore\.map/);
+    assert.deepEqual(validateConfText('{"topology.blobstore.map": {}}'), { "topology.blobstore.map": {} });
   });
 
   it("may name only existing blobs, each with an unused local name inside the worker's folder", () => {

@@ -37,7 +37,7 @@ export const InvalidTopologyException = exception("InvalidTopologyException", me
 export const KeyNotFoundException = exception("KeyNotFoundException", message, {
   code: "SL-STORM-KEY-NOT-FOUND",
   why: "The blob store has no such key.",
-  hint: "Check the key.",
+  hint: "storm-lab blobstore list   shows the keys",
   exitCode: exitCodes.refused,
 });
 

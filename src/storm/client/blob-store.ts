@@ -1,0 +1,106 @@
+/** Lists and writes the blobs of a cluster, for `storm-lab blobstore`. Source: Blobstore and NimbusBlobStore of Storm 2.8. */
+import {
+  type AccessControl,
+  blobAccess,
+  KeyNotFoundException,
+  type SettableBlobMeta,
+} from "../../platform/wire/thrift/index.ts";
+import { detectEngine } from "./engine.ts";
+import { chunkBytes } from "./file-upload.ts";
+import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
+
+export interface BlobSummary {
+  readonly key: string;
+  /** It changes with the blob's content. */
+  readonly version: number;
+  /** Entries such as `u:alice:rw-`. */
+  readonly acl: readonly string[];
+}
+
+const accessLetters = [
+  ["r", blobAccess.READ],
+  ["w", blobAccess.WRITE],
+  ["a", blobAccess.ADMIN],
+] as const;
+
+/** Returns the named blobs, or all blobs sorted by key if none is named. Rejects with KeyNotFoundException for a named one. */
+export async function listBlobs(client: NimbusClient, named: readonly string[]): Promise<BlobSummary[]> {
+  const calls = await client.getPinnedCalls();
+  const blobs: BlobSummary[] = [];
+  for (const key of named.length > 0 ? named : await listKeys(calls)) {
+    try {
+      const { version, settable } = await calls.getBlobMeta({ key });
+      blobs.push({ key, version, acl: settable.acl.map(formatAccessControl) });
+    } catch (error) {
+      // Nimbus may have removed the blobs of a killed topology meanwhile.
+      if (named.length > 0 || !KeyNotFoundException.is(error)) throw error;
+    }
+  }
+  return blobs;
+}
+
+/**
+ * Creates a blob with `meta`, or replaces the content of an existing one if `meta` is null. Returns the number of bytes. If `content`
+ * throws, the upload is cancelled and an existing blob stays as it was. Rejects with KeyAlreadyExistsException and KeyNotFoundException.
+ */
+export async function writeBlob(
+  client: NimbusClient,
+  key: string,
+  content: AsyncIterable<Uint8Array>,
+  meta: SettableBlobMeta | null,
+): Promise<number> {
+  const calls = await client.getPinnedCalls();
+  const session = await (meta === null ? calls.beginUpdateBlob({ key }) : calls.beginCreateBlob({ key, meta }));
+  let size = 0;
+  try {
+    for await (const bytes of content) {
+      for (let at = 0; at < bytes.length; at += chunkBytes)
+        await calls.uploadBlobChunk({ session, chunk: bytes.subarray(at, at + chunkBytes) });
+      size += bytes.length;
+    }
+  } catch (error) {
+    // If nimbus cannot be told, the session expires by itself.
+    await calls.cancelBlobUpload({ session }).catch(() => undefined);
+    throw error;
+  }
+  await calls.finishBlobUpload({ session });
+  // Apache's nimbus tells the other nimbuses of the new version only after this call.
+  await calls.createStateInZookeeper({ key });
+  return size;
+}
+
+/** True: each nimbus keeps the blobs on its own disk, so their replication factor cannot be set. */
+export async function hasLocalBlobStore(calls: NimbusCalls): Promise<boolean> {
+  if ((await detectEngine(calls)) === "storm-lab") return true;
+  return String(JSON.parse(await calls.getNimbusConf())["nimbus.blobstore.class"]).endsWith(".LocalFsBlobStore");
+}
+
+/** Reads entries such as `u:alice:rw,o::r`. Null: the text has another form. Source: BlobStoreAclHandler.parseAccessControl. */
+export function parseAcl(text: string): AccessControl[] | null {
+  const acl: AccessControl[] = [];
+  for (const entry of text.split(",")) {
+    // Storm also takes `NAME:ACCESS` for a user, and `ACCESS` for everybody.
+    const parts = entry.trim().split(":");
+    const [letters = "", name = "", type = parts.length === 1 ? "o" : "u"] = parts.toReversed();
+    const isUser = /^u(ser)?$/i.test(type);
+    if (parts.length > 3 || !/^[rwa-]+$/.test(letters) || !(isUser ? name !== "" : /^o(ther)?$/i.test(type)))
+      return null;
+    const access = accessLetters.reduce((sum, [letter, bit]) => sum + (letters.includes(letter) ? bit : 0), 0);
+    acl.push(isUser ? { type: "USER", name, access } : { type: "OTHER", access });
+  }
+  return acl;
+}
+
+function formatAccessControl({ type, name = "", access }: AccessControl): string {
+  const letters = accessLetters.map(([letter, bit]) => ((access & bit) === 0 ? "-" : letter));
+  return `${type === "USER" ? "u" : "o"}:${name}:${letters.join("")}`;
+}
+
+async function listKeys(calls: NimbusCalls): Promise<string[]> {
+  const all: string[] = [];
+  for (let page = await calls.listBlobs({ session: "" }); page.keys.length > 0; ) {
+    all.push(...page.keys);
+    page = await calls.listBlobs({ session: page.session });
+  }
+  return all.sort();
+}
