@@ -187,6 +187,18 @@ describe("documents", () => {
   });
 });
 
+describe("docs/topologies.zh.md", () => {
+  /** Returns the level of each heading, and each code block without its comments, which are translated. */
+  const readOutline = (path: string) =>
+    [...read(path).matchAll(/^```[\s\S]*?^```|^#+(?= )/gm)].map(([part]) => part.replace(/(^| )\/\/ .*$/gm, "$1//"));
+
+  it("has the headings and code blocks of docs/topologies.md, in the same order", () => {
+    const english = readOutline("docs/topologies.md");
+    assert.ok(english.length > 20);
+    assert.deepEqual(readOutline("docs/topologies.zh.md"), english);
+  });
+});
+
 describe("bench/RESULTS.md", () => {
   it("has one command and one table for each benchmark, with date, commit and machine", () => {
     const sections = read("bench/RESULTS.md").split(/^## /m).slice(1);
