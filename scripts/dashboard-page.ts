@@ -16,7 +16,7 @@ follows the event stream of the [ui daemon](ui.md), and refreshes the open view 
  storm-lab › classroom › word-count › graph                              ● live
  1overview 2topologies 3▸graph 4component 5ZooKeeper 6logs 7lab 8class 9events
 ────────────────────────────────────────────────────────────────────────────────
-● ACTIVE   2/2 workers   10 executors   10 tasks   up for 2m 1s
+● ACTIVE   2/2 workers   10 executors   10 tasks   up for 2m 1s   o results
   graph                                             capacity  latency ms  failed
 ▸ ○ spout  spout  2 executors                                      101.9       0
     └─ shuffle ── 378/s ──▶ split
@@ -46,6 +46,9 @@ You can click a view, or a key in the last line or in the help. Click a row once
 \`/\` shows only the rows with the words that you type. \`esc\` then shows all rows again, and keeps your row selected. \`x\` saves all
 rows of the view as text or JSON, in the folder where you started the dashboard. \`x\` can also record the screen as an asciicast
 (\`asciinema play FILE\`). Press \`x\` again to stop recording.
+
+\`o\` shows the [results](topologies.md#results) of the selected topology: what its tasks publish, as tables or bars, and the last lines
+that they have printed.
 
 View 7 shows your current [lab](labs.md), and checks its step every two seconds. \`enter\` puts the step's command on the command line,
 \`h\` shows a hint, and \`n\` goes on. Type a digit to make your prediction. In other views, \`7✓\` shows that the step is done. Commands

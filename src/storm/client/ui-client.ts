@@ -7,7 +7,15 @@ import type { HttpResponseHead } from "../../platform/wire/http/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
 import { subscribeToUiEvents, type UiEventStream, type UiStreamListener } from "./ui-event-stream.ts";
-import type { UiComponent, UiCurves, UiGraph, UiResponses, UiTopology, UiTopologyMetrics } from "./ui-responses.ts";
+import type {
+  UiComponent,
+  UiCurves,
+  UiGraph,
+  UiResponses,
+  UiResults,
+  UiTopology,
+  UiTopologyMetrics,
+} from "./ui-responses.ts";
 
 export interface UiClientOptions {
   readonly runtime: Runtime;
@@ -80,6 +88,10 @@ export class UiClient {
     return (
       (await this.getPath(buildUiPath("storm-lab", "topology", topology, "curves"))) as { curves: UiCurves | null }
     ).curves;
+  }
+
+  getResults(id: string, options?: UiRequestOptions): Promise<UiResults> {
+    return this.getPath(buildUiPath("storm-lab", "topology", id, "results"), options) as Promise<UiResults>;
   }
 
   getGraph(id: string, options?: UiRequestOptions): Promise<UiGraph> {

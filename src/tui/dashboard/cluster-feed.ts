@@ -140,6 +140,10 @@ export class ClusterFeed {
         const page = name === undefined ? null : await client.getComponent(id, name);
         return { topologies, component: page, curves: await client.getCurves(id) };
       }
+      case "results": {
+        const id = topology ?? topologies[0]?.id;
+        return { topologies, results: id === undefined ? null : await client.getResults(id) };
+      }
       case "zookeeper": {
         const [{ members }, { sessions }, found] = await Promise.all([
           client.get("storm-lab/ensemble"),

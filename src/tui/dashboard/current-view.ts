@@ -5,6 +5,7 @@ import { buildLabView } from "./lab-view.ts";
 import { buildLogsView } from "./logs-view.ts";
 import type { ClusterModel } from "./model.ts";
 import { buildOverviewView } from "./overview-view.ts";
+import { buildResultsView } from "./results-view.ts";
 import type { UiState } from "./state.ts";
 import { buildTopologiesView } from "./topologies-view.ts";
 import { buildComponentView, buildGraphView } from "./topology-views.ts";
@@ -50,6 +51,8 @@ function buildUnfilteredView(model: ClusterModel, state: UiState, t: DashboardTr
       return buildGraphView(model, t);
     case "component":
       return buildComponentView(model, t);
+    case "results":
+      return buildResultsView(model, t);
     case "zookeeper":
       return buildZooKeeperView(model, state, t);
     case "logs":

@@ -14,11 +14,12 @@ import {
   type KeyContext,
   moveSelection,
   next,
+  openResults,
   openView,
   selectRow,
 } from "./navigation.ts";
 import { handlePromptKey } from "./prompt.ts";
-import { type Menu, type UiState, viewKeys } from "./state.ts";
+import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
 
 const themes: readonly Theme[] = ["dark", "light", "plain"];
 
@@ -107,6 +108,8 @@ function handleDisplayKey(state: UiState, key: string, around: KeyContext): UiSt
       return { ...state, isMouse: !state.isMouse, message: around.t(state.isMouse ? "mouseOff" : "mouseOn") };
     case "R":
       return { ...state, isReadOnly: !state.isReadOnly };
+    case resultsKey:
+      return openResults(state, around);
     case "l":
       return openView(state, "logs");
     case "e":

@@ -9,6 +9,7 @@ import {
   type UiLog,
   type UiMember,
   type UiNimbus,
+  type UiResults,
   type UiSessions,
   type UiSnapshot,
   type UiSnapshotTopology,
@@ -73,6 +74,8 @@ export interface ClusterModel {
   readonly curves: UiCurves | null;
   /** The threads of the topology, and its bolts that one core holds back. Undefined: not requested yet. */
   readonly cores?: Pick<UiTopologyMetrics, "threads" | "heldBack">;
+  /** The results of the topology that is shown. Undefined: not requested yet. Null: there is no topology. */
+  readonly results?: UiResults | null;
   readonly component: UiComponent | null;
   /** Undefined: not requested yet. Null: there is no such node. */
   readonly znode: UiZnode | null | undefined;

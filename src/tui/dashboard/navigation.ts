@@ -81,13 +81,20 @@ export function goBack(state: UiState, around: KeyContext): UiState {
     return { ...state, znode: state.znode.replace(/\/[^/]*$/, "") || "/", rows: { ...state.rows, zookeeper: 0 } };
   if (state.view === "class" && state.student !== null) return { ...state, student: null };
   if (state.view === "logs" && state.log !== null) return { ...state, log: null, rows: { ...state.rows, logs: 0 } };
-  if (state.view === "component") return openView(state, "graph");
+  if (state.view === "component" || state.view === "results") return openView(state, "graph");
   if (state.view === "graph") return openView(state, "topologies");
   return openView(state, "overview");
 }
 
 export function openView(state: UiState, view: ViewName): UiState {
   return view === state.view ? state : { ...state, view, filter: "", zoom: "all" };
+}
+
+/** Opens the results of the chosen row's topology, or else of the one that was shown last. */
+export function openResults(state: UiState, around: KeyContext): UiState {
+  const name = getSelectedRow(state, around)?.topology;
+  const topology = around.model.topologies?.find((each) => each.name === name)?.id ?? state.topology;
+  return { ...openView(state, "results"), topology, component: topology === state.topology ? state.component : null };
 }
 
 export function getAdjacentView(view: ViewName, step: number): ViewName {

@@ -27,7 +27,7 @@ export function handlePromptKey(state: UiState, prompt: Prompt, key: string, aro
 }
 
 function submitCommand(state: UiState, args: readonly string[], around: KeyContext): KeyResult {
-  const view = Object.values(viewKeys).find((name) => name === args[0]);
+  const view = [...Object.values(viewKeys), "results" as const].find((name) => name === args[0]);
   if (args.length === 0) return withoutEffects({ ...state, prompt: null });
   if (view !== undefined && args.length === 1) return withoutEffects(openView({ ...state, prompt: null }, view));
   if (args[0] === "quit" || args[0] === "q") return { state, effects: [{ kind: "quit" }] };

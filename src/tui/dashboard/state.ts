@@ -7,6 +7,7 @@ export type ViewName =
   | "topologies"
   | "graph"
   | "component"
+  | "results"
   | "zookeeper"
   | "logs"
   | "lab"
@@ -25,6 +26,9 @@ export const viewKeys: Readonly<Record<string, ViewName>> = {
   "8": "class",
   "9": "events",
 };
+
+/** The row of views has no room for the results at 80 columns. They belong to a topology, so its graph names this key. */
+export const resultsKey = "o";
 
 export interface OpenLog {
   readonly host: string;

@@ -6,6 +6,12 @@ import { chartTexts, clusterEventTexts } from "../../storm/client/ui-snapshot.ts
 const texts = {
   ...chartTexts,
   ...clusterEventTexts,
+  results: { en: "Results", zh: "结果" },
+  resultTotal: { en: "{total} in all, {count} different", zh: "共 {total}，{count} 种" },
+  resultTotalCut: { en: "{total} in all, {count} or more different", zh: "共 {total}，至少 {count} 种" },
+  resultRows: { en: "the first {shown} of {count}", zh: "{count} 项中的前 {shown} 项" },
+  printedBy: { en: "{task} printed", zh: "{task} 打印的内容" },
+  printedOutside: { en: "Printed outside of the tasks", zh: "在 task 之外打印的内容" },
   curves: { en: "The last hour", zh: "最近一小时" },
   noCurves: { en: "The curves begin when the workers report numbers.", zh: "worker 报告数字之后，曲线就会出现。" },
   cluster: { en: "Cluster", zh: "集群" },

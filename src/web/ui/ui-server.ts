@@ -9,6 +9,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import { NimbusClient, type UiMember } from "../../storm/client/index.ts";
 import { createUuid, openClusterState } from "../../storm/cluster-state/index.ts";
 import { getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
+import { buildResultsView, ResultsClient } from "../../storm/results/index.ts";
 import { formatHost, parseConnectString, sendFourLetterWord } from "../../zookeeper/index.ts";
 import { LogCleaner, LogViewer } from "../logviewer/index.ts";
 import { CurveWatcher } from "./curves/curve-watcher.ts";
@@ -49,6 +50,8 @@ const bodyBytesMax = 1024 * 1024;
 const connectionsMax = 1000;
 /** The number of past events that a new page gets. */
 const recentEventsMax = 500;
+/** The most rows of a published value. */
+const resultRowsMax = 20;
 
 /** Resolves when it listens. Throws SL-HTTP-LISTEN. */
 export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise<RunningUi> {
@@ -107,8 +110,11 @@ function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page
   const watch = new ClusterWatcher(runtime, state);
   const { servers } = memory;
   const links = logLinks({ port: settings.logviewerPort ?? settings.port, ownHost: settings.host ?? "127.0.0.1" });
+  const folders = logFolders(runtime, settings);
+  const findLogDir = async (host: string) => (await folders())[host]?.[0] ?? null;
+  const results = new ResultsClient({ runtime, calls: nimbus.calls, findLogDir });
   const logs = new LogViewer(runtime, {
-    folders: logFolders(runtime, settings),
+    folders,
     getUrl: ({ host, name, isDaemon }) => links.getFileLink(host, name, isDaemon),
   });
   const tuples = watchTuples(runtime, watch, (topologyId) => readTrees(logs, topologyId));
@@ -124,6 +130,7 @@ function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page
     listLogs: () => logs.listAll(),
     readTupleTrees: (topologyId) => readTrees(logs, topologyId),
     findCurves: (topology) => curves.find(topology),
+    fetchResults: async (topologyId) => buildResultsView(await results.fetchById(topologyId), resultRowsMax),
     displaysResources: conf.getBoolean("scheduler.display.resource"),
     fetchEnsemble: () => fetchEnsemble(runtime, servers),
     fetchSessions: () => fetchSessions(runtime, servers),

@@ -21,6 +21,7 @@ import { CurvesView } from "./curves.ts";
 import { GraphView } from "./graph.ts";
 import { toLogRoute } from "./logs.ts";
 import { renderProblems } from "./problems.ts";
+import { ResultsView } from "./results.ts";
 import { TuplesView } from "./tuples.ts";
 
 const everyMs = 1000;
@@ -76,6 +77,7 @@ export function TopologyView({ t, id, snapshot }: TopologyProps): View {
         snapshot.topologies.filter((each) => each.id === id),
       ),
     ),
+    mount(ResultsView, { t, id }),
     mount(CurvesView, { t, id }),
     // Storm's own worker does not tell the trees of tuples.
     page.isJava ? null : mount(TuplesView, { t, page }),

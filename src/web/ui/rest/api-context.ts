@@ -6,6 +6,7 @@ import type {
   UiClusterEvent,
   UiCurves,
   UiMember,
+  UiResults,
   UiSessions,
   UiTupleTree,
   UiZnode,
@@ -36,6 +37,8 @@ export interface ApiContext {
   readTupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
   /** Takes an id or a name. Null: no such topology has run within the last hour. */
   findCurves(topology: string): UiCurves | null;
+  /** Rejects with NotAliveException. */
+  fetchResults(topologyId: string): Promise<UiResults>;
   /** Asks Kafka how far the spout with this conf is behind. Null: it is no Kafka spout. */
   fetchKafkaLag(spoutConf: Readonly<Record<string, unknown>>): Promise<KafkaLag | null>;
   nowMs(): number;

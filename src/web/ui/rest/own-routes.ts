@@ -6,6 +6,7 @@ import {
   happeningsShape,
   logsShape,
   resultShape,
+  resultsShape,
   sessionsShape,
   treesShape,
   znodeShape,
@@ -44,6 +45,12 @@ export const ownRoutes: readonly Route[] = [
     "the last hour of each component, with marks; a name works as the id, too",
     curvesShape,
     async ({ findCurves }, { params: { id = "" } }) => ({ curves: findCurves(id) }),
+  ),
+  get(
+    "storm-lab/topology/{id}/results",
+    "what its tasks publish, as tables, and the last lines that they have printed",
+    resultsShape,
+    ({ fetchResults }, { params: { id = "" } }) => fetchResults(id),
   ),
   post(
     "storm-lab/drpc",

@@ -1,0 +1,59 @@
+/** Shows what the tasks of a topology publish, as tables and bars, and the last lines that they have printed. */
+import type { UiResults, UiResultTable } from "../../../storm/client/index.ts";
+import { encodePathPart, useQuery } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { h, type View } from "../view.ts";
+import { count, renderHeading } from "../widgets.ts";
+
+const everyMs = 1000;
+/** A card scrolls if it is long, and the keyboard must reach it. */
+const card = { tabindex: 0 };
+
+export function ResultsView({ t, id }: { readonly t: Translate; readonly id: string }): View {
+  const { value, failure } = useQuery<UiResults>(`storm-lab/topology/${encodePathPart(id)}/results`, everyMs);
+  const renderCards = (cards: readonly View[]) => (cards.length === 0 ? null : h("div", { class: "cards" }, cards));
+  return h(
+    "section",
+    { class: "results" },
+    renderHeading(t("results")),
+    value === null || failure !== null ? h("p", { class: "note" }, failure ?? t("asking")) : null,
+    value?.notes.map((note) => h("p", { class: "note" }, note[t.language])),
+    renderCards(value?.tables.map((table) => renderResult(t, table)) ?? []),
+    renderCards(value?.printed.map((output) => renderPrinted(t, output)) ?? []),
+  );
+}
+
+function renderResult(t: Translate, { name, text, total, size, isCut, head, rows }: UiResultTable): View {
+  const values = { total: total ?? "", count: count(size), shown: rows.length };
+  const key = total !== null ? (isCut ? "resultTotalCut" : "resultTotal") : size > rows.length ? "resultRows" : null;
+  const caption = h(
+    "figcaption",
+    null,
+    h("strong", null, name),
+    " ",
+    key && h("span", { class: "note" }, t(key, values)),
+  );
+  if (text !== null) return h("figure", card, caption, h("pre", null, text));
+  const getAttributes = (column: number) =>
+    column > 0 && rows.every(({ cells }) => /^-?[\d,.]*$/.test(cells[column] ?? "")) ? { class: "number" } : null;
+  const titles = head.map((title, column) => h("th", { scope: "col", ...getAttributes(column) }, title));
+  const body = rows.map(({ cells, share }) =>
+    h(
+      "tr",
+      null,
+      cells.map((cell, column) => h("td", getAttributes(column), cell)),
+      share === null ? null : h("td", { class: "share", "aria-hidden": "true" }, renderBar(share)),
+    ),
+  );
+  const header = titles.length === 0 ? null : h("thead", null, h("tr", null, titles));
+  return h("figure", card, caption, h("table", { "aria-label": name }, header, h("tbody", null, body)));
+}
+
+function renderBar(share: number): View {
+  return h("svg", { viewBox: "0 0 1 1", preserveAspectRatio: "none" }, h("rect", { width: share, height: 1 }));
+}
+
+function renderPrinted(t: Translate, { task, lines }: UiResults["printed"][number]): View {
+  const title = task === null ? t("printedOutside") : t("printedBy", { task });
+  return h("figure", card, h("figcaption", null, h("strong", null, title)), h("pre", null, lines.join("\n")));
+}
