@@ -16,7 +16,7 @@ follows the event stream of the [ui daemon](ui.md), and refreshes the open view 
  storm-lab › classroom › word-count › graph                              ● live
  1overview 2topologies 3▸graph 4component 5ZooKeeper 6logs 7lab 8class 9events
 ────────────────────────────────────────────────────────────────────────────────
-● ACTIVE   2/2 workers   10 executors   10 tasks   up for 2m 1s   o results
+● ACTIVE   2/2 workers   10 executors   10 tasks   up for 2m 1s
   graph                                             capacity  latency ms  failed
 ▸ ○ spout  spout  2 executors                                      101.9       0
     └─ shuffle ── 378/s ──▶ split

@@ -78,6 +78,7 @@ web page mark such workers with \`(Java)\`.
 - \`storm-lab migrate\` moves Java topologies to Apache Storm and back, with their blobs and credentials.
 - \`rebalance\`, \`kill\`, \`activate\`, \`deactivate\`, \`set_log_level\`, \`get-errors\`, \`fault kill\`, \`fault pause\`
   and \`upgrade\` work.
+- \`storm-lab results\`, the page and the dashboard show [the last lines](topologies.md#results) that each task has printed or logged.
 - With \`conf.setNumEventLoggers(1)\`, the \`debug\` call of [the REST API](ui.md) writes tuples into \`events.log\`. The web page cannot
   follow a tuple through Java workers.
 - Nimbus refuses keys for users, TLS and the constraint solver at the submit, and says why ([storm.yaml](storm-yaml.md)).
@@ -104,6 +105,9 @@ worker, so the column "on Apache Storm" says what it can do.
 \`list\`, \`kill\`, \`activate\`, \`deactivate\`, \`rebalance\`, \`monitor\`, \`get-errors\`, \`set_log_level\` and \`remoteconfvalue\`
 take the same \`--config\`. \`storm-lab ui --config storm.yaml\` serves [the web page](ui.md), Storm's REST API and the events of that
 cluster. There, a topology's statistics arrive once a minute (\`executor.metrics.frequency.secs\`).
+
+\`storm-lab results\` needs the files of the workers, because Apache's nimbus does not pass results on. So it shows them for a cluster
+that \`up\` has made on this machine. For other clusters it says that it cannot.
 
 storm-lab's own clusters ignore or refuse some keys ([storm.yaml](storm-yaml.md)). On Apache Storm these keys work as usual. For example,
 \`submit\` passes on \`-c topology.worker.childopts=-Xmx512m\` and \`-c topology.blobstore.map=…\`.

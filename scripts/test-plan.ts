@@ -41,7 +41,7 @@ const longFiles: readonly string[] = [
   ...toTestPaths("sim", ["teaching/simulation/playground", "storm/drpc/calls-seeds", "zookeeper/planted-bugs"]),
   ...toTestPaths("contract", ["zookeeper/ensemble", "storm/transport/zeromq-ipc"]),
   ...toTestPaths("sim", ["extensions/connectors/file-spout", "storm/cluster-state/leader-latch"]),
-  ...toTestPaths("e2e", ["api-reference"]),
+  ...toTestPaths("e2e", ["api-reference", "results"]),
   ...toTestPaths("e2e", ["zookeeper-hostile", "threads", "zookeeper-troubles", "jump-host", "doctor-multilang"]),
 ];
 

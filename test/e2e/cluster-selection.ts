@@ -9,7 +9,11 @@ export async function assertCommandsNeedClusterName(lab: ClusterHome): Promise<v
     assert.match(await lab.run([command, ...(command === "submit" ? [solution] : [])], 2), /SL-CLUSTER-WHICH/);
   const submitted = await lab.run(["submit", solution, "--name", "on guest", "--cluster", "guest"]);
   assert.match(submitted, /^submitted on guest \(\d+ kB of code\) to guest as /);
-  const [listed = "", status = "", killed = ""] = await lab.runCommandsIn(submitted);
+  // The last hint goes on until Ctrl-C, and the topology must still run for it.
+  const [before = "", hint = ""] = submitted.split(/(?=storm-lab results )/);
+  const [results = ""] = await lab.runCommandsIn(hint.replace(" --watch", " -o json"));
+  assert.match(results, /"name":"on guest"/);
+  const [listed = "", status = "", killed = ""] = await lab.runCommandsIn(before);
   assert.match(listed, /^on guest +ACTIVE/m);
   assert.match(status, /^cluster guest$/m);
   assert.equal(killed, "Killed topology: on guest\n");

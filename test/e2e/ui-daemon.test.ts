@@ -85,6 +85,7 @@ describe("the ui daemon", () => {
       "storm-lab/znode",
       `storm-lab/topology/${id}/tuples`,
       `storm-lab/topology/${id}/curves`,
+      `storm-lab/topology/${id}/results`,
     ];
     for (const path of own) {
       const answer = await ui.get(path);

@@ -57,10 +57,12 @@ export function describeClusterContract(steering: () => Steering, changeProgram:
     assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
   });
 
-  it("runs a topology, and its logs can be read from this machine", async () => {
+  it("runs a topology, and its logs and results can be read from this machine", async () => {
     await run("submit", steering().topology);
     assert.match(await run("list"), /word-count +ACTIVE/);
     assert.match(await run("logs", "nimbus"), /Activating word-count/);
+    const hasResults = async () => /^counts: [1-9][\d,]* in all/m.test(await run("results", "word-count")) || undefined;
+    await eventually(hasResults, timeouts.largeCluster, "the counts");
   });
 
   if (!isHere)

@@ -58,6 +58,8 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     assert.match(status, /ZooKeeper: 3 of 3 serve/);
     assert.match(status, /UI: http:/);
     assert.match(status, /word-count/);
+    const hasResults = async () => /^counts: [1-9][\d,]* in all/m.test(await run("results", "word-count")) || undefined;
+    await eventually(hasResults, timeouts.largeCluster, "the counts");
     assert.match(await run("zk", "ls", "/storm"), /^storms$/m);
     assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
   });

@@ -33,7 +33,9 @@ class HostileSpout extends BaseRichSpout {
 class HostileBolt extends BaseRichBolt {
   private collector!: OutputCollector;
 
-  override prepare(_conf: Conf, _context: TopologyContext, collector: OutputCollector): void {
+  override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
+    context.publish(script, { [script]: 4, other: 1 });
+    process.stdout.write(`${script}\n`);
     this.collector = collector;
   }
 

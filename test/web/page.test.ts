@@ -266,6 +266,9 @@ describe("the page", { skip: webSkipped }, () => {
     const component = page.locator("td a", { hasText: "<img" });
     await component.waitFor();
     await page.getByText("<script>hacked").first().waitFor();
+    await page.locator(".results tr", { hasText: "<script>hacked" }).locator("rect[width='1']").waitFor();
+    await page.locator(".results tr", { hasText: "other" }).locator("rect[width='0.25']").waitFor();
+    await page.locator(".results pre", { hasText: "<script>hacked" }).waitFor();
     await component.click();
     await page.locator(".errors pre", { hasText: "<script>hacked" }).first().waitFor();
     await page.getByRole("link", { name: "Events" }).click();

@@ -33,7 +33,7 @@ export function formatResults(results: TopologyResults, options: FormatResultsOp
   return formatResultsView(buildResultsView(results, options.rowsMax ?? defaultRowsMax), options);
 }
 
-/** Like `formatResults`, for what the ui daemon answers. Its tables have their length already. */
+/** Like `formatResults`, for what the ui daemon answers. `rowsMax` has no effect here. */
 export function formatResultsView({ tables, printed, notes }: UiResults, options: FormatResultsOptions): string[] {
   const { language, linesMax, formatHint = (text) => text } = options;
   const t = createTranslator(texts, language);

@@ -6,7 +6,7 @@ import { truncateText } from "../../platform/base/index.ts";
 import type { TaskOutput } from "./types.ts";
 
 const linesMax = 10;
-const lineCharactersMax = 300;
+const lineCharactersMax = 500;
 const outputsMax = 64;
 
 const head = /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}) (\S+) (.{1,300}?) \[(TRACE|DEBUG|INFO|WARN|ERROR)\] ?/;
@@ -17,7 +17,8 @@ const shellLog = /^ShellLog pid:\d+, name:(\S+)(?: exitCode:-?\d+, errorString:\
  * The loggers of Storm and of the libraries in it, as Log4j shortens them (`%c{1.}`). The examples of storm-starter and the classes for
  * tests and for Trident's debugging are the exceptions: they are there to print.
  */
-const stormLogger = /^o\.a\.s\.(?!(?:s\.(?:[bst]\.)?(?!Shell)[A-Z]|t\.Test|t\.o\.b\.Debug|f\.w\.b\.LogInfoBolt))/;
+const stormLogger =
+  /^o\.a\.s\.(?!(?:s\.(?:[bst]\.)?(?!Shell|Checkpoint|Serialization|State)[A-Z]|t\.Test|t\.o\.b\.Debug|f\.w\.b\.LogInfoBolt))/;
 
 type Output = TaskOutput & { readonly lines: TaskOutput["lines"][number][] };
 
@@ -34,7 +35,7 @@ export class PrintedLines {
       const [shellPrefix = "", component = null] = shellLog.exec(line.slice(prefix.length)) ?? [];
       const [, first, last] = executor.exec(thread) ?? [];
       const tasks = first === undefined ? null : ([Number(first), Number(last)] as const);
-      const isPrinted = component !== null || logger === "STDIO" || (tasks !== null && isOfAuthor(logger, level));
+      const isPrinted = component !== null || isOfAuthor(logger, level, tasks !== null);
       const output = isPrinted ? this.#getOutput(component, tasks) : null;
       this.#open = output === null ? null : { output, time };
       text = line.slice(prefix.length + shellPrefix.length);
@@ -79,6 +80,6 @@ export function joinOutputs(outputs: readonly TaskOutput[]): TaskOutput[] {
 }
 
 /** In storm-lab's workers, a component logs through the worker's own logger. Errors there are the worker's reports. */
-function isOfAuthor(logger: string, level: string): boolean {
-  return logger === "worker" ? level !== "ERROR" : !stormLogger.test(logger);
+function isOfAuthor(logger: string, level: string, isInTask: boolean): boolean {
+  return logger === "worker" ? isInTask && level !== "ERROR" : !stormLogger.test(logger);
 }

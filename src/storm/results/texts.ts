@@ -16,7 +16,7 @@ export const texts = {
     zh: "{component} 报告了错误：{error}\nstorm-lab get-errors {name}   显示完整内容",
   },
   silent: {
-    en: "No answer from the worker at {workers}. Its values are the last ones that it has saved.\nstorm-lab logs {name}   shows its log",
+    en: "No answer from the worker at {workers}. You see the values that it has saved last.\nstorm-lab logs {name}   shows its log",
     zh: "{workers} 上的 worker 没有应答。显示的是它最后保存的值。\nstorm-lab logs {name}   显示它的日志",
   },
   unreachable: {
@@ -52,6 +52,12 @@ export const texts = {
       "No results yet: no task has published a value or printed a line.\n" +
       'Call context.publish("counts", this.counts) in prepare, or console.log in execute.',
     zh: '还没有结果：没有 task 发布过值，也没有打印过内容。\n在 prepare 里调用 context.publish("counts", this.counts)，或在 execute 里调用 console.log。',
+  },
+  nothingOnApache: {
+    en:
+      "No results yet: no task has published a value or printed a line. A worker of Apache Storm needs some seconds to start.\n" +
+      "storm-lab logs {name}   shows how far it is",
+    zh: "还没有结果：没有 task 发布过值，也没有打印过内容。Apache Storm 的 worker 启动需要几秒钟。\nstorm-lab logs {name}   显示它的进度",
   },
   nothingInJava: {
     en:

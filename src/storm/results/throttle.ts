@@ -2,11 +2,13 @@
 import type { Runtime } from "../../runtime/index.ts";
 
 const intervalMsMin = 50;
-/** After a reading, the process rests this many times as long. So it reads for a tenth of its time at most. */
-const restFactor = 9;
 
-/** Returns a function that calls `read`, or repeats its last answer if that is too recent. */
-export function throttle<T>({ clock }: Pick<Runtime, "clock">, read: () => Promise<T>): () => Promise<T> {
+/** Returns a function that calls `read`, or repeats its last answer if that is too recent. `read` takes at most `shareMax` of the time. */
+export function throttle<T>(
+  { clock }: Pick<Runtime, "clock">,
+  shareMax: number,
+  read: () => Promise<T>,
+): () => Promise<T> {
   let last: Promise<T> | null = null;
   let dueMs = 0;
   return () => {
@@ -15,7 +17,7 @@ export function throttle<T>({ clock }: Pick<Runtime, "clock">, read: () => Promi
     dueMs = Number.POSITIVE_INFINITY;
     last = read().finally(() => {
       const endMs = clock.monotonicMs();
-      dueMs = endMs + Math.max(intervalMsMin, restFactor * (endMs - startMs));
+      dueMs = endMs + Math.max(intervalMsMin, (1 / shareMax - 1) * (endMs - startMs));
     });
     return last;
   };

@@ -26,7 +26,7 @@ export function mergeByName(sources: readonly ValuesByTask[]): ResultObject {
   return merged;
 }
 
-/** Small values stay whole, and the large ones share the room that is left. Of a map of numbers, the largest entries stay. */
+/** Small values stay whole, and the large ones share the room that is left. A map of numbers keeps its largest entries. */
 export function limitValues(values: ResultObject): PublishedValues {
   const sized = Object.entries(values).map(([name, value]) => ({ name, value, size: measure(value) }));
   const kept = copyObject(values);

@@ -58,10 +58,11 @@ function listNotes(results: TopologyResults, language: Language): string[] {
 }
 
 /** Null: another note has the reason. */
-function explainEmpty({ workers, status, errors, isJava }: TopologyResults): keyof typeof texts | null {
+function explainEmpty({ workers, status, errors, isJava, engine }: TopologyResults): keyof typeof texts | null {
   if (workers.length === 0) return "noWorkers";
   if (errors.length > 0 || workers.some(({ state }) => state === "unreachable" || state === "silent")) return null;
   if (status === "INACTIVE") return "inactive";
   if (workers.some(({ state }) => state === "starting")) return "starting";
+  if (engine === "apache-storm") return "nothingOnApache";
   return isJava ? "nothingInJava" : "nothing";
 }

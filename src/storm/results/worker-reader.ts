@@ -20,6 +20,8 @@ const logBytesMax = 1024 * 1024;
 const savedBytesMax = 16 * 1024 * 1024;
 /** More workers than a node has; the one that was asked for first is forgotten first. */
 const workersMax = 256;
+/** Much of this time is spent waiting for the disk. */
+const timeShareMax = 0.3;
 
 export class WorkerResultsReader {
   readonly #runtime: Runtime;
@@ -46,11 +48,11 @@ function createReader(runtime: Runtime, query: WorkerQuery): () => Promise<Worke
   const tasks = executors.flatMap(({ task_start: first, task_end: last }) =>
     Array.from({ length: last - first + 1 }, (_, index) => first + index),
   );
-  const readPrinted = throttle(runtime, followLog(runtime, log));
+  const readPrinted = throttle(runtime, timeShareMax, followLog(runtime, log));
   // A component below Apache Storm's worker is a process of its own, with a file of its own.
   const names = ["results.json", ...tasks.map((task) => `results-${task}.json`)];
   const paths = names.map((name) => `${address.artifacts}/${name}`);
-  const readSaved = throttle(runtime, () => readSavedValues(runtime, paths));
+  const readSaved = throttle(runtime, timeShareMax, () => readSavedValues(runtime, paths));
   return async () => {
     // Only Apache Storm's worker has this log.
     const [metrics, answer, printed] = await Promise.all([

@@ -18,6 +18,8 @@ const host = "127.0.0.1";
 const portFile = "results.port";
 /** A worker that takes longer is in a long call of the author's code. */
 const timeoutMs = 2000;
+/** The tuples wait while the values are read. */
+const timeShareMax = 0.1;
 
 /** `read` returns null while the components are not open. Rejects with SL-RPC-LISTEN and `FsError`. */
 export async function serveResults(
@@ -25,7 +27,7 @@ export async function serveResults(
   { artifacts, topologyId, port }: WorkerAddress,
   read: () => Promise<ValuesByTask | null>,
 ): Promise<AsyncDisposable> {
-  const readJson = throttle(runtime, async () => {
+  const readJson = throttle(runtime, timeShareMax, async () => {
     const values = await read();
     return JSON.stringify(values === null ? null : limitValues(mergeByName([values])));
   });

@@ -56,7 +56,7 @@ export interface TopologyContext extends WorkerTopologyContext {
    * Publishes a result of this task under a name. The value is read when a result is needed: while a live table is drawn, and at the end.
    * So a `Map` that keeps growing needs to be published only once, in `prepare`. Values that several tasks publish under the same name are
    * merged: numbers are added, lists are joined, maps and objects are merged key by key. `storm-lab local --output json` prints the merged
-   * values by name.
+   * values by name. On a cluster, `storm-lab results NAME` shows them.
    */
   publish(name: string, value: Published | (() => Published)): void;
   /** Adds a hook that sees what this task emits, executes, acks and fails, like Storm's `addTaskHook`. Call it in `open` or `prepare`. */

@@ -9,7 +9,7 @@ import { renderKeyHints, renderMenu } from "../keys.ts";
 import { buildCurrentView, getTableSelection } from "./current-view.ts";
 import { dashboardKeys } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
-import { type UiState, viewKeys } from "./state.ts";
+import { resultsKey, type UiState, viewKeys } from "./state.ts";
 import { renderView } from "./table.ts";
 import type { DashboardTranslator, View } from "./view.ts";
 
@@ -119,6 +119,7 @@ function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTransl
 function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: number, t: DashboardTranslator): Line {
   const isOfTopology = view === "topologies" || view === "graph" || view === "component";
   const keys: (readonly [string, string, Span["style"]?])[] = [
+    ...(view === "graph" ? ([[resultsKey, t("results")]] as const) : []),
     ...(isOfTopology
       ? ([
           ["K", "kill"],
@@ -141,7 +142,9 @@ function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: n
     ["q", t("quit")],
   ];
   const needed = keys.reduce((sum, [key, text]) => sum + displayWidth(key + text) + 2, 0);
-  return renderKeyHints(needed > width ? keys.filter(([key]) => key !== ":") : keys, width);
+  // A graph has too few rows to need a filter.
+  const spare = view === "graph" && filter === "" ? [":", "/"] : [":"];
+  return renderKeyHints(needed > width ? keys.filter(([key]) => !spare.includes(key)) : keys, width);
 }
 
 function renderHelp(t: DashboardTranslator): Line[] {

@@ -5,7 +5,6 @@ import { isSystemId } from "../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../cells.ts";
 import { type ClusterModel, countText, formatAddress, formatUptime, getStatusMark } from "./model.ts";
 import { renderSparklines } from "./sparklines.ts";
-import { resultsKey } from "./state.ts";
 import { cell, type DashboardTranslator, formatCountWithNoun, type Row, renderNumbers, type View } from "./view.ts";
 
 const errorsShown = 3;
@@ -64,12 +63,7 @@ function renderHeader(topology: UiTopology, snapshot: ClusterModel["snapshot"], 
     formatCountWithNoun(topology.tasksTotal, "tasks", t),
     `${t("uptime")} ${formatUptime(topology.uptime)}`,
   ];
-  return [
-    span(`${mark} ${topology.status}`, style),
-    span(`   ${facts.join("   ")}   `),
-    { ...span(resultsKey, "key"), press: resultsKey },
-    { ...span(` ${t("results")}`), press: resultsKey },
-  ];
+  return [span(`${mark} ${topology.status}`, style), span(`   ${facts.join("   ")}`)];
 }
 
 /** Puts each component after those that it reads from, as far as the graph has no cycle. */

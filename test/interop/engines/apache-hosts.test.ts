@@ -68,6 +68,10 @@ describe("Apache's daemons on three hosts over SSH", { skip: interopSkipped }, (
     await run("submit", wordCount);
     await assertCounts();
     assert.match(await run("logs", "word-count"), /\[INFO\]/);
+    assert.match(
+      await run("results", "word-count"),
+      /^The results of .+ cannot be shown\. .+\nstorm-lab logs word-count /,
+    );
   });
 
   it("are replaced by storm-lab's on migrate, and the topology keeps running", async () => {

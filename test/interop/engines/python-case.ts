@@ -17,6 +17,7 @@ export async function checkPythonSplit(engine: Engine): Promise<void> {
   await using logs = engine.tailLogs("splitting in process|times$");
   await engine.run(["submit", "--no-wait", join(folder, "topology.ts")]);
   const [first] = await waitForCounts(logs, 1);
+  assert.match(await engine.run(["results", name]), /^split\S* printed:\n(?: {2}.*\n)*? {2}splitting in process/m);
   const { the = 0, cow = 0 } = Object.fromEntries(first?.counts ?? []);
   assert.ok(the >= 2 * cow, `"the" is there three times as often as "cow": ${the}, ${cow}`);
   killHard(first?.pid);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { TopologyResults } from "../../../src/storm/results/index.ts";
 import type { WorkerReport } from "../../../src/storm/worker/index.ts";
 import { assertLikeStormUi } from "../../e2e/ui-fields.ts";
 import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
@@ -29,6 +30,8 @@ export async function checkWordCount(engine: Engine): Promise<void> {
   await eventually(isAll, timeouts.largeCluster, "all words").catch((error: Error) =>
     assert.fail(`${error.message}: ${seen}`),
   );
+  const { values } = JSON.parse(await engine.run(["results", "word-count", "-o", "json"])) as TopologyResults;
+  assert.deepEqual(values.counts, truth);
   await assertLikeStormUi((await engine.run(["open", "--print"])).trim().replace(/\/$/, ""));
   await engine.killTopologies("word-count");
   const tasks = readCountsByTask(engine).map((counts) => Object.entries(counts));

@@ -51,6 +51,22 @@ describe("the dashboard's screen", () => {
     assert.match(renderScreen(model, pressKeys(["j"], state, model).state), / a line of a log .*…\n▸ short/);
   });
 
+  it("shows the results of the chosen topology, and goes back to its graph", () => {
+    const [{ id, name } = assert.fail("no topology")] = recordedModel.topologies ?? [];
+    const rows = [{ cells: ["the", "7"], share: 1 }];
+    const tables = [{ name: "counts", text: null, total: "7", size: 1, isCut: false, head: [], rows }];
+    const model = {
+      ...recordedModel,
+      results: { id, tables, printed: [{ task: "count[3]", lines: ["hi"] }], notes: [] },
+    };
+    const { state } = pressKeys(["2", "o"]);
+    assert.equal(state.topology, id);
+    const screen = renderScreen(model, state);
+    assert.match(screen, new RegExp(`› ${name} › results`));
+    assert.match(screen, /counts: 7 in all, 1 different\n +the +7 +█{40}\n\n +count\[3\] printed:\n +hi\n/);
+    assert.equal(pressKeys(["escape"], state).state.view, "graph");
+  });
+
   it("counts a Chinese character as two cells, and never cuts one in half", () => {
     assert.deepEqual(
       [displayWidth("汉a"), displayWidth("e\u0301"), fit("汉字汉", 4), fit("ab", 4, "right")],

@@ -17,9 +17,21 @@ export function ResultsView({ t, id }: { readonly t: Translate; readonly id: str
     { class: "results" },
     renderHeading(t("results")),
     value === null || failure !== null ? h("p", { class: "note" }, failure ?? t("asking")) : null,
-    value?.notes.map((note) => h("p", { class: "note" }, note[t.language])),
+    value?.notes.map((note) => renderNote(note[t.language])),
     renderCards(value?.tables.map((table) => renderResult(t, table)) ?? []),
     renderCards(value?.printed.map((output) => renderPrinted(t, output)) ?? []),
+  );
+}
+
+/** Commands and the names of methods are code. */
+function renderNote(text: string): View {
+  const parts = text.split(
+    /(storm-lab .+?(?= {3})|context\.publish\(.*?\)|console\.log|\b(?:prepare|execute|cleanup)\b)/,
+  );
+  return h(
+    "p",
+    { class: "note" },
+    parts.map((part, index) => (index % 2 === 0 ? part : h("code", null, part))),
   );
 }
 

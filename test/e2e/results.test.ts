@@ -1,0 +1,68 @@
+/** Tests `storm-lab results` on a real cluster, with two workers that have further threads. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import type { TopologyResults } from "../../src/storm/results/index.ts";
+import { timeouts } from "../kit/index.ts";
+import { createClusterHome } from "./cluster-processes.ts";
+import { writeTopologyFile } from "./local-runs.ts";
+
+const buildBolt = (version: number) => `
+  counts = new Map();
+  prepare(_conf, context, out) {
+    this.out = out;
+    context.publish("counts", this.counts);
+    context.publish("version", () => "v${version}");
+  }
+  execute(tuple) {
+    const key = tuple.getValue(0) % 2 === 0 ? "even" : "odd";
+    this.counts.set(key, (this.counts.get(key) ?? 0) + 1);
+    console.log("got", tuple.getValue(0));
+    this.out.ack(tuple);
+  }`;
+const conf = '{ "topology.workers": 2, "storm-lab.worker.threads": 2, "topology.disable.loadaware.messaging": true }';
+
+describe("storm-lab results", () => {
+  it("merges the values of all workers, shows each task's lines, names a blocked worker, and follows a new topology", async () => {
+    await using lab = await createClusterHome();
+    await lab.up();
+    assert.match(await lab.run(["results", "numbers"], 11), /numbers is not alive[\s\S]*storm-lab list/);
+    await using watch = lab.start(["results", "numbers", "--watch", "-o", "json"]);
+    await watch.waitForLine(/"id":null/, timeouts.cluster);
+    const submit = async (version: number) =>
+      lab.run([
+        "submit",
+        await writeTopologyFile(lab.directory, { bolt: buildBolt(version), conf }),
+        "--name",
+        "numbers",
+      ]);
+    assert.match(await submit(1), /\nstorm-lab results numbers --watch {3}shows .*\n$/);
+    const counts = /^counts: 5 in all, 2 different\n {2}even {2}3\n {2}odd {3}2\n/m;
+    await lab.runUntilMatch(["results", "numbers"], new RegExp(`${counts.source}(?:[\\s\\S]*? {2}got \\d){5}`, "m"));
+    const first = JSON.parse(await lab.run(["results", "numbers", "-o", "json"])) as TopologyResults;
+    assert.deepEqual(first.values, { counts: { even: 3, odd: 2 }, version: "v1" });
+    assert.deepEqual(
+      first.printed.map(({ component }) => component),
+      ["b", "b"],
+    );
+    assert.deepEqual(
+      first.printed.flatMap(({ lines }) => lines.map(({ text }) => text)).sort(),
+      [0, 1, 2, 3, 4].map((number) => `got ${number}`),
+    );
+
+    await lab.run(["kill", "numbers", "-w", "0"]);
+    await submit(2);
+    await watch.waitForLine(/"version":"v2"/, timeouts.cluster);
+    const ids = watch.stdout.match(/(?<="id":")[^"]+/g) ?? [];
+    assert.deepEqual([ids[0], new Set(ids).size], [first.id, 2]);
+    watch.signal("SIGINT");
+    await watch.assertExit(130, timeouts.cluster);
+
+    await lab.runUntilMatch(["results", "numbers"], counts);
+    const { pid, ports } = (await lab.listProcesses()).findLast(({ topology }) => topology === ids.at(-1)) ?? {};
+    process.kill(pid ?? assert.fail("no worker"), "SIGSTOP");
+    assert.match(
+      await lab.run(["results", "numbers"]),
+      new RegExp(`^No answer from the worker at \\S+:${ports?.[0]}\\.`),
+    );
+  });
+});

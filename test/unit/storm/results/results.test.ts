@@ -1,0 +1,129 @@
+/** Tests how results are cut, found in logs, explained and formatted. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { formatResults, formatValues, type TopologyResults } from "../../../../src/storm/results/index.ts";
+import { PrintedLines } from "../../../../src/storm/results/printed-lines.ts";
+import { throttle } from "../../../../src/storm/results/throttle.ts";
+import { limitValues } from "../../../../src/storm/results/values.ts";
+
+const worker = { host: "node2", port: 6700, state: "running" } as const;
+const empty: TopologyResults = {
+  ...{ id: "wc-1-1", name: "wc", status: "ACTIVE", scheduling: "", engine: "storm-lab", isJava: false },
+  ...{ values: {}, omitted: {}, printed: [], workers: [worker], errors: [] },
+};
+const format = (change: Partial<TopologyResults>) =>
+  formatResults({ ...empty, ...change }, { language: "en" }).join("\n");
+
+describe("published values", () => {
+  it("become bars, tables or one line, by their type", () => {
+    const values = {
+      counts: { b: 1, "\u001b[2J": 2, 中文: 4 },
+      top: [{ url: "/a", hits: 1000 }, { url: "/b" }, { url: "/c" }, { url: "/d" }],
+      pairs: [
+        ["x", 2],
+        ["y", 0],
+      ],
+      names: { a: "b" },
+      list: [1, "two"],
+      sum: 12_345,
+    };
+    assert.deepEqual(formatValues(values, { language: "en", columns: 23, ascii: true, rowsMax: 3 }), [
+      ...["counts: 7 in all, 3 different", "  中文     4  ########", "  \\x1b[2J  2  ####", "  b        1  ##"],
+      ...["top: the first 3 of 4", "  url   hits", "  /a   1,000", "  /b", "  /c"],
+      ...["pairs:", "  x  2  ##############", "  y  0", "names:", "  a  b", 'list: [1,"two"]', "sum: 12,345"],
+    ]);
+  });
+
+  it("are cut to a limited size, and keep their largest entries, their exact sum and the small values", () => {
+    const counts = Object.fromEntries(Array.from({ length: 40_000 }, (_, index) => [`word-${index}`, index]));
+    const limited = limitValues({ counts, nested: { counts }, text: "x".repeat(300_000), small: [1, 2] });
+    assert.ok(JSON.stringify(limited).length < 270_000);
+    assert.deepEqual(Object.keys(limited.omitted).sort(), ["counts", "nested", "text"]);
+    const text = format(limited);
+    assert.match(text, /^counts: 799,980,000 in all, [\d,]+ or more different\n {2}word-39999 +39,999\n/m);
+    assert.match(text, /^.*counts.* is too large to send whole/);
+    assert.match(text, /^small: \[1,2\]$/m);
+  });
+
+  it("are read for a limited share of the time, however often somebody asks", async () => {
+    let [nowMs, reads] = [0, 0];
+    const clock = { monotonicMs: () => nowMs } as Parameters<typeof throttle>[0]["clock"];
+    const read = throttle({ clock }, 0.1, async () => {
+      nowMs += 100;
+      return ++reads;
+    });
+    assert.deepEqual(await Promise.all([read(), read()]), [1, 1]);
+    nowMs = 999;
+    assert.equal(await read(), 1);
+    nowMs = 1000;
+    assert.equal(await read(), 2);
+  });
+});
+
+describe("printed lines", () => {
+  const parse = (...lines: string[]) => {
+    const printed = new PrintedLines();
+    for (const line of lines) printed.add(line.replace(/^@/, "2026-01-31 12:00:00.000 "));
+    return printed.list().map(({ component, tasks, lines }) => [component, tasks, lines.map(({ text }) => text)]);
+  };
+
+  it("of Java are told from the lines of Apache Storm 2.8.3", () => {
+    assert.deepEqual(
+      parse(
+        "@o.a.s.e.b.BoltExecutor Thread-18-count-executor[8, 8] [INFO] Prepared bolt count:[8]",
+        "@o.e.WordCountBolt Thread-18-count-executor[8, 8] [INFO] {the=1}",
+        "a second line",
+        "@o.a.s.d.w.Worker main [INFO] Worker has topology config",
+        "a second line of Storm",
+        "@o.a.s.s.b.PrinterBolt Thread-19-print-executor[9, 10] [INFO] of storm-starter",
+        "@o.a.s.t.ShellBolt Thread-20 [INFO] ShellLog pid:7, name:split splitting",
+        "@o.e.Report Timer-0 [INFO] each minute",
+      ),
+      [
+        [null, [8, 8], ["{the=1}", "a second line"]],
+        [null, [9, 10], ["of storm-starter"]],
+        ["split", null, ["splitting"]],
+        [null, null, ["each minute"]],
+      ],
+    );
+  });
+
+  it("of a quiet task stay while another task prints many long ones", () => {
+    const many = Array.from(
+      { length: 50 },
+      (_, index) => `@STDIO a b-executor[2, 2] [INFO] ${"x".repeat(600)}${index}`,
+    );
+    assert.deepEqual(parse("@worker main [INFO] Launching", "@STDIO q-executor[1, 1] [INFO] [INFO] once", ...many), [
+      [null, [1, 1], ["[INFO] once"]],
+      [null, [2, 2], Array(10).fill(`${"x".repeat(500)}…`)],
+    ]);
+  });
+});
+
+describe("missing results", () => {
+  const cases: readonly (readonly [string, Partial<TopologyResults>, RegExp])[] = [
+    ["no task publishes", {}, /no task has published.*\nCall context\.publish/],
+    ["no Java task prints", { isJava: true }, /no task has printed.*\n.*cleanup runs only/],
+    ["there is no slot", { workers: [] }, /has no worker.*\nstorm-lab status /],
+    ["the topology is inactive", { status: "INACTIVE" }, /\nstorm-lab activate wc /],
+    ["the workers start", { workers: [{ ...worker, state: "starting" }] }, /\nstorm-lab results wc --watch /],
+    ["one worker starts", { values: { a: 1 }, workers: [{ ...worker, state: "starting" }] }, /node2:6700 are missing/],
+    [
+      "a bolt has failed",
+      { errors: [{ component: "b", error: "Error: no\n at x" }] },
+      /^b .*: Error: no\nstorm-lab get-errors wc /,
+    ],
+    [
+      "a supervisor is down",
+      { workers: [{ ...worker, state: "unreachable" }] },
+      /^The results of node2:6700 are missing/,
+    ],
+    [
+      "Apache Storm runs on hosts",
+      { engine: "apache-storm", workers: [{ ...worker, state: "unreachable" }] },
+      /^.*cannot be shown.*\nstorm-lab logs wc /,
+    ],
+  ];
+  for (const [reason, change, pattern] of cases)
+    it(`are explained when ${reason}`, () => assert.match(format(change), pattern));
+});
