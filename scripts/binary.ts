@@ -75,9 +75,12 @@ async function buildExecutable(folder: string, arch: Architecture): Promise<stri
 
 /** Returns the files that the program reads by path. */
 function readPackageFiles(): [string, Uint8Array][] {
-  const names = globSync(["labs/**/*", "dist/page.*", "dist/playground.html", "dist/types.json.gz", "package.json", "LICENSE", "NOTICE"], {
-    cwd: root,
-  });
+  const names = globSync(
+    ["labs/**/*", "dist/page.*", "dist/playground.html", "dist/types.json.gz", "package.json", "LICENSE", "NOTICE"],
+    {
+      cwd: root,
+    },
+  );
   return names
     .filter((name) => statSync(join(root, name)).isFile())
     .sort()

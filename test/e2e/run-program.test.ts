@@ -1,8 +1,10 @@
 /** Tests `storm-lab run` with a program in a folder where nothing is installed. */
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
+import { readFile, rename, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, startStormLab, timeouts, waitForOutput } from "../kit/index.ts";
+import { writeTopologyFile } from "./local-runs.ts";
 
 const program = `
 import { TopologyBuilder } from "storm-lab";
@@ -30,10 +32,25 @@ describe("storm-lab run", () => {
     assert.equal(run.stderr, "");
   });
 
+  it("prints no warning about a package.json without a type, nor does a local run", async () => {
+    await using folder = await createTemporaryDirectory();
+    await writeFile(folder.join("package.json"), "{}");
+    await rename(
+      await writeTopologyFile(folder, { conf: '{ "storm-lab.worker.threads": 2 }' }),
+      folder.join("topology.ts"),
+    );
+    for (const command of ["run", "local"]) {
+      await using run = startStormLab([command, "topology.ts"], { cwd: folder.path });
+      await run.assertExit(0, timeouts.process);
+      assert.doesNotMatch(run.stderr, /TYPELESS/, command);
+    }
+  });
+
   it("runs the test of a new project, whose topology runs, too", async () => {
     await using folder = await createTemporaryDirectory();
     await waitForOutput(startStormLab(["new", "typescript", "counting"], { cwd: folder.path }), timeouts.process);
     const cwd = folder.join("counting");
+    assert.match(await readFile(join(cwd, ".types/storm-lab/index.d.ts"), "utf8"), /\bTopologyBuilder\b/);
     assert.match(
       await waitForOutput(startStormLab(["run", "topology.test.ts"], { cwd }), timeouts.process),
       /^. pass 1$/m,
