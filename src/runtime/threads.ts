@@ -14,7 +14,15 @@ export interface Threads {
   notify(cells: Int32Array, index: number): void;
   /** Prints a line for another thread, as if code of this thread had printed it. The simulated world has no such output. */
   print(stream: "stdout" | "stderr", line: string): void;
+  /**
+   * Reports each call that works only in a process's first thread, until the returned function is called. The simulated world has no such
+   * calls.
+   */
+  watchMainThreadCalls(listener: MainThreadCallListener): () => void;
 }
+
+/** `call` is such as `process.chdir`. The stack of `here` begins at the caller. */
+export type MainThreadCallListener = (call: string, here: Error) => void;
 
 export interface ThreadOptions {
   readonly name: string;

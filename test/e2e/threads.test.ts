@@ -1,6 +1,6 @@
 /** Checks real threads in local runs. test/sim/storm/worker/threads.test.ts has the rest. */
 import assert from "node:assert/strict";
-import { appendFile } from "node:fs/promises";
+import { appendFile, mkdir, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, timeouts } from "../kit/index.ts";
@@ -43,6 +43,37 @@ describe("threads of a local run", () => {
     );
   });
 
+  const mainThreadCalls = [
+    ["its own file", 'process.chdir(".")', "", /uses process\.chdir \(topology\.mjs:\d+\)/],
+    ["a package", "setUp()", "process.umask(0o22)", /uses process\.umask, /],
+    ["a package's signal handler", "setUp()", 'process.on("SIGUSR2", () => {})', /uses process\.on\("SIGUSR2"\)/],
+  ] as const;
+  for (const [where, call, inPackage, expected] of mainThreadCalls) {
+    it(`are not added for a bolt that needs the first thread in ${where}`, async () => {
+      await using directory = await createTemporaryDirectory();
+      const bolt = buildCountingBolt(210).replace("this.out = out;", `this.out = out; ${call};`);
+      const file = await writeTopologyFile(directory, { bolt });
+      await appendFile(file, 'import setUp from "set-up";\n');
+      await mkdir(directory.join("node_modules/set-up"), { recursive: true });
+      await writeFile(directory.join("node_modules/set-up/index.js"), `module.exports = () => { ${inPackage} };`);
+      const { result, stderr } = await runLocalJson([file]);
+      assert.deepEqual(result.counts, { 0: 5 });
+      assert.equal(expected.test(stderr), availableParallelism() > 1, stderr);
+    });
+  }
+
+  it("share process.env", async () => {
+    await using directory = await createTemporaryDirectory();
+    const bolt = `
+      prepare(_conf, context, out) {
+        this.out = out;
+        process.env["TASK_" + context.thisTaskIndex] = "1";
+        context.publish("counts", () => ({ [context.thisTaskIndex]: Number(process.env.TASK_0) + Number(process.env.TASK_1) }));
+      }`;
+    const { result } = await runLocalJson([await writeTopologyFile(directory, { bolt, conf: `{ ${byHand} }` })]);
+    assert.deepEqual(result.counts, { 0: 2, 1: 2 });
+  });
+
   it("also run in worker processes, and warn about a module-level variable when their number is set", async () => {
     await using directory = await createTemporaryDirectory();
     const wire = 'builder.setBolt("c", () => new Bolt(), 2).allGrouping("s");';
@@ -61,6 +92,12 @@ describe("threads of a local run", () => {
       'setTimeout(() => { throw new TypeError("late"); });',
       "SL-COMPONENT-FAILED",
       /"b" \(task \d\) threw TypeError: late\n.*topology\.mjs:18/,
+    ],
+    [
+      "their number is set and a bolt needs the first thread",
+      'process.chdir(".");',
+      "SL-COMPONENT-FAILED",
+      /process\.chdir\(\) is not supported in workers\n.*\n.*set storm-lab\.worker\.threads to 1/,
     ],
     [
       "a bolt eats memory",

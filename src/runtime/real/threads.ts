@@ -1,10 +1,11 @@
 /** Threads by Node's worker_threads. */
 import { availableParallelism } from "node:os";
 import { getAsset } from "node:sea";
-import { parentPort, Worker, type WorkerOptions } from "node:worker_threads";
+import { parentPort, SHARE_ENV, Worker, type WorkerOptions } from "node:worker_threads";
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { ParentChannel } from "../runtime.ts";
 import type { Thread, ThreadEnd, ThreadOptions, Threads } from "../threads.ts";
+import { watchMainThreadCalls } from "./main-thread-calls.ts";
 import { isSingleFile } from "./self-command.ts";
 import { createPulse, watchThread } from "./watchdogs.ts";
 
@@ -20,6 +21,7 @@ export const realThreads: Threads = {
   },
   notify: (cells, index) => void Atomics.notify(cells, index),
   print: (stream, line) => void process[stream].write(`${line}\n`),
+  watchMainThreadCalls,
 };
 
 /** Returns the channel to the thread that has started this one. Null: this is the first thread of its process. */
@@ -35,6 +37,9 @@ function start({ name, heapMbMax }: ThreadOptions): Thread {
   const worker = startProgram({
     name,
     workerData: { name, pulse },
+    // By default a thread gets a copy of the environment, and no arguments.
+    env: SHARE_ENV,
+    argv: process.argv.slice(2),
     resourceLimits: { maxOldGenerationSizeMb: heapMbMax },
   });
   const unwatch = watchThread(worker.threadId, pulse);

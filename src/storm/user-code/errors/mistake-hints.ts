@@ -52,6 +52,18 @@ const stormsMethods: ReadonlyMap<string, string> = new Map(
 /** Returns null when the error comes from no such slip. */
 export function findMistakeHint(thrown: unknown): Hint | null {
   const message = thrown instanceof Error ? thrown.message : "";
+  if (needsMainThread(thrown))
+    return {
+      en: "this works only in a worker's first thread; set storm-lab.worker.threads to 1 in the topology's conf",
+      zh: "这只能在 worker 的第一个线程里使用；请在 topology 的 conf 里把 storm-lab.worker.threads 设为 1",
+    };
+  if (message.includes("was compiled against a different Node.js version")) {
+    const major = Number.parseInt(process.versions.node, 10);
+    return {
+      en: `storm-lab runs Node ${major}, and npm has built this addon for another. Install Node ${major}, then type: npm rebuild`,
+      zh: `storm-lab 使用 Node ${major}，而 npm 是为另一个版本编译这个扩展的。请安装 Node ${major}，再输入：npm rebuild`,
+    };
+  }
   const [, missing = ""] = /^(\w+) is not defined$/.exec(message) ?? [];
   if (missing !== "" && listOwnExports().includes(missing))
     return {
@@ -67,6 +79,11 @@ export function findMistakeHint(thrown: unknown): Hint | null {
   );
   const near = findNearest(called, [...calls, ...members], Math.floor(called.length / 4));
   return near === null || near === called ? null : { en: `did you mean ${near}?`, zh: `是不是想写 ${near}？` };
+}
+
+/** The words are Node 24's. An error that has crossed threads has no code. */
+function needsMainThread(thrown: unknown): boolean {
+  return thrown instanceof Error && /is not supported in workers|^Module did not self-register/.test(thrown.message);
 }
 
 /** The author's file has loaded the package already. */

@@ -21,6 +21,11 @@ export function findErrorOrigin(thrown: unknown): "author" | "storm-lab" | null 
   return isOurs(frame) ? "storm-lab" : "author";
 }
 
+/** True when the uppermost line of the stack that is not Node's is storm-lab's. */
+export function isCalledByStormLab(here: Error): boolean {
+  return isOurs(listFrames(here).find((frame) => !isBuiltIn(frame)) ?? "");
+}
+
 function listFrames(thrown: unknown): string[] {
   if (!(thrown instanceof Error) || typeof thrown.stack !== "string") return [];
   const lines = thrown.stack.split("\n").filter((line) => /^\s+at /.test(line));

@@ -70,6 +70,13 @@ export function describeCopiedVariable(variable: string): { en: string; zh: stri
   };
 }
 
+export function describeMainThreadCall(call: string): { en: string; zh: string } {
+  return {
+    en: `the topology uses ${call}, which works only in the first thread of a process`,
+    zh: `topology 使用了 ${call}，它只在进程的第一个线程里有效`,
+  };
+}
+
 export function moduleVariableError(variable: string): StormLabError {
   return new StormLabError({
     code: "SL-THREADS-VARIABLE",

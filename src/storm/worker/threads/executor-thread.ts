@@ -7,7 +7,13 @@ import type { LogLevel, Runtime } from "../../../runtime/index.ts";
 import { getUserCodeScope, planTopology, runInModuleScope } from "../../executor/index.ts";
 import { type Conf, mergeConf, type TransactionalState } from "../../topology/index.ts";
 import { createRingTransport, formatRingAddress } from "../../transport/index.ts";
-import { findModuleVariable, type LoadedCode, loadCode, loadTopology } from "../../user-code/index.ts";
+import {
+  findMainThreadCall,
+  findModuleVariable,
+  type LoadedCode,
+  loadCode,
+  loadTopology,
+} from "../../user-code/index.ts";
 import { createHangDetector } from "../hangs.ts";
 import { Worker } from "../worker.ts";
 import {
@@ -158,7 +164,8 @@ export class ExecutorThread {
     );
     await worker.listen();
     worker.connect(new Map([...assignment.keys()].map((each) => [each, formatRingAddress(each)])));
-    send({ type: "loaded", variable: await findModuleVariable(runtime, files) });
+    const variable = await findModuleVariable(runtime, files);
+    send({ type: "loaded", variable, call: await findMainThreadCall(runtime, files) });
   }
 
   #applyState(worker: Worker): void {

@@ -64,8 +64,8 @@ export type ToThread =
   | { readonly type: "returned"; readonly call: number; readonly value?: unknown; readonly thrown?: Thrown };
 
 export type FromThread =
-  /** `variable`: the first one that a module keeps outside its classes, with its place. */
-  | { readonly type: "loaded"; readonly variable: string | null }
+  /** `variable`: the first one that a module keeps outside its classes, with its place. `call`: the first that needs the first thread. */
+  | { readonly type: "loaded"; readonly variable: string | null; readonly call: string | null }
   | { readonly type: "opened" | "stopped" | "stuck" | "unstuck" }
   | { readonly type: "progress"; readonly progress: LocalProgress }
   | { readonly type: "answer"; readonly round: number; readonly results: boolean; readonly response: ThreadResponse }

@@ -56,6 +56,8 @@ export class ThreadPool {
   speaker: string | null = null;
   /** The first variable that a module of the author keeps outside its classes. */
   variable: string | null = null;
+  /** The first call in the author's modules that works only in the first thread. */
+  mainThreadCall: string | null = null;
   readonly #options: PoolOptions;
   readonly #members: readonly Member[];
   /** Each function is called after every message, and removes itself. */
@@ -151,6 +153,7 @@ export class ThreadPool {
     switch (message.type) {
       case "loaded":
         this.variable ??= message.variable;
+        this.mainThreadCall ??= message.call;
         break;
       case "stuck":
       case "unstuck":

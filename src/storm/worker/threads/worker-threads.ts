@@ -8,14 +8,16 @@ import {
   BoltExecutor,
   type Executor,
   type ExecutorRange,
+  getUserCodeScope,
   type TaskRunner,
   type WorkerIdentity,
 } from "../../executor/index.ts";
 import { createRingMemory, createRingTransport, type Endpoint, formatRingAddress } from "../../transport/index.ts";
+import { isCalledByStormLab } from "../../user-code/index.ts";
 import { Peers } from "../peers.ts";
 import type { LocalProgress, ThreadOptions, WorkerOptions } from "../worker.ts";
 import { BoltProfiler } from "./bolt-profiler.ts";
-import { describeCopiedVariable, moduleVariableError, threadsUnusedError } from "./errors.ts";
+import { describeCopiedVariable, describeMainThreadCall, moduleVariableError, threadsUnusedError } from "./errors.ts";
 import { assignToThreads } from "./layout.ts";
 import type { ThreadState } from "./messages.ts";
 import { type ThreadPlan, ThreadPool } from "./thread-pool.ts";
@@ -50,6 +52,9 @@ export class WorkerThreads {
   #loading: ThreadPool | null = null;
   #endpoint: Endpoint | null = null;
   #limit: Timer | null = null;
+  /** The first call of a task that would not work in a further thread. Packages may make such calls, too. */
+  #mainThreadCall: string | null = null;
+  #unwatch: (() => void) | null = null;
   #isDeciding = false;
   #isOver = false;
 
@@ -114,10 +119,11 @@ export class WorkerThreads {
     this.#isOver = true;
     this.#limit?.cancel();
     this.#loading?.kill();
+    this.#unwatch?.();
   }
 
   #withhold(): void {
-    const { runner, plan, topology } = this.#options;
+    const { runtime, runner, plan, topology } = this.#options;
     // A component that is a process has its own core already.
     const shells = topology.description.components.flatMap(({ id, shell }) => (shell === undefined ? [] : [id]));
     const bolts = runner.executors
@@ -134,6 +140,10 @@ export class WorkerThreads {
     const withheld = [...this.#declared, ...this.#tried.flatMap((executors) => executors.slice(1))];
     for (const executor of withheld) runner.withhold(executor);
     this.#isDeciding = withheld.length > 0;
+    if (!this.#isDeciding) return;
+    this.#unwatch = runtime.threads.watchMainThreadCalls((call, here) => {
+      if (getUserCodeScope() !== null && !isCalledByStormLab(here)) this.#mainThreadCall ??= call;
+    });
   }
 
   async #decide(): Promise<void> {
@@ -160,6 +170,7 @@ export class WorkerThreads {
     const dealt = assignToThreads(movable, computing.length, Math.min(threads.cores, threadsMax));
     await this.#admit(movable.filter((executor) => !dealt.flat().includes(executor)));
     if (dealt.length > 0 && !this.#isOver) await this.#spread(dealt);
+    this.#unwatch?.();
     if (this.pool === null) await this.#admit(dealt.flat());
     this.#isDeciding = false;
   }
@@ -196,7 +207,7 @@ export class WorkerThreads {
     const inner = new Peers(0, assignment, plan, () => runner, { onProblem: (error) => listener.onProblem(error) });
     const endpoint = await createRingTransport(runtime, { memory, thread: 0 }).open(inner);
     const isLoaded = await withTimeout(runtime.timers, loadMsMax, pool.waitForPhase("loaded"), () => false);
-    if (this.#isOver || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool.variable)) {
+    if (this.#isOver || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool)) {
       pool.kill();
       return endpoint.close(0);
     }
@@ -210,10 +221,13 @@ export class WorkerThreads {
   }
 
   /** The author's own number counts in spite of a variable. A number that storm-lab has chosen must not change what a program does. */
-  #canUseThreads(executors: readonly Executor[], trouble: string | null, variable: string | null): boolean {
+  #canUseThreads(executors: readonly Executor[], trouble: string | null, pool: ThreadPool): boolean {
+    const { variable } = pool;
     const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);
     if (this.#configuredThreads === null) {
-      const why = trouble ?? (variable === null ? null : describeCopiedVariable(variable));
+      const call = pool.mainThreadCall ?? this.#mainThreadCall;
+      const copied = variable === null ? null : describeCopiedVariable(variable);
+      const why = trouble ?? (call === null ? copied : describeMainThreadCall(call));
       if (why !== null) reportProblem(threadsUnusedError(listComponentIds(executors), why));
       return why === null;
     }

@@ -10,3 +10,9 @@ it("a call of one of Storm's Java methods gets a hint with the form that works h
   assert.equal(getHint("input.getLongByField"), "write tuple.getNumberByField(field) for Storm's getLongByField()");
   assert.equal(getHint("this.ownMethod"), undefined);
 });
+
+it("an addon that was built for another Node gets a hint with storm-lab's Node", () => {
+  // Node 24.21 says this about better-sqlite3 12.11.1, when the npm of Node 20 has installed it.
+  const error = new Error("The module 'better_sqlite3.node'\nwas compiled against a different Node.js version using");
+  assert.match(findMistakeHint(error)?.en ?? "", /Install Node \d+, then type: npm rebuild$/);
+});

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/index.ts";
-import { findModuleVariable } from "../../../../src/storm/user-code/index.ts";
+import { findMainThreadCall, findModuleVariable } from "../../../../src/storm/user-code/index.ts";
 
 const lines: readonly (readonly [line: string, name: string | null])[] = [
   ["let total = 0;", "total"],
@@ -32,5 +32,29 @@ test("module-level variables are found in user code, but not in packages", async
       name && `${name} (topology.ts:2)`,
       line,
     );
+  }
+});
+
+const calls: readonly (readonly [line: string, call: string | null])[] = [
+  ['  prepare() { process.chdir("/"); }', "process.chdir"],
+  ["process.umask(0o77);", "process.umask"],
+  ['process.setegid("lab");', "process.setegid"],
+  ['process.title = "bolt";', "process.title"],
+  ['  process.once("SIGUSR2", reload);', "process.once"],
+  ["  process.on('exit', flush);", "process.on"],
+  ["if (isMainThread) start();", "isMainThread"],
+  ["const mask = process.umask();", null],
+  ['if (process.title === "bolt") start();', null],
+  ['process.on("warning", print);', null],
+  ['  // process.chdir("/");', null],
+];
+
+test("calls that work only in the first thread of Node 24 are found in user code", async () => {
+  const world = new SimulatedWorld({ seed: 1 });
+  const { runtime } = world.start({ host: "a" });
+  for (const [line, call] of calls) {
+    await world.finish(runtime.fs.writeFile("/bolt.ts", Buffer.from(`// A module.\n${line}\n`)), { what: "a file" });
+    const found = await world.finish(findMainThreadCall(runtime, ["/bolt.ts"]), { what: line });
+    assert.equal(found, call && `${call} (bolt.ts:2)`, line);
   }
 });
