@@ -22,6 +22,17 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "featureLimited":
       warn(context, translate("lessThere", { feature: event.feature[language], reason: event.reason[language] }));
       break;
+    case "packageIncomplete":
+      warn(context, translate("packageIncomplete", { name: event.packageName }));
+      break;
+    case "foreignAddon": {
+      const { name, systems, nodeSystem, install } = event.addon;
+      const facts = { name, systems: systems.join(", "), nodeSystem };
+      const packages = install.map(quoteShellArg).join(" ");
+      const hint = install.length > 0 ? translate("addonInstall", { packages }) : translate("addonBuild", facts);
+      warn(context, `${translate("foreignAddon", facts)}\n  ${hint}`);
+      break;
+    }
     case "waitingForName":
       context.stderr.write(`${context.formatHint(translate("awaitsEnd", { name: quoteShellArg(event.name) }))}\n`);
       break;

@@ -32,6 +32,7 @@ export const supervisorCommand = defineCommand({
         runtime,
         conf,
         hostName: hostname(),
+        system: `${process.platform}-${process.arch}`,
         workerArgs: buildWorkerArgs(input, isSecretKey),
         java: {
           ...createNodeJava(runtime, getClusterHome(), conf.get("storm-lab.java.storm.version")?.toString()),

@@ -184,6 +184,22 @@ const texts = {
     en: "{name} ({size} kB of code) is in order, and not submitted",
     zh: "{name}（代码 {size} kB）没有问题；没有提交",
   },
+  packageIncomplete: {
+    en: "the package {name} is too large to go to the cluster whole. Only its imported files go. If it reads others, the workers fail.",
+    zh: "{name} 这个包太大，不能完整地送到集群。只送了被 import 的文件。如果它还要读别的文件，worker 会失败。",
+  },
+  foreignAddon: {
+    en: "the package {name} has a native addon for {systems}, but the cluster has {nodeSystem} nodes. Workers there cannot load it.",
+    zh: "{name} 这个包的原生扩展是给 {systems} 的，但集群里有 {nodeSystem} 节点。那里的 worker 无法加载它。",
+  },
+  addonInstall: {
+    en: "Add the addon for those nodes, then submit again: npm install --no-save --force {packages}",
+    zh: "先添加那些节点需要的扩展，再重新提交：npm install --no-save --force {packages}",
+  },
+  addonBuild: {
+    en: "Install and submit the project on a {nodeSystem} machine, or use a package without native code.",
+    zh: "请在一台 {nodeSystem} 机器上安装并提交这个项目，或改用不含原生代码的包。",
+  },
   lessThere: { en: "on Apache Storm, {feature}: {reason}", zh: "在 Apache Storm 上，{feature}：{reason}" },
   programCarried: {
     en: "storm-lab itself is now in the cluster's blob store, as {key}: its workers run your components with it",

@@ -3,6 +3,6 @@
 export type { CallOptions } from "./client-connection.ts";
 export { type Calls, connectThrift, type ThriftClient } from "./connect.ts";
 export type { CallerConnection } from "./incoming-call.ts";
-export { noJavaReasonKey, oldestJavaKey, ownNimbusKey, workerKindKey } from "./own-nimbus.ts";
+export { nodeSystemsKey, noJavaReasonKey, oldestJavaKey, ownNimbusKey, workerKindKey } from "./own-nimbus.ts";
 export { type Handlers, serveThrift, type ThriftServer } from "./serve.ts";
 export type { ServerLimits } from "./server-limits.ts";

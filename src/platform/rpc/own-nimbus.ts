@@ -10,5 +10,8 @@ export const noJavaReasonKey = "storm-lab.no.java";
 /** There it also names the oldest Java among the nodes that run Java topologies. */
 export const oldestJavaKey = "storm-lab.oldest.java";
 
+/** There it also lists the systems of its nodes, such as `linux-x64`. */
+export const nodeSystemsKey = "storm-lab.node.systems";
+
 /** To a topology's configuration it adds what its workers are: `Java` or `Node`. */
 export const workerKindKey = "storm-lab.worker";

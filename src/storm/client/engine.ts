@@ -1,5 +1,11 @@
 /** Finds out whether a cluster is Apache Storm's or storm-lab's, since a topology is submitted in another form to each. */
-import { noJavaReasonKey, oldestJavaKey, ownNimbusKey, workerKindKey } from "../../platform/rpc/index.ts";
+import {
+  nodeSystemsKey,
+  noJavaReasonKey,
+  oldestJavaKey,
+  ownNimbusKey,
+  workerKindKey,
+} from "../../platform/rpc/index.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
 
 export type Engine = "storm-lab" | "apache-storm";
@@ -19,6 +25,11 @@ export async function fetchJavaEngineInfo(calls: NimbusCalls) {
     stormVersion: conf["storm-lab.java.storm.version"] ?? null,
     callBytesMax: Number(conf["nimbus.thrift.max_buffer_size"]),
   } as const;
+}
+
+/** Returns the systems of the cluster's nodes, such as `linux-x64`. Apache Storm names none. */
+export async function fetchNodeSystems(calls: NimbusCalls): Promise<readonly string[]> {
+  return (JSON.parse(await calls.getNimbusConf()) as { readonly [nodeSystemsKey]?: string[] })[nodeSystemsKey] ?? [];
 }
 
 /** `conf`: the topology's, from its page at nimbus. All of Apache Storm's own workers are Java processes. */

@@ -11,7 +11,7 @@ export {
   listDrpcServers,
 } from "./drpc-client.ts";
 export { type DRPCCounts, fetchDrpcCounts } from "./drpc-counts.ts";
-export { detectEngine, type Engine, fetchJavaEngineInfo, hasJavaWorkers } from "./engine.ts";
+export { detectEngine, type Engine, fetchJavaEngineInfo, fetchNodeSystems, hasJavaWorkers } from "./engine.ts";
 export { type UploadProgress, uploadFile } from "./file-upload.ts";
 export { exchangeHttp } from "./http-exchange.ts";
 export { type LeaderAddress, type NimbusCalls, NimbusClient, type NimbusClientOptions } from "./nimbus-client.ts";

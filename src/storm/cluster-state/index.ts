@@ -10,6 +10,7 @@ export { LocalState } from "./local-state.ts";
 export { formatNimbusInfo, type NimbusInfo, parseNimbusInfo } from "./nimbus-info.ts";
 export { type HangReport, hangFile, localStateKeys, NodePaths, stormDistFiles } from "./node-paths.ts";
 export { problemKey, readProblem } from "./node-problem.ts";
+export { listSystems, systemKey } from "./node-system.ts";
 export type { PersistentNode } from "./persistent-nodes.ts";
 export { stormVersion } from "./storm-version.ts";
 export { deriveTopologyLogin } from "./topology-login.ts";

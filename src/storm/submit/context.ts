@@ -5,6 +5,7 @@ import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";
+import type { ForeignAddon } from "../user-code/index.ts";
 
 export interface SubmitContext {
   readonly runtime: Runtime;
@@ -35,6 +36,10 @@ export type SubmitEvent =
   | { readonly type: "warning"; readonly text: string }
   /** The code uses a feature that does less on Apache Storm. */
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
+  /** An npm package is too large to go whole, so only its imported files are in the archive. */
+  | { readonly type: "packageIncomplete"; readonly packageName: string }
+  /** An npm package has native code, but none for the system of some nodes. */
+  | { readonly type: "foreignAddon"; readonly addon: ForeignAddon }
   /** A killed topology still holds the name. */
   | { readonly type: "waitingForName"; readonly name: string }
   | { readonly type: "uploadProgress"; readonly sentBytes: number; readonly totalBytes: number }

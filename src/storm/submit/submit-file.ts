@@ -1,5 +1,5 @@
 /** Loads a topology file or a program that calls StormSubmitter, packs its code, and submits each topology that it makes. */
-import { detectEngine, uploadFile } from "../client/index.ts";
+import { detectEngine, fetchNodeSystems, uploadFile } from "../client/index.ts";
 import { isTopologyKey } from "../conf/index.ts";
 import {
   type Conf,
@@ -14,6 +14,7 @@ import {
   checkModuleFile,
   confToJson,
   defineTopology,
+  findForeignAddons,
   openModule,
   type PackedCode,
   packCode,
@@ -97,7 +98,7 @@ async function submitTopology(
   packed: PackedCode,
 ): Promise<SubmittedFromFile> {
   const { client, onEvent } = context;
-  const { archive, entry } = packed;
+  const { archive, entry, incomplete = [], addons = [] } = packed;
   const { topology } = submission;
   const { description } = topology;
   const name = options.name ?? submission.name;
@@ -108,12 +109,16 @@ async function submitTopology(
   validateConf(conf, "the topology's conf");
   const ours = { topology: topologyToThrift(description, entry), jsonConf: confToJson(conf, "the topology's conf") };
   for (const text of description.warnings) onEvent({ type: "warning", text });
+  for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
   if (options.dryRun === true) {
     onEvent({ type: "dryRun", topology: { name, conf, description, codeBytes } });
     return { name, codeBytes, info: null, topology };
   }
   const isApache = (await detectEngine(client.calls)) === "apache-storm";
   if (isApache) checkForApacheStorm(description);
+  if (addons.length > 0)
+    for (const addon of findForeignAddons(addons, await fetchNodeSystems(client.calls)))
+      onEvent({ type: "foreignAddon", addon });
   await requireFreeName(context, name);
   const { executable } = options;
   const sent = isApache

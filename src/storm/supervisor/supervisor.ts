@@ -21,6 +21,7 @@ import {
   type PersistentNode,
   problemKey,
   stormVersion,
+  systemKey,
   watchZnodes,
   type ZnodeWatcher,
 } from "../cluster-state/index.ts";
@@ -47,6 +48,8 @@ export interface SupervisorOptions {
   /** The arguments that give a worker its configuration, such as `--config FILE`. */
   readonly workerArgs: readonly string[];
   readonly unpack: Unpack;
+  /** Node's names of the platform and the processor, such as `linux-x64`. Default: unknown. */
+  readonly system?: string;
   /** Absent: this node runs no Java topologies. */
   readonly java?: NodeJava & FileTools;
 }
@@ -360,6 +363,7 @@ class SupervisorDaemon implements RunningDaemon {
     const { host, slotPorts, thriftPort, resources, schedulerMeta } = this.#settings;
     const used = [...this.#slots.values()].filter(({ worker }) => worker !== null).map(({ port }) => port);
     const { problem } = this.#health;
+    const { system } = this.#options;
     return {
       time_secs: Math.floor(this.#runtime.clock.nowMs() / 1000),
       hostname: host,
@@ -369,6 +373,7 @@ class SupervisorDaemon implements RunningDaemon {
       scheduler_meta: new Map([
         ...schedulerMeta,
         ...this.#java,
+        ...(system === undefined ? [] : [[systemKey, system] as const]),
         ...(problem === null ? [] : [[problemKey, problem] as const]),
       ]),
       uptime_secs: Math.floor((this.#runtime.clock.monotonicMs() - this.#startedMs) / 1000),

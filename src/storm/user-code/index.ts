@@ -1,5 +1,6 @@
 /** Brings an author's code from a file to the workers. */
 
+export { type ForeignAddon, findForeignAddons } from "./archive/native-addons.ts";
 export { type PackedCode, packCode } from "./archive/pack.ts";
 export { readArchive } from "./archive/read-archive.ts";
 export { unpackCode, unpackZip } from "./archive/unpack.ts";

@@ -1,7 +1,7 @@
 /** The calls that only read. Any nimbus answers them from ZooKeeper and its own copy of the code. Source: Nimbus of Storm 2.8. */
 import packageFile from "../../../../package.json" with { type: "json" };
 import { writeJson } from "../../../platform/base/index.ts";
-import { noJavaReasonKey, oldestJavaKey, ownNimbusKey } from "../../../platform/rpc/index.ts";
+import { nodeSystemsKey, noJavaReasonKey, oldestJavaKey, ownNimbusKey } from "../../../platform/rpc/index.ts";
 import {
   AlreadyAliveException,
   type ErrorInfo,
@@ -11,7 +11,7 @@ import {
   type StormTopology,
   type TopologyInfo,
 } from "../../../platform/wire/thrift/index.ts";
-import { explainNoJava, findOldestJava } from "../../cluster-state/index.ts";
+import { explainNoJava, findOldestJava, listSystems } from "../../cluster-state/index.ts";
 import { redactConf } from "../../conf/index.ts";
 import { parseJsonObject } from "../conf-values.ts";
 import { formatExecutor } from "../heartbeats.ts";
@@ -48,6 +48,7 @@ export function createQueryCalls(context: NimbusContext) {
         ...publicConf,
         [noJavaReasonKey]: explainNoJava(nodes),
         [oldestJavaKey]: findOldestJava(nodes),
+        [nodeSystemsKey]: listSystems(nodes),
       });
     },
     getClusterInfo: () => buildClusterSummary(context),

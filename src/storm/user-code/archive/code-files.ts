@@ -1,6 +1,6 @@
 /**
- * Collects every file that an author's module needs elsewhere: its imports, files that they name for later, and the package.json files that
- * Node reads.
+ * Collects every file that an author's module needs elsewhere: its imports, files that they name for later, the package.json files that Node
+ * reads, and the npm packages that it uses.
  */
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -8,12 +8,19 @@ import type { Runtime } from "../../../runtime/index.ts";
 import { codeTooLargeError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
 import type { ImportRecord, RecordedImport } from "./import-record.ts";
+import { listNativeAddons } from "./native-addons.ts";
+import { findPackages, type NpmPackage } from "./npm-packages.ts";
 import { findReferences } from "./source-scan.ts";
 
-/** Throws SL-CODE-TOO-LARGE. */
-export async function collectCode(runtime: Runtime, imports: ImportRecord) {
+/** `others`: further files of the archive, which leave less room for packages. Throws SL-CODE-TOO-LARGE. */
+export async function collectCode(runtime: Runtime, imports: ImportRecord, others: ReadonlyMap<string, Uint8Array>) {
   const collected = new FileCollector(runtime, imports);
   await collected.addAll();
+  const packages = await findPackages(runtime.fs, imports.entry, [...collected.files.keys()]);
+  const incomplete = await collected.addPackages(packages, others);
+  const executables = packages
+    .flatMap(({ files }) => files)
+    .filter(({ path, isExecutable }) => isExecutable && collected.files.has(path));
   const root = findCommonFolder([...collected.files.keys()]);
   const toRelative = (path: string): string => relative(root, path);
   const files = [...collected.files].map(([path, bytes]) => [toRelative(path), bytes] as const);
@@ -25,6 +32,11 @@ export async function collectCode(runtime: Runtime, imports: ImportRecord) {
     /** The path of the module from the root, with `/`. */
     entry: toRelative(imports.entry),
     files: new Map(files.sort(([a], [b]) => (a < b ? -1 : 1))),
+    /** The files of packages that may be run as programs. Paths start at the root. */
+    executables: executables.map(({ path }) => toRelative(path)).sort(),
+    /** The names of the packages that were too large to go whole. */
+    incomplete,
+    addons: listNativeAddons(packages, collected.files),
     /** Imports that Node would not find among these files by itself, such as linked packages. Paths start at the root. */
     imports: [...imports.imports]
       .filter(({ from, to }) => collected.files.has(from) && collected.files.has(to))
@@ -60,9 +72,27 @@ class FileCollector {
     }
   }
 
+  /** Adds each package whole if it fits into the limits, the smallest first. Returns the names of the others. */
+  async addPackages(packages: readonly NpmPackage[], others: ReadonlyMap<string, Uint8Array>): Promise<string[]> {
+    const otherBytes = [...others.values()].reduce((sum, { length }) => sum + length, 0);
+    const missing = packages.map(({ name, files }) => {
+      const rest = files.filter(({ path }) => !this.files.has(path));
+      return { name, rest, bytes: rest.reduce((sum, { size }) => sum + size, 0) };
+    });
+    const incomplete: string[] = [];
+    for (const { name, rest, bytes } of missing.sort((a, b) => a.bytes - b.bytes)) {
+      const fits =
+        this.#bytes + otherBytes + bytes <= codeBytesMax && this.files.size + others.size + rest.length < codeFilesMax;
+      if (fits) for (const { path } of rest) await this.#add(path);
+      else if (rest.length > 0) incomplete.push(name);
+    }
+    return incomplete;
+  }
+
   #findReferencedFiles(path: string, source: string): string[] {
     return findReferences(source).flatMap(({ kind, specifier }) => {
       if (kind === "data") return findDataFile(path, specifier);
+      if (kind === "path") return specifier.startsWith("/") ? [] : [join(dirname(path), specifier)];
       const found = this.#imports.resolve(specifier, path, kind === "require");
       return found === undefined ? [] : [found];
     });

@@ -25,6 +25,8 @@ export interface Manifest {
   readonly imports: readonly RecordedImport[];
   /** The SHA-256 of each file, by its path from `resources`. */
   readonly files: Readonly<Record<string, string>>;
+  /** The files that may be run as programs, by their paths from `resources`. Default: none. */
+  readonly executables?: readonly string[];
   /** The versions that packed it, for people. */
   readonly packedBy: { readonly stormLab: string; readonly node: string };
 }
@@ -73,6 +75,7 @@ const shape: Readonly<Record<keyof Manifest, (value: unknown) => boolean>> = {
   root: isText,
   imports: (value) => Array.isArray(value) && value.every(isImport),
   files: (value) => isObject(value) && Object.values(value).every(isText),
+  executables: (value) => value === undefined || (Array.isArray(value) && value.every(isText)),
   packedBy: isObject,
 };
 

@@ -15,6 +15,7 @@ import {
   packedBy,
   resourcesFolder,
 } from "./manifest.ts";
+import type { NativeAddon } from "./native-addons.ts";
 import { collectResources } from "./resource-files.ts";
 
 export interface PackOptions extends Pick<Manifest, "build" | "name"> {
@@ -30,15 +31,16 @@ export interface PackedCode {
   readonly entry: string;
   /** The author's own source texts, without packages. */
   readonly sources: readonly string[];
+  /** The npm packages of which only the imported files are in the archive, since they are too large. Default: none. */
+  readonly incomplete?: readonly string[];
+  /** Default: none. */
+  readonly addons?: readonly NativeAddon[];
 }
 
 /** The folder `resources` beside the module is included. Throws SL-CODE-TOO-LARGE and SL-CODE-RESERVED. */
 export async function packCode({ runtime, given, imports, build, name }: PackOptions): Promise<PackedCode> {
-  const [code, resources, { zip }] = await Promise.all([
-    collectCode(runtime, imports),
-    collectResources(runtime, given.path),
-    import("./zip.ts"),
-  ]);
+  const [resources, { zip }] = await Promise.all([collectResources(runtime, given.path), import("./zip.ts")]);
+  const code = await collectCode(runtime, imports, resources);
   for (const path of resources.keys())
     if (path === manifestFile || path.split("/")[0] === codeFolder)
       throw reservedFileError(join(dirname(given.path), resourcesFolder, path));
@@ -64,11 +66,19 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
       ...rest,
     })),
     files: checksums,
+    ...(code.executables.length > 0 ? { executables: code.executables.map(toArchivePath) } : {}),
     packedBy,
   };
   const entries = [...files].map(([path, bytes]) => [`${resourcesFolder}/${path}`, bytes] as const);
   const first = [`${resourcesFolder}/${manifestFile}`, new TextEncoder().encode(formatManifest(manifest))] as const;
-  return { archive: zip(new Map([first, ...entries])), entry, sources: listUserSources(code.files) };
+  const { incomplete, addons } = code;
+  return {
+    archive: zip(new Map([first, ...entries])),
+    entry,
+    sources: listUserSources(code.files),
+    incomplete,
+    addons,
+  };
 }
 
 /** `files`: by path. Returns the author's own texts. */

@@ -1,10 +1,12 @@
 /**
  * Finds files that a source names but has not loaded yet: `import("./late.ts")`, `require("./late.cjs")`, and data by `new
- * URL("./words.txt", import.meta.url)`. It sees only quoted texts, not names that are put together while the code runs.
+ * URL("./words.txt", import.meta.url)` or `join(import.meta.dirname, "words.txt")`. It sees only quoted texts, not names that are put
+ * together while the code runs.
  */
 
 export interface Reference {
-  readonly kind: "import" | "require" | "data";
+  /** `data` is a relative URL, and `path` is a relative path. */
+  readonly kind: "import" | "require" | "data" | "path";
   readonly specifier: string;
 }
 
@@ -18,6 +20,12 @@ const patterns: ReadonlyArray<readonly [Reference["kind"], RegExp]> = [
   ],
   ["import", new RegExp(String.raw`\bimport\s*\(\s*${quoted}`, "g")],
   ["require", new RegExp(String.raw`\brequire\s*\(\s*${quoted}\s*\)`, "g")],
+  ["require", new RegExp(String.raw`\brequire\.resolve\s*\(\s*${quoted}\s*\)`, "g")],
+  ["import", new RegExp(String.raw`\bimport\.meta\.resolve\s*\(\s*${quoted}\s*\)`, "g")],
+  [
+    "path",
+    new RegExp(String.raw`\b(?:join|resolve)\s*\(\s*(?:import\.meta\.dirname|__dirname)\s*,\s*${quoted}\s*\)`, "g"),
+  ],
   ["data", new RegExp(String.raw`\bnew\s+URL\s*\(\s*${quoted}\s*,\s*import\.meta\.url\s*\)`, "g")],
 ];
 

@@ -8,6 +8,8 @@ import { computeChecksum, manifestFile, readManifest, resourcesFolder } from "./
 const prefix = `${resourcesFolder}/`;
 /** The manifest names every file, so the archive may be a little larger than the code. */
 const bounds = { bytesMax: codeBytesMax + 8 * 1024 * 1024, filesMax: codeFilesMax + 10 };
+/** A package may have a thousand files, and each waits for the disk. */
+const parallelWrites = 16;
 
 /**
  * Writes `<directory>/resources/…` into a folder that should be new. Archives of other programs are unpacked, too; storm-lab's own must be
@@ -16,10 +18,11 @@ const bounds = { bytesMax: codeBytesMax + 8 * 1024 * 1024, filesMax: codeFilesMa
 export async function unpackCode(fs: FileSystem, archive: Uint8Array, directory: string): Promise<void> {
   const { unzip } = await import("./zip.ts");
   const files = unzip(archive, (path) => checkPath(path).startsWith(prefix), bounds);
-  const manifest = files.get(prefix + manifestFile);
-  if (manifest !== undefined) checkFiles(files, readManifest(new TextDecoder().decode(manifest)).files);
+  const manifestBytes = files.get(prefix + manifestFile);
+  const manifest = manifestBytes === undefined ? null : readManifest(new TextDecoder().decode(manifestBytes));
+  if (manifest !== null) checkFiles(files, manifest.files);
   await fs.makeDirectory(join(directory, resourcesFolder));
-  await writeFiles(fs, files, directory);
+  await writeFiles(fs, files, directory, new Set(manifest?.executables?.map((path) => prefix + path)));
 }
 
 /** Unpacks all files of a zip archive, within the same bounds. Throws SL-CODE-ARCHIVE. */
@@ -31,10 +34,26 @@ export async function unpackZip(fs: FileSystem, file: string, directory: string)
   await writeFiles(fs, files, directory);
 }
 
-async function writeFiles(fs: FileSystem, files: ReadonlyMap<string, Uint8Array>, directory: string): Promise<void> {
+async function writeFiles(
+  fs: FileSystem,
+  files: ReadonlyMap<string, Uint8Array>,
+  directory: string,
+  executables: ReadonlySet<string> = new Set(),
+): Promise<void> {
   const folders = new Set([...files.keys()].map(dirname));
   for (const folder of folders) await fs.makeDirectory(join(directory, folder));
-  for (const [path, bytes] of files) await writeSynced(fs, join(directory, path), bytes);
+  const waiting = [...files];
+  const writeWaiting = async (): Promise<void> => {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      const [path, bytes] = next;
+      // Only a new file gets a mode.
+      if (executables.has(path)) await fs.writeFile(join(directory, path), new Uint8Array(), 0o755);
+      await writeSynced(fs, join(directory, path), bytes);
+    }
+  };
+  // The caller removes the folder after a failure, so no write may still be under way then.
+  for (const result of await Promise.allSettled(Array.from({ length: parallelWrites }, writeWaiting)))
+    if (result.status === "rejected") throw result.reason;
   for (const folder of new Set([...folders].flatMap(withParents))) await fs.syncDirectory(join(directory, folder));
 }
 

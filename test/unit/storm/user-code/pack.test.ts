@@ -77,7 +77,7 @@ ${buildSpoutSource("[numbers.one, plus(1), words()].join()")}`,
 };
 
 describe("the archive of a topology", () => {
-  it("holds only the module's static and lazy imports, its data files and the package.json files", async () => {
+  it("holds only the module's static and lazy imports, its data files, its packages and the package.json files", async () => {
     await using userDir = await createTemporaryDirectory();
     await writeFiles(userDir, fullProject);
     assert.deepEqual(listNames(await packOne(userDir.join("labs/wc/topology.ts"))), [
@@ -95,6 +95,7 @@ describe("the archive of a topology", () => {
       "resources/storm-lab/node_modules/plus/esm/package.json",
       "resources/storm-lab/node_modules/plus/esm/plus.js",
       "resources/storm-lab/node_modules/plus/package.json",
+      "resources/storm-lab/node_modules/plus/plus.cjs",
       "resources/storm-lab/package.json",
     ]);
   });

@@ -36,6 +36,12 @@ const m = require("./m.cjs");
     assert.deepEqual(listSpecifiers(source), ["data ../text/words.txt"]);
   });
 
+  it("finds files named relative to the module's folder, and those that are only resolved", () => {
+    const source = `join(import.meta.dirname, "a.txt"); path.resolve(__dirname, 'b/c.txt'); join(base, "no");
+require.resolve("d/e.wasm"); import.meta.resolve("f");`;
+    assert.deepEqual(listSpecifiers(source), ["require d/e.wasm", "import f", "path a.txt", "path b/c.txt"]);
+  });
+
   it("ignores type imports, comments, strings and computed paths", () => {
     const source = `
 import type { A } from "./a.ts"; export type { B } from "./b.ts";
