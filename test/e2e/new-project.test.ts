@@ -66,8 +66,11 @@ describe("a new TypeScript project", () => {
   });
 
   it("names its topology after the project, and publishes the counts", async () => {
-    const { result, stderr } = await runLocalJson([join(cwd, "topology.ts")]);
-    assert.match(stderr, /^top-urls runs here/);
+    const { result } = await runLocalJson([join(cwd, "topology.ts")]);
+    assert.match(
+      await waitForOutput(startStormLab(["local", "topology.ts"], { cwd }), timeouts.process),
+      /^top-urls runs here/,
+    );
     assert.equal(result.counts.the, 4);
   });
 

@@ -4,6 +4,7 @@ import { escapeControls, quoteShellArg } from "../../platform/base/index.ts";
 import { translateScheduling } from "../../platform/i18n/index.ts";
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import type { SubmitEvent, SubmittedTopology } from "../../storm/submit/index.ts";
+import type { ForeignAddon } from "../../storm/user-code/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { ConfInput } from "./storm-conf.ts";
 import { printDryRun } from "./submit-dry-run.ts";
@@ -25,14 +26,9 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "packageIncomplete":
       warn(context, translate("packageIncomplete", { name: event.packageName }));
       break;
-    case "foreignAddon": {
-      const { name, systems, nodeSystem, install } = event.addon;
-      const facts = { name, systems: systems.join(", "), nodeSystem };
-      const packages = install.map(quoteShellArg).join(" ");
-      const hint = install.length > 0 ? translate("addonInstall", { packages }) : translate("addonBuild", facts);
-      warn(context, `${translate("foreignAddon", facts)}\n  ${hint}`);
+    case "foreignAddons":
+      warnAboutAddons(context, event.addons);
       break;
-    }
     case "waitingForName":
       context.stderr.write(`${context.formatHint(translate("awaitsEnd", { name: quoteShellArg(event.name) }))}\n`);
       break;
@@ -109,4 +105,15 @@ function drawUploadBar(context: CommandContext, sent: number, total: number): vo
   const bar = (globals.ascii ? "#" : "█").repeat(full).padEnd(uploadBarColumns);
   const text = t("uploading", { bar, sent: Math.ceil(sent / 1024), total: Math.ceil(total / 1024) });
   stderr.write(sent === total ? "\r\u001b[K" : `\r${text}`);
+}
+
+function warnAboutAddons(context: CommandContext, addons: readonly ForeignAddon[]): void {
+  const translate = getCommandTranslator(context);
+  for (const { name, systems, nodeSystem, install } of addons) {
+    warn(context, translate("foreignAddon", { name, systems: systems.join(", "), nodeSystem }));
+    if (install.length === 0) context.stderr.write(`  ${translate("addonBuild", { nodeSystem })}\n`);
+  }
+  // One command names all packages, since npm removes those that an earlier command has not saved.
+  const packages = addons.flatMap(({ install }) => install.map(quoteShellArg)).join(" ");
+  if (packages !== "") context.stderr.write(`  ${translate("addonInstall", { packages })}\n`);
 }

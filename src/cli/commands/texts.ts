@@ -193,7 +193,7 @@ const texts = {
     zh: "{name} 这个包的原生扩展是给 {systems} 的，但集群里有 {nodeSystem} 节点。那里的 worker 无法加载它。",
   },
   addonInstall: {
-    en: "Add the addon for those nodes, then submit again: npm install --no-save --force {packages}",
+    en: "Add the addons for those nodes, then submit again: npm install --no-save --force {packages}",
     zh: "先添加那些节点需要的扩展，再重新提交：npm install --no-save --force {packages}",
   },
   addonBuild: {

@@ -38,8 +38,8 @@ export type SubmitEvent =
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
   /** An npm package is too large to go whole, so only its imported files are in the archive. */
   | { readonly type: "packageIncomplete"; readonly packageName: string }
-  /** An npm package has native code, but none for the system of some nodes. */
-  | { readonly type: "foreignAddon"; readonly addon: ForeignAddon }
+  /** These npm packages have native code, but none for the system of some nodes. */
+  | { readonly type: "foreignAddons"; readonly addons: readonly ForeignAddon[] }
   /** A killed topology still holds the name. */
   | { readonly type: "waitingForName"; readonly name: string }
   | { readonly type: "uploadProgress"; readonly sentBytes: number; readonly totalBytes: number }

@@ -116,9 +116,8 @@ async function submitTopology(
   }
   const isApache = (await detectEngine(client.calls)) === "apache-storm";
   if (isApache) checkForApacheStorm(description);
-  if (addons.length > 0)
-    for (const addon of findForeignAddons(addons, await fetchNodeSystems(client.calls)))
-      onEvent({ type: "foreignAddon", addon });
+  const foreign = addons.length === 0 ? [] : findForeignAddons(addons, await fetchNodeSystems(client.calls));
+  if (foreign.length > 0) onEvent({ type: "foreignAddons", addons: foreign });
   await requireFreeName(context, name);
   const { executable } = options;
   const sent = isApache
