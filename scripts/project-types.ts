@@ -1,4 +1,4 @@
-/** Collects the declaration files that `storm-lab new typescript` writes into a project: storm-lab's own, and Node's (docs/decisions/073). */
+/** Collects the types that `storm-lab new typescript` writes into a project: storm-lab's own, and Node's (docs/decisions/073). */
 import { spawnSync } from "node:child_process";
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

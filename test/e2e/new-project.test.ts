@@ -1,9 +1,9 @@
 /** Tests the project of `storm-lab new typescript` with the real compiler and the real npm. */
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { delimiter, dirname, join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { onPath } from "../../src/cli/shell.ts";
 import { must } from "../../src/platform/base/index.ts";
 import {
   createTemporaryDirectory,
@@ -33,7 +33,12 @@ readFileSync();
 describe("a new TypeScript project", () => {
   let folder: TemporaryDirectory;
   let cwd: string;
-  const npm = must(onPath("npm"), "npm");
+  const npm = must(
+    process.env.PATH?.split(delimiter)
+      .map((each) => join(each, "npm"))
+      .find(existsSync),
+    "npm",
+  );
   // This user has no command storm-lab, and no registry.
   const env = {
     PATH: [dirname(process.execPath), "/usr/bin", "/bin"].join(delimiter),

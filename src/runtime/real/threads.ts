@@ -37,7 +37,7 @@ function start({ name, heapMbMax }: ThreadOptions): Thread {
   const worker = startProgram({
     name,
     workerData: { name, pulse },
-    // By default a thread gets a copy of the environment, and no arguments.
+    // Otherwise a thread gets a copy of the environment, and no arguments.
     env: SHARE_ENV,
     argv: process.argv.slice(2),
     resourceLimits: { maxOldGenerationSizeMb: heapMbMax },

@@ -1,6 +1,6 @@
 /**
- * Collects every file that an author's module needs elsewhere: its imports, files that they name for later, the package.json files that Node
- * reads, and the npm packages that it uses.
+ * Collects every file that an author's module needs elsewhere: its imports, files that they name for later, the package.json files that
+ * Node reads, and the npm packages that it uses.
  */
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";

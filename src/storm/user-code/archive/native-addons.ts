@@ -20,7 +20,7 @@ const peProcessors: Readonly<Record<number, string>> = { 332: "ia32", 34404: "x6
 const headerBytes = 64;
 
 /**
- * `files`: the contents by absolute path. Many packages have one optional dependency for each system, which is named after it. Its addon
+ * `files`: the contents by absolute path. Many packages have one optional dependency for each system, which is named after it. That addon
  * counts for the package that depends on it.
  */
 export function listNativeAddons(

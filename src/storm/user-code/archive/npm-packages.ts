@@ -1,6 +1,6 @@
 /**
- * Finds the npm packages that a topology uses, with all their files. A package reads dictionaries, WebAssembly, libraries and further modules
- * by paths that it puts together while it runs, so no scan of its sources can tell which files it needs.
+ * Finds the npm packages that a topology uses, with all their files. A package reads dictionaries, WebAssembly, libraries and further
+ * modules by paths that it puts together while it runs, so no scan of its sources can tell which files it needs.
  */
 import { basename, dirname, join } from "node:path";
 import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
@@ -74,7 +74,7 @@ async function findInstalled(fs: FileSystem, name: string, from: string): Promis
   return null;
 }
 
-/** It stops when there are more files than an archive may hold. Links to folders, and links that lead out of the package, are not followed. */
+/** It stops at more files than an archive may hold. It follows no link to a folder, and none that leads out of the package. */
 async function listPackageFiles(fs: FileSystem, root: string): Promise<PackageFile[]> {
   const files: PackageFile[] = [];
   const folders = [root];

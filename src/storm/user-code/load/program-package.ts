@@ -48,8 +48,8 @@ export function isOwnPackage(specifier: string): boolean {
 }
 
 /**
- * Node 24 warns about an ES module whose package.json has no `type`, and then loads it all the same. On a worker, the file that it tells the
- * author to change is only a copy.
+ * Node 24 warns about an ES module whose package.json has no `type`, and then loads it all the same. On a worker, the file that it tells
+ * the author to change is only a copy.
  */
 function hideTypelessWarning(): void {
   const { emitWarning } = process;
