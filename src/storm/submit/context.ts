@@ -6,6 +6,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";
 import type { StateNotice } from "./state-notice.ts";
+import type { ForeignAddon } from "../user-code/index.ts";
 
 export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;
@@ -41,6 +42,10 @@ export type SubmitEvent =
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
   /** The topology that had the name is killed, since the new one replaces it. */
   | { readonly type: "killed"; readonly name: string }
+  /** An npm package is too large to go whole, so only its imported files are in the archive. */
+  | { readonly type: "packageIncomplete"; readonly packageName: string }
+  /** These npm packages have native code, but none for the system of some nodes. */
+  | { readonly type: "foreignAddons"; readonly addons: readonly ForeignAddon[] }
   /** A killed topology still holds the name. */
   | { readonly type: "waitingForName"; readonly name: string }
   | { readonly type: "uploadProgress"; readonly sentBytes: number; readonly totalBytes: number }

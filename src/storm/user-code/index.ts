@@ -2,21 +2,22 @@
 
 import { findErrorLine } from "./load/module-file.ts";
 
+export { type ForeignAddon, findForeignAddons } from "./archive/native-addons.ts";
 export { type PackedCode, packCode } from "./archive/pack.ts";
 export { readArchive } from "./archive/read-archive.ts";
 export { unpackCode, unpackZip } from "./archive/unpack.ts";
 export { checkForApacheStorm, type Feature, features, findLimitedFeatures } from "./engines.ts";
 export { findMistakeHint } from "./errors/mistake-hints.ts";
 export { userCodeExitError } from "./errors/user-code-exit.ts";
-export { findErrorOrigin, listUserFrames } from "./errors/user-frames.ts";
+export { findErrorOrigin, isCalledByStormLab, listUserFrames } from "./errors/user-frames.ts";
 export { type LoadedCode, loadCode } from "./load/load-code.ts";
 export { type LoadedComponent, loadComponent } from "./load/load-component.ts";
 export { type LoadedTopology, loadTopology } from "./load/load-topology.ts";
 export { checkModuleFile, importModule } from "./load/module-file.ts";
-export { findModuleVariable } from "./load/module-variables.ts";
 export { resolvePackageToThisProgram } from "./load/program-package.ts";
 export { observeSources } from "./load/source-observer.ts";
 export type { SubmissionArguments } from "./load/submission-arguments.ts";
+export { findMainThreadCall, findModuleVariable } from "./load/thread-hazards.ts";
 export { defineTopology, openModule } from "./load/user-module.ts";
 export { beginLocalRun } from "./submit/local-runs.ts";
 export { StormSubmitter } from "./submit/storm-submitter.ts";
