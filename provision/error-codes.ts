@@ -21,10 +21,10 @@ export const provisionErrorCodes: ErrorCodes = {
   },
   "SL-APACHE-MAVEN": {
     meaning: "Apache's programs could not be downloaded from Maven Central.",
-    hint: "Install Maven and check the network, or name an archive under apache: in cluster.yaml.",
+    hint: "Check the network and the mirror in ~/.m2/settings.xml, or name an archive under apache: in cluster.yaml.",
     zh: {
       meaning: "无法从 Maven Central 获取 Apache 的程序。",
-      hint: "安装 Maven 并检查网络；或在 cluster.yaml 的 apache: 下写压缩包的路径。",
+      hint: "检查网络和 ~/.m2/settings.xml 里的镜像；或在 cluster.yaml 的 apache: 下写压缩包的路径。",
     },
   },
   "SL-INIT-FOLDER": {

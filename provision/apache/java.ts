@@ -42,6 +42,8 @@ export interface JavaFacts {
   readonly javaNeeded?: number;
   /** The one that storm-lab's own supervisors take. Default: `java`. */
   readonly usualJava?: JavaLookup;
+  /** True: JAVA_HOME and PATH lead to no Java or to another one, so other tools do not take `java`. Default: false. */
+  readonly isHidden?: boolean;
 }
 
 /** Packages, installers, IDEs and version managers put Java there. On Windows, storm-lab runs in WSL, and needs a Java of Linux. */
@@ -85,7 +87,8 @@ export function parseJavaFacts(text: string): JavaFacts {
   );
   const choose = (needed: number) =>
     [usual, ...others].find((java) => typeof java !== "string" && java.version >= needed) ?? usual;
-  if (parseStormMajor(text) < 3) return { java: choose(javaMin) };
+  if (parseStormMajor(text) < 3)
+    return { java: choose(javaMin), ...(choose(javaMin) === usual ? {} : { isHidden: true }) };
   return { java: choose(javaMinOfStorm3), javaNeeded: javaMinOfStorm3, usualJava: choose(javaMin) };
 }
 

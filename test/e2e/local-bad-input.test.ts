@@ -123,7 +123,7 @@ describe("a local run rejects a topology file", () => {
       "SL-TOPOLOGY-LOAD",
       /no luck/,
     ],
-    ["in Java", "Main.java", "class Main {}", "SL-TOPOLOGY-PARSE", /storm-lab submit APP\.jar CLASS/],
+    ["in Java without a main", "Main.java", "class Main {}", "SL-JAR-CLASS", /Main\.java has no main method/],
     [
       "that uses a name without its import",
       "a.js",

@@ -11,7 +11,7 @@ import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 describe("a cluster on three hosts over SSH", { skip: hostsSkipped }, () => {
   let lab: SshHosts;
   before(async () => {
-    lab = await startKnownHosts({ setUp: '[ "$1" != node3 ] || mount --bind /dev/null /usr/bin/java' });
+    lab = await startKnownHosts({ setUp: '[ "$1" != node3 ] || mount -t tmpfs none /usr/lib/jvm' });
   });
   after(() => lab?.[Symbol.asyncDispose]());
 

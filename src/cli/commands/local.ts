@@ -21,6 +21,10 @@ export const localCommand = defineCommand({
       { en: "the same in two processes", zh: "同上，使用两个进程" },
     ],
     [
+      "local WordCountTopology.java",
+      { en: "compile a Java source file, and run it", zh: "编译一个 Java 源文件并运行" },
+    ],
+    [
       "local app.jar org.example.WordCountTopology",
       { en: "a Java program, in Apache Storm's own local mode", zh: "Java 程序，用 Apache Storm 自己的本地模式" },
     ],
@@ -39,18 +43,19 @@ export const localCommand = defineCommand({
       "Arguments after the file, such as --input FILE, go to the topology's own function, except local's own options in their long " +
       "form. After --, all arguments go to the topology.\n" +
       "A jar needs Java 17, and the class whose main submits the topology or makes a LocalCluster. The run ends when main has " +
-      "returned and nothing has moved for five seconds.",
+      "returned and nothing has moved for five seconds. A Java source file or a folder is compiled first (docs/java-sources.md).",
     zh:
       "运行一个 TypeScript、JavaScript 或 YAML 的 topology 文件，直到 spout 没有更多数据，也没有在途的 tuple。\n" +
       "写在文件后面的参数（例如 --input FILE）都交给 topology 自己的函数，只有 local 自己的长选项除外；-- 后面的全部交给它。\n" +
-      "运行 jar 需要 Java 17，并写明类名：它的 main 提交 topology，或者创建 LocalCluster。main 返回后，五秒内没有任何变化，运行就结束。",
+      "运行 jar 需要 Java 17，并写明类名：它的 main 提交 topology，或者创建 LocalCluster。main 返回后，五秒内没有任何变化，运行就结束。" +
+      "Java 源文件或文件夹会先被编译（docs/java-sources.zh.md）。",
   },
   args: [
     {
       name: "<file>",
       summary: {
-        en: "a module whose default export makes a topology; YAML, as for Storm's Flux; or a jar",
-        zh: "默认导出能生成 topology 的模块；Storm Flux 格式的 YAML；或 jar",
+        en: "a module whose default export makes a topology; YAML, as for Storm's Flux; a jar; or a Java source file or folder",
+        zh: "默认导出能生成 topology 的模块；Storm Flux 格式的 YAML；jar；或 Java 源文件、文件夹",
       },
     },
   ],

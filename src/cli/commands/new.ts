@@ -51,7 +51,7 @@ async function writeProject(context: CommandContext, name: string, language: "ja
   await requireNewFile(name);
   const { createProject } = await import("../../teaching/lab-engine/new-project.ts");
   await createProject(realFileSystem, join(getPackageFolder(), "labs"), language, name);
-  const first = language === "java" ? "mvn package" : "storm-lab local topology.ts";
+  const first = language === "java" ? "storm-lab local ." : "storm-lab local topology.ts";
   const message = getCommandTranslator(context)("wroteProject", { folder: name });
   printResult(context, { folder: name }, `${message}\n\n  cd ${quoteShellArg(name)}\n  ${context.formatHint(first)}\n`);
 }

@@ -173,6 +173,10 @@ const texts = {
     en: "{jar} is older than {source}, so your last change is not in it. Run mvn package, or: {command}",
     zh: "{jar} 比 {source} 旧，里面没有你最近的修改。请运行 mvn package，或者：{command}",
   },
+  staleLabJar: {
+    en: "{jar} is older than {source}. The checks see what you have submitted: run mvn -q package, and submit again",
+    zh: "{jar} 比 {source} 旧。检查看到的是你提交的内容：请运行 mvn -q package，再重新提交",
+  },
   givesStorm: {
     en: "give the cluster Apache Storm {version} ({megabytes} MB, once for all its nodes)",
     zh: "把 Apache Storm {version} 交给集群（{megabytes} MB，所有节点共用，只需一次）",

@@ -18,6 +18,7 @@ export async function findCompatibleJava(
   storm: ApacheSoftware,
 ): Promise<string> {
   const facts = await readLocalJavaFacts(runtime, [storm]);
+  if (typeof facts.java === "string") requireBytecode(jars, mainClass, onNodes ?? Infinity, true);
   // An older Storm, which a user has named, runs with an older Java.
   const isOlderStorm = /(^|storm-)2\.[0-7]\.[^/]*$/.test(storm.source) || getSoftwareKind(storm.source) === "folder";
   const java = await requireJava(runtime, facts, facts.javaNeeded ?? (isOlderStorm ? 0 : javaMin));

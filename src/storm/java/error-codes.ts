@@ -53,10 +53,10 @@ export const javaErrorCodes: ErrorCodes = {
   "SL-APACHE-JAVA": {
     meaning:
       "Apache's servers and topologies in a jar need Java, but this machine or the cluster has no suitable Java.",
-    hint: "Install Java 17, or set JAVA_HOME.",
+    hint: "Install JDK 17 with the command that the error shows, or set JAVA_HOME.",
     zh: {
       meaning: "Apache 自己的服务器和 jar 里的程序需要 Java，而这台机器或集群上没有可用的 Java。",
-      hint: "安装 Java 17，或设置 JAVA_HOME。",
+      hint: "用错误里给出的命令安装 JDK 17，或设置 JAVA_HOME。",
     },
   },
 };

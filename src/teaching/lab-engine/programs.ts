@@ -1,7 +1,8 @@
 /** Checks that this machine has the tools that a lab needs. */
 import { delimiter, join } from "node:path";
-import { findLocalJava, javaMin } from "../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { describeJdkInstall, javaMin, readLocalJavaFacts } from "../../../provision/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { Lab } from "./lab.ts";
 
@@ -10,8 +11,9 @@ export async function findMissingPrograms(runtime: Runtime, lab: Lab): Promise<s
   const absent: string[] = [];
   for (const program of lab.programs ?? []) if (!(await isOnPath(runtime, program))) absent.push(program);
   if (absent.length > 0 || lab.in !== "java") return absent;
-  const java = await findLocalJava(runtime);
-  return typeof java === "string" || java.version < javaMin ? [`Java ${javaMin}`] : [];
+  // Maven takes the Java of JAVA_HOME or PATH.
+  const { java, isHidden } = await readLocalJavaFacts(runtime, []);
+  return typeof java === "string" || isHidden === true || java.version < javaMin ? [`Java ${javaMin}`] : [];
 }
 
 /** Throws SL-LAB-NEEDS. */
@@ -23,12 +25,21 @@ export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void>
     code: "SL-LAB-NEEDS",
     what: { en: `lab ${lab.number} needs ${absent.join(", ")}`, zh: `实验 ${lab.number} 需要 ${absent.join("、")}` },
     why: { en: "it is not on the PATH of this machine", zh: "本机的 PATH 里没有它" },
-    hint: {
+    hint: (lab.in === "java" && !absent.includes("mvn") ? await adviseJdk(runtime) : null) ?? {
       en: `sudo apt-get install ${packages}   then the same command again`,
       zh: `sudo apt-get install ${packages}   然后再运行同一条命令`,
     },
     exitCode: exitCodes.preflight,
   });
+}
+
+/** Null: the Java that fits is the usual one already, and has no compiler. */
+async function adviseJdk(runtime: Runtime): Promise<Text | null> {
+  const { java, isHidden } = await readLocalJavaFacts(runtime, []);
+  if (typeof java === "string" || java.version < javaMin) return describeJdkInstall(runtime, javaMin);
+  if (isHidden !== true) return null;
+  const command = `export JAVA_HOME=${quoteShellArg(java.home)} PATH=${quoteShellArg(`${java.home}/bin`)}:"$PATH"`;
+  return { en: `${command}   then the same command again`, zh: `${command}   然后再运行同一条命令` };
 }
 
 async function isOnPath({ fs, processes }: Runtime, program: string): Promise<boolean> {

@@ -11,7 +11,11 @@ import { buildJarProcess, describeStormProcess } from "../../../provision/index.
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 
 /** Makes a machine with these tools and no other program, and returns what it says about Java. */
-async function createMachine(env: (at: TemporaryDirectory["join"]) => Record<string, string>, profile: string) {
+async function createMachine(
+  env: (at: TemporaryDirectory["join"]) => Record<string, string>,
+  profile: string,
+  installed: Record<string, string> = {},
+) {
   await using directory = await createTemporaryDirectory();
   const { join: at } = directory;
   await mkdir(at("bin"));
@@ -26,7 +30,17 @@ async function createMachine(env: (at: TemporaryDirectory["join"]) => Record<str
   }
   await writeFile(at(".bash_profile"), profile.replaceAll("~", directory.path));
   const clean = { HOME: directory.path, PATH: at("bin"), ...env(at) };
-  return parseJavaFacts(execFileSync("/bin/sh", ["-c", buildJavaProbeScript([])], { env: clean }).toString()).java;
+  for (const [folder, version] of Object.entries(installed)) {
+    await mkdir(at(folder, "bin"), { recursive: true });
+    for (const tool of ["java", "javac"]) await writeFile(at(folder, "bin", tool), "", { mode: 0o755 });
+    await writeFile(at(folder, "release"), `IMPLEMENTOR="x"\nJAVA_VERSION="${version}"\n`);
+  }
+  const lines = execFileSync("/bin/sh", ["-c", buildJavaProbeScript([])], { env: clean })
+    .toString()
+    .split("\n");
+  // The JDKs of the real machine do not count.
+  const own = lines.filter((line) => !/^java-(other|runtime) /.test(line) || line.includes(directory.path));
+  return parseJavaFacts(own.join("\n").replaceAll(directory.path, "~")).java;
 }
 
 describe("the Java of a machine", () => {
@@ -38,6 +52,21 @@ describe("the Java of a machine", () => {
     assert.deepEqual(await createMachine((at) => ({ JAVA_HOME: at("jdk-1.8") }), login), old);
     assert.deepEqual(await createMachine((at) => ({ PATH: `${at("bin")}:${at("jdk-1.8", "bin")}` }), login), old);
     assert.deepEqual(await createMachine(() => ({}), login), modern);
+  });
+
+  it("is the oldest one that fits in the usual folders, if JAVA_HOME names Java 8", async () => {
+    const findBeside8 = (installed: Record<string, string>) =>
+      createMachine((at) => ({ JAVA_HOME: at("jdk-1.8") }), login, installed);
+    const mac = "Library/Java/JavaVirtualMachines/temurin 21/Contents/Home";
+    for (const folder of [".jdks/corretto-21", ".sdkman/candidates/java/21-tem", "miniconda3/envs/jdk/lib/jvm", mac])
+      assert.deepEqual(await findBeside8({ ".jdks/a": "25", ".jdks/b": "11.0.2", [folder]: "21.0.1" }), {
+        home: `~/${folder}`,
+        version: 21,
+      });
+    assert.deepEqual(await findBeside8({ ".jdks/a": "1.8.0_392", ".jdks/b": "11.0.2" }), {
+      home: "/opt/jdk-1.8",
+      version: 8,
+    });
   });
 
   it("is reported as missing if none is found, and as unneeded if it was not looked for", async () => {

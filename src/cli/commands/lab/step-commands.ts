@@ -1,7 +1,9 @@
 /** `storm-lab lab show|check|next|predict|hint` leads through a lab, one command at a time. */
 
+import { basename, join } from "node:path";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { type Evidence, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
+import { getCommandTranslator, warn } from "../texts.ts";
 import {
   buildShellSetup,
   findNextUnfinishedLab,
@@ -27,6 +29,7 @@ export async function runCheck(labContext: LabContext): Promise<number> {
   const session = getCurrentSession(labContext);
   const page = await loadPage(labContext, session.lab);
   const evidence = await session.check();
+  if (evidence?.met === false) await warnIfStale(labContext, session);
   if (evidence === null) {
     printLabResult(
       labContext,
@@ -38,6 +41,16 @@ export async function runCheck(labContext: LabContext): Promise<number> {
   return printEvidence(labContext, page, session, evidence);
 }
 
+/** The checks of a lab in Java see the jar, so a repair that is only in the sources does not count. */
+async function warnIfStale({ context, runtime }: LabContext, { lab, progress }: LabSession): Promise<void> {
+  if (lab.in !== "java" || typeof progress?.folder !== "string") return;
+  const { findStaleJar } = await import("../../../storm/java/sources/index.ts");
+  const jar = "target/word-count.jar";
+  const stale = await findStaleJar(runtime.fs, join(progress.folder, jar)).catch(() => null);
+  if (stale !== null)
+    warn(context, getCommandTranslator(context)("staleLabJar", { jar, source: basename(stale.source) }));
+}
+
 /** Checks the step if that was not done yet, and goes on if it is solved. */
 export async function runNext(labContext: LabContext): Promise<number> {
   const session = getCurrentSession(labContext);
@@ -46,6 +59,7 @@ export async function runNext(labContext: LabContext): Promise<number> {
     const { step, isUnlocked } = session;
     if (step.kind === "predict" && !isUnlocked) throw invalidAnswerError("", session);
     const evidence = await session.check();
+    if (evidence?.met === false && !isUnlocked) await warnIfStale(labContext, session);
     if (evidence !== null && !evidence.met && !isUnlocked) return printEvidence(labContext, page, session, evidence);
     if (step.kind === "read") await session.markRead();
     else if (evidence !== null && labContext.context.globals.output === "text")

@@ -65,6 +65,8 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
   const [project, facts] = await Promise.all([readProject(runtime.fs, path), readLocalJavaFacts(runtime, [software])]);
   const { pom, sources } = project;
   if (sources.length === 0) throw noSourceError(path);
+  // Without any `main`, nothing needs to be downloaded or compiled.
+  if (!sources.some(({ code }) => /\bmain\s*\(/.test(code))) chooseMainClass(command, path, argv, project);
   const java = await requireJava(runtime, facts);
   if (pom?.needsMaven === true) {
     const { source, mainClass, args } = chooseMainClass(command, path, argv, project);

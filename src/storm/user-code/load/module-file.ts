@@ -7,6 +7,7 @@ import {
   exitCodes,
   getErrorMessage,
   isStormLabError,
+  quoteShellArg,
   StormLabError,
 } from "../../../platform/base/index.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
@@ -49,8 +50,8 @@ function otherLanguageError(path: string, language: string): StormLabError {
   const hint =
     language === "Java"
       ? {
-          en: "build a jar with mvn package, then: storm-lab submit APP.jar CLASS   or begin a project: storm-lab new java my-topology",
-          zh: "先用 mvn package 打成 jar，再运行：storm-lab submit APP.jar 类名   或新建一个项目：storm-lab new java my-topology",
+          en: `storm-lab local ${quoteShellArg(path)}   compiles and runs it; storm-lab submit takes it, too`,
+          zh: `storm-lab local ${quoteShellArg(path)}   会编译并运行它；storm-lab submit 也接受它`,
         }
       : {
           en: "write the topology in TypeScript or YAML; its components may be programs in Python (docs/multilang.md)",

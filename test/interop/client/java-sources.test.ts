@@ -1,0 +1,77 @@
+/** Compiles source files as they are pasted from a blog about Storm 1, with the real javac, and runs one in local mode. */
+import assert from "node:assert/strict";
+import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { after, before, describe, it } from "node:test";
+import { createTemporaryDirectory, startStormLab, type TemporaryDirectory, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+
+const header = `package com.blog;
+import java.util.Map;
+import org.apache.storm.*;
+import org.apache.storm.spout.*;
+import org.apache.storm.task.*;
+import org.apache.storm.topology.*;
+import org.apache.storm.topology.base.*;
+`;
+/** 单词 in GBK, as Latin-1. */
+const gbk = "\u00b5\u00a5\u00b4\u00ca";
+const files = {
+  "Words.java": `${header}// ${gbk}
+public class Words extends BaseRichSpout {
+  public void open(Map conf, TopologyContext context, SpoutOutputCollector out) { System.out.println("opened " + (int) "${gbk}".charAt(0)); }
+  public void nextTuple() {}
+  public void declareOutputFields(OutputFieldsDeclarer declarer) {}
+}`,
+  "Main.java": `${header}public class WordTopology {
+  public static void main(String[] args) throws Exception {
+    TopologyBuilder builder = new TopologyBuilder();
+    builder.setSpout("words", new Words());
+    StormSubmitter.submitTopology(args[0], new Config(), builder.createTopology());
+  }
+  static Object storm1() { return new LocalCluster(); }
+}`,
+  "Typo.java": `${header}class Typo {\n  public static void main(String[] args) { new LocalCluster().submitTopolgy(); }\n}`,
+  "Ancient.java": "import backtype.storm.Config;\nclass Ancient { public static void main(String[] args) {} }",
+};
+
+describe("Java sources", { skip: interopSkipped }, () => {
+  let directory: TemporaryDirectory;
+  before(async () => {
+    directory = await createTemporaryDirectory();
+    await mkdir(directory.join("blog"));
+    for (const [name, text] of Object.entries(files)) await writeFile(directory.join("blog", name), text, "latin1");
+  });
+  after(() => directory?.[Symbol.asyncDispose]());
+  const startLocal = (...args: readonly string[]) =>
+    startStormLab(["local", ...args], {
+      cwd: directory.join("blog"),
+      env: { STORM_LAB_HOME: directory.join("home"), NO_COLOR: "1" },
+    });
+
+  it("run though they are in GBK, for Storm 1, without package folders, and beside broken files", async () => {
+    await using run = startLocal("Main.java", "pasted");
+    await run.assertExit(0, timeouts.largeCluster);
+    assert.match(run.stdout + run.stderr, /^opened 21333$/m);
+    assert.deepEqual((await readdir(directory.join("blog"))).sort(), Object.keys(files).sort());
+    assert.match(
+      `${await readdir(directory.join("home/java/local"))}`,
+      /short-sleeps/,
+      "Storm's classes are the known ones",
+    );
+  });
+
+  it("fail with javac's first error, at the line of the user's own file", async () => {
+    await using run = startLocal("Typo.java");
+    await run.assertExit(2, timeouts.largeCluster);
+    assert.match(
+      run.stderr,
+      /SL-JAVA-COMPILE Typo\.java .*\n +why +Typo\.java:9: error: cannot find symbol.*submitTopolgy/,
+    );
+  });
+
+  it("for Storm 0.x get the new names of the packages", async () => {
+    await using run = startLocal("Ancient.java");
+    await run.assertExit(2, timeouts.largeCluster);
+    assert.match(run.stderr, /write org\.apache\.storm for backtype\.storm/);
+  });
+});
