@@ -21,6 +21,7 @@ import { collectLicences, listPackageFolders } from "./binary/licences.ts";
 import { packagesOutside, wasmInside, withRequire } from "./bundled-packages.ts";
 import { buildPlayground } from "./playground/build.ts";
 import { buildInputsDigest } from "./prepare.mjs";
+import { buildProjectTypes } from "./project-types.ts";
 
 /** A program that runs during a build may still load a chunk of the previous one. */
 const keepOldChunksMs = 24 * 60 * 60_000;
@@ -80,6 +81,7 @@ const pageFiles = ["page.html", "page.css"].map((name) => ({
   contents: readFileSync(join(root, "src", "web", "page", name)),
 }));
 pageFiles.push({ path: join(dist, "playground.html"), contents: playground });
+pageFiles.push({ path: join(dist, "types.json.gz"), contents: buildProjectTypes(root) });
 const programFiles = result.outputFiles.map(({ path, contents }) => ({
   path,
   contents: path.endsWith(".js") ? withRequire(contents) : contents,
@@ -94,6 +96,9 @@ for (const file of entriesLast) {
 const inside = listPackageFolders({ ...result.metafile.inputs, ...page.metafile.inputs });
 replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
 written.add("LICENSES");
+// `bundle export` leaves out the chunks that this list does not name.
+replace(join(dist, ".chunks"), Buffer.from([...written].filter((name) => name.startsWith("chunk-")).join("\n")));
+written.add(".chunks");
 for (const name of readdirSync(dist)) {
   const path = join(dist, name);
   // Another build may rename or remove its files meanwhile.

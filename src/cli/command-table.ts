@@ -19,6 +19,7 @@ import { upCommand } from "./commands/cluster/up.ts";
 import { completeCommand, completionCommand } from "./commands/completion.ts";
 import { componentCommand } from "./commands/component.ts";
 import { localConfValueCommand } from "./commands/conf-value.ts";
+import { devCommand, devRunCommand } from "./commands/dev.ts";
 import { doctorCommand } from "./commands/doctor.ts";
 import { drpcCommand } from "./commands/drpc.ts";
 import { explainCommand } from "./commands/explain.ts";
@@ -32,6 +33,7 @@ import { playgroundCommand } from "./commands/playground.ts";
 import { plotCommand } from "./commands/plot.ts";
 import { prometheusCommand } from "./commands/prometheus.ts";
 import { remoteConfValueCommand } from "./commands/remote-conf-value.ts";
+import { resultsCommand } from "./commands/results.ts";
 import { runCommand } from "./commands/run.ts";
 import { simulateCommand } from "./commands/simulate.ts";
 import { submitCommand } from "./commands/submit.ts";
@@ -69,6 +71,7 @@ export const commandTable: readonly CommandSpec[] = [
   upgradeCommand,
   migrateCommand,
   submitCommand,
+  resultsCommand,
   listCommand,
   killCommand,
   activateCommand,
@@ -81,6 +84,8 @@ export const commandTable: readonly CommandSpec[] = [
   newCommand,
   localCommand,
   localWorkerCommand,
+  devCommand,
+  devRunCommand,
   runCommand,
   componentCommand,
   labCommand,

@@ -7,6 +7,7 @@ import type { SubmitEvent, SubmittedTopology } from "../../storm/submit/index.ts
 import type { CommandContext } from "../command.ts";
 import type { ConfInput } from "./storm-conf.ts";
 import { printDryRun } from "./submit-dry-run.ts";
+import { printStateNotice } from "./submit-state.ts";
 import { getCommandTranslator, printText, warn } from "./texts.ts";
 
 const uploadBarColumns = 30;
@@ -22,6 +23,9 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "featureLimited":
       warn(context, translate("lessThere", { feature: event.feature[language], reason: event.reason[language] }));
       break;
+    case "killed":
+      printText(context, `${translate("killedOld", { name: escapeControls(event.name) })}\n`);
+      break;
     case "waitingForName":
       context.stderr.write(`${context.formatHint(translate("awaitsEnd", { name: quoteShellArg(event.name) }))}\n`);
       break;
@@ -33,6 +37,9 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       break;
     case "programUnavailable":
       warn(context, translate("programNotCarried"));
+      break;
+    case "state":
+      printStateNotice(context, event.name, event.notice);
       break;
     case "dryRun":
       printDryRun(context, event.topology);
@@ -86,6 +93,8 @@ export function printNextCommands(context: CommandContext, topology: string, { c
   const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteShellArg(topology)} -w 0`];
   const commands = suggestions.map((suggestion) => `storm-lab ${suggestion}`).join("   ");
   printText(context, `\n${getCommandTranslator(context)("next")}  ${context.formatHint(commands)}\n`);
+  const hint = getCommandTranslator(context)("resultsHint", { name: quoteShellArg(topology) });
+  printText(context, `${context.formatHint(hint)}\n`);
 }
 
 export function renderBar({ globals }: CommandContext, done: number, total: number): string {

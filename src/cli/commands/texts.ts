@@ -2,10 +2,10 @@
  * The texts that commands show to people. Data for programs (`-o json`), lines that Storm's own commands print in exactly these words
  * (list, kill, activate, monitor …), and logs are elsewhere.
  */
-import { type Catalogue, createTranslator, formatTable, type Row, type Translate } from "../../platform/i18n/index.ts";
+import { type Catalogue, createTranslator, formatTable, type Row, type Translator } from "../../platform/i18n/index.ts";
 import type { CommandContext, GlobalOptions } from "../command.ts";
 
-export type CommandTranslator = Translate<keyof typeof texts>;
+export type CommandTranslator = Translator<keyof typeof texts>;
 
 export function getCommandTranslator({
   globals,
@@ -161,6 +161,7 @@ const texts = {
     en: "{short} is behind the file, so the program gets it. Write {long} for storm-lab's own option",
     zh: "{short} 写在文件后面，所以传给了程序；如果指的是 storm-lab 的选项，请写成 {long}",
   },
+  killedOld: { en: "Killed the old {name}.", zh: "已终止旧的 {name}。" },
   awaitsEnd: {
     en: "waiting until the old {name} has ended; storm-lab kill {name} -w 0   ends it at once",
     zh: "正在等待旧的 {name} 结束；storm-lab kill {name} -w 0   让它立即结束",
@@ -331,8 +332,18 @@ const texts = {
     en: "the tutorial's version: what is wrong with its counts?",
     zh: "教程里的版本：它的计数有什么问题？",
   },
-  inAll: { en: "{name}: {total} in all, {count} different", zh: "{name}：共 {total}，{count} 种" },
   metrics: { en: "metrics:", zh: "指标：" },
+
+  // results
+  resultsHint: {
+    en: "storm-lab results {name} --watch   shows what it publishes and prints",
+    zh: "storm-lab results {name} --watch   显示它发布和打印的内容",
+  },
+  resultsWatched: { en: "{id}   Ctrl-C ends the watch", zh: "{id}   按 Ctrl-C 结束" },
+  resultsAwaited: {
+    en: "No topology {name} runs. Waiting for one; Ctrl-C ends the wait.",
+    zh: "没有叫 {name} 的 topology 在运行。正在等待；按 Ctrl-C 结束。",
+  },
 
   // bundle
   bundleWritten: {

@@ -44,4 +44,4 @@ export type JavaEvent =
   | { readonly type: "stormUploadStarted"; readonly version: string; readonly totalBytes: number }
   /** A submitted topology sets a key that has no effect on storm-lab's own engine. */
   | { readonly type: "keyIgnored"; readonly key: string; readonly name: string }
-  | Extract<SubmitEvent, { readonly type: "uploadProgress" | "submitted" }>;
+  | Extract<SubmitEvent, { readonly type: "uploadProgress" | "killed" | "waitingForName" | "submitted" }>;

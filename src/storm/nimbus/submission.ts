@@ -21,6 +21,7 @@ import { type ConfObject, getConfNumber } from "./conf-values.ts";
 import type { Term } from "./leader-role.ts";
 import type { NimbusContext } from "./nimbus-context.ts";
 import { normalizeConf, normalizeTopology } from "./normalize.ts";
+import { assignStateGeneration } from "./state-generations.ts";
 import { startExecutors } from "./system-topology.ts";
 import { findTopology } from "./topology-names.ts";
 import {
@@ -57,6 +58,7 @@ export interface SubmitRequest {
 const replicationPollMs = 250;
 /** A nimbus whose session has expired needs a new session to lead again. A submit waits this long for that. */
 const newTermTimeoutMs = 10_000;
+const newTermPollMs = 250;
 
 /** The term has ended before the topology was created, so the submit may be repeated. */
 class LeadLostError extends Error {}
@@ -94,7 +96,7 @@ export class Submissions {
       runtime.log.warn(`Lost the lead during the submission of ${request.name}: ${error.message}`);
       const untilMs = runtime.clock.monotonicMs() + newTermTimeoutMs;
       while ((leader.term ?? term) === term && runtime.clock.monotonicMs() < untilMs)
-        await pause(runtime.timers, replicationPollMs);
+        await pause(runtime.timers, newTermPollMs);
       await this.#submitInTerm(request, await leader.require());
     }
   }
@@ -145,7 +147,8 @@ export class Submissions {
     let known = false;
     this.#ids.add(id);
     try {
-      await this.#storeCode(id, request.uploadedJarLocation, topologyConf, topology, term);
+      const storedConf = await assignStateGeneration(this.#context, name, topologyConf, topology);
+      await this.#storeCode(id, request.uploadedJarLocation, storedConf, topology, term);
       await this.#awaitReplication(id, merged, term);
       await term.writes.setupTopology(id);
       // A supervisor opens this node to the login of Java workers when it starts them, so it must exist by then.

@@ -5,13 +5,14 @@ import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";
+import type { StateNotice } from "./state-notice.ts";
 
-export interface SubmitContext {
+export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;
   readonly client: NimbusClient;
   /** Ends the waits for a free name and for slots. */
   readonly signal: AbortSignal;
-  readonly onEvent: (event: SubmitEvent) => void;
+  readonly onEvent: (event: Event) => void;
 }
 
 export interface SubmittedTopology {
@@ -30,11 +31,16 @@ export interface DryRun {
   readonly codeBytes: number;
 }
 
+/** What is reported while a name becomes free. */
+export type NameEvent = Extract<SubmitEvent, { readonly type: "killed" | "waitingForName" }>;
+
 export type SubmitEvent =
   /** The topology is valid, but probably not what its author meant. */
   | { readonly type: "warning"; readonly text: string }
   /** The code uses a feature that does less on Apache Storm. */
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
+  /** The topology that had the name is killed, since the new one replaces it. */
+  | { readonly type: "killed"; readonly name: string }
   /** A killed topology still holds the name. */
   | { readonly type: "waitingForName"; readonly name: string }
   | { readonly type: "uploadProgress"; readonly sentBytes: number; readonly totalBytes: number }
@@ -42,5 +48,7 @@ export type SubmitEvent =
   | { readonly type: "programUploaded"; readonly key: string }
   /** There is no executable to upload, so the nodes need a storm-lab of their own. */
   | { readonly type: "programUnavailable" }
+  /** Components of the submitted topology go on where an earlier one stopped. */
+  | { readonly type: "state"; readonly name: string; readonly notice: StateNotice }
   | { readonly type: "dryRun"; readonly topology: DryRun }
   | { readonly type: "submitted"; readonly topology: SubmittedTopology };

@@ -13,6 +13,7 @@ import {
 import { FsError, type Runtime } from "../../../runtime/index.ts";
 import { findMistakeHint } from "../errors/mistake-hints.ts";
 import { listUserFrames } from "../errors/user-frames.ts";
+import { reportSource } from "./source-observer.ts";
 
 export type ModuleExports = Readonly<Record<string, unknown>>;
 
@@ -70,6 +71,7 @@ function otherLanguageError(path: string, language: string): StormLabError {
  * that the module's code has caused.
  */
 export async function importModule(runtime: Runtime, path: string, imported: Iterable<string>): Promise<ModuleExports> {
+  reportSource(path);
   try {
     return (await import(pathToFileURL(path).href)) as ModuleExports;
   } catch (thrown) {
@@ -145,7 +147,8 @@ async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Prom
   return null;
 }
 
-function findErrorLine(text: string): string | null {
+/** Returns the number of the first line that is no valid TypeScript. Null: there is none. */
+export function findErrorLine(text: string): string | null {
   const { emitWarning } = process;
   // Node warns that the function is new.
   process.emitWarning = () => {};
