@@ -45,11 +45,17 @@ export function parseArtifactList(list: string): ArtifactFiles {
 function artifactDownloadError(run: ToolRun | null): StormLabError {
   return new StormLabError({
     code: "SL-JAR-ARTIFACTS",
-    what: { en: "the artifacts of --artifacts could not be downloaded", zh: "无法获取 --artifacts 写明的 artifact" },
+    what: {
+      en: "the libraries of --artifacts or of pom.xml could not be downloaded",
+      zh: "无法获取 --artifacts 或 pom.xml 写明的库",
+    },
     why: describeMavenFailure(run),
     hint:
       run === null
-        ? { en: "install Maven, or name the files with --jars", zh: "安装 Maven；或用 --jars 直接指定这些 jar" }
+        ? {
+            en: "install Maven, such as the package maven; or name the files with --jars of submit",
+            zh: "安装 Maven，例如软件包 maven；或用 submit 的 --jars 直接指定这些 jar",
+          }
         : {
             en: "correct the name or version; --artifactRepositories adds repositories; set mirrors and proxies in ~/.m2/settings.xml",
             zh: "改正名称或版本；--artifactRepositories 可以指定其他仓库；镜像和代理写在 ~/.m2/settings.xml",

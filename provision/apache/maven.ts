@@ -6,6 +6,7 @@
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { runTool, type ToolRun } from "../machine/tool.ts";
+import { readLocalJavaFacts } from "./java.ts";
 import { type ApacheProgram, type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
 
 export interface Artifact {
@@ -121,7 +122,10 @@ export async function runMaven(
   const plugin = "org.apache.maven.plugins:maven-dependency-plugin";
   // -U searches again for artifacts that were missing before.
   const mavenArgs = ["-B", "-U", "-f", pom, `${plugin}:${goal}`, "-DincludeScope=runtime", ...options];
-  return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...mavenArgs] : mavenArgs, onLine);
+  // An old Java, which Maven would take, may lack the certificates of today's servers.
+  const { java, isHidden } = await readLocalJavaFacts(runtime, []);
+  const env = isHidden === true && typeof java !== "string" ? { JAVA_HOME: java.home } : {};
+  return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...mavenArgs] : mavenArgs, onLine, env);
 }
 
 /** Returns Maven's first complaint for an error, without hints that only a Java developer needs. */

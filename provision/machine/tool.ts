@@ -10,14 +10,15 @@ export interface ToolRun {
 
 const linesKept = 20;
 
-/** Returns null when this machine has no such program. `onLine` gets each line of both outputs at once. */
+/** Returns null when this machine has no such program. `onLine` gets each line of both outputs at once. `env`: further variables. */
 export async function runTool(
   { processes }: Pick<Runtime, "processes">,
   program: string,
   args: readonly string[],
   onLine: (line: string) => void = () => {},
+  env: Readonly<Record<string, string>> = {},
 ): Promise<ToolRun | null> {
-  const child = await processes.spawn({ program, args, output: "pipe" }).catch(() => null);
+  const child = await processes.spawn({ program, args, env, output: "pipe" }).catch(() => null);
   if (child === null) return null;
   const lines: string[] = [];
   child.onOutput((_stream, line) => {

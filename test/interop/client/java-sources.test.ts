@@ -48,18 +48,6 @@ describe("Java sources", { skip: interopSkipped }, () => {
       env: { STORM_LAB_HOME: directory.join("home"), NO_COLOR: "1" },
     });
 
-  it("run though they are in GBK, for Storm 1, without package folders, and beside broken files", async () => {
-    await using run = startLocal("Main.java", "pasted");
-    await run.assertExit(0, timeouts.largeCluster);
-    assert.match(run.stdout + run.stderr, /^opened 21333$/m);
-    assert.deepEqual((await readdir(directory.join("blog"))).sort(), Object.keys(files).sort());
-    assert.match(
-      `${await readdir(directory.join("home/java/local"))}`,
-      /short-sleeps/,
-      "Storm's classes are the known ones",
-    );
-  });
-
   it("fail with javac's first error, at the line of the user's own file", async () => {
     await using run = startLocal("Typo.java");
     await run.assertExit(2, timeouts.largeCluster);
@@ -73,5 +61,39 @@ describe("Java sources", { skip: interopSkipped }, () => {
     await using run = startLocal("Ancient.java");
     await run.assertExit(2, timeouts.largeCluster);
     assert.match(run.stderr, /write org\.apache\.storm for backtype\.storm/);
+  });
+
+  // Storm is installed by now, so Java starts before the jar is there.
+  it("run with a library of their pom, from a jar in the cache", async () => {
+    const pom = `<project><dependencies><dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId>
+      <version>2.8.9</version></dependency></dependencies></project>`;
+    const source = `${header}class Json { public static void main(String[] args) throws Exception {
+      TopologyBuilder builder = new TopologyBuilder();
+      builder.setSpout("words", new Words());
+      StormSubmitter.submitTopology("json", new Config(), builder.createTopology());
+      System.out.println(new com.google.gson.Gson().toJson(args));
+      System.exit(0);
+    } }`;
+    const folder = directory.join("project/src/main/java");
+    await mkdir(folder, { recursive: true });
+    await writeFile(directory.join("project/pom.xml"), pom);
+    await writeFile(`${folder}/Json.java`, source);
+    await writeFile(`${folder}/Words.java`, files["Words.java"]);
+    await using run = startLocal("../project", "a b", "");
+    await run.assertExit(0, timeouts.largeCluster);
+    assert.match(run.stdout + run.stderr, /^\["a b",""\]$/m);
+    assert.deepEqual((await readdir(directory.join("project"))).sort(), ["pom.xml", "src"]);
+  });
+
+  it("run though they are in GBK, for Storm 1, without package folders, and beside broken files", async () => {
+    await using run = startLocal("Main.java", "pasted");
+    await run.assertExit(0, timeouts.largeCluster);
+    assert.match(run.stdout + run.stderr, /^opened 21333$/m);
+    assert.deepEqual((await readdir(directory.join("blog"))).sort(), Object.keys(files).sort());
+    assert.match(
+      `${await readdir(directory.join("home/java/local"))}`,
+      /short-sleeps/,
+      "Storm's classes are the known ones",
+    );
   });
 });

@@ -2,6 +2,7 @@
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { waitForAbort } from "../../../runtime/index.ts";
 import { connectToDev } from "../../../storm/dev/index.ts";
+import type { LocalStandby } from "../../../storm/java/local/index.ts";
 import { observeSources, preloadTools } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
@@ -17,13 +18,15 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
   const isJava = await isJavaProgram(input.args.file);
   const run = await loadRun(input, isJava, sessionId);
   if (!isJava) await preloadTools();
+  const isLocalJava = isJava && parseCluster(input) === null;
+  await using standby = isLocalJava ? await (await import("../local/local-jar.ts")).startStandby(context) : null;
   // Without a timer, Node would end the process while it waits.
   const alive = runtime.timers.every(60_000, () => {});
   await Promise.race([control.started, waitForAbort(context.interrupted)]);
   alive.cancel();
   if (context.interrupted.aborted) return;
   observeSources(control.reportSource);
-  await run(context).catch((error: unknown) => {
+  await run(context, standby).catch((error: unknown) => {
     // The error of a run that was stopped is only a result of that.
     if (!control.stopped.aborted) throw error;
   });
@@ -38,9 +41,11 @@ async function loadRun(input: DevInput, isJava: boolean, sessionId: string) {
     return (context: CommandContext) => runOnCluster(context, run);
   }
   const localArgs = { file: args.file, args: rest, workers: 1, showsNext: false };
-  const runLocal = isJava
-    ? (await import("../local/local-jar.ts")).runLocalJar
-    : (await import("../local/run-local.ts")).runLocal;
+  if (isJava) {
+    const { runLocalJar } = await import("../local/local-jar.ts");
+    return (context: CommandContext, standby: LocalStandby | null) => runLocalJar(context, localArgs, standby);
+  }
+  const { runLocal } = await import("../local/run-local.ts");
   return (context: CommandContext) => runLocal(context, localArgs);
 }
 

@@ -1,14 +1,35 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
-import { type JavaProgram, parseJavaOptions, prepareLocalJar } from "../../../storm/java/local/index.ts";
+import {
+  type JavaProgram,
+  type LocalStandby,
+  parseJavaOptions,
+  prepareLocalJar,
+  startLocalStandby,
+} from "../../../storm/java/local/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getClusterHome } from "../cluster/provision-context.ts";
 import { prepareJavaProgram } from "../java-build.ts";
 import { printStormInstallEvent } from "../java-output.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 
-/** `file`: a jar, a source file or a folder. `args`: the class with `main`, which sources may leave out, and its arguments. */
-export async function runLocalJar(context: CommandContext, localArgs: LocalArgs): Promise<void> {
+/** Starts Java for a `runLocalJar` that follows. Null: that has to start Java itself, and reports what is wrong. */
+export function startStandby(context: CommandContext): Promise<LocalStandby | null> {
+  const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
+  const options = { stormHome: process.env.STORM_HOME, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) };
+  return startLocalStandby({ runtime, labHome: getClusterHome() }, options).catch(() => null);
+}
+
+/**
+ * `file`: a jar, a source file or a folder. `args`: the class with `main`, which sources may leave out, and its arguments. Without `given`,
+ * Java starts while sources are compiled.
+ */
+export async function runLocalJar(
+  context: CommandContext,
+  localArgs: LocalArgs,
+  given: LocalStandby | null = null,
+): Promise<void> {
   const { file: path, args: argv } = localArgs;
+  await using standby = given ?? (path.endsWith(".jar") ? null : await startStandby(context));
   let program: JavaProgram | null = null;
   const load: RunLoader = async (screen) => {
     const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
@@ -18,6 +39,7 @@ export async function runLocalJar(context: CommandContext, localArgs: LocalArgs)
       { runtime, labHome: getClusterHome(), onEvent: (event) => printStormInstallEvent(context, event) },
       {
         ...built,
+        standby,
         stormHome,
         jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
         onOutput: screen.printed,

@@ -1,11 +1,15 @@
 import java.io.File;
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.Arrays;
 
 /**
  * Runs the main method of the class that the first argument names. After a change of this file, run scripts/java-launcher.ts.
  *
+ * Without arguments, it waits for the file in the property storm-lab.program.file, which names the jars, the class and its arguments.
  * If main throws, Java ends with exit code 1. By itself it would wait for ever for the threads of a LocalCluster.
  * When the file in the property storm-lab.stop.file appears, the workers of all LocalClusters close their spouts and bolts, and Java ends.
  */
@@ -15,6 +19,10 @@ public final class StormLabLauncher implements Runnable {
     private static final long EXIT_MS = 3000;
 
     private static volatile boolean exiting;
+    private static volatile boolean waiting;
+
+    /** True: this thread watches for the end of storm-lab, not for the stop file. */
+    private boolean watchesParent;
 
     public static void main(String[] args) {
         if (System.getProperty("storm-lab.stop.file") != null) ignoreInterrupt();
@@ -22,6 +30,7 @@ public final class StormLabLauncher implements Runnable {
         watcher.setDaemon(true);
         watcher.start();
         try {
+            if (args.length == 0) args = awaitProgram(new File(System.getProperty("storm-lab.program.file")));
             Method main = Class.forName(args[0]).getMethod("main", String[].class);
             main.setAccessible(true);
             // Unlike reflection, a method handle neither wraps the exception nor adds frames to it.
@@ -34,6 +43,39 @@ public final class StormLabLauncher implements Runnable {
             exiting = true;
             System.exit(1);
         }
+    }
+
+    /** The file has fields with a NUL between them: the number of jars, the jars, the class, its arguments. Returns the last two. */
+    private static String[] awaitProgram(File file) throws IOException, InterruptedException, ReflectiveOperationException {
+        StormLabLauncher watcher = new StormLabLauncher();
+        watcher.watchesParent = waiting = true;
+        Thread thread = new Thread(watcher, "storm-lab-standby");
+        thread.setDaemon(true);
+        thread.start();
+        while (!file.exists()) Thread.sleep(POLL_MS / 5);
+        waiting = false;
+        String[] fields = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8).split("\0", -1);
+        int end = 1 + Integer.parseInt(fields[0]);
+        // Java's own agents add jars with this method.
+        ClassLoader loader = ClassLoader.getSystemClassLoader();
+        Method append = loader.getClass().getDeclaredMethod("appendToClassPathForInstrumentation", String.class);
+        append.setAccessible(true);
+        for (String jar : Arrays.copyOfRange(fields, 1, end)) {
+            append.invoke(loader, jar);
+            System.setProperty("java.class.path", System.getProperty("java.class.path") + File.pathSeparator + jar);
+        }
+        System.setProperty("storm.jar", fields[1]);
+        return Arrays.copyOfRange(fields, end, fields.length);
+    }
+
+    /** Nothing is written to the standard input. It ends when storm-lab has ended, even by SIGKILL. */
+    private static void watchParent() {
+        try {
+            while (System.in.read() >= 0) continue;
+        } catch (IOException closed) {
+            // That is an end, too.
+        }
+        if (waiting) Runtime.getRuntime().halt(1);
     }
 
     /** Ctrl-C reaches storm-lab, too, which then writes the stop file. Without this, Java would end before any cleanup(). */
@@ -50,6 +92,10 @@ public final class StormLabLauncher implements Runnable {
 
     @Override
     public void run() {
+        if (watchesParent) {
+            watchParent();
+            return;
+        }
         String stopFile = System.getProperty("storm-lab.stop.file");
         try {
             while (!exiting && (stopFile == null || !new File(stopFile).exists())) Thread.sleep(POLL_MS);

@@ -2,3 +2,4 @@
 export { parseJavaOptions } from "../jvm.ts";
 export { prepareLocalJar } from "./local-jar.ts";
 export type { JavaProgram } from "./local-run.ts";
+export { type LocalStandby, startLocalStandby } from "./standby.ts";

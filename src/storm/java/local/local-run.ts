@@ -14,6 +14,7 @@ import { closeTimeoutError, type LocalRun, sortByFlow, type TopologyReport } fro
 import { readNumbers, type TopologyTotals } from "../../nimbus/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
 import { ErrorOutput } from "../program-failure.ts";
+import type { LocalProgram } from "./local-command.ts";
 
 export interface JavaRunOptions {
   readonly runtime: Runtime;
@@ -113,12 +114,23 @@ export class JavaProgram {
 
   /** Resolves when the program has submitted a topology. Null: it has ended without one that was seen. */
   async run(): Promise<LocalRun | null> {
-    await this.#start();
+    if (this.#child === null) await this.start();
     const found = await this.#findTopology();
     return found === null ? null : createLocalRun(this, found);
   }
 
-  async #start(): Promise<void> {
+  /** Gives the program to a Java that was started without one. Returns false if Java has ended. */
+  async sendProgram({ jars, argv }: LocalProgram): Promise<boolean> {
+    if (this.#exitCode !== undefined) return false;
+    const { fs } = this.#options.runtime;
+    const file = `${this.#folder}/program`;
+    await fs.writeFile(`${file}.new`, Buffer.from([jars.length, ...jars, ...argv].join("\0")));
+    await fs.rename(`${file}.new`, file);
+    return true;
+  }
+
+  /** Starts Java before `run`. */
+  async start(): Promise<void> {
     const { runtime, java, argsWith, onOutput } = this.#options;
     const folder = this.#folder;
     await runtime.fs.makeDirectory(`${folder}/tmp`);
@@ -130,6 +142,7 @@ export class JavaProgram {
       `-Dlog4j.configurationFile=${folder}/log4j2.xml`,
       `-Dstorm.local.sleeptime=${ttlSecs}`,
       `-Dstorm-lab.stop.file=${folder}/stop`,
+      `-Dstorm-lab.program.file=${folder}/program`,
       `-Dstorm.local.zookeeper=127.0.0.1:${port}`,
     ];
     const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };

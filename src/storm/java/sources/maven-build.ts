@@ -54,27 +54,15 @@ export async function buildWithMaven(
   if (old !== null && (await findNewer(fs, listInputs(project), old)) === null) return old;
   onEvent({ type: "mavenBuildStarted", folder });
   let firstError: string | undefined;
-  const args = [
-    `JAVA_HOME=${java.home}`,
-    "mvn",
-    "-B",
-    "-q",
-    "-f",
-    folder,
-    "-DskipTests",
-    "-Dmaven.jar.forceCreation=true",
-    "package",
-  ];
-  const run = await runTool(runtime, "env", args, (line) => {
+  const args = ["-B", "-q", "-f", folder, "-DskipTests", "-Dmaven.jar.forceCreation=true", "package"];
+  const onLine = (line: string) => {
     if (/\[ERROR\] (?!COMPILATION ERROR)/.test(line)) firstError ??= line;
-  });
+  };
+  const run = await runTool(runtime, "mvn", args, onLine, { JAVA_HOME: java.home });
   const jar = run?.code === 0 ? await findJar(fs, target, main.mainClass) : null;
-  if (jar === null) throw mavenBuildError(folder, run?.code === commandNotFound ? null : run, firstError);
+  if (jar === null) throw mavenBuildError(folder, run, firstError);
   return jar;
 }
-
-/** Source: env(1). */
-const commandNotFound = 127;
 
 /** Returns the nearest folder above the source that has a pom. */
 async function findModule(fs: FileSystem, source: string, root: string): Promise<string> {

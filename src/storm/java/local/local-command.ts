@@ -1,0 +1,54 @@
+/** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
+import { buildJarProcess, listStormJars } from "../../../../provision/index.ts";
+import type { JavaContext } from "../context.ts";
+import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
+import { openLocalArchive } from "./local-archive.ts";
+import { writeShortSleeps } from "./short-sleeps.ts";
+
+/** What Java runs in the local mode. */
+export interface LocalProgram {
+  /** The program's jar, and then further ones. */
+  readonly jars: readonly string[];
+  /** The class with `main`, followed by its arguments. */
+  readonly argv: readonly string[];
+}
+
+export interface LocalCommand {
+  /** Returns the arguments of `java`. `flags`: further options for it. */
+  buildArgs(program: LocalProgram, flags: readonly string[]): readonly string[];
+  /** Call it when Java has ended. It may be called repeatedly. */
+  finish(): Promise<void>;
+}
+
+/** Storm counts only some of the tuples by default, and tells the counts once a minute. */
+const exactNumbers = ["topology.stats.sample.rate=1.0", "executor.metrics.frequency.secs=1"];
+/** Only Storm's UI reads the stored metrics, and their store unpacks RocksDB at each start. */
+const noMetricStore = "storm.metricstore.class=org.apache.storm.metricstore.NoOpMetricStore";
+/** A LocalCluster refuses blobs. Its workers find further jars on the class path. */
+const noUploads = "-Dstorm.dependency.jars=";
+/** A trial ends before Java's better compiler pays. The user's own options come later, and win. */
+const quickStart = ["-XX:TieredStopAtLevel=1", "-Dlog4j2.disableJmx=true"];
+
+/** `java`: the path of that program. `home`: the folder of Apache Storm. */
+export async function prepareLocalCommand(
+  { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
+  java: string,
+  home: string,
+): Promise<LocalCommand> {
+  const launcher = await writeLauncher(runtime, labHome);
+  const shortSleeps = await writeShortSleeps(runtime, labHome, home);
+  const replacements = shortSleeps === null ? [] : [shortSleeps];
+  const overrides = shortSleeps === null ? exactNumbers : [...exactNumbers, noMetricStore];
+  const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
+  return {
+    // An empty entry of a class path would mean the working directory.
+    buildArgs: ({ jars: [jar = launcher, ...jars], argv }, flags) =>
+      buildJarProcess({
+        ...{ home, library: "lib", launcher, jar, jars, artifacts: {}, config: null, overrides, replacements },
+        flags: [noUploads, ...quickStart, ...archive.flags, ...flags],
+        mainClass: "org.apache.storm.LocalCluster",
+        args: [launcherClass, ...argv],
+      }).args,
+    finish: archive.finish,
+  };
+}

@@ -1,0 +1,55 @@
+/** Starts Apache Storm's local mode before its program is known: while javac works, or before the user saves. */
+import { apacheStormVersion, isSoftwareInstalled, javaMin, readLocalJavaFacts } from "../../../../provision/index.ts";
+import { must } from "../../../platform/base/index.ts";
+import type { JarOptions, JavaContext } from "../context.ts";
+import { resolveStorm } from "../storm-home.ts";
+import { type LocalProgram, prepareLocalCommand } from "./local-command.ts";
+import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
+
+/** Disposing ends Java. */
+export interface LocalStandby extends AsyncDisposable {
+  /** Gives Java its program. Null: this Java has ended, so the caller starts another, whose error then shows. Call it at most once. */
+  take(program: LocalProgram, options: JavaRunOptions): Promise<JavaProgram | null>;
+}
+
+/** The launcher adds the program's jars to the class path, which Java allows only with this option. */
+const openClassLoader = "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED";
+
+/** Returns null if Java or Storm is missing: it downloads nothing. `options` must be those of the program that follows. */
+export async function startLocalStandby(
+  context: Pick<JavaContext, "runtime" | "labHome">,
+  { stormHome, jvmOptions = [] }: Pick<JarOptions, "stormHome" | "jvmOptions">,
+): Promise<LocalStandby | null> {
+  const { runtime, labHome } = context;
+  const software = resolveStorm(labHome, stormHome || apacheStormVersion);
+  if (!(await isSoftwareInstalled(runtime, software))) return null;
+  const { java: found, javaNeeded = javaMin } = await readLocalJavaFacts(runtime, [software]);
+  if (typeof found === "string" || found.version < javaNeeded) return null;
+  const java = `${found.home}/bin/java`;
+  const command = await prepareLocalCommand(context, java, software.home);
+  const earlyOutput: Parameters<JavaRunOptions["onOutput"]>[] = [];
+  let taker: JavaRunOptions | null = null;
+  const waiting = new JavaProgram({
+    runtime,
+    java,
+    argsWith: (flags) => command.buildArgs({ jars: [], argv: [] }, [openClassLoader, ...jvmOptions, ...flags]),
+    onOutput: (...output) => (taker === null ? void earlyOutput.push(output) : taker.onOutput(...output)),
+    onOpenPort: (port) => taker?.onOpenPort(port),
+    onStopped: () => command.finish().then(() => taker?.onStopped()),
+    failed: (code, errors) => must(taker, "the program of a standby").failed(code, errors),
+  });
+  const stop = async () => void (await waiting.stop());
+  await waiting.start().catch(async (error: unknown) => {
+    await stop();
+    throw error;
+  });
+  return {
+    take: async (program, options) => {
+      if (options.java !== java || !(await waiting.sendProgram(program))) return stop().then(() => null);
+      taker = options;
+      for (const output of earlyOutput) options.onOutput(...output);
+      return waiting;
+    },
+    [Symbol.asyncDispose]: stop,
+  };
+}
