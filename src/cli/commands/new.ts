@@ -57,7 +57,7 @@ async function writeProject(context: CommandContext, name: string, language: "ja
     const { addStormLabToPath } = await import("../../../provision/index.ts");
     await addStormLabToPath(context.openRuntime({ name: "new" }), join(name, "node_modules", ".bin"));
   }
-  const first = language === "java" ? "mvn package" : "storm-lab local topology.ts";
+  const first = language === "java" ? "storm-lab local ." : "storm-lab local topology.ts";
   const message = getCommandTranslator(context)("wroteProject", { folder: name });
   printResult(context, { folder: name }, `${message}\n\n  cd ${quoteShellArg(name)}\n  ${context.formatHint(first)}\n`);
 }
