@@ -72,14 +72,11 @@ describe("submit of a jar", () => {
     assert.match(await expectRefused(args, 2), /^warning --proxyUrl is .* ~\/\.m2\/settings\.xml\n[\s\S]*SL-JAR-CLASS/);
   });
 
-  it("is refused when no node has a recent Java, or when the jar bundles Storm's classes", async () => {
+  it("is refused when no node has a recent Java", async () => {
     conf = { [ownNimbusKey]: "0.1.0", [noJavaReasonKey]: "node2: Java 11" };
     const lacking = await expectRefused(["app.jar", "org.example.WordCountTopology"], 3);
     assert.match(lacking, /SL-APACHE-JAVA[\s\S]*Java 17 or later \(node2: Java 11\)/);
     conf = {};
-    const files = new Map([["org/apache/storm/Config.class", Buffer.from("x")]]);
-    await writeFile(directory.join("fat.jar"), await zipFiles(files));
-    assert.match(await expectRefused(["fat.jar", "Main"], 2), /SL-JAR-STORM[\s\S]*<scope>provided<\/scope>/);
   });
 
   it("is refused when a class is compiled for a newer Java than the nodes have", async () => {

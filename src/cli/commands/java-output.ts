@@ -1,6 +1,6 @@
 /** Prints what the functions for Java programs report. */
 import { getSoftwareKind, getText } from "../../../provision/index.ts";
-import type { JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
+import type { JarWarningEvent, JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printSubmitEvent } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
@@ -31,11 +31,17 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
       printSubmitEvent(context, cluster, event);
       break;
     default:
-      printStormInstallEvent(context, event);
+      printJavaSetupEvent(context, event);
   }
 }
 
-export function printStormInstallEvent(context: CommandContext, event: StormInstallEvent): void {
+/** Prints what happens before Java starts. */
+export function printJavaSetupEvent(context: CommandContext, event: StormInstallEvent | JarWarningEvent): void {
+  if (event.type === "jarWarning") warn(context, event.text[context.globals.language]);
+  else printStormInstallEvent(context, event);
+}
+
+function printStormInstallEvent(context: CommandContext, event: StormInstallEvent): void {
   const { globals, stderr } = context;
   const translate = getCommandTranslator(context);
   if (event.type === "stormInstallStarted") {

@@ -1,5 +1,6 @@
 /** Defines what the functions for Java programs need, and what they report while they work. */
 import type { ApacheSoftware, Artifact } from "../../../provision/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { SubmitEvent } from "../submit/index.ts";
 
@@ -28,8 +29,15 @@ export type StormInstallEvent =
   | { readonly type: "stormInstallProgress"; readonly receivedBytes: number }
   | { readonly type: "stormInstallFinished" };
 
+/** The program starts, although something about its jar is wrong. */
+export interface JarWarningEvent {
+  readonly type: "jarWarning";
+  readonly text: Text;
+}
+
 export type JavaEvent =
   | StormInstallEvent
+  | JarWarningEvent
   /** The cluster lacks Apache Storm for its nodes, and gets it now. */
   | { readonly type: "stormUploadStarted"; readonly version: string; readonly totalBytes: number }
   | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }

@@ -18,12 +18,12 @@ export const javaErrorCodes: ErrorCodes = {
       hint: "在 jar 后面写出完整的类名：storm-lab submit APP.jar org.example.WordCountTopology。",
     },
   },
-  "SL-JAR-STORM": {
-    meaning: "A jar contains Apache Storm's own classes. Workers have them already, and two copies conflict.",
-    hint: "Set Storm's scope to `provided` in pom.xml, and build the jar again.",
+  "SL-JAR-LINK": {
+    meaning: "A jar was built for another Storm, and uses something that the running Storm no longer has or calls.",
+    hint: "Write what the error says, and build the jar for the running Storm. If that code never runs, set STORM_LAB_LINK_CHECK=warn.",
     zh: {
-      meaning: "jar 里包含 Apache Storm 自己的类。worker 已有这些类，两份会冲突。",
-      hint: "在 pom.xml 里把 Storm 的 scope 写成 provided，再重新构建 jar。",
+      meaning: "jar 是为另一个版本的 Storm 构建的，用到了当前 Storm 已删除或不再调用的东西。",
+      hint: "按错误信息修改代码，再用当前的 Storm 重新构建 jar。如果那段代码不会运行，可设置 STORM_LAB_LINK_CHECK=warn。",
     },
   },
   "SL-JAR-JAVA": {

@@ -21,8 +21,9 @@
  * - `provision/hosts/containers/java-files.ts` brings this machine's Java into containers.
  */
 export { requireBytecode } from "./bytecode.ts";
-export type { JavaEvent, StormInstallEvent } from "./context.ts";
+export type { JarWarningEvent, JavaEvent, StormInstallEvent } from "./context.ts";
 export { listJarClasses } from "./jar-classes.ts";
 export { parseJavaOptions } from "./jvm.ts";
+export { linkJars } from "./link/link-jars.ts";
 export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";
 export { submitJar } from "./submit/submit-jar.ts";

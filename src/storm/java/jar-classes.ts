@@ -24,20 +24,13 @@ export type JarClasses = ReadonlyMap<string, number>;
 
 /** Throws SL-JAR. */
 export async function listJarClasses(fs: FileSystem, path: string): Promise<JarClasses> {
-  const stat = await fs.stat(path);
-  if (stat?.kind !== "file")
-    throw invalidJarError(
-      path,
-      stat === null ? { en: "there is no such file", zh: "没有这个文件" } : { en: "it is a folder", zh: "它是文件夹" },
-    );
-  const file = await fs.open(path, "read").catch((error: unknown) => {
-    throw invalidJarError(path, { en: "it cannot be read", zh: "无法读取" }, error);
-  });
+  const file = await openJar(fs, path);
   try {
     const { directory, shift } = await readDirectory(file, path);
     const classes = new Map<string, number>();
     let held: { from: number; bytes: Buffer } | null = null;
-    for (const [name, offset] of [...parseEntries(directory)].sort(([, a], [, b]) => a - b)) {
+    const offsets = [...parseEntries(directory)].map(([name, at]) => [name, directory.readUInt32LE(at + 42)] as const);
+    for (const [name, offset] of offsets.sort(([, a], [, b]) => a - b)) {
       if (!name.endsWith(classSuffix) || notLoaded.test(name)) continue;
       const at = offset + shift;
       if (held === null || at + chunk.entryBytesMax > held.from + chunk.bytes)
@@ -51,6 +44,29 @@ export async function listJarClasses(fs: FileSystem, path: string): Promise<JarC
   } finally {
     await file.close();
   }
+}
+
+/** Reads the whole jar. `records`: where each file's record begins in `directory`; `shift` is added to their offsets. Throws SL-JAR. */
+export async function readJar(fs: FileSystem, path: string) {
+  const file = await openJar(fs, path);
+  try {
+    const { directory, shift } = await readDirectory(file, path);
+    return { bytes: await read(file, 0, await file.size()), directory, shift, records: parseEntries(directory) };
+  } finally {
+    await file.close();
+  }
+}
+
+async function openJar(fs: FileSystem, path: string): Promise<FileHandle> {
+  const stat = await fs.stat(path);
+  if (stat?.kind !== "file")
+    throw invalidJarError(
+      path,
+      stat === null ? { en: "there is no such file", zh: "没有这个文件" } : { en: "it is a folder", zh: "它是文件夹" },
+    );
+  return fs.open(path, "read").catch((error: unknown) => {
+    throw invalidJarError(path, { en: "it cannot be read", zh: "无法读取" }, error);
+  });
 }
 
 /** `bytes` begins with the header of a class. For a broken one, Java itself says later what is wrong. */
@@ -82,15 +98,12 @@ async function readDirectory(file: FileHandle, path: string): Promise<{ director
   throw invalidJarError(path, { en: "its list of files is broken", zh: "它的文件列表已损坏" });
 }
 
-/** Returns where each file begins, by its name. */
+/** Returns where each file's record begins, by its name. */
 function parseEntries(directory: Buffer): Map<string, number> {
   const entries = new Map<string, number>();
   for (let at = 0; isEntry(directory, at); ) {
     const [name, extra, comment] = [28, 30, 32].map((field) => directory.readUInt16LE(at + field)) as number[];
-    entries.set(
-      directory.toString("utf8", at + entry.bytes, at + entry.bytes + (name ?? 0)),
-      directory.readUInt32LE(at + 42),
-    );
+    entries.set(directory.toString("utf8", at + entry.bytes, at + entry.bytes + (name ?? 0)), at);
     at += entry.bytes + (name ?? 0) + (extra ?? 0) + (comment ?? 0);
   }
   return entries;

@@ -4,10 +4,7 @@ import { exitCodes, findNearest, quoteShellArg, StormLabError } from "../../plat
 
 export type JarCommand = "submit" | "local";
 
-/**
- * Returns the class that the user names. `rest`: the command's arguments after the jar. Throws SL-JAR-CLASS if there is none, and
- * SL-JAR-STORM if the jar contains Storm.
- */
+/** Returns the class that the user names. `rest`: the command's arguments after the jar. Throws SL-JAR-CLASS if there is none. */
 export function requireClass(
   command: JarCommand,
   jar: string,
@@ -16,7 +13,6 @@ export function requireClass(
 ): string {
   const [mainClass] = rest;
   if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
-  if (classes.has("org.apache.storm.Config")) throw stormInJarError(jar);
   // On a cluster the class may also be one of Storm's own.
   if (command === "local" && !classes.has(mainClass)) throw wrongClassError(command, jar, rest, classes);
   return mainClass;
@@ -98,19 +94,6 @@ export function noJavaOnNodesError(versions: string, isInContainers: boolean): S
           zh: "在节点上安装 Java，例如软件包 openjdk-17-jre-headless；集群一分钟内就会发现",
         },
     exitCode: exitCodes.preflight,
-  });
-}
-
-function stormInJarError(jar: string): StormLabError {
-  return new StormLabError({
-    code: "SL-JAR-STORM",
-    what: { en: `${basename(jar)} contains Apache Storm itself`, zh: `${basename(jar)} 里包含 Apache Storm 本身` },
-    why: { en: "workers have Storm already, and do not start with two", zh: "worker 已有 Storm，有两份就无法启动" },
-    hint: {
-      en: "write <scope>provided</scope> for Storm in pom.xml, and build the jar again",
-      zh: "在 pom.xml 里给 Storm 写上 <scope>provided</scope>，再重新构建 jar",
-    },
-    exitCode: exitCodes.usage,
   });
 }
 

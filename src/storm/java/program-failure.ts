@@ -24,8 +24,8 @@ const refusedNames = [
   /^Topology with name `(.+)` already exists/,
   /^(\S+) is already (?:active|alive)/,
 ];
-/** Frames of Java itself, of Storm and of the launcher. */
-const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|StormLabLauncher)\./;
+/** Frames of Java itself, of Storm, of the launcher and of the bridge. */
+const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|StormLabLauncher|StormLabBridge\$[\w$]+)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {

@@ -2,7 +2,7 @@
 import { type JavaProgram, parseJavaOptions, prepareLocalJar } from "../../../storm/java/local/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getClusterHome } from "../cluster/provision-context.ts";
-import { printStormInstallEvent } from "../java-output.ts";
+import { printJavaSetupEvent } from "../java-output.ts";
 import { type RunLoader, runLocal } from "./run-local.ts";
 
 /** `argv` is the class with `main`, followed by its arguments. */
@@ -11,7 +11,7 @@ export async function runLocalJar(context: CommandContext, jar: string, argv: re
   const load: RunLoader = async (screen) => {
     const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
     const prepared = await prepareLocalJar(
-      { runtime, labHome: getClusterHome(), onEvent: (event) => printStormInstallEvent(context, event) },
+      { runtime, labHome: getClusterHome(), onEvent: (event) => printJavaSetupEvent(context, event) },
       {
         jar,
         argv,

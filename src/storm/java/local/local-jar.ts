@@ -1,10 +1,11 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
 import { apacheStormVersion, buildJarProcess } from "../../../../provision/index.ts";
 import { findCompatibleJava } from "../bytecode.ts";
-import type { JarOptions, JavaContext, StormInstallEvent } from "../context.ts";
+import type { JarOptions, JarWarningEvent, JavaContext, StormInstallEvent } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { requireClass } from "../jar-errors.ts";
 import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
+import { linkJars } from "../link/link-jars.ts";
 import { programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm } from "../storm-home.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
@@ -21,11 +22,11 @@ export interface LocalJar {
 const exactNumbers = ["topology.stats.sample.rate=1.0", "executor.metrics.frequency.secs=1"];
 
 /**
- * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-STORM,
+ * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK,
  * SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
  */
 export async function prepareLocalJar(
-  context: JavaContext<StormInstallEvent>,
+  context: JavaContext<StormInstallEvent | JarWarningEvent>,
   options: LocalJarOptions,
 ): Promise<LocalJar> {
   const { runtime, labHome } = context;
@@ -37,18 +38,21 @@ export async function prepareLocalJar(
   const { home, version } = await installStorm(context, software);
   const launcher = await writeLauncher(runtime, labHome);
   const stormVersion = version ?? apacheStormVersion;
+  const linked = await linkJars(context, { jars: [jar], mainClass, stormHome: home, stormVersion });
   const program = new JavaProgram({
     runtime,
     java,
     argsWith: (flags) =>
       buildJarProcess({
-        ...{ home, library: "lib", launcher, jar, jars: [], artifacts: {}, config: null, overrides: exactNumbers },
+        ...{ home, library: "lib", launcher, jars: [], artifacts: {}, config: null, overrides: exactNumbers },
+        jar: linked.paths[0] ?? jar,
         flags: [...jvmOptions, ...flags],
         mainClass: "org.apache.storm.LocalCluster",
         args: [launcherClass, ...argv],
       }).args,
     onOutput,
     onOpenPort,
+    onStopped: () => linked[Symbol.asyncDispose](),
     failed: (code, errors) =>
       programFailedError({ command: "local", jar, mainClass, args, stormVersion }, code, errors),
   });

@@ -23,6 +23,8 @@ export interface JavaRunOptions {
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
   /** Called when the program opens a ZooKeeper server of Apache's, which listens on every address. */
   readonly onOpenPort: (port: number) => void;
+  /** Called at the end of each `stop`, when Java has ended. */
+  readonly onStopped: () => PromiseLike<void>;
   /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
   readonly failed: (code: number | null, errors: string) => StormLabError;
 }
@@ -143,13 +145,15 @@ export class JavaProgram {
     });
   }
 
-  /** Resolves when the program has a topology. Null: it ended without one. Rejects when it failed. */
+  /** Resolves when the program has a topology. Null: it ended without one, or its `main` did. Rejects when it failed. */
   async #findTopology(): Promise<FoundTopology | null> {
-    for (;;) {
+    const { timers, clock } = this.#options.runtime;
+    for (let busyMs = clock.monotonicMs(); ; ) {
       const found = await this.#find();
       if (found !== null) return found;
-      if (this.#isOver()) return null;
-      await pause(this.#options.runtime.timers, pollIntervalMs);
+      if (!this.#hasReturned || (await this.#hasTopology())) busyMs = clock.monotonicMs();
+      if (this.#isOver() || clock.monotonicMs() - busyMs > idleMs) return null;
+      await pause(timers, pollIntervalMs);
     }
   }
 
@@ -181,6 +185,7 @@ export class JavaProgram {
     this.#states.clear();
     await this.#stopServer();
     await this.#options.runtime.fs.remove(this.#folder);
+    await this.#options.onStopped();
     return late;
   }
 
@@ -216,6 +221,12 @@ export class JavaProgram {
     if (port === undefined) return;
     this.#states.delete(port);
     void state?.[Symbol.asyncDispose]();
+  }
+
+  /** Also counts a topology whose code no supervisor has yet. */
+  async #hasTopology(): Promise<boolean> {
+    const lists = await Promise.all([...this.#states.values()].map((state) => state.listTopologyIds().catch(() => [])));
+    return lists.flat().length > 0;
   }
 
   /** A program that makes a LocalCluster has a second cluster, with the topology. */

@@ -16,6 +16,7 @@ import type { JarOptions, JavaContext } from "../context.ts";
 import { type JarClasses, listJarClasses } from "../jar-classes.ts";
 import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
 import { launcherClass, writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
+import { linkJars } from "../link/link-jars.ts";
 import { ErrorOutput, programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
 import { type ClusterAccess, openNimbusProxy } from "./nimbus-proxy.ts";
@@ -58,7 +59,7 @@ const quickStart = "-XX:TieredStopAtLevel=1";
 const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Client\.\w+_submitTopology/;
 
 /**
- * Runs the program to its end, and returns the topologies that it has submitted. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-STORM, SL-JAR-JAVA,
+ * Runs the program to its end, and returns the topologies that it has submitted. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK, SL-JAR-JAVA,
  * SL-JAR-ARTIFACTS, SL-APACHE-JAVA and SL-APACHE-HOME before Java starts, and SL-JAR-FAILED if the program fails.
  */
 export async function submitJar(context: SubmitJarContext, options: SubmitJarOptions): Promise<SubmitJarResult> {
@@ -77,16 +78,23 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const software = resolveStorm(labHome, options.stormHome || (ofCluster?.source ?? version));
   const java = await findCompatibleJava(runtime, found, mainClass, oldestJava, software);
   const storm = await installStorm(context, software);
+  const artifacts = await downloadArtifacts(context, options);
+  const running = { mainClass, stormHome: storm.home, stormVersion: storm.version ?? version };
+  await using linked = await linkJars(context, {
+    ...running,
+    jars: [jar, ...jars],
+    artifacts: Object.values(artifacts),
+  });
+  const [linkedJar = jar, ...linkedJars] = linked.paths;
   // Nodes on this machine have the same folder.
   if (engine === "storm-lab" && site?.sharesDownloads !== true) await uploadStorm(context, client, storm.home, version);
-  const artifacts = await downloadArtifacts(context, options);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
   const run = `run-${runtime.random.uint32()}`;
   const logging = `-Dlog4j.configurationFile=${await writeSubmitterLogging(runtime, labHome)}`;
   // The proxy writes into `labHome`, which the line above has made.
   await using proxy = await openNimbusProxy(client, context, labHome);
   const { args } = buildJarProcess({
-    ...{ home: storm.home, library: "lib-worker", jar, jars, artifacts, config: proxy.config },
+    ...{ home: storm.home, library: "lib-worker", jar: linkedJar, jars: linkedJars, artifacts, config: proxy.config },
     ...{ launcher: await writeLauncher(runtime, labHome), mainClass: launcherClass, args: argv },
     overrides: [...(options.overrides ?? []), `${runKey}=${run}`],
     flags: [quickStart, logging, ...(options.jvmOptions ?? [])],
@@ -99,7 +107,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     const stormVersion = storm.version ?? version;
     throw programFailedError({ command: "submit", jar, mainClass, args: argv.slice(1), stormVersion }, code, errors);
   }
-  const codeBytes = (await runtime.fs.stat(jar))?.size ?? 0;
+  const codeBytes = (await runtime.fs.stat(linkedJar))?.size ?? 0;
   const topologies: SubmittedTopology[] = [];
   for (const [name, conf] of await fetchSubmittedConfs(run, before, client)) {
     for (const key of engine === "storm-lab" ? findIgnoredKeys(conf) : []) onEvent({ type: "keyIgnored", key, name });

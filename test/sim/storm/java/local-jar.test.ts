@@ -30,6 +30,14 @@ describe("a jar in local mode", () => {
     assert.deepEqual(lines, ["hello"]);
   });
 
+  it("ends when main has returned without a topology, although Storm's local mode waits on", async () => {
+    const { world, program } = await setUp(({ log }) => {
+      log.info("storm-lab: RUNNING LOCAL CLUSTER");
+      return new Promise(() => {});
+    });
+    assert.equal(await world.finish(program.run(), { what: "the run" }), null);
+  });
+
   it("fails with the exception of main, not a later one", async () => {
     const { world, program } = await setUp(failingJava);
     await assert.rejects(world.finish(program.run(), { what: "the run" }), {

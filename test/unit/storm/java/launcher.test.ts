@@ -5,9 +5,14 @@ import { join } from "node:path";
 import { it } from "node:test";
 import { repositoryRoot } from "../../../kit/index.ts";
 
-it("the committed class of the Java launcher is made from its present source (scripts/java-launcher.ts)", () => {
-  const read = (name: string) =>
-    readFileSync(join(repositoryRoot, "src", "storm", "java", "jar-launcher", name), "utf8");
-  const [, recorded] = /SHA-256: (\w+)/.exec(read("launcher-class.ts")) ?? [];
-  assert.equal(recorded, createHash("sha256").update(read("StormLabLauncher.java")).digest("hex"));
-});
+const compiled = {
+  "jar-launcher/StormLabLauncher.java": "jar-launcher/launcher-class.ts",
+  "link/StormLabBridge.java": "link/bridge-classes.ts",
+};
+
+for (const [source, output] of Object.entries(compiled))
+  it(`the committed classes of ${source} are made from its present source (scripts/java-launcher.ts)`, () => {
+    const read = (name: string) => readFileSync(join(repositoryRoot, "src", "storm", "java", name), "utf8");
+    const [, recorded] = /SHA-256: (\w+)/.exec(read(output)) ?? [];
+    assert.equal(recorded, createHash("sha256").update(read(source)).digest("hex"));
+  });

@@ -1,0 +1,209 @@
+/** Reads a class file: its members, and what their code refers to. This code is pure. Source: JVM specification, chapters 4 and 6. */
+
+/** The tags of the constant pool (4.4). */
+export const tags = {
+  ...{ utf8: 1, long: 5, double: 6, class: 7, field: 9, method: 10, interfaceMethod: 11, nameAndType: 12 },
+  ...{ methodHandle: 15, invokeDynamic: 18 },
+} as const;
+export const accessFlags = { private: 0x2, static: 0x8, abstract: 0x400 } as const;
+export const opcodes = { invokeSpecial: 183, invokeStatic: 184, invokeInterface: 185 } as const;
+
+/** A field or a method. */
+export interface Member {
+  readonly name: string;
+  /** The types, such as `(Ljava/lang/Object;)V`. */
+  readonly descriptor: string;
+  readonly flags: number;
+  /** Where the content of its Code attribute begins. Null: it has no code. */
+  readonly codeAt: number | null;
+}
+
+/** A class, or a member of it. Class names have slashes, as in `org/apache/storm/Config`. */
+export interface Reference {
+  readonly owner: string;
+  /** Empty for the class itself, like `descriptor`. */
+  readonly name: string;
+  readonly descriptor: string;
+}
+
+/** An instruction that has an index into the constant pool. */
+export interface Instruction {
+  readonly at: number;
+  readonly opcode: number;
+  readonly index: number;
+}
+
+/** The bytes of each constant behind its tag, by the tag. A text has its own length. */
+const constantBytes = [0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2];
+const [ldc, ldcWide, increment, tableSwitch, lookupSwitch, wide] = [18, 19, 132, 170, 171, 196];
+/** The length of each instruction by its opcode, twenty in a row. 0: it varies. */
+const instructionBytes = [
+  ...["11111111111111112323", "32222211111111111111", "11111111111111222221", "11111111111111111111"],
+  ...["11111111111111111111", "11111111111111111111", "11111111111131111111", "11111111111113333333"],
+  ...["33333333320011111133", "33333553231133110433", "55"],
+].join("");
+/** Besides the instructions for fields and calls, these name a class: new, anewarray, checkcast, instanceof and multianewarray. */
+const classOpcodes = new Set([187, 189, 192, 193, 197]);
+
+export class ClassFile {
+  readonly bytes: Buffer;
+  readonly name: string;
+  /** Null for `java/lang/Object`. */
+  readonly superclass: string | null;
+  readonly interfaces: readonly string[];
+  readonly flags: number;
+  /** Fields and methods by name and descriptor. */
+  readonly members = new Map<string, Member>();
+  /** Where each constant begins, by its index. */
+  readonly constants: number[] = [];
+  /** Where the constant pool ends. */
+  readonly constantsEnd: number;
+  /** The constants that each bootstrap method gets, such as the body of a lambda. */
+  readonly #bootstrapArgs: number[][] = [];
+  #at = 8;
+
+  /** Throws a RangeError if the bytes are no class. */
+  constructor(bytes: Buffer) {
+    this.bytes = bytes;
+    this.#readConstants();
+    this.constantsEnd = this.#at;
+    this.flags = this.#next();
+    this.name = this.#getClassName(this.#next());
+    const superclass = this.#next();
+    this.superclass = superclass === 0 ? null : this.#getClassName(superclass);
+    this.interfaces = this.#readList(() => this.#getClassName(this.#next()));
+    for (const member of [...this.#readList(() => this.#readMember()), ...this.#readList(() => this.#readMember())])
+      this.members.set(getSignature(member), member);
+    this.#at = this.#findAttribute("BootstrapMethods") ?? 0;
+    if (this.#at > 0) this.#bootstrapArgs = this.#readList(() => [this.#next(), ...this.#readList(() => this.#next())]);
+  }
+
+  /** Returns 0 for an index without a constant. */
+  getTag(index: number): number {
+    const at = this.constants[index];
+    return at === undefined ? 0 : this.bytes.readUInt8(at);
+  }
+
+  /** Returns what a constant refers to. A lambda refers to its body. Numbers and texts refer to nothing. */
+  listReferences(index: number): Reference[] {
+    const tag = this.getTag(index);
+    if (tag === tags.class) return [{ owner: this.#getClassName(index), name: "", descriptor: "" }];
+    if (tag === tags.methodHandle) return [this.#getMemberReference(this.#read(index, 2))];
+    if (tag === tags.invokeDynamic)
+      return (this.#bootstrapArgs[this.#read(index, 1)] ?? [])
+        .filter((arg) => this.getTag(arg) === tags.methodHandle)
+        .flatMap((arg) => this.listReferences(arg));
+    return tag >= tags.field && tag <= tags.interfaceMethod ? [this.#getMemberReference(index)] : [];
+  }
+
+  listInstructions({ codeAt }: Member): Instruction[] {
+    if (codeAt === null) return [];
+    const { bytes } = this;
+    const [start, instructions] = [codeAt + 8, [] as Instruction[]];
+    const end = start + bytes.readUInt32BE(codeAt + 4);
+    for (let at = start; at < end; at += measureInstruction(bytes, start, at)) {
+      const opcode = bytes.readUInt8(at);
+      if (opcode === ldc) instructions.push({ at, opcode, index: bytes.readUInt8(at + 1) });
+      else if (opcode === ldcWide || (opcode >= 178 && opcode <= 186) || classOpcodes.has(opcode))
+        instructions.push({ at, opcode, index: bytes.readUInt16BE(at + 1) });
+    }
+    return instructions;
+  }
+
+  /** Returns the classes in a method's `catch` clauses. */
+  listCaught({ codeAt }: Member): string[] {
+    if (codeAt === null) return [];
+    this.#at = codeAt + 8 + this.bytes.readUInt32BE(codeAt + 4);
+    const types = this.#readList(() => {
+      this.#at += 6;
+      return this.#next();
+    });
+    return types.filter((type) => type !== 0).map((type) => this.#getClassName(type));
+  }
+
+  #readConstants(): void {
+    for (let [index, count] = [1, this.#next()]; index < count; index++) {
+      const tag = this.bytes.readUInt8(this.#at);
+      const length = tag === tags.utf8 ? 2 + this.bytes.readUInt16BE(this.#at + 1) : constantBytes[tag];
+      if (!length) throw new RangeError(`a constant has the unknown tag ${tag}`);
+      this.constants[index] = this.#at;
+      this.#at += 1 + length;
+      if (tag === tags.long || tag === tags.double) index++;
+    }
+  }
+
+  #readMember(): Member {
+    const [flags, name, descriptor] = [this.#next(), this.#getText(this.#next()), this.#getText(this.#next())];
+    return { flags, name, descriptor, codeAt: this.#findAttribute("Code") };
+  }
+
+  /** Reads a list of attributes, and returns where the content of this one begins. */
+  #findAttribute(name: string): number | null {
+    const starts = this.#readList(() => {
+      const [isWanted, start] = [this.#getText(this.#next()) === name, this.#at + 4];
+      this.#at = start + this.bytes.readUInt32BE(this.#at);
+      return isWanted ? start : null;
+    });
+    return starts.find((start) => start !== null) ?? null;
+  }
+
+  #readList<Item>(readItem: () => Item): Item[] {
+    const items: Item[] = [];
+    for (let count = this.#next(); count > 0; count--) items.push(readItem());
+    return items;
+  }
+
+  #next(): number {
+    this.#at += 2;
+    return this.bytes.readUInt16BE(this.#at - 2);
+  }
+
+  #read(index: number, offset: number): number {
+    return this.bytes.readUInt16BE((this.constants[index] ?? this.bytes.length) + offset);
+  }
+
+  #getText(index: number): string {
+    const start = (this.constants[index] ?? 0) + 3;
+    return this.bytes.toString("utf8", start, start + this.#read(index, 1));
+  }
+
+  /** An array keeps its descriptor, such as `[I`. */
+  #getClassName(index: number): string {
+    return this.#getText(this.#read(index, 1));
+  }
+
+  #getMemberReference(index: number): Reference {
+    const nameAndType = this.#read(index, 3);
+    return {
+      owner: this.#getClassName(this.#read(index, 1)),
+      name: this.#getText(this.#read(nameAndType, 1)),
+      descriptor: this.#getText(this.#read(nameAndType, 3)),
+    };
+  }
+}
+
+/** Returns the key of a member in `members`. */
+export function getSignature({ name, descriptor }: Pick<Member, "name" | "descriptor">): string {
+  return `${name}:${descriptor}`;
+}
+
+/** Returns null for a broken class. Java itself says what is wrong with it, if the program ever loads it. */
+export function parseClass(bytes: Buffer | null): ClassFile | null {
+  try {
+    return bytes === null ? null : new ClassFile(bytes);
+  } catch (error) {
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}
+
+/** The operands of a switch begin at a multiple of four bytes from the `start` of the code. */
+function measureInstruction(bytes: Buffer, start: number, at: number): number {
+  const opcode = bytes.readUInt8(at);
+  const operands = 4 - ((at - start) % 4);
+  const readOperand = (number: number) => bytes.readInt32BE(at + operands + 4 * number);
+  if (opcode === tableSwitch) return operands + 12 + 4 * Math.max(0, readOperand(2) - readOperand(1) + 1);
+  if (opcode === lookupSwitch) return operands + 8 + 8 * Math.max(0, readOperand(1));
+  if (opcode === wide) return bytes.readUInt8(at + 1) === increment ? 6 : 4;
+  return Number(instructionBytes[opcode] ?? 1);
+}

@@ -1,0 +1,96 @@
+/** Finds the code that a program may run, from its `main` on (rapid type analysis). It does not follow reflection. This code is pure. */
+import { type ClassFile, getSignature, type Member, opcodes, type Reference } from "./class-file.ts";
+import type { ClassPath } from "./class-path.ts";
+
+export interface Reachable {
+  /** The classes that Java may load. */
+  readonly loaded: ReadonlySet<string>;
+  /** The classes of which the program makes objects. */
+  readonly created: ReadonlySet<string>;
+  readonly methods: ReadonlySet<Member>;
+}
+
+/** Java's own classes call these, in threads and while a component is deserialized. */
+const callbacks = ["run:()V", "call:()Ljava/lang/Object;", "readObject:(Ljava/io/ObjectInputStream;)V"];
+/** A method that catches one of these expects that something is missing. */
+const linkageError = /^java\/lang\/(Linkage|NoClassDefFound|NoSuchMethod|NoSuchField|IncompatibleClassChange)Error$/;
+
+export function findReachable(classPath: ClassPath, mainClass: string): Reachable {
+  const analysis = new Analysis(classPath);
+  analysis.follow({ owner: mainClass, name: "main", descriptor: "([Ljava/lang/String;)V" });
+  return analysis.finish();
+}
+
+class Analysis {
+  readonly #classPath: ClassPath;
+  readonly #loaded = new Set<string>();
+  readonly #created = new Set<string>();
+  readonly #methods = new Map<Member, ClassFile>();
+  /** The signatures that are called on objects, by the type in the call. */
+  readonly #calls = new Map<string, Map<string, Reference>>();
+  /** The created classes, by each of their supertypes. */
+  readonly #subtypes = new Map<string, string[]>();
+
+  constructor(classPath: ClassPath) {
+    this.#classPath = classPath;
+  }
+
+  follow(reference: Reference): void {
+    this.#load(reference.owner);
+    if (reference.name !== "") this.#enter(reference);
+  }
+
+  finish(): Reachable {
+    // The map grows while it is read.
+    for (const [member, file] of this.#methods)
+      for (const { opcode, index } of file.listInstructions(member))
+        for (const reference of file.listReferences(index)) this.#execute(opcode, reference, member);
+    return { loaded: this.#loaded, created: this.#created, methods: new Set(this.#methods.keys()) };
+  }
+
+  #execute(opcode: number, reference: Reference, caller: Member): void {
+    const { owner, name } = reference;
+    // A class literal, such as that of a logger, runs nothing of its class.
+    if (name === "") return;
+    this.follow(reference);
+    const isDirect = opcode === opcodes.invokeSpecial || opcode === opcodes.invokeStatic;
+    // A constructor calls that of its superclass, which creates no further object.
+    const isSuper = caller.name === "<init>" && this.#methods.get(caller)?.superclass === owner;
+    if (name === "<init>" && !isSuper) this.#create(owner);
+    if (isDirect || name === "<init>" || !reference.descriptor.startsWith("(")) return;
+    const calls = this.#calls.get(owner) ?? new Map<string, Reference>();
+    if (calls.has(getSignature(reference))) return;
+    this.#calls.set(owner, calls.set(getSignature(reference), reference));
+    for (const subtype of this.#subtypes.get(owner) ?? []) this.#enter({ ...reference, owner: subtype });
+  }
+
+  #load(name: string): void {
+    if (this.#loaded.has(name)) return;
+    for (const owner of this.#classPath.listHierarchy(name)) {
+      this.#loaded.add(owner);
+      this.#enter({ owner, name: "<clinit>", descriptor: "()V" });
+    }
+  }
+
+  /** Storm may call each method of its own types. */
+  #create(owner: string): void {
+    if (this.#created.has(owner) || this.#classPath.isInStorm(owner)) return;
+    this.#created.add(owner);
+    for (const parent of this.#classPath.listHierarchy(owner)) {
+      if (!this.#subtypes.has(parent)) this.#subtypes.set(parent, []);
+      this.#subtypes.get(parent)?.push(owner);
+      const ofStorm = this.#classPath.isInStorm(parent) ? this.#classPath.load(parent)?.members : undefined;
+      for (const { name, descriptor } of (ofStorm ?? this.#calls.get(parent))?.values() ?? [])
+        if (name !== "<init>") this.#enter({ owner, name, descriptor });
+    }
+    for (const [name = "", descriptor = ""] of callbacks.map((each) => each.split(":")))
+      this.#enter({ owner, name, descriptor });
+  }
+
+  #enter(reference: Reference): void {
+    const found = this.#classPath.findMember(reference);
+    if (found === null || this.#methods.has(found.member) || this.#classPath.isInStorm(found.file.name)) return;
+    if (!found.file.listCaught(found.member).some((type) => linkageError.test(type)))
+      this.#methods.set(found.member, found.file);
+  }
+}

@@ -1,0 +1,118 @@
+/** Compares jars for older Storms with Apache Storm 2.8.3. docs/java-programs.md lists these cases. */
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { copyFile, mkdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { apacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { linkJars } from "../../../src/storm/java/index.ts";
+import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
+import { startStormLab, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { buildOldJar, fetchOldStorm, fetchStorm1 } from "./old-storm/old-jars.ts";
+
+const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+const getSource = (name: string) => join(import.meta.dirname, "old-storm", name);
+const pom = `<project><properties><storm.version>1.1.1</storm.version></properties><dependencies><dependency>
+  <groupId>org.apache.storm</groupId><artifactId>storm-core</artifactId><version>\${storm.version}</version>
+</dependency></dependencies></project>`;
+
+/** The jar, its main class, and what the error says: the version, the cause and the hint. Only one.jar has a pom. */
+const refusals: readonly (readonly [string, string, string, RegExp, RegExp])[] = [
+  [
+    "zero",
+    "Backtype",
+    "0.10 or older",
+    /^Backtype\.main uses backtype\.storm\.topology\.TopologyBuilder, /,
+    /org\.apache\.storm for backtype/,
+  ],
+  [
+    "one",
+    "Json",
+    "1.1.1",
+    /^Json\.execute uses .*shade\.org\.json\.simple\.JSONValue, which is gone$/,
+    /import org\.json\.simple/,
+  ],
+  ["one", "Joda", "1.1.1", /shade\.org\.joda\.time\.DateTime, which is gone$/, /java\.time/],
+  ["one", "Transactional", "1.1.1", /transactional\.TransactionalTopologyBuilder/, /TridentTopology/],
+  [
+    "one",
+    "Constructors",
+    "1.1.1",
+    /new NimbusClient\(Map, String, int\).*new LocalCluster\(Map\)/,
+    /port, null.*LocalCluster\.Builder/,
+  ],
+  [
+    "one",
+    "Unlisted",
+    "1.1.1",
+    /^Unlisted\$1\.start uses Time\.startSimulating\(\), /,
+    /^name Storm 2\.8\.3 in pom\.xml/,
+  ],
+  ["two", "Json", "2.5 or older", /shade\.org\.json\.simple\.JSONValue/, /import org\.json\.simple/],
+  ["two", "Opaque", "2.6 or older", /^Opaque lacks .*Emitter\.emitBatchNew/, /emitBatchNew.* for emitPartitionBatch;/],
+  ["two", "Partitioned", "2.6 or older", /^Partitioned lacks /, /emitBatchNew.*reEmitPartitionBatch/],
+  ["two", "Hook", "2.8.0 or older", /^Hook has IWorkerHook\.start.*never calls$/, /start\(Map, WorkerUserContext\)/],
+];
+
+describe("a jar for an older Storm", { skip: interopSkipped }, () => {
+  let lab: ClusterHome;
+  before(async () => {
+    lab = await createClusterHome();
+    await shareStorm(lab.home);
+    const { directory } = lab;
+    await mkdir(directory.join("one/META-INF/maven/a/a"), { recursive: true });
+    await writeFile(directory.join("one/META-INF/maven/a/a/pom.xml"), pom);
+    await copyFile(getSource("library.java"), directory.join("Library.java"));
+    const sources = [getSource("storm-1.java"), getSource("tutorial.java"), directory.join("Library.java")];
+    await buildOldJar(directory.join("one"), await fetchStorm1(), sources);
+    await buildOldJar(directory.join("zero"), await fetchOldStorm("0.9.7", ["storm-core"]), [
+      getSource("storm-0.java"),
+    ]);
+    const storm2 = await fetchOldStorm("2.4.0", ["storm-client", "storm-shaded-deps"]);
+    await buildOldJar(directory.join("two"), storm2, [getSource("storm-2.java")]);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  async function link(jar: string, mainClass: string) {
+    const warnings: string[] = [];
+    const stormHome = join(lab.home, "apache", `apache-storm-${apacheStormVersion}`);
+    await using linked = await linkJars(
+      { runtime, labHome: lab.home, onEvent: ({ text }) => warnings.push(text.en) },
+      { jars: [lab.directory.join(`${jar}.jar`)], mainClass, stormHome, stormVersion: apacheStormVersion },
+    );
+    return { warnings, path: linked.paths[0] ?? "" };
+  }
+
+  for (const [jar, mainClass, version, why, hint] of refusals)
+    it(`is refused with its Storm ${version}, the cause and what to write: ${mainClass}`, async () => {
+      const message = `${jar}.jar was built for Storm ${version}, and does not work with Storm 2.8.3`;
+      await assert.rejects(link(jar, mainClass), { code: "SL-JAR-LINK", message, why, hint });
+    });
+
+  it("passes without a word if the code that does not link cannot run", async () => {
+    assert.deepEqual((await link("one", "Harmless")).warnings, []);
+    assert.deepEqual((await link("two", "ShutdownHook")).warnings, []);
+  });
+
+  it("gets only a warning for a library, whose branch may never run", async () => {
+    const { warnings } = await link("one", "UsesLibrary");
+    assert.match(warnings.join(), /org\.example\.Library\.log uses .*joda\.time\.DateTime/);
+  });
+
+  it("is copied only if it needs the bridge, and the copy does not stay", async () => {
+    assert.equal((await link("two", "ShutdownHook")).path, lab.directory.join("two.jar"));
+    const { path, warnings } = await link("one", "OldCalls");
+    assert.deepEqual([existsSync(path), warnings], [false, []]);
+  });
+
+  it("is refused by the command before Java starts, unless STORM_LAB_LINK_CHECK is warn", async () => {
+    assert.match(await lab.run(["local", "two.jar", "Hook"], 3), /^✗ SL-JAR-LINK two\.jar was built for/);
+    const env = { STORM_LAB_HOME: lab.home, STORM_LAB_LINK_CHECK: "warn" };
+    await using local = startStormLab(["local", "two.jar", "Hook"], { cwd: lab.directory.path, env });
+    await local.assertExit(0, timeouts.command);
+    assert.match(local.stderr, /^warning .*Hook has IWorkerHook\.start/m);
+  });
+});
