@@ -37,10 +37,11 @@ export function printBuildEvent(context: CommandContext, event: BuildEvent): voi
   } else if (event.type === "mavenBuildStarted")
     context.stderr.write(`${translate("mavenBuilds", { folder: event.folder })}\n`);
   else if (event.type === "output") context.stderr.write(`${event.line}\n`);
+  else if (event.type === "jarWarning") warn(context, event.text[context.globals.language]);
   else printStormInstallEvent(context, event);
 }
 
-export function printStormInstallEvent(context: CommandContext, event: StormInstallEvent): void {
+function printStormInstallEvent(context: CommandContext, event: StormInstallEvent): void {
   const { globals, stderr } = context;
   const translate = getCommandTranslator(context);
   if (event.type === "stormInstallStarted") {

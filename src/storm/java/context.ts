@@ -1,5 +1,6 @@
 /** Defines what the functions for Java programs need, and what they report while they work. */
 import type { ApacheSoftware, Artifact } from "../../../provision/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { SubmitEvent } from "../submit/index.ts";
 
@@ -30,8 +31,16 @@ export type StormInstallEvent =
   | { readonly type: "stormInstallProgress"; readonly receivedBytes: number; readonly totalBytes?: number | undefined }
   | { readonly type: "stormInstallFinished" };
 
+/** The program starts, although something about its jar is wrong. */
+export interface JarWarningEvent {
+  readonly type: "jarWarning";
+  readonly text: Text;
+}
+
+/** What happens before the program starts. */
 export type BuildEvent =
   | StormInstallEvent
+  | JarWarningEvent
   | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
   /** The compiler or the program has printed a line. */
   | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly line: string }

@@ -25,5 +25,6 @@ export { requireBytecode } from "./bytecode.ts";
 export type { BuildEvent, JavaEvent, StormInstallEvent } from "./context.ts";
 export { listJarClasses } from "./jar-classes.ts";
 export { parseJavaOptions } from "./jvm.ts";
+export { linkJars } from "./link/link-jars.ts";
 export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";
 export { type SubmitJarOptions, submitJar } from "./submit/submit-jar.ts";

@@ -9,7 +9,7 @@ import {
 import type { CommandContext } from "../../command.ts";
 import { getClusterHome } from "../cluster/provision-context.ts";
 import { prepareJavaProgram } from "../java-build.ts";
-import { printStormInstallEvent } from "../java-output.ts";
+import { printBuildEvent } from "../java-output.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 
 /** Starts Java for a `runLocalJar` that follows. Null: that has to start Java itself, and reports what is wrong. */
@@ -36,7 +36,7 @@ export async function runLocalJar(
     const stormHome = process.env.STORM_HOME;
     const built = await prepareJavaProgram(context, runtime, { command: "local", path, argv, stormHome });
     const prepared = await prepareLocalJar(
-      { runtime, labHome: getClusterHome(), onEvent: (event) => printStormInstallEvent(context, event) },
+      { runtime, labHome: getClusterHome(), onEvent: (event) => printBuildEvent(context, event) },
       {
         ...built,
         standby,

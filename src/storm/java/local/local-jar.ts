@@ -1,9 +1,10 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
 import { apacheStormVersion } from "../../../../provision/index.ts";
 import { findCompatibleJava } from "../bytecode.ts";
-import type { JarOptions, JavaContext, StormInstallEvent } from "../context.ts";
+import type { JarOptions, JarWarningEvent, JavaContext, StormInstallEvent } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { requireClass } from "../jar-errors.ts";
+import { linkJars } from "../link/link-jars.ts";
 import { programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm } from "../storm-home.ts";
 import { prepareLocalCommand } from "./local-command.ts";
@@ -22,11 +23,11 @@ export interface LocalJar {
 }
 
 /**
- * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-STORM,
+ * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK,
  * SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
  */
 export async function prepareLocalJar(
-  context: JavaContext<StormInstallEvent>,
+  context: JavaContext<StormInstallEvent | JarWarningEvent>,
   options: LocalJarOptions,
 ): Promise<LocalJar> {
   const { runtime, labHome } = context;
@@ -37,15 +38,16 @@ export async function prepareLocalJar(
   const java = await findCompatibleJava(runtime, new Map([[jar, classes]]), mainClass, null, software);
   const { home, version } = await installStorm(context, software);
   const stormVersion = version ?? apacheStormVersion;
+  const linked = await linkJars(context, { jars: [jar, ...jars], mainClass, stormHome: home, stormVersion });
   const command = await prepareLocalCommand(context, java, home);
-  const program = { jars: [jar, ...jars], argv };
+  const program = { jars: linked.paths, argv };
   const runOptions: JavaRunOptions = {
     runtime,
     java,
     argsWith: (flags) => command.buildArgs(program, [...jvmOptions, ...flags]),
     onOutput,
     onOpenPort,
-    onStopped: command.finish,
+    onStopped: () => command.finish().then(() => linked[Symbol.asyncDispose]()),
     failed: (code, errors) =>
       programFailedError({ command: "local", jar, mainClass, args, stormVersion }, code, errors),
   };

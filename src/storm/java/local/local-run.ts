@@ -158,13 +158,15 @@ export class JavaProgram {
     });
   }
 
-  /** Resolves when the program has a topology. Null: it ended without one. Rejects when it failed. */
+  /** Resolves when the program has a topology. Null: it ended without one, or its `main` did. Rejects when it failed. */
   async #findTopology(): Promise<FoundTopology | null> {
-    for (;;) {
+    const { timers, clock } = this.#options.runtime;
+    for (let busyMs = clock.monotonicMs(); ; ) {
       const found = await this.#find();
       if (found !== null) return found;
-      if (this.#isOver()) return null;
-      await pause(this.#options.runtime.timers, pollIntervalMs);
+      if (!this.#hasReturned || (await this.#hasTopology())) busyMs = clock.monotonicMs();
+      if (this.#isOver() || clock.monotonicMs() - busyMs > idleMs) return null;
+      await pause(timers, pollIntervalMs);
     }
   }
 
@@ -232,6 +234,12 @@ export class JavaProgram {
     if (port === undefined) return;
     this.#states.delete(port);
     void state?.[Symbol.asyncDispose]();
+  }
+
+  /** Also counts a topology whose code no supervisor has yet. */
+  async #hasTopology(): Promise<boolean> {
+    const lists = await Promise.all([...this.#states.values()].map((state) => state.listTopologyIds().catch(() => [])));
+    return lists.flat().length > 0;
   }
 
   /** A program that makes a LocalCluster has a second cluster, with the topology. */
