@@ -35,7 +35,7 @@ const { values } = parseArgs({
   },
 });
 const [kill, logs] = [`storm-lab kill ${topologyName} -w 0`, `storm-lab logs ${topologyName} --follow`];
-const java = { file: "src/main/java/Edited.java", editMs: 12_000 };
+const java = { file: "src/main/java/Edited.java", editMs: 8000 };
 const javaLocal = { ...java, goal: 0.3, typed: ["mvn package", "storm-lab local target/word-count.jar Edited"] };
 const cases: readonly Case[] = [
   {
