@@ -52,10 +52,12 @@ Both this command and Apache's own \`storm jar\` submit to such a cluster. You n
 Java runs in Apache Storm's own worker, version 2.8.3, beside workers in TypeScript. \`ps\`, \`status\`, \`logs\`, the dashboard and the
 web page mark such workers with \`(Java)\`.
 
-- Nodes need Java 17 or later, in JAVA_HOME, on the PATH or in a [usual folder](java-sources.md#which-java). Containers get the Java of your machine. Nodes without Java run the other
+- Nodes need Java 17 or later, in JAVA_HOME, on the PATH or in a [usual folder](java-sources.md#which-java).
+  Containers get the Java of your machine. Nodes without Java run the other
   topologies. If no node has Java, the submit says so before it uploads anything.
 - For another Storm 2.8, write \`storm-lab.java.storm.version: "2.8.2"\` below \`storm:\` in cluster.yaml, and run \`storm-lab up\`.
-- Nodes need nothing else. The first submit puts Apache Storm (142 MB) into \`~/.storm-lab/apache\` on your machine, from Maven Central or from
+- Nodes need nothing else. The first submit puts Apache Storm (142 MB) into \`~/.storm-lab/apache\` on your machine, from Maven Central
+  or from
   your STORM_HOME. If the nodes are containers or other machines, the submit also stores it in the cluster, and each node fetches it from
   there. Apache's \`storm jar\` does not do this, so run \`storm-lab submit\` once before you use it.
 - \`worker.childopts\`, \`worker.heap.memory.mb\`, \`topology.worker.childopts\` and \`topology.classpath\` work, with Storm's

@@ -1,6 +1,6 @@
 /**
- * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm needs, and writes their sizes and checksums into
- * provision/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion`.
+ * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm needs, and writes their sizes and checksums
+ * into provision/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion`.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -10,7 +10,7 @@ import type { OnDownload } from "./maven.ts";
 import { type MavenSettings, readMavenSettings } from "./maven-settings.ts";
 
 export interface PinnedJar {
-  /** Its path in a Maven repository. */
+  /** The path in a Maven repository. */
   readonly path: string;
   readonly bytes: number;
   /** In hexadecimal. */

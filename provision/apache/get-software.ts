@@ -61,7 +61,7 @@ async function download(
 }
 
 /** Returns no jars for a version that only Maven can resolve. */
-export function listPinnedJars({ program, source }: ApacheSoftware): (PinnedJar & { readonly artifact: Artifact })[] {
+function listPinnedJars({ program, source }: ApacheSoftware): (PinnedJar & { readonly artifact: Artifact })[] {
   const checksums: Readonly<Record<string, string>> = {
     [apacheStormVersion]: stormChecksums,
     [storm1Version]: storm1Checksums,

@@ -35,10 +35,7 @@ export async function readMavenSettings({ fs, processes }: Runtime): Promise<Mav
 }
 
 /** `texts`: the files, the most important first. */
-export function parseMavenSettings(
-  texts: readonly string[],
-  environment: Readonly<Record<string, string>>,
-): MavenSettings {
+function parseMavenSettings(texts: readonly string[], environment: Readonly<Record<string, string>>): MavenSettings {
   const roots = texts.map(parseXml);
   const findAll = (...path: string[]) => roots.flatMap((root) => findXml(root, ...path));
   const read = (element: XmlElement | undefined, ...path: string[]) =>

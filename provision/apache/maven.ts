@@ -1,5 +1,6 @@
 /**
- * For a version without a list in jar-checksums.ts, builds Apache's programs from their artifacts on Maven Central with the ordinary `mvn`, which knows this machine's mirrors and proxies
+ * For a version without a list in jar-checksums.ts, builds Apache's programs
+ * from their artifacts on Maven Central with the ordinary `mvn`, which knows this machine's mirrors and proxies
  * and checks what it gets. The folder looks like that of Apache's own archive, without the parts that Maven Central lacks: the command
  * `storm`, the UI and the DRPC server.
  */

@@ -9,7 +9,7 @@ export interface XmlElement {
 const token = /<!--[\s\S]*?-->|<!\[CDATA\[([\s\S]*?)\]\]>|<[?!][^>]*>|<(\/?)([^\s/>]+)[^>]*?(\/?)>|([^<]+)/g;
 const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 
-/** Returns the root. Its name is empty if the tags do not match. */
+/** Returns the root. The name is empty if the tags do not match. */
 export function parseXml(text: string): XmlElement {
   const broken: XmlElement = { name: "", children: [], text: "" };
   const open: XmlElement[] = [{ name: "", children: [], text: "" }];

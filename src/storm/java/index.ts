@@ -18,7 +18,7 @@
  * - `src/storm/topology/java-hash.ts` and `src/storm/executor/java-random.ts` compute as Java does, so that both engines group and draw
  *   alike.
  * - `src/extensions/flux/java-classes.ts` knows the Java classes that a Flux file may name.
- * - `provision/apache` finds Java on a machine, downloads jars, runs Maven, and knows the class paths of Apache's scripts; `up` needs these too.
+ * - `provision/apache` finds Java on a machine, downloads jars, and knows the class paths of Apache's scripts; `up` needs these too.
  * - `provision/hosts/containers/java-files.ts` brings this machine's Java into containers.
  */
 export { requireBytecode } from "./bytecode.ts";

@@ -18,7 +18,9 @@ const gbk = "\u00b5\u00a5\u00b4\u00ca";
 const files = {
   "Words.java": `${header}// ${gbk}
 public class Words extends BaseRichSpout {
-  public void open(Map conf, TopologyContext context, SpoutOutputCollector out) { System.out.println("opened " + (int) "${gbk}".charAt(0)); }
+  public void open(Map conf, TopologyContext context, SpoutOutputCollector out) {
+    System.out.println("opened " + (int) "${gbk}".charAt(0));
+  }
   public void nextTuple() {}
   public void declareOutputFields(OutputFieldsDeclarer declarer) {}
 }`,

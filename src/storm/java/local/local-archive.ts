@@ -15,9 +15,10 @@ export interface LocalArchive {
 
 /** After a failure, the next attempt comes so much later. */
 const retryMs = 3_600_000;
-/** $1: the list, $2: the archive, then Java's command. Java trusts an archive's content, so it gets its name only when it is on the disk. */
+/** $1: the list, $2: the archive, then Java's command. Java trusts an archive's content, so it is renamed only after a sync. */
 const dumpScript = `list=$1 archive=$2; shift 2
-nice "$@" -XX:SharedClassListFile="$list" -XX:SharedArchiveFile="$archive.new" && sync "$archive.new" && mv "$archive.new" "$archive" && rm "$list"
+nice "$@" -XX:SharedClassListFile="$list" -XX:SharedArchiveFile="$archive.new" &&
+sync "$archive.new" && mv "$archive.new" "$archive" && rm "$list"
 rm -f "$archive.new"`;
 
 /** `classPath`: the start of the program's class path, up to Storm's last jar. */

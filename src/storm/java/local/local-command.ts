@@ -24,7 +24,7 @@ export interface LocalCommand {
 const exactNumbers = ["topology.stats.sample.rate=1.0", "executor.metrics.frequency.secs=1"];
 /** Only Storm's UI reads the stored metrics, and their store unpacks RocksDB at each start. */
 const noMetricStore = "storm.metricstore.class=org.apache.storm.metricstore.NoOpMetricStore";
-/** A LocalCluster refuses blobs. Its workers find further jars on the class path. */
+/** A LocalCluster refuses blobs. The workers find further jars on the class path. */
 const noUploads = "-Dstorm.dependency.jars=";
 /** A trial ends before Java's better compiler pays. The user's own options come later, and win. */
 const quickStart = ["-XX:TieredStopAtLevel=1", "-Dlog4j2.disableJmx=true"];

@@ -38,7 +38,7 @@ export function parseSourceFile(path: string, bytes: Uint8Array): SourceFile {
   return { path, text, code, packageName, types, name: publicType ?? basename(path, ".java"), mainClasses };
 }
 
-/** Editors of a Chinese Windows save GBK, which GB 18030 contains. Its Notepad also saves UTF-16. */
+/** Editors of a Chinese Windows save GBK, which GB 18030 contains. Notepad also saves UTF-16. */
 function decodeSource(bytes: Uint8Array): string {
   const encodings = bytes[0] === 0xff && bytes[1] === 0xfe ? ["utf-16le"] : ["utf-8", "gb18030"];
   for (const encoding of encodings) {
@@ -79,7 +79,7 @@ export function listIdentifiers({ code }: SourceFile): Set<string> {
   return new Set(code.match(new RegExp(identifier, "gu")));
 }
 
-/** Returns the packages that the code names, in imports or in full names. By custom, only a type's name begins with a capital. */
+/** Returns the packages that the code names, in imports or in full names. Only a type's name usually begins with a capital. */
 export function listPackages({ code }: SourceFile): Set<string> {
   const names = [...code.matchAll(/(?<![\w.])((?:[a-z_]\w*\.)+)(?:[A-Z]|\*)|\bimport\s+((?:\w+\.)+)[\w*]+\s*;/g)];
   return new Set(names.map(([, named, imported]) => (named ?? imported ?? "").slice(0, -1)));

@@ -6,12 +6,14 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, it } from "node:test";
-import { downloadJars } from "../../provision/apache/download-jars.ts";
-import { listPinnedJars } from "../../provision/apache/get-software.ts";
-import { parseMavenSettings } from "../../provision/apache/maven-settings.ts";
-import { apacheStormVersion, resolveSoftware } from "../../provision/index.ts";
-import { createTemporaryDirectory } from "../kit/index.ts";
-import { runtime } from "./zookeeper-process.ts";
+import { downloadJars } from "../../../provision/apache/download-jars.ts";
+import { stormChecksums } from "../../../provision/apache/jar-checksums.ts";
+import { readMavenSettings } from "../../../provision/apache/maven-settings.ts";
+import { apacheStormVersion } from "../../../provision/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
+
+const runtime = createRealRuntime({ name: "test", self: { command: [] } });
 
 const pin = (name: string) => ({
   path: `g/${name}.jar`,
@@ -20,6 +22,14 @@ const pin = (name: string) => ({
 });
 const formatMirror = (id: string, of: string, url: string) =>
   `<mirror><id>${id}</id><mirrorOf>${of}</mirrorOf><url>${url}</url></mirror>`;
+
+function withHome(home: string) {
+  const processes = Object.create(runtime.processes, {
+    environment: { value: { HOME: home } },
+    spawn: { value: runtime.processes.spawn.bind(runtime.processes) },
+  });
+  return { ...runtime, processes };
+}
 
 /** The server answers each jar with its name, or with `answer`. Maven's folder has a good `kept.jar` and a damaged `damaged.jar`. */
 async function download(formatSettings: (port: number) => string, answer?: string) {
@@ -38,13 +48,9 @@ async function download(formatSettings: (port: number) => string, answer?: strin
     directory.join(".m2/settings.xml"),
     `<settings>${formatSettings((server.address() as AddressInfo).port)}</settings>`,
   );
-  const processes = Object.create(runtime.processes, {
-    environment: { value: { HOME: directory.path } },
-    spawn: { value: runtime.processes.spawn.bind(runtime.processes) },
-  });
   const names = ["kept", "damaged", "fresh"];
   let progress: unknown[] = [];
-  await downloadJars({ ...runtime, processes }, names.map(pin), directory.path, (...args) => {
+  await downloadJars(withHome(directory.path), names.map(pin), directory.path, (...args) => {
     progress = args;
   });
   assert.deepEqual(await Promise.all(names.map((name) => readFile(directory.join(`${name}.jar`), "utf8"))), names);
@@ -75,15 +81,17 @@ describe("pinned jars", () => {
     await assert.rejects(download(formatMirrors, "other"), { code: "SL-APACHE-MAVEN", why: /another SHA-256/ });
   });
 
-  it("skip a mirror that is not for Maven Central, and a proxy that is not for its host", () => {
+  it("skip a mirror that is not for Maven Central, and a proxy that is not for its host", async () => {
     const mirrors = `<mirrors>${formatMirror("a", "external:http:*", "http://a")}${formatMirror("b", "*,!central", "http://b")}</mirrors>`;
     const proxies = "<proxies><proxy><host>p</host><nonProxyHosts>x|*.apache.org</nonProxyHosts></proxy></proxies>";
-    const { url, proxy } = parseMavenSettings([`<settings>${mirrors}${proxies}</settings>`], {});
+    await using directory = await createTemporaryDirectory();
+    await mkdir(directory.join(".m2"));
+    await writeFile(directory.join(".m2/settings.xml"), `<settings>${mirrors}${proxies}</settings>`);
+    const { url, proxy } = await readMavenSettings(withHome(directory.path));
     assert.deepEqual([url, proxy], ["https://repo.maven.apache.org/maven2", null]);
   });
 
   it("are those of the default Apache Storm", () => {
-    const jars = listPinnedJars(resolveSoftware("/lab", "apache-storm", apacheStormVersion));
-    assert.ok(jars.some(({ path }) => path.endsWith(`/storm-server-${apacheStormVersion}.jar`)));
+    assert.ok(stormChecksums.includes(`:storm-server:${apacheStormVersion} `));
   });
 });
