@@ -65,7 +65,7 @@ export class RunProcess {
 }
 
 /** `dev`, as the process of a run sees it. */
-export interface RunControl {
+interface RunControl {
   /** Resolves when the run may read the user's files. */
   readonly started: Promise<void>;
   /** Aborted when the run must end. That may come before its start. */

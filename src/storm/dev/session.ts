@@ -1,4 +1,4 @@
-/** Tells the topologies that one `storm-lab dev --cluster` has submitted from all others. It replaces and kills only its own. */
+/** Marks the topologies that one `storm-lab dev --cluster` has submitted, since it replaces and kills only its own. */
 import type { NimbusClient } from "../client/index.ts";
 import { canReplace, ignoreNotAlive, type ReplaceFilter } from "../submit/index.ts";
 

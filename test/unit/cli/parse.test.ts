@@ -18,6 +18,7 @@ const table: readonly CommandSpec[] = [
       { flags: "-w, --workers <count>", summary: { en: "processes", zh: "进程数" }, default: "1" },
       { flags: "-c, --conf <key=value>", summary: { en: "one key", zh: "一个键" }, repeatable: true },
       { flags: "--pace <pace>", summary: { en: "time-outs", zh: "超时" }, choices: ["classroom", "storm"] },
+      { flags: "--cluster [name]", summary: { en: "where", zh: "在哪里" } },
       { flags: "-f, --filter <file>", summary: { en: "values", zh: "变量的值" }, passedOn: true },
       { flags: "-e, --env-filter", summary: { en: "environment", zh: "环境变量" }, passedOn: true },
     ],
@@ -67,6 +68,22 @@ describe("the command-line parser", () => {
     assert.deepEqual({ ...found?.input.args }, { file: "t.ts" });
     assert.equal(found?.input.options.workers, "2");
     assert.deepEqual(found?.input.rest, ["--input", "text.txt", "--fast", "more"]);
+  });
+
+  it("takes a name for an optional value, but no file and no option", async () => {
+    for (const [line, cluster, rest] of [
+      ["--cluster t.ts a", "", ["a"]],
+      ["--cluster lab t.ts", "lab", []],
+      ["t.ts --cluster", "", []],
+      ["t.ts --cluster lab a", "lab", ["a"]],
+      ["t.ts --cluster=lab a", "lab", ["a"]],
+      ["t.ts --cluster in.txt", "", ["in.txt"]],
+      ["t.ts --cluster --input a", "", ["--input", "a"]],
+      ["t.ts a", undefined, ["a"]],
+    ] as const) {
+      const input = (await parse("local", ...line.split(" ")))?.input;
+      assert.deepEqual([input?.args.file, input?.options.cluster, input?.rest], ["t.ts", cluster, rest], line);
+    }
   });
 
   it("passes the args after the file to the user's program, except the long options that help lists", async () => {

@@ -19,10 +19,8 @@ public final class StormLabLauncher implements Runnable {
     private static final long EXIT_MS = 3000;
 
     private static volatile boolean exiting;
-    private static volatile boolean waiting;
-
-    /** True: this thread watches for the end of storm-lab, not for the stop file. */
-    private boolean watchesParent;
+    /** Java gets another parent when storm-lab has ended, even by SIGKILL. */
+    private static final ProcessHandle PARENT = ProcessHandle.current().parent().orElse(null);
 
     public static void main(String[] args) {
         if (System.getProperty("storm-lab.stop.file") != null) ignoreInterrupt();
@@ -47,13 +45,7 @@ public final class StormLabLauncher implements Runnable {
 
     /** The file has fields with a NUL between them: the number of jars, the jars, the class, its arguments. Returns the last two. */
     private static String[] awaitProgram(File file) throws IOException, InterruptedException, ReflectiveOperationException {
-        StormLabLauncher watcher = new StormLabLauncher();
-        watcher.watchesParent = waiting = true;
-        Thread thread = new Thread(watcher, "storm-lab-standby");
-        thread.setDaemon(true);
-        thread.start();
         while (!file.exists()) Thread.sleep(POLL_MS / 5);
-        waiting = false;
         String[] fields = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8).split("\0", -1);
         int end = 1 + Integer.parseInt(fields[0]);
         // Java's own agents add jars with this method.
@@ -68,14 +60,8 @@ public final class StormLabLauncher implements Runnable {
         return Arrays.copyOfRange(fields, end, fields.length);
     }
 
-    /** Nothing is written to the standard input. It ends when storm-lab has ended, even by SIGKILL. */
-    private static void watchParent() {
-        try {
-            while (System.in.read() >= 0) continue;
-        } catch (IOException closed) {
-            // That is an end, too.
-        }
-        if (waiting) Runtime.getRuntime().halt(1);
+    private static boolean isOrphan() {
+        return PARENT != null && !PARENT.equals(ProcessHandle.current().parent().orElse(null));
     }
 
     /** Ctrl-C reaches storm-lab, too, which then writes the stop file. Without this, Java would end before any cleanup(). */
@@ -92,13 +78,12 @@ public final class StormLabLauncher implements Runnable {
 
     @Override
     public void run() {
-        if (watchesParent) {
-            watchParent();
-            return;
-        }
         String stopFile = System.getProperty("storm-lab.stop.file");
         try {
-            while (!exiting && (stopFile == null || !new File(stopFile).exists())) Thread.sleep(POLL_MS);
+            while (!exiting && (stopFile == null || !new File(stopFile).exists())) {
+                if (stopFile != null && isOrphan()) Runtime.getRuntime().halt(1);
+                Thread.sleep(POLL_MS);
+            }
             if (exiting) Thread.sleep(EXIT_MS);
             else Class.forName("org.apache.storm.ProcessSimulator").getMethod("killAllProcesses").invoke(null);
         } catch (ReflectiveOperationException | InterruptedException thrown) {
