@@ -5,8 +5,8 @@ import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";
-import type { StateNotice } from "./state-notice.ts";
 import type { ForeignAddon } from "../user-code/index.ts";
+import type { StateNotice } from "./state-notice.ts";
 
 export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;

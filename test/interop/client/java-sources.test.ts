@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { createTemporaryDirectory, startStormLab, type TemporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  startStormLab,
+  type TemporaryDirectory,
+  timeouts,
+} from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const header = `package com.blog;
@@ -85,6 +92,23 @@ describe("Java sources", { skip: interopSkipped }, () => {
     await run.assertExit(0, timeouts.largeCluster);
     assert.match(run.stdout + run.stderr, /^\["a b",""\]$/m);
     assert.deepEqual((await readdir(directory.join("project"))).sort(), ["pom.xml", "src"]);
+  });
+
+  it("leave no Java behind when storm-lab dies by SIGKILL", async () => {
+    const main = 'System.out.println("pid " + ProcessHandle.current().pid()); Thread.sleep(Long.MAX_VALUE);';
+    await writeFile(
+      directory.join("Endless.java"),
+      `class Endless { public static void main(String[] args) throws Exception { ${main} } }`,
+    );
+    await using run = startLocal("../Endless.java");
+    const [, pid] = await run.waitForLine(/^pid (\d+)$/, timeouts.largeCluster);
+    await run.kill();
+    const { processes } = createRealRuntime({ name: "test", self: { command: [] } });
+    await eventually(
+      () => processes.getIdentity(Number(pid)) === null || undefined,
+      timeouts.reaction,
+      "the end of Java",
+    );
   });
 
   it("run though they are in GBK, for Storm 1, without package folders, and beside broken files", async () => {

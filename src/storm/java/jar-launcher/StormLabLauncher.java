@@ -1,4 +1,6 @@
 import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
@@ -18,15 +20,19 @@ public final class StormLabLauncher implements Runnable {
     /** The time for the program's shutdown hooks. */
     private static final long EXIT_MS = 3000;
 
+    private static final FileInputStream INPUT = new FileInputStream(FileDescriptor.in);
+
     private static volatile boolean exiting;
-    /** Java gets another parent when storm-lab has ended, even by SIGKILL. */
-    private static final ProcessHandle PARENT = ProcessHandle.current().parent().orElse(null);
+
+    /** True: this thread watches for the end of storm-lab, not for the stop file. */
+    private boolean watchesParent;
 
     public static void main(String[] args) {
-        if (System.getProperty("storm-lab.stop.file") != null) ignoreInterrupt();
-        Thread watcher = new Thread(new StormLabLauncher(), "storm-lab-launcher");
-        watcher.setDaemon(true);
-        watcher.start();
+        if (System.getProperty("storm-lab.stop.file") != null) {
+            ignoreInterrupt();
+            startWatcher(true);
+        }
+        startWatcher(false);
         try {
             if (args.length == 0) args = awaitProgram(new File(System.getProperty("storm-lab.program.file")));
             Method main = Class.forName(args[0]).getMethod("main", String[].class);
@@ -41,6 +47,14 @@ public final class StormLabLauncher implements Runnable {
             exiting = true;
             System.exit(1);
         }
+    }
+
+    private static void startWatcher(boolean watchesParent) {
+        StormLabLauncher watcher = new StormLabLauncher();
+        watcher.watchesParent = watchesParent;
+        Thread thread = new Thread(watcher, "storm-lab-launcher");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     /** The file has fields with a NUL between them: the number of jars, the jars, the class, its arguments. Returns the last two. */
@@ -60,8 +74,15 @@ public final class StormLabLauncher implements Runnable {
         return Arrays.copyOfRange(fields, end, fields.length);
     }
 
-    private static boolean isOrphan() {
-        return PARENT != null && !PARENT.equals(ProcessHandle.current().parent().orElse(null));
+    /** Nothing is written to the standard input. It ends when storm-lab has ended, even by SIGKILL. */
+    private static void watchParent() {
+        try {
+            // Reading System.in would hold its lock.
+            while (INPUT.read() >= 0) continue;
+            Runtime.getRuntime().halt(1);
+        } catch (IOException closed) {
+            // The program has closed its input.
+        }
     }
 
     /** Ctrl-C reaches storm-lab, too, which then writes the stop file. Without this, Java would end before any cleanup(). */
@@ -78,12 +99,13 @@ public final class StormLabLauncher implements Runnable {
 
     @Override
     public void run() {
+        if (watchesParent) {
+            watchParent();
+            return;
+        }
         String stopFile = System.getProperty("storm-lab.stop.file");
         try {
-            while (!exiting && (stopFile == null || !new File(stopFile).exists())) {
-                if (stopFile != null && isOrphan()) Runtime.getRuntime().halt(1);
-                Thread.sleep(POLL_MS);
-            }
+            while (!exiting && (stopFile == null || !new File(stopFile).exists())) Thread.sleep(POLL_MS);
             if (exiting) Thread.sleep(EXIT_MS);
             else Class.forName("org.apache.storm.ProcessSimulator").getMethod("killAllProcesses").invoke(null);
         } catch (ReflectiveOperationException | InterruptedException thrown) {
