@@ -2,7 +2,7 @@
 import type { NimbusClient } from "../client/index.ts";
 import { canReplace, ignoreNotAlive, type ReplaceFilter } from "../submit/index.ts";
 
-/** A key in the conf of these topologies. Its value is the id of the session. */
+/** This key in their conf holds the id of the session. */
 export const sessionKey = "storm-lab.dev.session";
 
 export function createSessionFilter(sessionId: string): ReplaceFilter {
