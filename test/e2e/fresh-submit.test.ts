@@ -62,7 +62,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     const said = await submit("bolt", "again", "2");
     assert.match(
       said,
-      /^bolt goes on where its last run stopped \(count, lines\)\. To start anew, submit it with --fresh\.$/m,
+      /^bolt goes on where its last run stopped \(count, lines\)\. To start anew, submit it with --replace --fresh\.$/m,
     );
     assert.match(said, /The number of tasks of count was 1 when its state began, and is 2 now/);
     assert.deepEqual(await waitForTotal("bolt", "again", 3), ["again 3"]);

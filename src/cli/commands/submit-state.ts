@@ -12,14 +12,14 @@ export function printStateNotice(context: CommandContext, name: string, notice: 
     if (ids.length > 0) context.stderr.write(`${escapeControls(write(ids.join(", "))[language])}\n`);
   };
   print(notice.resumed, (components) => ({
-    en: `${name} goes on where its last run stopped (${components}). To start anew, submit it with --fresh.`,
-    zh: `${name} 从上次运行停下的地方继续（${components}）。要从头开始，请在提交时加上 --fresh。`,
+    en: `${name} goes on where its last run stopped (${components}). To start anew, submit it with --replace --fresh.`,
+    zh: `${name} 从上次运行停下的地方继续（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
   }));
   print(notice.maybeResumed, (components) => ({
     en:
       `If the database has a state of an earlier ${name}, this run goes on with it (${components}). ` +
-      "To start anew, submit it with --fresh.",
-    zh: `如果数据库里有以前的 ${name} 留下的状态，这次运行会接着使用它（${components}）。要从头开始，请在提交时加上 --fresh。`,
+      "To start anew, submit it with --replace --fresh.",
+    zh: `如果数据库里有以前的 ${name} 留下的状态，这次运行会接着使用它（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
   }));
   print(notice.kafka, (components) => ({
     en: `${name} reads on from the offsets of its Kafka group, also with --fresh (${components}). To start anew, choose another groupId.`,
@@ -35,8 +35,8 @@ export function printStateNotice(context: CommandContext, name: string, notice: 
     const text: Text = {
       en:
         `The number of tasks of ${id} was ${before} when its state began, and is ${now} now. ` +
-        `Keys go to other tasks, so its results are wrong. Go back to ${before}, or submit with --fresh.`,
-      zh: `${id} 的状态开始时有 ${before} 个 task，现在有 ${now} 个。key 会分到别的 task，所以结果是错的。请改回 ${before} 个，或在提交时加上 --fresh。`,
+        `Keys go to other tasks, so its results are wrong. Go back to ${before}, or submit with --replace --fresh.`,
+      zh: `${id} 的状态开始时有 ${before} 个 task，现在有 ${now} 个。key 会分到别的 task，所以结果是错的。请改回 ${before} 个，或在提交时加上 --replace --fresh。`,
     };
     warn(context, text[language]);
   }
