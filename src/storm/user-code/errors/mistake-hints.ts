@@ -64,6 +64,8 @@ export function findMistakeHint(thrown: unknown): Hint | null {
       zh: `storm-lab 使用 Node ${major}，而 npm 是为另一个版本编译这个扩展的。请安装 Node ${major}，再输入：npm rebuild`,
     };
   }
+  const importHint = findImportHint(message);
+  if (importHint !== null) return importHint;
   const [, missing = ""] = /^(\w+) is not defined$/.exec(message) ?? [];
   if (missing !== "" && listOwnExports().includes(missing))
     return {
@@ -79,6 +81,23 @@ export function findMistakeHint(thrown: unknown): Hint | null {
   );
   const near = findNearest(called, [...calls, ...members], Math.floor(called.length / 4));
   return near === null || near === called ? null : { en: `did you mean ${near}?`, zh: `是不是想写 ${near}？` };
+}
+
+/** The words are Node 24's. */
+function findImportHint(message: string): Hint | null {
+  const [, name] = /^Cannot find package '((?:@\w[\w.-]*\/)?\w[\w.-]*)' imported from /.exec(message) ?? [];
+  // The package of our name on npm is not ours.
+  if (name !== undefined && name !== "storm-lab")
+    return {
+      en: `check the package's name; if it is right, type in the project's folder: npm install ${name}`,
+      zh: `检查包名；如果没写错，请在项目文件夹里输入：npm install ${name}`,
+    };
+  const [, file] = /^Cannot find module '[^']*\/([^'/.]+)' imported from /.exec(message) ?? [];
+  if (file === undefined) return null;
+  return {
+    en: `write the file's extension in the import, such as ${file}.ts or ${file}.js`,
+    zh: `在 import 里写上文件的扩展名，例如 ${file}.ts 或 ${file}.js`,
+  };
 }
 
 /** The words are Node 24's. An error that has crossed threads has no code. */

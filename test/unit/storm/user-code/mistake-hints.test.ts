@@ -16,3 +16,13 @@ it("an addon that was built for another Node gets a hint with storm-lab's Node",
   const error = new Error("The module 'better_sqlite3.node'\nwas compiled against a different Node.js version using");
   assert.match(findMistakeHint(error)?.en ?? "", /Install Node \d+, then type: npm rebuild$/);
 });
+
+it("an import that is not found gets a hint to install the package or to write the extension", () => {
+  // The messages are Node 24's.
+  const getHint = (what: string) => findMistakeHint(new Error(`Cannot find ${what} imported from /p/topology.ts`))?.en;
+  assert.match(getHint("package 'ms'") ?? "", /: npm install ms$/);
+  assert.match(getHint("package '@scope/name'") ?? "", /: npm install @scope\/name$/);
+  assert.equal(getHint("package 'storm-lab'"), undefined);
+  assert.match(getHint("module '/p/parse'") ?? "", /such as parse\.ts/);
+  assert.equal(getHint("module '/p/prase.ts'"), undefined);
+});
