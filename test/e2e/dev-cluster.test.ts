@@ -42,6 +42,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
   it("dev --cluster replaces and kills only its own topologies, and starts each anew", async () => {
     await using dev = engine.lab.start(["dev", "topology.mjs", "--cluster"]);
     await dev.waitForLine(/SL-TOPOLOGY-NAME-TAKEN/, timeouts.cluster);
+    await dev.waitForLine(/another name in its file/, timeouts.cluster);
     await saveTopology("other");
     await dev.waitForLine(/acked second/, timeouts.cluster);
     await saveText(writeText("third"));
@@ -52,5 +53,16 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await dev.assertExit(130, timeouts.cluster);
     assert.match(dev.stdout, /^Killed renamed\.$/m);
     await waitForNames("mine");
+  });
+
+  it("dev --cluster looks for no other cluster when its own is removed", async () => {
+    await using dev = engine.lab.start(["dev", "topology.mjs", "--cluster"]);
+    await dev.waitForLine(/acked third/, timeouts.cluster);
+    await engine.run(["down", "--yes"]);
+    await saveText(writeText("fourth"));
+    await dev.waitForLine(/SL-CLUSTER-NONE/, timeouts.cluster);
+    dev.signal("SIGINT");
+    await dev.assertExit(130, timeouts.cluster);
+    assert.doesNotMatch(dev.stderr, /may still run/);
   });
 });

@@ -152,7 +152,7 @@ export async function openClientFrom(
 }
 
 /** Returns the cluster whose storm.yaml this is; null when `up` did not make it. */
-function findClusterByFile(file: string): string | null {
+export function findClusterByFile(file: string): string | null {
   const name = basename(dirname(dirname(file)));
   return file === getClientYamlPath(name) && existsSync(getClusterFilePath(name)) ? name : null;
 }

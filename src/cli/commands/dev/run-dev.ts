@@ -8,7 +8,7 @@ import { checkModuleFile } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
 import { createRetryReporter } from "../nimbus-call.ts";
-import { type ClientContext, openClientFrom } from "../storm-conf.ts";
+import { type ClientContext, findClusterByFile, openClientFrom } from "../storm-conf.ts";
 import { warn } from "../texts.ts";
 import { type DevInput, parseCluster, sessionVariable } from "./dev-input.ts";
 import { getDevTranslator, printNote } from "./texts.ts";
@@ -29,20 +29,28 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   if (opened !== null) await requireNimbus(context, opened);
   // The prefix keeps Storm from reading the id as a number.
   const sessionId = `dev-${Buffer.from(runtime.random.bytes(8)).toString("hex")}`;
+  const cluster = findOwnCluster(opened);
   const argv = process.argv.slice(2);
   printNote(context, getDevTranslator(context)("watches", { file: escapeControls(file) }));
   try {
     await runDevLoop(runtime, {
       args: argv.with(argv.indexOf("dev"), "dev-run"),
-      env: { [sessionVariable]: sessionId },
+      // If this cluster is removed, a run must not go to another one, such as the one on Storm's default port.
+      env: { [sessionVariable]: sessionId, ...(cluster === null ? {} : { STORM_LAB_CLUSTER: cluster }) },
       listSources: () => listSources(runtime, resolve(file), isJava),
       standbyAfterMs: standbyAfterMs[isJava ? "java" : "node"],
       signal: context.interrupted,
       onEvent: (event) => printDevEvent(context, event),
     });
   } finally {
-    if (opened !== null) await killTopologies(context, opened, sessionId);
+    const isRemoved = cluster !== null && findOwnCluster(opened) === null;
+    if (opened !== null && !isRemoved) await killTopologies(context, opened, sessionId);
   }
+}
+
+/** Null: `up` did not make the cluster, or it is removed by now. */
+function findOwnCluster(opened: ClientContext | null): string | null {
+  return opened === null || opened.file === null ? null : findClusterByFile(opened.file);
 }
 
 async function listSources({ fs }: Runtime, path: string, isJava: boolean): Promise<string[]> {
@@ -69,7 +77,8 @@ async function killTopologies(context: CommandContext, { runtime, conf }: Client
     for (const name of await killSessionTopologies(client, id))
       printNote(context, t("killed", { name: escapeControls(name) }));
   } catch (error) {
-    warn(context, context.formatHint(t("notKilled", { reason: getErrorMessage(error) })));
+    const reason = timeout.signal.aborted ? t("noAnswer", { seconds: killMs / 1000 }) : getErrorMessage(error);
+    warn(context, context.formatHint(t("notKilled", { reason })));
   } finally {
     timer.cancel();
   }

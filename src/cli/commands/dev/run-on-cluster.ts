@@ -1,5 +1,6 @@
 /** One run of `storm-lab dev --cluster`: it replaces the topology, and shows its results until the next save. */
 import { resolve } from "node:path";
+import { isStormLabError, StormLabError, toErrorData } from "../../../platform/base/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
 import { parseOverrides } from "../../../storm/conf/index.ts";
 import { createSessionFilter, killSessionTopologies, sessionKey } from "../../../storm/dev/index.ts";
@@ -27,12 +28,24 @@ export async function runOnCluster(context: CommandContext, run: ClusterRun): Pr
   const { runtime, conf } = opened;
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
-  const names = (await submit(context, opened, client, run)).map(({ name }) => name);
+  const names = (await submit(context, opened, client, run).catch(rethrowWithDevHint)).map(({ name }) => name);
   const [first] = names;
   if (first === undefined) return;
   // The user may have changed the topology's name.
   await killSessionTopologies(client, run.sessionId, names);
   await watchResults(context, runtime, createResultsClient(context, opened, client), first);
+}
+
+/** The hint of `submit` names --name, which `dev` would pass on to the topology. */
+function rethrowWithDevHint(error: unknown): never {
+  if (!isStormLabError(error, "SL-TOPOLOGY-NAME-TAKEN")) throw error;
+  throw new StormLabError({
+    ...toErrorData(error),
+    hint: {
+      en: "press Ctrl-C and add --replace to the same command, which kills the old one; or give the topology another name in its file",
+      zh: "按 Ctrl-C，再在同一条命令后加上 --replace，它会终止旧的；或在文件里给 topology 换个名字",
+    },
+  });
 }
 
 async function submit(
