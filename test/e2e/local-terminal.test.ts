@@ -1,6 +1,7 @@
 /** Tests the live table on a real terminal of 80 columns and 24 lines, which `script` of util-linux provides. */
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
+import { symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, getStormLabCommand, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { plain, writeTopologyFile } from "./local-runs.ts";
@@ -17,9 +18,13 @@ const wide = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f
 async function recordTerminal(args: readonly string[]): Promise<string> {
   const command = [...program, ...args].map((arg) => `'${arg}'`).join(" ");
   const inside = `stty cols ${columns} rows ${rows}; ${command}; echo "exit=$?"`;
+  // Without the command on the PATH, hints name the checkout, whose path may have any length.
+  await using bin = await createTemporaryDirectory();
+  await symlink(join(repositoryRoot, "bin", "storm-lab.mjs"), bin.join("storm-lab"));
+  const PATH = `${bin.path}:${process.env.PATH}`;
   await using shell = startProcess("script", ["-qec", inside, "/dev/null"], {
     cwd: repositoryRoot,
-    env: { ...plain, TERM: "xterm-256color", COLUMNS: undefined, LINES: undefined, CI: undefined },
+    env: { ...plain, PATH, TERM: "xterm-256color", COLUMNS: undefined, LINES: undefined, CI: undefined },
   });
   await shell.assertExit(0, timeouts.command);
   return shell.stdout;
