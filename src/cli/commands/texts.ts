@@ -331,8 +331,8 @@ const texts = {
     zh: "{name} 配置里的 {key} 不起作用，在 Apache Storm 上也一样",
   },
   ownCluster: {
-    en: "This program makes its own LocalCluster. To run it on a cluster, let it call StormSubmitter.submitTopology instead.",
-    zh: "这个程序自己创建了 LocalCluster。要在集群上运行，请改为调用 StormSubmitter.submitTopology。",
+    en: "This program makes its own LocalCluster. On a cluster, it must call StormSubmitter. Many programs do so if they get a name.",
+    zh: "这个程序自己创建了 LocalCluster。要在集群上运行，它必须调用 StormSubmitter。许多程序得到一个名字参数就会这样做。",
   },
   toBeLoaded: { en: "{file} to be loaded", zh: "{file} 加载完" },
   toOpen: { en: "{components} to open", zh: "{components} 打开" },

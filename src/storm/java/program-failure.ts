@@ -16,6 +16,8 @@ export interface ProgramRun {
 
 /** Java prints this before the exception that ends `main`. */
 const mainFailed = 'Exception in thread "main" ';
+/** Storm 2.8 logs this before the exception of a spout or bolt. */
+const taskFailed = "[ERROR] Async loop died!\n";
 /** A deep stack trace with several causes fits into this. */
 const errorCharactersMax = 64_000;
 /** How the StormSubmitter of Storm 2.8, those of older versions, and nimbus refuse a name. */
@@ -40,7 +42,7 @@ export class ErrorOutput {
 
 /** Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`. */
 export function programFailedError(run: ProgramRun, code: number | null, errors: string): StormLabError {
-  const chain = errors.startsWith(mainFailed) ? readJavaException(errors) : [];
+  const chain = readFatalException(errors);
   const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
   const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
   const exception = known?.exception ?? chain.at(-1);
@@ -67,6 +69,12 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
   });
 }
 
+/** Returns the exception of `main`, or else that of the first task that has failed. Others were only logged. */
+function readFatalException(errors: string): JavaException[] {
+  const start = errors.startsWith(mainFailed) ? 0 : errors.indexOf(taskFailed);
+  return start < 0 ? [] : readJavaException(errors.slice(start));
+}
+
 interface Advice {
   readonly why: Text;
   readonly hint: Text | string;
@@ -85,6 +93,8 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   if (isLinkError && /org[./]apache[./]storm[./]LocalCluster$/.test(message)) return adviseLocal(run);
   if (isLinkError && !isMissingClass && /org[./]apache[./]storm/.test(message)) return adviseVersion(run.stormVersion);
   if (isMissingClass && !message.startsWith("Could not initialize")) return missingClass[run.command];
+  if (run.command === "submit" && frames.some((frame) => frame.startsWith("org.apache.storm.LocalCluster.")))
+    return adviseLocal(run);
   const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;
   if (type === "ArrayIndexOutOfBoundsException" && isInMain && message.endsWith(`for length ${run.args.length}`))
     return adviseArguments(run, frames[0] ?? "");
@@ -134,7 +144,7 @@ function adviseLocal({ jar, mainClass, args }: ProgramRun): Advice {
       en: "the program makes its own LocalCluster; only a StormSubmitter submits to a cluster",
       zh: "程序自己创建了 LocalCluster；只有 StormSubmitter 才会提交到集群",
     },
-    hint: formatCommand("local", [jar, mainClass], args),
+    hint: args.length === 0 ? addName : formatCommand("local", [jar, mainClass], args),
   };
 }
 
@@ -147,6 +157,12 @@ function adviseArguments({ args }: ProgramRun, frame: string): Advice {
     hint: { en: "write the program's arguments after the name of its class", zh: "把程序的参数写在类名之后" },
   };
 }
+
+/** The examples of Storm 1 call StormSubmitter if they get a name, and make a LocalCluster otherwise. */
+const addName: Text = {
+  en: "many programs submit only if they get a name: add wordcount to the same command. Or write local for submit",
+  zh: "许多程序只有得到名字才会提交：请在同一条命令后加上 wordcount。也可以把 submit 换成 local",
+};
 
 const badName: Advice = {
   why: { en: "a topology's name must not contain / . : or \\", zh: "topology 的名字不能含有 / . : 或 \\" },

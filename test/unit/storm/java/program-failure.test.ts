@@ -74,6 +74,33 @@ describe("the error of a program that has failed", () => {
     ]);
   });
 
+  it("blames the program's own LocalCluster when that fails in submit", () => {
+    const exception = [
+      "java.lang.IllegalArgumentException: The cluster is configured for zookeeper authentication, but no payload was provided.",
+      "\tat org.apache.storm.LocalCluster.submitTopology(LocalCluster.java:456)",
+    ].join("\n");
+    assert.match(explain(exception, { args: [] }), /its own LocalCluster.*\n.*add wordcount to the same command/);
+    assert.match(explain(exception), /^storm-lab local /m);
+    assert.doesNotMatch(explain(exception, { command: "local" }), /its own LocalCluster/);
+  });
+
+  it("names the exception and the line of a bolt that has ended the local mode", () => {
+    const printed = [
+      "java.io.IOException: only logged",
+      "23:11:31 Utils [ERROR] Async loop died!",
+      "java.lang.RuntimeException: java.lang.IllegalArgumentException: wrod does not exist",
+      "\tat org.apache.storm.executor.Executor.accept(Executor.java:292)",
+      "Caused by: java.lang.IllegalArgumentException: wrod does not exist",
+      "\tat org.apache.storm.tuple.Fields.fieldIndex(Fields.java:98)",
+      "\tat a.Main$Count.execute(Main.java:23)",
+      "23:11:31 Utils [ERROR] Halting process: Worker died",
+      "java.lang.RuntimeException: Halting process: Worker died",
+    ];
+    const { message, why } = programFailedError({ ...run, command: "local" }, 1, printed.join("\n"));
+    assert.equal(message, "a.Main of app.jar threw IllegalArgumentException: wrod does not exist");
+    assert.equal(why, "it was thrown at a.Main$Count.execute(Main.java:23)");
+  });
+
   it("does not suggest --jars for storm-lab local", () => {
     assert.doesNotMatch(explain("java.lang.NoClassDefFoundError: b/C", { command: "local" }), /--jars/);
   });
