@@ -46,6 +46,12 @@ describe("a file that cannot be used", () => {
     await assertRefused([directory.path], "SL-FILE-DIRECTORY", usage);
     await assertRefused(["/proc/self/mem"], "SL-FILE-UNREADABLE", usage);
   });
+
+  it("gets a hint with the whole name when the extension is missing", async () => {
+    await using directory = await createTemporaryDirectory();
+    await writeFile(directory.join("Main.java"), "");
+    assert.match(await assertRefused([directory.join("Main")], "SL-FILE-MISSING", usage), /extension: .*Main\.java/);
+  });
 });
 
 describe("a local run rejects a topology file", () => {

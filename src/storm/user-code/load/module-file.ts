@@ -17,6 +17,14 @@ import { reportSource } from "./source-observer.ts";
 
 export type ModuleExports = Readonly<Record<string, unknown>>;
 
+/** The command `java` takes a name without its extension, so students type that here, too. */
+async function suggestExtension({ fs }: Runtime, path: string): Promise<{ en: string; zh: string } | null> {
+  for (const file of [".ts", ".js", ".java"].map((extension) => `${path}${extension}`))
+    if ((await fs.stat(file).catch(() => null))?.kind === "file")
+      return { en: `give the name with its extension: ${file}`, zh: `请写上扩展名：${file}` };
+  return null;
+}
+
 /** Throws SL-FILE-MISSING, SL-FILE-DIRECTORY and SL-FILE-UNREADABLE. */
 export async function checkModuleFile(runtime: Runtime, path: string): Promise<void> {
   const stat = await runtime.fs.stat(path).catch((error: unknown) => {
@@ -31,7 +39,7 @@ export async function checkModuleFile(runtime: Runtime, path: string): Promise<v
       "SL-FILE-MISSING",
       { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
       { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
-      hint,
+      (await suggestExtension(runtime, path)) ?? hint,
     );
   if (stat.kind === "directory")
     throw usageError(
