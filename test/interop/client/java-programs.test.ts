@@ -25,14 +25,14 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
   it("prints in cleanup() at the end of a local run", async () => {
     const output = await lab.run(["local", "app.jar", "Student", "submit"]);
     assert.match(output, /^counted \{a=2, b=2\}$/m);
-    assert.match(output, /storm-lab submit app\.jar Student submit$/m);
+    assert.match(output, /storm-lab(\.mjs)? submit app\.jar Student submit$/m);
   });
 
   it("prints in cleanup() with its own LocalCluster too, and gets no hint to submit", async () => {
     const output = await lab.run(["local", "app.jar", "Student", "own-cluster"]);
     assert.match(output, /^counted \{a=2, b=2\}$/m);
     assert.match(output, /makes its own LocalCluster/);
-    assert.doesNotMatch(output, /storm-lab submit/);
+    assert.doesNotMatch(output, /storm-lab(\.mjs)? submit/);
   });
 
   it("prints in cleanup() after Ctrl-C, which reaches Java, too", async () => {
