@@ -1,5 +1,6 @@
 /** The machine that runs and manages a cluster of containers. It has an engine, the executable and a cluster.yaml. */
-import { writeFile } from "node:fs/promises";
+import { symlink, writeFile } from "node:fs/promises";
+import { userInfo } from "node:os";
 import { join } from "node:path";
 import {
   createTemporaryDirectory,
@@ -30,6 +31,8 @@ export async function startContainerLab(): Promise<ContainerLab> {
   const engine = await startContainerEngine();
   const folder = await createTemporaryDirectory();
   await writeFile(folder.join("cluster.yaml"), "name: three\ntarget: containers\n");
+  // This machine has no network, so Storm's jars come from Maven's folder.
+  await symlink(join(userInfo().homedir, ".m2"), folder.join(".m2"));
   const { DOCKER_HOST } = engine.environment;
   const docker: ContainerLab["docker"] = async (...args) => {
     await using command = engine.startInside("docker", ["--host", DOCKER_HOST, ...args]);
