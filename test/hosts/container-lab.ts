@@ -2,6 +2,7 @@
 import { symlink, writeFile } from "node:fs/promises";
 import { userInfo } from "node:os";
 import { join } from "node:path";
+import { fetchStormCommandJars, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
 import {
   createTemporaryDirectory,
   type RunningProcess,
@@ -32,6 +33,8 @@ export async function startContainerLab(): Promise<ContainerLab> {
   const folder = await createTemporaryDirectory();
   await writeFile(folder.join("cluster.yaml"), "name: three\ntarget: containers\n");
   // This machine has no network, so Storm's jars come from Maven's folder.
+  await fetchStormJars();
+  await fetchStormCommandJars();
   await symlink(join(userInfo().homedir, ".m2"), folder.join(".m2"));
   const { DOCKER_HOST } = engine.environment;
   const docker: ContainerLab["docker"] = async (...args) => {
