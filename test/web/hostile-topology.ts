@@ -35,11 +35,12 @@ class HostileBolt extends BaseRichBolt {
 
   override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
     context.publish(script, { [script]: 4, other: 1 });
-    process.stdout.write(`${script}\n`);
     this.collector = collector;
   }
 
   override execute(tuple: Tuple): void {
+    // The errors fill the log, and printed lines are read only from its end.
+    process.stdout.write(`${script}\n`);
     this.collector.reportError(new Error(tuple.getString(0)));
     this.collector.ack(tuple);
   }
