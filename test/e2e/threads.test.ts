@@ -21,15 +21,14 @@ const buildCountingBolt = (workMs: number) => `
   cleanup() { console.error("cleaned"); }`;
 const sumCounts = (counts: Readonly<Record<string, number>>) =>
   Object.values(counts).reduce((sum, each) => sum + each, 0);
+/** Otherwise chance decides whether the executor that is timed gets any of the five tuples. */
+const evenShuffle = '{ "topology.disable.loadaware.messaging": true }';
 const byHand = '"storm-lab.worker.threads": 3';
 
 describe("threads of a local run", () => {
   it("are added for a CPU-bound bolt, unless its file has a module-level variable", async () => {
     await using directory = await createTemporaryDirectory();
-    const file = await writeTopologyFile(directory, {
-      bolt: buildCountingBolt(210),
-      conf: '{ "topology.disable.loadaware.messaging": true }',
-    });
+    const file = await writeTopologyFile(directory, { bolt: buildCountingBolt(210), conf: evenShuffle });
     const hasCores = availableParallelism() > 1;
     const { result, stderr } = await runLocalJson([file]);
     assert.deepEqual([Object.keys(result.counts).length, sumCounts(result.counts)], [hasCores ? 2 : 1, 5]);
@@ -52,7 +51,7 @@ describe("threads of a local run", () => {
     it(`are not added for a bolt that needs the first thread in ${where}`, async () => {
       await using directory = await createTemporaryDirectory();
       const bolt = buildCountingBolt(210).replace("this.out = out;", `this.out = out; ${call};`);
-      const file = await writeTopologyFile(directory, { bolt });
+      const file = await writeTopologyFile(directory, { bolt, conf: evenShuffle });
       await appendFile(file, 'import setUp from "set-up";\n');
       await mkdir(directory.join("node_modules/set-up"), { recursive: true });
       await writeFile(directory.join("node_modules/set-up/index.js"), `module.exports = () => { ${inPackage} };`);
