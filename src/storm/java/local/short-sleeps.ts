@@ -1,6 +1,8 @@
 /**
  * Storm's local mode spends seconds of its start asleep: its loops look for work once a second, and each closed ZooKeeper client waits
- * 100 ms. This makes a jar with copies of those four classes, in which only these times are shorter. Decision 076 says why.
+ * 100 ms. This makes a jar with copies of those three classes, in which only these times are shorter. Decision 076 says why.
+ *
+ * StormTimer keeps its sleep. With a shorter one, a supervisor's first event can come before LocalCluster has given it its nimbus.
  */
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
@@ -14,22 +16,14 @@ interface Sleep {
   readonly sha256: string;
   /** The index of the time in the class's constant pool, as `javap -c` shows it. */
   readonly constant: number;
-  /** The index of the method `sleep`. Null: the constant is used for nothing else. */
-  readonly method: number | null;
+  /** The index of the method `sleep`. */
+  readonly method: number;
   /** At most 127. */
   readonly newMs: number;
 }
 
 const version = "2.8.3";
 const sleeps: readonly Sleep[] = [
-  {
-    jar: "storm-client",
-    path: "StormTimer$StormTimerTask",
-    sha256: "899691901f56496a",
-    constant: 77,
-    method: null,
-    newMs: 50,
-  },
   {
     jar: "storm-server",
     path: "daemon/supervisor/Slot",
@@ -84,7 +78,7 @@ export async function writeShortSleeps({ fs, random }: Runtime, labHome: string,
 }
 
 function shorten(bytes: Buffer, { constant, method, newMs }: Sleep): Buffer {
-  const call = method === null ? [] : [opcodes.invokestatic, method >> 8, method & 0xff];
+  const call = [opcodes.invokestatic, method >> 8, method & 0xff];
   const old = Buffer.from([opcodes.ldc2_w, constant >> 8, constant & 0xff, ...call]);
   for (let at = bytes.indexOf(old); at >= 0; at = bytes.indexOf(old, at + 1))
     bytes.set([opcodes.bipush, newMs, opcodes.i2l], at);
