@@ -1,6 +1,6 @@
 /** Marks the topologies that one `storm-lab dev --cluster` has submitted, since it replaces and kills only its own. */
 import type { NimbusClient } from "../client/index.ts";
-import { canReplace, ignoreNotAlive, type ReplaceFilter } from "../submit/index.ts";
+import { killWithoutWait, matchesFilter, type ReplaceFilter } from "../submit/index.ts";
 
 /** This key in their conf holds the id of the session. */
 export const sessionKey = "storm-lab.dev.session";
@@ -16,10 +16,10 @@ export async function killSessionTopologies(
   kept: readonly string[] = [],
 ): Promise<string[]> {
   const killed: string[] = [];
-  for (const { name, status } of await client.calls.getTopologySummaries()) {
+  for (const { id, name, status } of await client.calls.getTopologySummaries()) {
     if (status === "KILLED" || kept.includes(name)) continue;
-    if (!(await canReplace(client, name, createSessionFilter(sessionId)))) continue;
-    await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).catch(ignoreNotAlive);
+    if (!(await matchesFilter(client, id, createSessionFilter(sessionId)))) continue;
+    await killWithoutWait(client, name);
     killed.push(name);
   }
   return killed;

@@ -9,11 +9,15 @@ import { requireFreeName } from "./free-name.ts";
 export type ReplaceFilter = (runningConf: Conf) => boolean;
 
 /** True if a topology has this name, and `filter` accepts it. Without a filter, nothing is replaced. */
-export async function canReplace({ calls }: NimbusClient, name: string, filter?: ReplaceFilter): Promise<boolean> {
+export async function canReplace(client: NimbusClient, name: string, filter?: ReplaceFilter): Promise<boolean> {
   if (filter === undefined) return false;
-  const running = (await calls.getTopologySummaries()).find((topology) => topology.name === name);
-  if (running === undefined) return false;
-  const conf = await calls.getTopologyConf({ id: running.id }).catch(ignoreNotAlive);
+  const running = (await client.calls.getTopologySummaries()).find((topology) => topology.name === name);
+  return running !== undefined && matchesFilter(client, running.id, filter);
+}
+
+/** False if the topology has ended meanwhile. */
+export async function matchesFilter({ calls }: NimbusClient, id: string, filter: ReplaceFilter): Promise<boolean> {
+  const conf = await calls.getTopologyConf({ id }).catch(ignoreNotAlive);
   return conf !== null && filter(JSON.parse(conf) as Conf);
 }
 
@@ -22,13 +26,18 @@ export async function canReplace({ calls }: NimbusClient, name: string, filter?:
  * that a failed upload leaves the old topology running. Throws SL-TOPOLOGY-NAME-TAKEN.
  */
 export async function killForReplacement(context: SubmitContext<NameEvent>, name: string): Promise<void> {
-  await context.client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).catch(ignoreNotAlive);
+  await killWithoutWait(context.client, name);
   context.onEvent({ type: "killed", name });
   await requireFreeName(context, name);
 }
 
+/** Does nothing if the topology has ended meanwhile. */
+export async function killWithoutWait({ calls }: NimbusClient, name: string): Promise<void> {
+  await calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).catch(ignoreNotAlive);
+}
+
 /** The topology may end by itself at any moment. */
-export function ignoreNotAlive(error: unknown): null {
+function ignoreNotAlive(error: unknown): null {
   if (NotAliveException.is(error)) return null;
   throw error;
 }
