@@ -142,8 +142,8 @@ export async function openClientFrom(
   const own = file === null ? null : findClusterByFile(file);
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
   const clientContext = { runtime, isBehindJump: false, conf, file, ifOwn, cluster };
-  // A cluster that is not on hosts over SSH needs nothing more.
-  if (own === null || !readFileSync(getClusterFilePath(own), "utf8").includes("ssh")) return clientContext;
+  // A cluster that is not on hosts over SSH needs nothing more. The comments of every cluster.yaml name ssh.
+  if (own === null || !/^[^#\n]*ssh/m.test(readFileSync(getClusterFilePath(own), "utf8"))) return clientContext;
   const { loadCluster } = await import("../../../provision/index.ts");
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
   const { spec } = await loadCluster(provisionContext, own);
