@@ -26,5 +26,6 @@ export { BoundedQueue } from "./queue.ts";
 export { RotatingMap } from "./rotating-map.ts";
 export { isSameSecret } from "./same-secret.ts";
 export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
+export { settleAll } from "./settle.ts";
 export { quoteShellArg } from "./shell-quote.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";

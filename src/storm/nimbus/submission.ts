@@ -3,7 +3,7 @@
  * as it asks for. Only then the topology becomes known. If something fails, the stored blobs belong to no topology, and a cleanup removes
  * them.
  */
-import { getErrorMessage, isStormLabError, writeJson } from "../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, settleAll, writeJson } from "../../platform/base/index.ts";
 import {
   AlreadyAliveException,
   applicationError,
@@ -135,7 +135,7 @@ export class Submissions {
   }
 
   async #start(request: SubmitRequest, submittedConf: ConfObject, term: Term): Promise<void> {
-    const { runtime, conf, actions } = this.#context;
+    const { runtime, conf, actions, store } = this.#context;
     const { name } = request;
     const second = Math.floor(runtime.clock.nowMs() / 1000);
     const id = await this.#findFreeId(name, second);
@@ -147,8 +147,12 @@ export class Submissions {
     let known = false;
     this.#ids.add(id);
     try {
-      const storedConf = await assignStateGeneration(this.#context, name, topologyConf, topology);
-      await this.#storeCode(id, request.uploadedJarLocation, storedConf, topology, term);
+      await settleAll([
+        this.#storeArchive(id, request.uploadedJarLocation, term),
+        assignStateGeneration(this.#context, name, topologyConf, topology).then((storedConf) =>
+          store.write(id, { conf: storedConf, topology }, term.writes),
+        ),
+      ]);
       await this.#awaitReplication(id, merged, term);
       await term.writes.setupTopology(id);
       // A supervisor opens this node to the login of Java workers when it starts them, so it must exist by then.
@@ -187,8 +191,8 @@ export class Submissions {
     }
   }
 
-  async #storeCode(id: string, location: string, conf: ConfObject, topology: StormTopology, term: Term): Promise<void> {
-    const { blobs, inbox, store, runtime } = this.#context;
+  async #storeArchive(id: string, location: string, term: Term): Promise<void> {
+    const { blobs, inbox, runtime } = this.#context;
     runtime.log.info(`uploadedJar ${location} for ${id}`);
     const { jar } = getTopologyBlobKeys(id);
     const draft = await blobs.create(jar, defaultBlobMeta);
@@ -201,7 +205,6 @@ export class Submissions {
       );
     }
     await blobs.publish(jar, draft, term.writes);
-    await store.write(id, { conf, topology }, term.writes);
   }
 
   /** Waits until enough nimbuses have the code, or for as long as the topology allows. */

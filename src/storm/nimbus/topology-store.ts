@@ -4,7 +4,7 @@
  */
 
 import { gunzipSync, gzipSync } from "node:zlib";
-import { writeJson } from "../../platform/base/index.ts";
+import { settleAll, writeJson } from "../../platform/base/index.ts";
 import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
 import type { LeaderWrites } from "../cluster-state/index.ts";
 import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
@@ -56,8 +56,8 @@ export class TopologyStore {
 
   async write(id: string, { conf, topology }: StoredTopology, writes: LeaderWrites): Promise<void> {
     const keys = getTopologyBlobKeys(id);
-    await this.#blobs.put(keys.code, gzipThrift(StormTopology).encode(topology), writes);
-    await this.#blobs.put(keys.conf, gzipSync(writeJson(conf)), writes);
+    const [code, confBytes] = [gzipThrift(StormTopology).encode(topology), gzipSync(writeJson(conf))];
+    await settleAll([this.#blobs.put(keys.code, code, writes), this.#blobs.put(keys.conf, confBytes, writes)]);
   }
 
   forget(id: string): void {

@@ -1,5 +1,6 @@
 /** Unpacks `resources/` of an archive on a node. Everything is checked before anything is written. */
 import { dirname, join } from "node:path";
+import { settleAll } from "../../../platform/base/index.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import { invalidArchiveError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
@@ -52,8 +53,7 @@ async function writeFiles(
     }
   };
   // The caller removes the folder after a failure, so no write may still be under way then.
-  for (const result of await Promise.allSettled(Array.from({ length: parallelWrites }, writeWaiting)))
-    if (result.status === "rejected") throw result.reason;
+  await settleAll(Array.from({ length: parallelWrites }, writeWaiting));
   for (const folder of new Set([...folders].flatMap(withParents))) await fs.syncDirectory(join(directory, folder));
 }
 
