@@ -57,9 +57,14 @@ function sortSlots(nodes: readonly Node[], slotsMax: number): Slot[] {
   return slots;
 }
 
+function putLast(node: Node, ports: readonly number[] = []): Node {
+  if (ports.length === 0) return node;
+  return { ...node, free: node.free.toSorted((a, b) => Number(ports.includes(a)) - Number(ports.includes(b))) };
+}
+
 function assignEvenly(cluster: Cluster, topology: PlannedTopology): void {
   const slots = sortSlots(
-    cluster.listUsableNodes(topology),
+    cluster.listUsableNodes(topology).map((node) => putLast(node, topology.details.avoidedPorts?.get(node.id))),
     topology.details.numWorkers - cluster.getWorkers(topology).length,
   );
   assignRoundRobin(cluster, topology, slots);

@@ -107,11 +107,14 @@ export function buildSnapshot(
     if (dead.length > 0) deadExecutors.set(id, dead);
   }
   const withoutJava = new Set([...view.supervisors].flatMap(([id, info]) => (canRunJava(info) ? [] : [id])));
+  const usedPorts = new Map([...view.supervisors].map(([id, info]) => [id, info.used_ports ?? []]));
   return {
     supervisors: [...view.supervisors].map(([id, info]) => toSupervisorDetails(id, info, view.untouchable)),
     topologies: view.topologies.map((topology) => ({
       ...toTopologyDetails(topology),
       ...findClosedNodes(topology.shape, view.supervisors, withoutJava),
+      // A Java worker needs four seconds to end. So a topology that replaces its older self does not wait for the same slot.
+      ...(topology.shape.isJava && topology.assignment === null ? { avoidedPorts: usedPorts } : {}),
     })),
     assignments,
     deadExecutors,

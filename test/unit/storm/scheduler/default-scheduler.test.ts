@@ -43,6 +43,18 @@ b: Not enough slots for 2 of 2 executors: 2 in all, 0 free
     );
   });
 
+  it("gives a topology a port that it avoids only when the node has no other", () => {
+    const avoidedPorts = new Map([["s1", [6700]]]);
+    const run = (workers: number) =>
+      runScheduler({
+        supervisors: [supervisor("s1", 2)],
+        topologies: [topology("a", workers, [2], { avoidedPorts })],
+        assignments: noAssignments,
+      });
+    assert.equal(run(1), "a: Fully Scheduled\n  s1:6701 1 2\n");
+    assert.equal(run(2), "a: Fully Scheduled\n  s1:6700 2\n  s1:6701 1\n");
+  });
+
   it("gives a topology no slot on a node that cannot run it", () => {
     const supervisors = [supervisor("s1", 1), supervisor("s2", 3)];
     const topologies = [topology("java", 2, [2], { closedNodes: new Set(["s2"]) }), topology("other", 1, [1])];
