@@ -7,6 +7,8 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Arrays;
+import java.util.List;
+import org.apache.storm.utils.Time;
 
 /**
  * Runs the main method of the class that the first argument names. After a change of this file, run scripts/java-launcher.ts.
@@ -19,6 +21,9 @@ public final class StormLabLauncher implements Runnable {
     private static final long POLL_MS = 50;
     /** The time for the program's shutdown hooks. */
     private static final long EXIT_MS = 3000;
+
+    /** The threads of a supervisor's timers. Their first event must not come before LocalCluster has given the supervisor its nimbus. */
+    private static final List<String> SUPERVISOR_TIMERS = Arrays.asList("HBTimer", "WorkerHBTimer", "EventTimer");
 
     private static final FileInputStream INPUT = new FileInputStream(FileDescriptor.in);
 
@@ -47,6 +52,11 @@ public final class StormLabLauncher implements Runnable {
             exiting = true;
             System.exit(1);
         }
+    }
+
+    /** In the local mode, StormTimer calls this in place of Time.sleep, and so finds new events sooner. See short-sleeps.ts. */
+    public static void sleepInTimer(long ms) throws InterruptedException {
+        Time.sleep(SUPERVISOR_TIMERS.contains(Thread.currentThread().getName()) ? ms : Math.min(ms, POLL_MS));
     }
 
     private static void startWatcher(boolean watchesParent) {

@@ -1,4 +1,5 @@
 /** Redirects the calls of Storm 1 in a class to StormLabBridge.java. This code is pure. */
+import { must } from "../../../platform/base/index.ts";
 import { bridgeClassesBase64 } from "./bridge-classes.ts";
 import { ClassFile, getSignature, opcodes, type Reference, tags } from "./class-file.ts";
 import type { ClassPath } from "./class-path.ts";
@@ -7,6 +8,7 @@ import type { ClassPath } from "./class-path.ts";
 const handleKinds = { invokeStatic: 6, invokeSpecial: 7 } as const;
 /** A redirected call adds six constants, and a class may have 65,535. */
 const constants = { perCall: 6, max: 0xffff } as const;
+const methodConstantBytes = 5;
 
 /** Returns the classes that a jar with redirected calls needs. */
 export function loadBridge(): ClassFile[] {
@@ -52,6 +54,20 @@ export function redirectCalls(file: ClassFile, classPath: ClassPath): ClassFile 
   }
   const end = file.constantsEnd;
   return new ClassFile(Buffer.concat([bytes.subarray(0, end), ...added, bytes.subarray(end)]));
+}
+
+/** Returns a copy of a class, in which the constant at `index` names another static method of the same descriptor. */
+export function replaceMethod(
+  { bytes: old, constants: starts, constantsEnd }: ClassFile,
+  index: number,
+  target: Reference,
+): Buffer {
+  const bytes = Buffer.from(old);
+  const count = bytes.readUInt16BE(8);
+  const added = encodeMethodConstants(target, count);
+  bytes.writeUInt16BE(count + constants.perCall, 8);
+  added.copy(bytes, must(starts[index], `constant ${index}`), 0, methodConstantBytes);
+  return Buffer.concat([bytes.subarray(0, constantsEnd), added, bytes.subarray(constantsEnd)]);
 }
 
 /** Returns the bridge's method for a call that the running Storm lacks. */

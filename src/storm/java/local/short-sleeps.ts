@@ -1,12 +1,13 @@
 /**
  * Storm's local mode spends seconds of its start asleep: its loops look for work once a second, and each closed ZooKeeper client waits
- * 100 ms. This makes a jar with copies of those three classes, in which only these times are shorter. Decision 076 says why.
- *
- * StormTimer keeps its sleep. With a shorter one, a supervisor's first event can come before LocalCluster has given it its nimbus.
+ * 100 ms. This makes a jar with copies of those four classes, in which only these times are shorter. Decision 076 says why.
  */
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
+import { launcherClass } from "../jar-launcher/shared-files.ts";
+import { replaceMethod } from "../link/bridge.ts";
+import { ClassFile } from "../link/class-file.ts";
 
 interface Sleep {
   /** The jar of Storm that has the class. */
@@ -14,39 +15,35 @@ interface Sleep {
   readonly path: string;
   /** The start of the class's SHA-256. Any other class stays as it is. */
   readonly sha256: string;
-  /** The index of the time in the class's constant pool, as `javap -c` shows it. */
-  readonly constant: number;
-  /** The index of the method `sleep`. */
+  /** The index of the method `sleep` in the class's constant pool, as `javap -c` shows it. */
   readonly method: number;
-  /** At most 127. */
-  readonly newMs: number;
+  /** The index of the time, and the new one, which is at most 127. Null: the launcher's `sleepInTimer` is called instead, and decides. */
+  readonly time: { readonly constant: number; readonly newMs: number } | null;
 }
 
 const version = "2.8.3";
 const sleeps: readonly Sleep[] = [
+  { jar: "storm-client", path: "StormTimer$StormTimerTask", sha256: "899691901f56496a", method: 85, time: null },
   {
     jar: "storm-server",
     path: "daemon/supervisor/Slot",
     sha256: "7dbc9a257fc8defe",
-    constant: 524,
     method: 397,
-    newMs: 50,
+    time: { constant: 524, newMs: 50 },
   },
   {
     jar: "storm-server",
     path: "nimbus/AssignmentDistributionService",
     sha256: "011aca74188307c1",
-    constant: 205,
     method: 207,
-    newMs: 50,
+    time: { constant: 205, newMs: 50 },
   },
   {
     jar: "storm-shaded-deps",
     path: "shade/org/apache/zookeeper/ClientCnxnSocketNIO",
     sha256: "dffb150c7a31920f",
-    constant: 319,
     method: 326,
-    newMs: 1,
+    time: { constant: 319, newMs: 1 },
   },
 ];
 
@@ -77,7 +74,14 @@ export async function writeShortSleeps({ fs, random }: Runtime, labHome: string,
   return file;
 }
 
-function shorten(bytes: Buffer, { constant, method, newMs }: Sleep): Buffer {
+function shorten(bytes: Buffer, { method, time }: Sleep): Buffer {
+  if (time === null)
+    return replaceMethod(new ClassFile(bytes), method, {
+      owner: launcherClass,
+      name: "sleepInTimer",
+      descriptor: "(J)V",
+    });
+  const { constant, newMs } = time;
   const call = [opcodes.invokestatic, method >> 8, method & 0xff];
   const old = Buffer.from([opcodes.ldc2_w, constant >> 8, constant & 0xff, ...call]);
   for (let at = bytes.indexOf(old); at >= 0; at = bytes.indexOf(old, at + 1))
