@@ -26,6 +26,8 @@ interface NodeResults {
 
 /** How often `watch` asks. */
 const pollMs = 100;
+/** It asks more often during its first second, since `dev` then waits for the first result. */
+const firstPolls = { pollMs: 25, forMs: 1000 } as const;
 /** Nimbus waits less than half of this for its supervisors. */
 const timeoutMs = 20_000;
 
@@ -57,6 +59,8 @@ export class ResultsClient {
    * goes on with a new topology of the same name. Rejects with the errors of `NimbusClient`.
    */
   async *watch(name: string, signal: AbortSignal): AsyncGenerator<TopologyResults | null> {
+    const { clock, timers } = this.#options.runtime;
+    const quickUntilMs = clock.monotonicMs() + firstPolls.forMs;
     let previous = "";
     while (!signal.aborted) {
       const results = await this.fetch(name).catch((error: unknown) => {
@@ -66,7 +70,7 @@ export class ResultsClient {
       const json = JSON.stringify(results);
       if (json !== previous && !signal.aborted) yield results;
       previous = json;
-      await pause(this.#options.runtime.timers, pollMs, signal);
+      await pause(timers, clock.monotonicMs() < quickUntilMs ? firstPolls.pollMs : pollMs, signal);
     }
   }
 
