@@ -2,9 +2,12 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { Engine } from "../interop/engines/engine.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { Engine, killHard } from "../interop/engines/engine.ts";
 import { eventually, timeouts } from "../kit/index.ts";
 import { writeText, writeTopology } from "./dev-project.ts";
+
+const supervisorLog = "node2/logs/supervisor.log";
 
 describe("replacing a topology", { timeout: timeouts.job }, () => {
   let engine: Engine;
@@ -53,6 +56,30 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await dev.assertExit(130, timeouts.cluster);
     assert.match(dev.stdout, /^Killed renamed\.$/m);
     await waitForNames("mine");
+  });
+
+  it("dev --cluster gets a standby worker, which has no channel then; an unused one ends with its supervisor", async () => {
+    const { lab } = engine;
+    const { processes } = createRealRuntime({ name: "test", self: { command: [] } });
+    const waitForStandby = () =>
+      eventually(
+        async () => /standby worker \S+ has process (\d+)(?![^]*Launching)/.exec(await lab.log(supervisorLog))?.[1],
+        timeouts.cluster,
+        "a standby after the last launch",
+      ).then(Number);
+    await using dev = lab.start(["dev", "topology.mjs", "--cluster"]);
+    await dev.waitForLine(/acked third/, timeouts.cluster);
+    const first = await waitForStandby();
+    await saveText('export const text = "process " + process.pid + " " + typeof process.send;');
+    await dev.waitForLine(new RegExp(`acked process ${first} undefined`), timeouts.cluster);
+    const second = await waitForStandby();
+    killHard(await lab.getPid("supervisor1"));
+    await eventually(() => processes.getIdentity(second) === null || undefined, timeouts.cluster, "the standby's end");
+    assert.ok(processes.isAlive(first));
+    await engine.run(["start", "supervisor1"]);
+    dev.signal("SIGINT");
+    await dev.assertExit(130, timeouts.cluster);
+    await saveText(writeText("third"));
   });
 
   it("dev --cluster looks for no other cluster when its own is removed", async () => {

@@ -13,12 +13,12 @@ const restShareMax = 0.05;
 /** The minimum growth since the last time. Less is not worth the work. */
 const growthBytesMin = 8 * 1024 * 1024;
 
-/** `releaseMemory` makes V8 release what it does not need. */
-export function releaseMemoryWhenIdle({ processes, timers }: Runtime, releaseMemory: () => void): Timer {
+/** `releaseMemory` makes V8 release what it does not need. `atOnce`: it is also called now, for what loading has left. */
+export function releaseMemoryWhenIdle({ processes, timers }: Runtime, releaseMemory: () => void, atOnce = true): Timer {
   const { pid } = processes;
   const getResidentBytes = () => processes.getResidentBytes(pid) ?? 0;
-  releaseMemory();
-  let kept = getResidentBytes();
+  if (atOnce) releaseMemory();
+  let kept = atOnce ? getResidentBytes() : 0;
   let cpuMs = processes.getCpuMs(pid);
   return timers.every(pollIntervalMs, () => {
     const before = cpuMs;

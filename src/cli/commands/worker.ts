@@ -9,13 +9,17 @@ import { captureOutput } from "../user-code-output.ts";
 import { integer } from "./option-values.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
+import { receiveTopologyId } from "./worker-standby.ts";
 
 export const workerCommand = defineCommand({
   name: "worker",
   summary: { en: "a worker of a cluster; its supervisor starts it", zh: "集群的一个 worker；由它的 supervisor 启动" },
   hidden: true,
   args: [
-    { name: "<storm_id>", summary: { en: "the topology's id", zh: "topology 的 id" } },
+    {
+      name: "<storm_id>",
+      summary: { en: "the topology's id; - for a standby", zh: "topology 的 id；备用 worker 为 -" },
+    },
     { name: "<node>", summary: { en: "the supervisor's id", zh: "supervisor 的 id" } },
     { name: "<port>", type: integer(1, 65_535), summary: { en: "the slot's port", zh: "slot 的端口" } },
     { name: "<worker_id>", summary: { en: "its folder below storm.local.dir", zh: "它在 storm.local.dir 下的文件夹" } },
@@ -30,14 +34,16 @@ export const workerCommand = defineCommand({
  */
 const logBytesMax = 10 * 1024 * 1024;
 const logsKeptMax = 9;
+/** A worker with this id is a standby: its supervisor sends the real one later. */
+const standbyTopologyId = "-";
 
 async function run(context: CommandContext, input: CommandInput<typeof workerCommand>): Promise<number> {
-  const [{ ClusterWorker, WorkerLog }, { createZeromqLinks }, { userCodeExitError }] = await Promise.all([
+  const [{ ClusterWorker, WorkerLog }, { createZeromqLinks, preloadZeromq }, userCode] = await Promise.all([
     import("../../storm/worker/cluster/index.ts"),
     import("../../storm/transport/index.ts"),
     import("../../storm/user-code/index.ts"),
   ]);
-  const { storm_id: topologyId, node, port, worker_id: workerId } = input.args;
+  const { storm_id: givenId, node, port, worker_id: workerId } = input.args;
   let file: RotatingFile | null = null;
   const log = new WorkerLog({
     nowMs: () => Date.now(),
@@ -47,6 +53,12 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
   // The log itself filters by level, since levels can change while the worker runs.
   const runtime = context.openRuntime({ name, links: createZeromqLinks(), level: "trace", sink: log.sink });
   const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
+  let onBlocked = (_secs: number): void => {};
+  startLoopWatchdog((secs) => onBlocked(secs));
+  const isStandby = givenId === standbyTopologyId;
+  if (isStandby) await Promise.all([userCode.preloadLoader(), preloadZeromq()]);
+  const topologyId = isStandby ? await receiveTopologyId(runtime, context.interrupted) : givenId;
+  if (topologyId === null) return exitCodes.done;
   const artifacts = `${conf.getString("storm.log.dir")}/workers-artifacts/${topologyId}/${port}`;
   file = openRotatingFile({ path: `${artifacts}/worker.log`, bytesMax: logBytesMax, keptMax: logsKeptMax });
   const release = captureOutput(process, (_stream, line) => log.writeOutput(line));
@@ -60,17 +72,18 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
     openFile: openRotatingFile,
     servesResults: true,
   });
-  startLoopWatchdog(worker.blocked);
+  onBlocked = worker.blocked;
   context.claimErrors((thrown) => {
     worker.handleUncaught(thrown);
     return true;
   });
   context.claimExit((exitCode) => {
-    runtime.log.error(`Halting process: Worker died: ${userCodeExitError(exitCode).message}`);
+    runtime.log.error(`Halting process: Worker died: ${userCode.userCodeExitError(exitCode).message}`);
     return exitCode;
   });
   const releaseMemory = () => void globalThis.gc?.({ type: "major", flavor: "last-resort" });
-  void worker.loaded.then(() => releaseMemoryWhenIdle(runtime, releaseMemory));
+  // Somebody waits for the first result of a standby.
+  void worker.loaded.then(() => releaseMemoryWhenIdle(runtime, releaseMemory, !isStandby));
   try {
     await Promise.race([worker.ended, waitForAbort(context.interrupted)]);
     return exitCodes.done;

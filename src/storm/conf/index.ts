@@ -33,7 +33,7 @@ export {
   StormConf,
   suggestKey,
 } from "./storm-conf.ts";
-export { isTopologyKey } from "./topology-key.ts";
+export { devSessionKey, isTopologyKey } from "./topology-key.ts";
 export {
   editYaml,
   formatYaml,

@@ -2,6 +2,9 @@
 import { topologyDefaults } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
+/** Marks a topology of `storm-lab dev --cluster`. It holds the id of that command's session. */
+export const devSessionKey = "storm-lab.dev.session";
+
 /** True for Storm's topology keys, for storm-lab's own ones such as `storm-lab.worker.threads`, and for the user's keys. */
 export function isTopologyKey(key: string): boolean {
   return key.startsWith("topology.") || Object.hasOwn(topologyDefaults, key) || !Object.hasOwn(knownKeys, key);

@@ -2,4 +2,4 @@
 export { type DevEvent, runDevLoop } from "./dev-loop.ts";
 export { connectToDev } from "./run-process.ts";
 export { listScripts } from "./scripts.ts";
-export { createSessionFilter, killSessionTopologies, sessionKey } from "./session.ts";
+export { createSessionFilter, killSessionTopologies } from "./session.ts";

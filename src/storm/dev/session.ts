@@ -1,12 +1,10 @@
 /** Marks the topologies that one `storm-lab dev --cluster` has submitted, since it replaces and kills only its own. */
 import type { NimbusClient } from "../client/index.ts";
+import { devSessionKey } from "../conf/index.ts";
 import { killWithoutWait, matchesFilter, type ReplaceFilter } from "../submit/index.ts";
 
-/** This key in their conf holds the id of the session. */
-export const sessionKey = "storm-lab.dev.session";
-
 export function createSessionFilter(sessionId: string): ReplaceFilter {
-  return (conf) => conf[sessionKey] === sessionId;
+  return (conf) => conf[devSessionKey] === sessionId;
 }
 
 /** Kills the session's topologies without a wait, except those named in `kept`. Returns their names. */

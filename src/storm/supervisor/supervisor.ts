@@ -99,6 +99,7 @@ class SupervisorDaemon implements RunningDaemon {
   readonly #startedMs: number;
   #results: Promise<WorkerResultsReader> | null = null;
   #id = "";
+  #launcher: WorkerLauncher | null = null;
   #server: ThriftServer | null = null;
   #metrics: AsyncDisposable | null = null;
   #watcher: ZnodeWatcher | null = null;
@@ -159,6 +160,7 @@ class SupervisorDaemon implements RunningDaemon {
     this.#watcher?.stop();
     this.#javaRoutes?.close();
     await Promise.all([...this.#slots.values()].map((slot) => slot.stop()));
+    await this.#launcher?.close();
     await this.#server?.close();
     await this.#metrics?.[Symbol.asyncDispose]();
     await this.#nimbus.close();
@@ -176,6 +178,7 @@ class SupervisorDaemon implements RunningDaemon {
       code: this.#code,
       state: this.#state,
     });
+    this.#launcher = launcher;
     this.#javaRoutes = new JavaRoutes({ runtime: this.#runtime, code: this.#code, launcher });
     const context: SlotContext = {
       runtime: this.#runtime,

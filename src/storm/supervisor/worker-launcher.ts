@@ -4,7 +4,7 @@ import { must, writeJson } from "../../platform/base/index.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
 import type { Child, Runtime, SpawnOptions } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
-import { listMappedBlobs, type StormConf } from "../conf/index.ts";
+import { devSessionKey, listMappedBlobs, type StormConf } from "../conf/index.ts";
 import {
   buildJavaCommand,
   buildJavaWorkerConf,
@@ -15,6 +15,7 @@ import {
   readJavaComponents,
 } from "../java/worker/index.ts";
 import type { CodeStore } from "./code-store.ts";
+import { StandbyWorkers } from "./standby-workers.ts";
 import { watchStart } from "./start-error.ts";
 import { readTopologyConf } from "./topology-conf.ts";
 import { javaShutdownSecs, type WorkerFiles, type WorkerPid } from "./worker-files.ts";
@@ -51,6 +52,7 @@ export class WorkerLauncher {
   readonly #files: WorkerFiles;
   readonly #localState: LocalState;
   readonly #options: LauncherOptions;
+  readonly #standbys: StandbyWorkers;
   #approved = new Map<string, number>();
 
   constructor(runtime: Runtime, files: WorkerFiles, localState: LocalState, options: LauncherOptions) {
@@ -58,6 +60,11 @@ export class WorkerLauncher {
     this.#files = files;
     this.#localState = localState;
     this.#options = options;
+    const { logDir, supervisorId, workerArgs } = options;
+    this.#standbys = new StandbyWorkers(runtime, `${logDir}/standby-workers`, (port, workerId) => ({
+      program: "storm-lab",
+      args: ["worker", "-", supervisorId, String(port), workerId, ...workerArgs],
+    }));
   }
 
   /** Returns the ids and ports of the workers that the supervisor's previous process has launched and not removed. */
@@ -74,15 +81,20 @@ export class WorkerLauncher {
 
   /** The worker is recorded as approved first, so that a supervisor that dies on the way finds it again. */
   async launch(port: number, assignment: LocalAssignment, codeDirectory: string): Promise<LaunchedWorker> {
-    const { fs, processes, log, random } = this.#runtime;
+    const { fs, log, random } = this.#runtime;
     const { supervisorId, logDir } = this.#options;
     const topologyId = assignment.topology_id;
     const topologyConf = await readTopologyConf(this.#runtime, codeDirectory);
     const java = await this.#prepareJava(topologyId, codeDirectory, topologyConf);
-    const workerId = createUuid(random);
+    const artifacts = `${logDir}/workers-artifacts/${topologyId}/${port}`;
+    const hasStandby = java === undefined && canUseStandby(topologyConf);
+    if (hasStandby) await fs.makeDirectory(artifacts);
+    const standby = hasStandby ? await this.#standbys.take(port, artifacts) : null;
+    using unsent = new DisposableStack();
+    unsent.defer(() => standby?.child.signal("SIGKILL"));
+    const workerId = standby?.workerId ?? createUuid(random);
     await this.#approve(workerId, port);
     await this.#files.prepare(workerId, port, topologyId);
-    const artifacts = `${logDir}/workers-artifacts/${topologyId}/${port}`;
     await fs.makeDirectory(artifacts);
     const home = this.#files.getHome(workerId);
     const worker = { ...this.#options, topologyConf, assignment, port, workerId, codeDirectory, artifacts, home };
@@ -94,12 +106,17 @@ export class WorkerLauncher {
       `Launching worker with assignment ${topologyId} for this supervisor ${supervisorId} on port ${port} with id ${workerId}`,
     );
     const readStartError = java === undefined ? null : await watchStart(fs, artifacts);
-    const child: Child = await processes.spawn({
-      ...(java === undefined ? buildNodeCommand(worker) : buildJavaCommand({ ...worker, ...java })),
-      env,
-      detached: true,
-      output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
-    });
+    const child: Child =
+      standby?.child ??
+      (await this.#runtime.processes.spawn({
+        ...(java === undefined ? buildNodeCommand(worker) : buildJavaCommand({ ...worker, ...java })),
+        env,
+        detached: true,
+        output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
+      }));
+    standby?.child.send(topologyId);
+    unsent.move();
+    if (hasStandby) this.#standbys.keepBeside(port, child);
     await this.#files.recordPid(workerId, child.pid);
     const ended = child.exited.then(({ code, signal }) => {
       this.#onExit(workerId, port, code, signal);
@@ -107,6 +124,11 @@ export class WorkerLauncher {
       return hasFailed && readStartError !== null ? readStartError().catch(() => null) : null;
     });
     return { workerId, ended };
+  }
+
+  /** Ends the standby workers. The others go on. */
+  close(): Promise<void> {
+    return this.#standbys.close();
   }
 
   /** Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers. Undefined: it is no Java topology. */
@@ -192,6 +214,13 @@ function buildNodeCommand(
   // The conf may name these folders relative to the supervisor's working folder.
   const folders = ["-c", `storm.local.dir=${resolve(localDir)}`, "-c", `storm.log.dir=${resolve(logDir)}`];
   return { program: "storm-lab", args: [...args, ...folders], cwd: worker.home };
+}
+
+/** A standby has the supervisor's environment and working folder. */
+function canUseStandby(topologyConf: JavaWorker["topologyConf"]): boolean {
+  const isPlain =
+    Object.keys(buildEnvironment(topologyConf)).length === 0 && listMappedBlobs(topologyConf).length === 0;
+  return isPlain && topologyConf[devSessionKey] !== undefined;
 }
 
 function buildEnvironment(topologyConf: Readonly<Record<string, unknown>>): Record<string, string> {

@@ -12,4 +12,4 @@ export {
   type TransportStats,
   type WaterMarks,
 } from "./transport.ts";
-export { createZeromqLinks } from "./zeromq/links.ts";
+export { createZeromqLinks, preloadZeromq } from "./zeromq/links.ts";

@@ -1,6 +1,7 @@
 /** Brings an author's code from a file to the workers. */
 
 import { findErrorLine } from "./load/module-file.ts";
+import { importOwnPackage } from "./load/program-package.ts";
 
 export { type ForeignAddon, findForeignAddons } from "./archive/native-addons.ts";
 export { type PackedCode, packCode } from "./archive/pack.ts";
@@ -26,9 +27,20 @@ export { topologyFromThrift } from "./thrift/from-thrift.ts";
 export { confFromJson, confToJson } from "./thrift/json-conf.ts";
 export { bundledProgram, topologyToThrift } from "./thrift/to-thrift.ts";
 
-/** Loads the packer and Node's parser of TypeScript now, so that the first topology does not wait for them. */
+/** The parser is WebAssembly, whose parts are compiled when they are first used. */
+const sampleModule = `import { A, type B } from "a";
+class C<T> extends A { private d!: Map<string, T[]>; e(f: B, g = 1): void { if (f) return this.h(["i" + \`\${g}\`], { f }); } }
+export default async () => { for (const j of new C() as B) await j?.k; };`;
+
+/** Loads Node's parser of TypeScript and the package `storm-lab` now, so that the first topology does not wait for them. */
+export async function preloadLoader(): Promise<void> {
+  findErrorLine(sampleModule);
+  await importOwnPackage();
+}
+
+/** Like `preloadLoader`, and the packer, too. */
 export async function preloadTools(): Promise<void> {
-  findErrorLine("let preloaded: true;");
+  await preloadLoader();
   await import("./archive/zip.ts");
 }
 

@@ -2,8 +2,8 @@
 import { resolve } from "node:path";
 import { isStormLabError, StormLabError, toErrorData } from "../../../platform/base/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
-import { parseOverrides } from "../../../storm/conf/index.ts";
-import { createSessionFilter, killSessionTopologies, sessionKey } from "../../../storm/dev/index.ts";
+import { devSessionKey, parseOverrides } from "../../../storm/conf/index.ts";
+import { createSessionFilter, killSessionTopologies } from "../../../storm/dev/index.ts";
 import { type SubmittedTopology, submitFile } from "../../../storm/submit/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { findOwnExecutable } from "../cluster/provision-context.ts";
@@ -55,7 +55,7 @@ async function submit(
   { source, sessionId, file, args, isJava, replacesAny }: ClusterRun,
 ): Promise<readonly SubmittedTopology[]> {
   const { runtime, cluster } = opened;
-  const overrides = [...(source.overrides ?? []), `${sessionKey}=${sessionId}`];
+  const overrides = [...(source.overrides ?? []), `${devSessionKey}=${sessionId}`];
   const replace = replacesAny ? () => true : createSessionFilter(sessionId);
   if (isJava) return submitJavaProgram(context, opened, client, { path: file, argv: args, overrides, replace });
   return submitFile(

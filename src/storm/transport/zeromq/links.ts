@@ -89,6 +89,11 @@ const sending = {
 
 let loaded: Promise<Library> | null = null;
 
+/** Loads the library now. If that fails, the first link reports it. */
+export async function preloadZeromq(): Promise<void> {
+  await loadLibrary().catch(() => {});
+}
+
 /** Rejects with `SL-ZEROMQ-LOAD`. */
 function loadLibrary(): Promise<Library> {
   loaded ??= import("./library.ts").catch((cause: unknown) => {

@@ -5,6 +5,7 @@
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { must } from "../../../platform/base/index.ts";
 import { getPackageFolder } from "../../../runtime/index.ts";
 
 const bundled = !import.meta.url.endsWith(".ts");
@@ -41,6 +42,11 @@ export function resolvePackageToThisProgram(): void {
       return { format: "module", source: stripTypeScriptTypes(decodeSource(source)), shortCircuit: true };
     },
   });
+}
+
+/** Loads what `import … from "storm-lab"` means. */
+export async function importOwnPackage(): Promise<void> {
+  await import(must(entryPoints.get("storm-lab"), "the package's entry point")().href);
 }
 
 export function isOwnPackage(specifier: string): boolean {

@@ -1,0 +1,17 @@
+/** Lets a worker that was started as a standby wait for its topology. The other side is storm/supervisor/standby-workers.ts. */
+import { type Runtime, waitForAbort } from "../../runtime/index.ts";
+
+/** Returns the id that the supervisor sends. Null: the supervisor has ended, or `signal` is aborted. */
+export async function receiveTopologyId({ processes }: Runtime, signal: AbortSignal): Promise<string | null> {
+  const parent = processes.parentChannel();
+  if (parent === null || !process.connected) return null;
+  const received = Promise.withResolvers<string | null>();
+  process.channel?.ref();
+  process.once("disconnect", () => received.resolve(null));
+  parent.onMessage((topologyId) => received.resolve(String(topologyId)));
+  const topologyId = await Promise.race([received.promise, waitForAbort(signal).then(() => null)]);
+  // The user's code must find what it finds in every other worker: no channel.
+  if (process.connected) process.disconnect();
+  delete process.send;
+  return topologyId;
+}

@@ -1,0 +1,137 @@
+/**
+ * Starts the next worker of a slot before its topology is known, for `storm-lab dev --cluster`, which replaces its topology at each save.
+ * The process loads storm-lab, and waits for a topology's id. It ends when the supervisor ends before that. Decision 078 says why.
+ */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import type { Child, Runtime, SpawnOptions, Timer } from "../../runtime/index.ts";
+import { createUuid } from "../cluster-state/index.ts";
+
+/** Returns the command of a worker that waits for its topology's id. */
+export type BuildCommand = (port: number, workerId: string) => Pick<SpawnOptions, "program" | "args">;
+
+export interface StandbyWorker {
+  readonly workerId: string;
+  readonly child: Child;
+}
+
+interface Standby extends StandbyWorker {
+  hasExited: boolean;
+}
+
+/** The slot's running worker needs the processor first. */
+const startAfterMs = 1000;
+/** A standby ends this long after the slot's worker. */
+const keptMs = 10_000;
+/** A process keeps its output files, so they move to the worker's other logs later. */
+const outputFiles = { stdout: "worker.log.out", stderr: "worker.log.err" } as const;
+
+export class StandbyWorkers {
+  readonly #runtime: Runtime;
+  readonly #folder: string;
+  readonly #buildCommand: BuildCommand;
+  /** By port. Null: it could not be started. */
+  readonly #standbys = new Map<number, Promise<Standby | null>>();
+  /** By port: the next start or end of a standby. */
+  readonly #timers = new Map<number, Timer>();
+  #isClosed = false;
+
+  /** `folder` holds their output. It must be on the file system of the workers' logs. */
+  constructor(runtime: Runtime, folder: string, buildCommand: BuildCommand) {
+    this.#runtime = runtime;
+    this.#folder = folder;
+    this.#buildCommand = buildCommand;
+  }
+
+  /** Gives the slot a standby for as long as `worker` runs, and a little longer. */
+  keepBeside(port: number, worker: Child): void {
+    const start = this.#schedule(port, startAfterMs, () => {
+      if (!this.#standbys.has(port)) this.#standbys.set(port, this.#start(port));
+    });
+    void worker.exited.then(() => {
+      if (this.#timers.get(port) === start) this.#schedule(port, keptMs, () => void this.#discard(port));
+    });
+  }
+
+  /**
+   * Returns the slot's standby, whose output goes to the folder `artifacts` from now on. The caller sends it the topology's id, or kills
+   * it. Null: there is none, or that folder has the output of an earlier worker.
+   */
+  async take(port: number, artifacts: string): Promise<StandbyWorker | null> {
+    const { fs } = this.#runtime;
+    const pending = this.#standbys.get(port);
+    if (pending === undefined || (await fs.stat(`${artifacts}/${outputFiles.stdout}`)) !== null) return null;
+    if (!this.#standbys.delete(port)) return null;
+    const standby = await pending;
+    if (standby === null) return null;
+    try {
+      if (standby.hasExited) throw new Error("it has ended");
+      for (const name of Object.values(outputFiles)) await fs.rename(this.#getPath(port, name), `${artifacts}/${name}`);
+      return standby;
+    } catch (error) {
+      this.#runtime.log.warn(`SLOT ${port}: the standby worker is not used: ${getErrorMessage(error)}`);
+      await this.#end(port, standby);
+      return null;
+    }
+  }
+
+  /** Ends all standbys. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const timer of this.#timers.values()) timer.cancel();
+    await Promise.all([...this.#standbys.keys()].map((port) => this.#discard(port)));
+  }
+
+  #schedule(port: number, delayMs: number, action: () => void): Timer | null {
+    if (this.#isClosed) return null;
+    this.#timers.get(port)?.cancel();
+    const timer = this.#runtime.timers.after(delayMs, action);
+    this.#timers.set(port, timer);
+    return timer;
+  }
+
+  async #start(port: number): Promise<Standby | null> {
+    const { fs, processes, random, log } = this.#runtime;
+    const workerId = createUuid(random);
+    try {
+      await fs.makeDirectory(this.#folder);
+      const output = {
+        stdout: this.#getPath(port, outputFiles.stdout),
+        stderr: this.#getPath(port, outputFiles.stderr),
+      };
+      // A supervisor that was killed has left the files of its standby.
+      for (const path of Object.values(output)) await fs.writeFile(path, new Uint8Array());
+      const child = await processes.spawn({
+        ...this.#buildCommand(port, workerId),
+        channel: true,
+        detached: true,
+        output,
+      });
+      const standby = { workerId, child, hasExited: false };
+      void child.exited.then(() => {
+        standby.hasExited = true;
+      });
+      log.info(`SLOT ${port}: standby worker ${workerId} has process ${child.pid}`);
+      return standby;
+    } catch (error) {
+      log.warn(`SLOT ${port}: could not start a standby worker: ${getErrorMessage(error)}`);
+      return null;
+    }
+  }
+
+  async #discard(port: number): Promise<void> {
+    const pending = this.#standbys.get(port);
+    this.#standbys.delete(port);
+    const standby = (await pending) ?? null;
+    if (standby !== null) await this.#end(port, standby);
+  }
+
+  async #end(port: number, { child }: Standby): Promise<void> {
+    child.signal("SIGKILL");
+    for (const name of Object.values(outputFiles))
+      await this.#runtime.fs.remove(this.#getPath(port, name)).catch(() => {});
+  }
+
+  #getPath(port: number, name: string): string {
+    return `${this.#folder}/${port}.${name}`;
+  }
+}
