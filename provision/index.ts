@@ -13,7 +13,7 @@ export { getSoftware, install, isSoftwareInstalled } from "./apache/get-software
 export { describeJdkInstall } from "./apache/install-java.ts";
 export { findLocalJava, type Java, type JavaFacts, javaMin, readLocalJavaFacts } from "./apache/java.ts";
 export { buildJarProcess, buildZooKeeperProcess, describeStormProcess, listStormJars } from "./apache/java-process.ts";
-export { submitterLogging, workerLogging } from "./apache/log-files.ts";
+export { localClusterMark, submitterLogging, workerLogging } from "./apache/log-files.ts";
 export {
   type Artifact,
   type ArtifactRepository,

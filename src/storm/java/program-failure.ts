@@ -69,6 +69,28 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
   });
 }
 
+/** Returns SL-JAR-FAILED for a program that `submit` has ended. `submitted`: the topologies that it had submitted before. */
+export function ownClusterError(mainClass: string, args: readonly string[], submitted: readonly string[]): StormLabError {
+  const names = submitted.join(", ");
+  const outcome =
+    names === ""
+      ? { en: "it has submitted nothing", zh: "它没有提交任何 topology" }
+      : { en: `it has submitted only ${names}`, zh: `它只提交了 ${names}` };
+  return new StormLabError({
+    code: "SL-JAR-FAILED",
+    what: {
+      en: `${mainClass} started a LocalCluster, so storm-lab has ended it; ${outcome.en}`,
+      zh: `${mainClass} 启动了 LocalCluster，所以 storm-lab 结束了它；${outcome.zh}`,
+    },
+    why: {
+      en: "a LocalCluster runs a topology inside the program; only a StormSubmitter submits to a cluster",
+      zh: "LocalCluster 在程序内部运行 topology；只有 StormSubmitter 才会提交到集群",
+    },
+    hint: args.length === 0 ? addName : useSubmitter,
+    exitCode: exitCodes.refused,
+  });
+}
+
 /** Returns the exception of `main`, or else that of the first task that has failed. Others were only logged. */
 function readFatalException(errors: string): JavaException[] {
   const start = errors.startsWith(mainFailed) ? 0 : errors.indexOf(taskFailed);
@@ -162,6 +184,11 @@ function adviseArguments({ args }: ProgramRun, frame: string): Advice {
 const addName: Text = {
   en: "many programs submit only if they get a name: add wordcount to the same command. Or write local for submit",
   zh: "许多程序只有得到名字才会提交：请在同一条命令后加上 wordcount。也可以把 submit 换成 local",
+};
+
+const useSubmitter: Text = {
+  en: "in the program, write StormSubmitter.submitTopology(name, conf, topology) in place of the LocalCluster. Or write local for submit",
+  zh: "在程序里用 StormSubmitter.submitTopology(name, conf, topology) 代替 LocalCluster。也可以把 submit 换成 local",
 };
 
 const badName: Advice = {

@@ -1,11 +1,11 @@
 /** Runs Java programs that fail, or that print their result only at the end. The user's own first error must be the one that is shown. */
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
+import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { readFindings } from "../../e2e/doctor-findings.ts";
-import { timeouts } from "../../kit/index.ts";
+import { startStormLab, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
@@ -59,6 +59,16 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     it("ends submit when main throws, although another thread is still running", async () => {
       const errors = await lab.run(["submit", "app.jar", "Student", "thread"], refused);
       assert.match(errors, /threw IllegalStateException: my mistake\n.* thrown at Student\.main\(programs\.java:\d+\)/);
+    });
+
+    it("is ended by submit when it starts a LocalCluster, and leaves no temporary folder", async () => {
+      const temporary = lab.directory.join("java-tmp");
+      await mkdir(temporary);
+      const env = { STORM_LAB_HOME: lab.home, STORM_JAR_JVM_OPTS: `-Djava.io.tmpdir=${temporary}` };
+      await using submit = startStormLab(["submit", "app.jar", "Student", "own-cluster"], { cwd: lab.directory.path, env });
+      await submit.assertExit(refused, timeouts.command);
+      assert.match(submit.stderr, /Student started a LocalCluster, so storm-lab has ended it; it has submitted nothing/);
+      assert.deepEqual(await readdir(temporary), []);
     });
 
     it("gets a usable error for a missing argument, a wrong class and a topology name in use", async () => {

@@ -17,9 +17,10 @@ import { type JarClasses, listJarClasses } from "../jar-classes.ts";
 import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
 import { launcherClass, writeLauncher, writeSubmitterLogging } from "../jar-launcher/shared-files.ts";
 import { linkJars } from "../link/link-jars.ts";
-import { ErrorOutput, programFailedError } from "../program-failure.ts";
+import { ErrorOutput, ownClusterError, programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
+import { OwnClusterGuard } from "./own-cluster.ts";
 
 export interface SubmitJarContext extends ProxyContext {
   /** Where the cluster lives. Null: `up` has not made it. */
@@ -92,8 +93,11 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     overrides: [...proxy.overrides, `${runKey}=${run}`],
     flags: [quickStart, logging, ...(options.jvmOptions ?? [])],
   });
-  const { code, errors } = await runJava(context, java, args, options.inheritStdout === true ? "terminal" : "pipe");
+  const output = options.inheritStdout === true ? "terminal" : "pipe";
+  const { code, errors, hasOwnCluster } = await runJava(context, java, args, output);
   if (context.signal.aborted) return { status: "interrupted" };
+  if (hasOwnCluster)
+    throw ownClusterError(mainClass, argv.slice(1), [...(await fetchSubmittedConfs(run, before, client)).keys()]);
   if (code !== 0 && brokenSubmission.test(errors)) throw submissionBrokenError(callBytesMax);
   if (code !== 0 && !classes.has(mainClass)) throw wrongClassError("submit", jar, argv, classes);
   if (code !== 0) {
@@ -144,11 +148,14 @@ async function runJava(
 ) {
   const child = await runtime.processes.spawn({ program, args, output, pipesErrors: true });
   const errors = new ErrorOutput();
+  const guard = new OwnClusterGuard(child);
   child.onOutput((stream, line) => {
+    if (guard.handleLine(line)) return;
     onEvent({ type: "output", stream, line });
     errors.add(line);
   });
   signal.addEventListener("abort", () => child.signal("SIGTERM"));
   const { code } = await child.exited;
-  return { code, errors: errors.text };
+  await guard.removeFolders(runtime.fs);
+  return { code, errors: errors.text, hasOwnCluster: guard.hasOwnCluster };
 }
