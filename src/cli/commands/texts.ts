@@ -172,8 +172,8 @@ const texts = {
   downloading: { en: "downloading {bar} {megabytes} of {total} MB", zh: "正在下载 {bar} {megabytes}/{total} MB" },
   mavenBuilds: { en: "build {folder} with Maven", zh: "用 Maven 构建 {folder}" },
   staleJar: {
-    en: "{jar} is older than {source}, so your last change is not in it. Run mvn package, or: {command}",
-    zh: "{jar} 比 {source} 旧，里面没有你最近的修改。请运行 mvn package，或者：{command}",
+    en: "{jar} is older than {source}, so your last change is not in it. This runs the sources: {command}",
+    zh: "{jar} 比 {source} 旧，里面没有你最近的修改。这条命令会运行最新的源文件：{command}",
   },
   staleLabJar: {
     en: "{jar} is older than {source}. The checks see what you have submitted: run mvn -q package, and submit again",

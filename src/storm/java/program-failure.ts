@@ -194,8 +194,8 @@ const useSubmitter: Text = {
 const badName: Advice = {
   why: { en: "a topology's name must not contain / . : or \\", zh: "topology 的名字不能含有 / . : 或 \\" },
   hint: {
-    en: "give it another name in submitTopology; then: mvn package",
-    zh: "在 submitTopology 里换一个名字；再运行：mvn package",
+    en: "give it another name in submitTopology; then build and run it again",
+    zh: "在 submitTopology 里换一个名字，再重新构建并运行",
   },
 };
 
@@ -206,7 +206,7 @@ const noMain: Advice = {
 
 const invalidTopology: Advice = {
   why: { en: "nimbus has refused the topology", zh: "nimbus 拒绝了这个 topology" },
-  hint: { en: "correct what the message names; then: mvn package", zh: "改正消息里指出的问题；再运行：mvn package" },
+  hint: { en: "correct what the message names; then build and run it again", zh: "改正消息里指出的问题，再重新构建并运行" },
 };
 
 const notInJar = { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" };
