@@ -103,6 +103,7 @@ describe("the live table on a terminal of 80 by 24", () => {
     const bolt = `prepare(_conf, context, out) { this.out = out; context.publish("${esc.replace(esc, "\\x1b")}[5mname", "\\x1bc"); }
       execute(tuple) {
         console.log("\\x1b[32mgreen\\x1b[m\\x1b[2J\\x1b[1;1Hover");
+        console.log("\\r[=   ] 1 / 4\\r[====] 4 / 4");
         if (tuple.getValue(0) === 4) throw new Error("\\x1b[2Jwiped");
         this.out.ack(tuple);
       }`;
@@ -111,6 +112,7 @@ describe("the live table on a terminal of 80 by 24", () => {
       assert.match(failed, /exit=11/);
       assert.ok(failed.includes(String.raw`threw Error: \x1b[2Jwiped`), failed);
       assert.ok(failed.includes(`${esc}[32mgreen${esc}[m${String.raw`\x1b[2J\x1b[1;1Hover`}`), failed);
+      assert.ok(failed.includes("[====] 4 / 4") && !failed.includes("1 / 4"), "a progress bar shows its last state");
       assertNoControlCodes(failed);
     }
   });

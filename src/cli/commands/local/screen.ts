@@ -45,8 +45,8 @@ export class Screen {
   printed = (stream: "stdout" | "stderr", line: string): void => {
     const { globals, stdout, stderr } = this.#context;
     const to = stream === "stdout" && globals.output === "text" ? stdout : stderr;
-    if (this.live !== null) this.live.print(`${sanitizeOutputLine(line)}\n`);
-    else to.write(`${to.interactive ? sanitizeOutputLine(line) : line}\n`);
+    if (this.live !== null) this.live.print(`${renderPrintedLine(line)}\n`);
+    else to.write(`${to.interactive ? renderPrintedLine(line) : line}\n`);
   };
 
   printError(error: StormLabError): void {
@@ -63,6 +63,11 @@ export class Screen {
     this.live?.restore();
     this.live = null;
   }
+}
+
+/** A progress bar, such as that of StormSubmitter, redraws its line after each carriage return. Only its last state is shown. */
+function renderPrintedLine(line: string): string {
+  return sanitizeOutputLine(line.split("\r").findLast((part) => part !== "") ?? "");
 }
 
 /** Prints the outcome of a run: for a person the last table, the results, the metrics and `lastLines`; for a program one object. */
