@@ -17,6 +17,7 @@ import {
   readClusterFile,
   resolveClusterLayout,
   resolveSoftware,
+  storm1Version,
   unpackSoftware,
 } from "../index.ts";
 import { mavenInBundle } from "./bundled-maven.ts";
@@ -41,7 +42,8 @@ export async function packFor(
 
 /**
  * Packs the Apache Storm that runs Java topologies, like `packFor`: the usual one, which `local` and the labs use, and the one that a
- * cluster has chosen. That is the cluster of `clusterFile`; without a file, each cluster of this machine.
+ * cluster has chosen. That is the cluster of `clusterFile`; without a file, each cluster of this machine. The jar of Storm 1
+ * comes along, since the compiler needs it for old sources.
  */
 export async function packStorm(
   provisionContext: ProvisionContext,
@@ -52,7 +54,7 @@ export async function packStorm(
     clusterFile === null
       ? (await listClusterNames(provisionContext)).map((name) => getClusterFilePath(provisionContext, name))
       : [clusterFile];
-  const versions = new Set([apacheStormVersion]);
+  const versions = new Set([apacheStormVersion, storm1Version]);
   for (const file of files) versions.add(getWorkerStormVersion(await readClusterFile(provisionContext.runtime, file)));
   for (const version of versions)
     await pack(provisionContext, resolveSoftware(provisionContext.home, "apache-storm", version), packs);

@@ -46,9 +46,9 @@ export async function installStorm(
 
 /** Returns the path of Storm 1's own jar, which is only for the compiler. Downloads it if it is missing. Throws SL-APACHE-MAVEN. */
 export async function installStorm1(context: JavaContext<StormInstallEvent>): Promise<string> {
-  const home = `${context.labHome}/java/storm-core-${storm1Version}`;
-  await installIfMissing(context, { program: "apache-storm", source: storm1Version, home });
-  return `${home}/lib/storm-core-${storm1Version}.jar`;
+  const software = resolveStorm(context.labHome, storm1Version);
+  await installIfMissing(context, software);
+  return `${software.home}/lib/storm-core-${storm1Version}.jar`;
 }
 
 async function installIfMissing(
