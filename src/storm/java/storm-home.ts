@@ -11,7 +11,7 @@ import {
   resolveSoftware,
   storm1Version,
 } from "../../../provision/index.ts";
-import { listFolderIfExists, type Runtime } from "../../runtime/index.ts";
+import { type FileSystem, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 import { keepBlob, type NimbusClient } from "../client/index.ts";
 import type { JavaContext, StormInstallEvent } from "./context.ts";
 import { stormTooOldError } from "./jar-errors.ts";
@@ -49,6 +49,15 @@ export async function installStorm1(context: JavaContext<StormInstallEvent>): Pr
   const software = resolveStorm(context.labHome, storm1Version);
   await installIfMissing(context, software);
   return `${software.home}/lib/storm-core-${storm1Version}.jar`;
+}
+
+/** Returns the paths of Storm's jars, with those of its daemons. Storm 3 keeps some of them in `lib-common`. */
+export async function findStormJars(fs: FileSystem, home: string): Promise<string[]> {
+  const jars: string[] = [];
+  for (const folder of ["lib-common", "lib", "extlib"])
+    for (const name of await listFolderIfExists(fs, `${home}/${folder}`))
+      if (name.endsWith(".jar")) jars.push(`${home}/${folder}/${name}`);
+  return jars;
 }
 
 async function installIfMissing(

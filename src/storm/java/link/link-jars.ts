@@ -3,8 +3,9 @@
  * the program runs and uploads. So workers need nothing further, on either engine. See docs/decisions/075-old-jars-are-bridged.md.
  */
 import { basename } from "node:path";
-import { type FileSystem, listFolderIfExists } from "../../../runtime/index.ts";
+import type { FileSystem } from "../../../runtime/index.ts";
 import type { JarWarningEvent, JavaContext } from "../context.ts";
+import { findStormJars } from "../storm-home.ts";
 import { loadBridge, redirectCalls } from "./bridge.ts";
 import { readBuiltFor } from "./built-for.ts";
 import { type ClassFile, parseClass } from "./class-file.ts";
@@ -87,10 +88,8 @@ export async function linkJars(context: JavaContext<JarWarningEvent>, options: L
 
 /** A program for the cluster often has a branch with a LocalCluster, so the jars of the daemons always count. */
 async function openStormJars(fs: FileSystem, home: string, names: RegExp): Promise<JarFile[]> {
-  const jars: Promise<JarFile | null>[] = [];
-  for (const folder of ["lib-common", "lib", "extlib"])
-    for (const name of await listFolderIfExists(fs, `${home}/${folder}`))
-      if (names.test(name)) jars.push(JarFile.open(fs, `${home}/${folder}/${name}`).catch(() => null));
+  const paths = (await findStormJars(fs, home)).filter((path) => names.test(basename(path)));
+  const jars = paths.map((path) => JarFile.open(fs, path).catch(() => null));
   return (await Promise.all(jars)).filter((jar) => jar !== null);
 }
 

@@ -14,7 +14,7 @@ import { zipFiles } from "../../user-code/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import type { JarCommand } from "../jar-errors.ts";
 import { requireJava } from "../jvm.ts";
-import { installStorm, installStorm1, resolveStorm } from "../storm-home.ts";
+import { findStormJars, installStorm, installStorm1, resolveStorm } from "../storm-home.ts";
 import { compileFailedError, formatCompileError, noSourceError } from "./build-errors.ts";
 import { type Compilation, type CompileOptions, compile } from "./javac.ts";
 import { chooseMainClass } from "./main-class.ts";
@@ -80,7 +80,7 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
   const libraries = [...jars, ...(options.jars ?? []), ...(await resolveLibraries(context, forCompiler, repositories))];
   const { home } = await installStorm(context, software);
   // A missing brace may hide `main`, so javac speaks first.
-  const jar = await buildJar(context, project, { java, storm: await listStormJars(runtime.fs, home), libraries });
+  const jar = await buildJar(context, project, { java, storm: await findStormJars(runtime.fs, home), libraries });
   const { mainClass, args } = chooseMainClass(command, path, argv, project);
   return { jar, jars, mainClass, args };
 }
@@ -90,14 +90,6 @@ interface Tools {
   /** The jars of the Storm that will run the program. */
   readonly storm: readonly string[];
   readonly libraries: readonly string[];
-}
-
-async function listStormJars(fs: FileSystem, home: string): Promise<string[]> {
-  const jars: string[] = [];
-  for (const folder of ["lib-common", "lib", "extlib"])
-    for (const name of await listFolderIfExists(fs, `${home}/${folder}`))
-      if (name.endsWith(".jar")) jars.push(`${home}/${folder}/${name}`);
-  return jars;
 }
 
 async function buildJar(context: JavaContext<BuildEvent>, project: Project, tools: Tools): Promise<string> {
