@@ -26,9 +26,9 @@ export function chooseMainClass(
   const isFile = path.endsWith(".java");
   const own = isFile ? all.filter(({ source }) => source.path === resolve(path)) : all;
   const [first, ...rest] = argv;
-  // After a file, a simple name is more likely the name of the topology.
+  // After a file with one `main`, a simple name is more likely the name of the topology.
   const isNamed = (name: string) =>
-    isFile ? name === first && (own.length > 1 || name.includes(".")) : `.${name}`.endsWith(`.${first}`);
+    isFile && own.length === 1 ? name === first && name.includes(".") : `.${name}`.endsWith(`.${first}`);
   const named = own.filter(({ mainClass }) => first !== undefined && isNamed(mainClass));
   const [exact = named.length === 1 ? named[0] : undefined] = named.filter(({ mainClass }) => mainClass === first);
   if (exact !== undefined) return { ...exact, args: rest };

@@ -51,7 +51,7 @@ export async function buildWithMaven(
   const { folder } = project;
   const target = join(await findModule(fs, main.source.path, folder), "target");
   const old = await findJar(fs, target, main.mainClass);
-  if (old !== null && (await findNewer(fs, listInputs(project), old)) === null) return old;
+  if (old !== null && (await findNewer(fs, await listInputs(fs, project), old)) === null) return old;
   onEvent({ type: "mavenBuildStarted", folder });
   let firstError: string | undefined;
   const args = ["-B", "-q", "-f", folder, "-DskipTests", "-Dmaven.jar.forceCreation=true", "package"];

@@ -14,8 +14,10 @@ export interface Project {
   readonly resources: ReadonlyMap<string, string>;
 }
 
-/** These folders hold what tools have made, or tests. */
-const skipped = /(^|\/)(\.[^/]*|node_modules|src\/test)$|^(target|build|out)$/;
+/** These folders hold what tools have made, or tests. The paths count from the project's folder. */
+const skipped = /(^|\/)(node_modules|src\/test|target)$|^(build|out)$/;
+/** Matches a path in Maven's folder for sources. The group is the folder of its pom. */
+const inStandardFolder = /^(.*)\/src\/main\/java(?:\/|$)/;
 /** A search ends here, so that it ends soon in a home folder, too. */
 const foldersMax = 2000;
 
@@ -26,17 +28,22 @@ export async function isJavaSource(fs: FileSystem, path: string): Promise<boolea
   return (await fs.stat(join(path, "pom.xml"))) !== null || (await findSourcePaths(fs, path)).length > 0;
 }
 
-/** Returns the absolute paths of all files that a build reads: sources, resources and the pom. An edit may change the list. */
+/** Returns the absolute paths of all files that a build reads: sources, resources and poms. An edit may change the list. */
 export async function listJavaSources(fs: FileSystem, path: string): Promise<string[]> {
-  return listInputs(await readProject(fs, path));
+  return listInputs(fs, await readProject(fs, path));
 }
 
-export function listInputs({ folder, pom, sources, resources }: Project): string[] {
-  return [
-    ...sources.map(({ path }) => path),
-    ...resources.values(),
-    ...(pom === null ? [] : [join(folder, "pom.xml")]),
-  ];
+export async function listInputs(fs: FileSystem, { folder, pom, sources, resources }: Project): Promise<string[]> {
+  const inputs = [...sources.map(({ path }) => path), ...resources.values()];
+  if (pom === null) return inputs;
+  inputs.push(join(folder, "pom.xml"));
+  // Each module has a pom and resources of its own.
+  for (const module of new Set(sources.flatMap(({ path }) => inStandardFolder.exec(path)?.[1] ?? []))) {
+    if (module === folder || (await fs.stat(join(module, "pom.xml"))) === null) continue;
+    const files = await listFiles(fs, join(module, "src/main/resources"));
+    inputs.push(join(module, "pom.xml"), ...files.map((file) => join(module, "src/main/resources", file)));
+  }
+  return inputs;
 }
 
 /** A file below `src/main/java` of a pom stands for that whole project. Another file brings only the sources that it needs. */
@@ -44,7 +51,7 @@ export async function readProject(fs: FileSystem, given: string): Promise<Projec
   const path = resolve(given);
   const kind = (await fs.stat(path))?.kind;
   const own = kind === "directory" ? path : dirname(path);
-  const above = /^(.*)\/src\/main\/java(?:\/|$)/.exec(own)?.[1];
+  const above = inStandardFolder.exec(own)?.[1];
   const pomText = await readTextIfExists(fs, join(above ?? own, "pom.xml"));
   const pom = pomText === null ? null : parsePom(pomText);
   const folder = pom === null ? own : (above ?? own);
@@ -74,9 +81,8 @@ async function findSourcePaths(fs: FileSystem, root: string): Promise<string[]> 
   for (const folder of folders) {
     const entries = await listEntries(fs, folder);
     found.push(...entries.sources);
-    // Below `src/main/java`, a folder `build` is a package.
-    const isSkipped = (path: string) =>
-      skipped.test(root.endsWith("/java") ? path : relative(root, path).replace(/^.*\/(?=target$)/, ""));
+    // Below `src/main/java`, each folder is a package.
+    const isSkipped = (path: string) => !inStandardFolder.test(path) && skipped.test(relative(root, path));
     if (folders.length < foldersMax) folders.push(...entries.folders.filter((path) => !isSkipped(path)));
   }
   return found.sort();

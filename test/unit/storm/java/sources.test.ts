@@ -88,6 +88,25 @@ describe("a folder", () => {
     );
   });
 
+  it("has the same sources under any name, and may have a package `target`", async () => {
+    const files = { "java/A.java": "", "java/target/G.java": "", "java/src/main/java/a/target/B.java": "" };
+    assert.deepEqual(await listFor("java", files), ["java/A.java", "java/src/main/java/a/target/B.java"]);
+  });
+
+  it("depends on the poms and resources of its modules", async () => {
+    const inputs = ["app/pom.xml", "app/src/main/java/A.java", "app/src/main/resources/text.txt", "pom.xml"];
+    const pom = "<project><modules><module>app</module></modules></project>";
+    const files = Object.fromEntries([...inputs, "app/target/G.java"].map((path) => [path, pom]));
+    assert.deepEqual(await listFor(".", files), inputs);
+  });
+
+  it("runs the class of a file that is named without its package, if the file has several", async () => {
+    await using directory = await createFolder({ "A.java": `package p; class A { ${main} } class B { ${main} }` });
+    const path = directory.join("A.java");
+    const { mainClass, args } = chooseMainClass("local", path, ["B", "x"], await readProject(fs, path));
+    assert.deepEqual([mainClass, args], ["p.B", ["x"]]);
+  });
+
   it("runs the class that is named, and lists the commands if there are several", async () => {
     await using directory = await createFolder({
       "A.java": `package p; class A { ${main} }`,
