@@ -62,6 +62,7 @@ export const submitterLogging = `<configuration>
   </appenders>
   <loggers>
     <logger name="org.apache.storm" level="warn"/>
+    <logger name="org.apache.storm.shade.org.apache.zookeeper.server" level="error"/>
     <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="MARKED"/></logger>
     <logger name="org.apache.storm.starter" level="info"/>
     <root level="info"><appender-ref ref="OUT"/></root>
