@@ -70,7 +70,11 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
 }
 
 /** Returns SL-JAR-FAILED for a program that `submit` has ended. `submitted`: the topologies that it had submitted before. */
-export function ownClusterError(mainClass: string, args: readonly string[], submitted: readonly string[]): StormLabError {
+export function ownClusterError(
+  mainClass: string,
+  args: readonly string[],
+  submitted: readonly string[],
+): StormLabError {
   const names = submitted.join(", ");
   const outcome =
     names === ""
@@ -206,7 +210,10 @@ const noMain: Advice = {
 
 const invalidTopology: Advice = {
   why: { en: "nimbus has refused the topology", zh: "nimbus 拒绝了这个 topology" },
-  hint: { en: "correct what the message names; then build and run it again", zh: "改正消息里指出的问题，再重新构建并运行" },
+  hint: {
+    en: "correct what the message names; then build and run it again",
+    zh: "改正消息里指出的问题，再重新构建并运行",
+  },
 };
 
 const notInJar = { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" };

@@ -65,9 +65,15 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
       const temporary = lab.directory.join("java-tmp");
       await mkdir(temporary);
       const env = { STORM_LAB_HOME: lab.home, STORM_JAR_JVM_OPTS: `-Djava.io.tmpdir=${temporary}` };
-      await using submit = startStormLab(["submit", "app.jar", "Student", "own-cluster"], { cwd: lab.directory.path, env });
+      await using submit = startStormLab(["submit", "app.jar", "Student", "own-cluster"], {
+        cwd: lab.directory.path,
+        env,
+      });
       await submit.assertExit(refused, timeouts.command);
-      assert.match(submit.stderr, /Student started a LocalCluster, so storm-lab has ended it; it has submitted nothing/);
+      assert.match(
+        submit.stderr,
+        /Student started a LocalCluster, so storm-lab has ended it; it has submitted nothing/,
+      );
       assert.deepEqual(await readdir(temporary), []);
     });
 

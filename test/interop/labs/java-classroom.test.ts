@@ -30,7 +30,10 @@ describe("a classroom that uses Java", { skip: interopSkipped }, () => {
       waitForOutput(startStormLab(commandLine.split(" "), { cwd, env }), timeouts.test);
     const imported = JSON.parse(await runCommand("bundle import lab.tar.gz -o json"));
     assert.equal(imported.maven, `${cwd}/repository`);
-    assert.ok(imported.software.includes(`${classHome.home}/apache/apache-storm-1.1.1`), "old sources need storm-core 1.1.1");
+    assert.ok(
+      imported.software.includes(`${classHome.home}/apache/apache-storm-1.1.1`),
+      "old sources need storm-core 1.1.1",
+    );
 
     await classHome.up();
     const folders: string[] = [];
