@@ -69,6 +69,32 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
   });
 }
 
+/** Returns SL-JAR-FAILED for a program that `submit` has ended. `submitted`: the topologies that it had submitted before. */
+export function ownClusterError(
+  mainClass: string,
+  args: readonly string[],
+  submitted: readonly string[],
+): StormLabError {
+  const names = submitted.join(", ");
+  const outcome =
+    names === ""
+      ? { en: "it has submitted nothing", zh: "它没有提交任何 topology" }
+      : { en: `it has submitted only ${names}`, zh: `它只提交了 ${names}` };
+  return new StormLabError({
+    code: "SL-JAR-FAILED",
+    what: {
+      en: `${mainClass} started a LocalCluster, so storm-lab has ended it; ${outcome.en}`,
+      zh: `${mainClass} 启动了 LocalCluster，所以 storm-lab 结束了它；${outcome.zh}`,
+    },
+    why: {
+      en: "a LocalCluster runs a topology inside the program; only a StormSubmitter submits to a cluster",
+      zh: "LocalCluster 在程序内部运行 topology；只有 StormSubmitter 才会提交到集群",
+    },
+    hint: args.length === 0 ? addName : useSubmitter,
+    exitCode: exitCodes.refused,
+  });
+}
+
 /** Returns the exception of `main`, or else that of the first task that has failed. Others were only logged. */
 function readFatalException(errors: string): JavaException[] {
   const start = errors.startsWith(mainFailed) ? 0 : errors.indexOf(taskFailed);
@@ -164,11 +190,16 @@ const addName: Text = {
   zh: "许多程序只有得到名字才会提交：请在同一条命令后加上 wordcount。也可以把 submit 换成 local",
 };
 
+const useSubmitter: Text = {
+  en: "in the program, write StormSubmitter.submitTopology(name, conf, topology) in place of the LocalCluster. Or write local for submit",
+  zh: "在程序里用 StormSubmitter.submitTopology(name, conf, topology) 代替 LocalCluster。也可以把 submit 换成 local",
+};
+
 const badName: Advice = {
   why: { en: "a topology's name must not contain / . : or \\", zh: "topology 的名字不能含有 / . : 或 \\" },
   hint: {
-    en: "give it another name in submitTopology; then: mvn package",
-    zh: "在 submitTopology 里换一个名字；再运行：mvn package",
+    en: "give it another name in submitTopology; then build and run it again",
+    zh: "在 submitTopology 里换一个名字，再重新构建并运行",
   },
 };
 
@@ -179,7 +210,10 @@ const noMain: Advice = {
 
 const invalidTopology: Advice = {
   why: { en: "nimbus has refused the topology", zh: "nimbus 拒绝了这个 topology" },
-  hint: { en: "correct what the message names; then: mvn package", zh: "改正消息里指出的问题；再运行：mvn package" },
+  hint: {
+    en: "correct what the message names; then build and run it again",
+    zh: "改正消息里指出的问题，再重新构建并运行",
+  },
 };
 
 const notInJar = { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" };
