@@ -78,8 +78,11 @@ export class NimbusDaemon {
     return this.#reading.collectFamilies();
   }
 
-  /** Runs until it is stopped or cannot go on. */
-  async run(readiness: Readiness): Promise<void> {
+  /**
+   * Runs until it is stopped or cannot go on. Then it calls `closeListeners` first. So a client sees a closed connection and tries another
+   * nimbus, where it would otherwise get the error of a closed ZooKeeper client.
+   */
+  async run(readiness: Readiness, closeListeners: () => Promise<void>): Promise<void> {
     const failed = this.#waitForConnectionFailure();
     const inboxTimer = this.#runtime.timers.every(this.#context.settings.inboxCleanMs, () => void this.#cleanInbox());
     try {
@@ -88,7 +91,8 @@ export class NimbusDaemon {
     } finally {
       this.#stopped = true;
       inboxTimer.cancel();
-      await this.#close();
+      // A listener ends its connections at once. The next leader need not wait until their clients are gone.
+      await Promise.all([closeListeners(), this.#close()]);
     }
   }
 

@@ -63,7 +63,7 @@ export async function startNimbus(options: NimbusOptions): Promise<RunningNimbus
     await close();
     throw error;
   }
-  return toRunningNimbus(daemon, server.port, daemon.run(readiness).finally(close));
+  return toRunningNimbus(daemon, server.port, daemon.run(readiness, close));
 }
 
 function toRunningNimbus(daemon: NimbusDaemon, port: number, ended: Promise<void>): RunningNimbus {

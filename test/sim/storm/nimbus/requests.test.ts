@@ -21,6 +21,18 @@ describe("nimbus", () => {
     assert.equal((await fixture.finish(fixture.state.listTopologyIds())).length, 1);
   });
 
+  it("closes the connections of calls that are under way when it stops, and answers none with an internal error", async () => {
+    const fixture = await startNimbus();
+    const stop = () => void fixture.nimbuses.get("n1")?.running?.stop();
+    const calling = fixture.call(async (calls) => {
+      for (let count = 0; count < 1000; count++) {
+        if (count === 3) stop();
+        await calls.getTopologySummaries();
+      }
+    });
+    await assert.rejects(calling, { code: "SL-RPC-LOST" });
+  });
+
   it("refuses a rebalance to zero workers or zero executors", async () => {
     const fixture = await startNimbus();
     await fixture.submit("wc", buildWordCountThrift());
