@@ -13,6 +13,8 @@ import { texts } from "./texts.ts";
 import type { TaskOutput, TopologyResults, WorkerState } from "./types.ts";
 
 const errorCharactersMax = 200;
+/** These lines of a stack belong to an npm package, to Java or to Storm. */
+const foreignFrame = /\/node_modules\/|^at (java|javax|jdk|sun|clojure|org\.apache\.storm(?!\.starter))\./;
 
 /** `rowsMax`: the most rows of each table. */
 export function buildResultsView(results: TopologyResults, rowsMax: number): UiResults {
@@ -51,10 +53,21 @@ function listNotes(results: TopologyResults, language: Language): string[] {
     ...noteWorkers("silent", "silent"),
     ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),
     ...(cut.length === 0 ? [] : [t("cut", { names: cut.join(", ") })]),
-    ...results.errors.map(({ component, error }) =>
-      t("error", { component, error: truncateText(error.split("\n", 1)[0] ?? "", errorCharactersMax) }),
-    ),
+    ...results.errors.map(({ component, error }) => t("error", { component, error: summarizeError(error) })),
   ];
+}
+
+/** Returns the error's first line, and the first line of its stack in the author's code. In Java, that is the stack of the last cause. */
+function summarizeError(error: string): string {
+  const lines = error.split("\n");
+  const causeAt = lines.findLastIndex((line) => line.startsWith("Caused by: "));
+  const frame = lines
+    .slice(Math.max(0, causeAt) + 1)
+    .flatMap((line) => (/^\s+at /.test(line) ? [line.trim()] : []))
+    .find((line) => !foreignFrame.test(line));
+  // A whole path would push the line's number off the screen.
+  const place = frame === undefined ? [] : [`  ${frame.replace(/(?<=^at |\()(file:)?\/.*\//, "")}`];
+  return [lines[0] ?? "", ...place].map((line) => truncateText(line, errorCharactersMax)).join("\n");
 }
 
 /** Null: another note has the reason. */

@@ -110,8 +110,34 @@ describe("missing results", () => {
     ["one worker starts", { values: { a: 1 }, workers: [{ ...worker, state: "starting" }] }, /node2:6700 are missing/],
     [
       "a bolt has failed",
-      { errors: [{ component: "b", error: "Error: no\n at x" }] },
-      /^b .*: Error: no\nstorm-lab get-errors wc /,
+      {
+        errors: [
+          {
+            component: "b",
+            error:
+              "Error: no\n    at f (/p/node_modules/x/i.js:1:2)\n    at B.execute (file:///p/topology.ts:7:9)\n    at g (/p/g.ts:1:1)",
+          },
+        ],
+      },
+      /^b .*: Error: no\n {2}at B\.execute \(topology\.ts:7:9\)\nstorm-lab get-errors wc /,
+    ],
+    [
+      "a Java bolt has failed",
+      {
+        errors: [
+          {
+            component: "b",
+            error: [
+              "java.lang.RuntimeException: java.lang.NumberFormatException: x",
+              "\tat org.apache.storm.executor.Executor.accept(Executor.java:301)",
+              "Caused by: java.lang.NumberFormatException: x",
+              "\tat java.base/java.lang.Integer.parseInt(Integer.java:668)",
+              "\tat org.example.B.execute(B.java:12)",
+            ].join("\n"),
+          },
+        ],
+      },
+      /^b .*NumberFormatException: x\n {2}at org\.example\.B\.execute\(B\.java:12\)\n/,
     ],
     [
       "a supervisor is down",
