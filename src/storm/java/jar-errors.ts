@@ -13,8 +13,13 @@ export function requireClass(
 ): string {
   const [mainClass] = rest;
   if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
+  if (classes.has(mainClass)) return mainClass;
+  const hasPackage = mainClass.includes(".");
+  // A word such as word-count is the topology's name, even if a bolt's class has a similar one.
+  const isArgument = !hasPackage && (!/^[A-Z]/.test(mainClass) || suggestClass(mainClass, classes) === undefined);
+  if (isArgument) throw classNotFoundError(command, jar, rest, classes);
   // On a cluster the class may also be one of Storm's own.
-  if (command === "local" && !classes.has(mainClass)) throw wrongClassError(command, jar, rest, classes);
+  if (command === "local" || !hasPackage) throw wrongClassError(command, jar, rest, classes);
   return mainClass;
 }
 
@@ -29,8 +34,8 @@ function classNotFoundError(
     code: "SL-JAR-CLASS",
     what: { en: `the command does not say which class of ${file} to run`, zh: `没有写明运行 ${file} 的哪个类` },
     why: {
-      en: "a jar has many classes; one of them submits the topology",
-      zh: "jar 里有很多类，其中一个负责提交 topology",
+      en: "a jar has many classes; the one that submits the topology must stand after the jar, before its arguments",
+      zh: "jar 里有很多类；负责提交 topology 的那个类要写在 jar 之后、它的参数之前",
     },
     hint: formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args),
     exitCode: exitCodes.usage,
