@@ -14,10 +14,6 @@ export function onPath(program: string, folders = (process.env.PATH ?? "").split
   return folders.flatMap((folder) => (folder === "" ? [] : [join(folder, program)])).find(existsSync) ?? null;
 }
 
-export function isOnPath(program: string): boolean {
-  return onPath(program) !== null;
-}
-
 /** True: the user's shell finds `storm-lab`. npm and npx add folders to PATH that only their own children see. */
 export function isUserCommand(path = process.env.PATH ?? ""): boolean {
   const own = path.split(delimiter).filter((folder) => !/[/\\]node_modules[/\\]/.test(`${folder}/`));

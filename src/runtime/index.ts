@@ -64,6 +64,7 @@ export {
   type Timer,
   type Timers,
 } from "./runtime.ts";
+export { isOnPath } from "./search-path.ts";
 export { diskFullPrefix, notEnoughSlots, toShortageError } from "./shortage.ts";
 export type { Program } from "./simulated/kernel.ts";
 export type { SimulatedProcess } from "./simulated/process.ts";

@@ -1,9 +1,8 @@
 /** Checks that this machine has the tools that a lab needs. */
-import { delimiter, join } from "node:path";
 import { describeJdkInstall, javaMin, readLocalJavaFacts } from "../../../provision/index.ts";
 import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { isOnPath, type Runtime } from "../../runtime/index.ts";
 import type { Lab } from "./lab.ts";
 
 /** Returns the missing programs that the lab needs besides storm-lab. */
@@ -40,10 +39,4 @@ async function adviseJdk(runtime: Runtime): Promise<Text | null> {
   if (isHidden !== true) return null;
   const command = `export JAVA_HOME=${quoteShellArg(java.home)} PATH=${quoteShellArg(`${java.home}/bin`)}:"$PATH"`;
   return { en: `${command}   then the same command again`, zh: `${command}   然后再运行同一条命令` };
-}
-
-async function isOnPath({ fs, processes }: Runtime, program: string): Promise<boolean> {
-  const folders = (processes.environment.PATH ?? "").split(delimiter).filter((folder) => folder !== "");
-  const found = await Promise.all(folders.map((folder) => fs.stat(join(folder, program)).catch(() => null)));
-  return found.some((stat) => stat !== null);
 }

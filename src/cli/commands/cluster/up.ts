@@ -1,9 +1,9 @@
 /** `storm-lab up` makes a whole cluster on this machine, or changes it to what its file describes. */
 
 import type { ClusterRequest, UpOptions } from "../../../../provision/index.ts";
+import { isOnPath, type Runtime } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand, type OptionsInput } from "../../define-command.ts";
-import { isOnPath } from "../../shell.ts";
 import { badOptionError, integer } from "../option-values.ts";
 import { printText } from "../texts.ts";
 import {
@@ -82,7 +82,7 @@ async function run(context: CommandContext, input: CommandInput<typeof upCommand
   const provisionContext = openProvisionContext(context, "up");
   const result = await up(
     provisionContext,
-    await parseRequest(input),
+    await parseRequest(provisionContext.runtime, input),
     parseUpOptions(input),
     createUpCallbacks(context),
   );
@@ -97,7 +97,7 @@ export function parseUpOptions({ options }: UpInput): UpOptions {
 }
 
 /** Throws SL-COMMAND-VALUE. */
-async function parseRequest(input: CommandInput<typeof upCommand>): Promise<ClusterRequest> {
+async function parseRequest(runtime: Runtime, input: CommandInput<typeof upCommand>): Promise<ClusterRequest> {
   const { findSchedulerFile } = await import("../../../storm/conf/index.ts");
   const { options } = input;
   const scheduler = options.scheduler;
@@ -118,7 +118,7 @@ async function parseRequest(input: CommandInput<typeof upCommand>): Promise<Clus
     supervisors: options.supervisors,
     zooKeeperServers: options.zookeeper,
     scheduler,
-    prometheus: options.with === "prometheus" ? { isInstalled: isOnPath("prometheus") } : undefined,
+    prometheus: options.with === "prometheus" ? { isInstalled: await isOnPath(runtime, "prometheus") } : undefined,
   };
 }
 
