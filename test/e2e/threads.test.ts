@@ -61,6 +61,20 @@ describe("threads of a local run", () => {
     });
   }
 
+  it("warn once when a package adds a signal handler in a further thread", async () => {
+    await using directory = await createTemporaryDirectory();
+    const bolt = buildCountingBolt(0).replace("this.done++;", "this.done++; setUp();");
+    const wire = 'builder.setBolt("c", () => new Bolt(), 2).allGrouping("s");';
+    const file = await writeTopologyFile(directory, { bolt, wire, conf: '{ "storm-lab.worker.threads": 2 }' });
+    await appendFile(file, 'import setUp from "set-up";\nprocess.setMaxListeners(0);\n');
+    await mkdir(directory.join("node_modules/set-up"), { recursive: true });
+    const source = 'module.exports = () => process.on("SIGUSR2", () => {});';
+    await writeFile(directory.join("node_modules/set-up/index.js"), source);
+    const { stderr } = await runLocalJson([file]);
+    const warning = /SL-THREADS-CALL process\.on\("SIGUSR2"\) has no effect.*\n.*set-up\/index\.js:1/g;
+    assert.equal(stderr.match(warning)?.length, 1, stderr);
+  });
+
   it("share process.env", async () => {
     await using directory = await createTemporaryDirectory();
     const bolt = `

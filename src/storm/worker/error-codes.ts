@@ -51,6 +51,15 @@ export const workerErrorCodes: ErrorCodes = {
       hint: "消除消息里指出的原因，或用 storm-lab.worker.threads 自己指定线程数。",
     },
   },
+  "SL-THREADS-CALL": {
+    meaning:
+      "Code in a further thread has added a handler of a signal or of exit. Node calls those only in the first thread. The run goes on.",
+    hint: "If the topology needs the handler, set storm-lab.worker.threads to 1.",
+    zh: {
+      meaning: "额外线程里的代码添加了信号或 exit 的处理函数，而 Node 只在第一个线程里调用它们。运行会继续。",
+      hint: "如果 topology 需要这个处理函数，把 storm-lab.worker.threads 设为 1。",
+    },
+  },
   "SL-THREADS-VARIABLE": {
     meaning:
       "A module of the topology has a variable outside its classes. Each thread has its own copy of it. The run goes on.",

@@ -77,6 +77,24 @@ export function describeMainThreadCall(call: string): { en: string; zh: string }
   };
 }
 
+/** `frame`: the line of the stack that has made the call. */
+export function lateMainThreadCallError(call: string, frame: string | undefined): StormLabError {
+  const place =
+    frame === undefined ? { en: "", zh: "" } : { en: `; it was called ${frame}`, zh: `；调用位置：${frame}` };
+  return new StormLabError({
+    code: "SL-THREADS-CALL",
+    what: { en: `${call} has no effect in a further thread`, zh: `${call} 在额外的线程里不起作用` },
+    why: {
+      en: `it works only in the first thread of a process${place.en}`,
+      zh: `它只在进程的第一个线程里有效${place.zh}`,
+    },
+    hint: {
+      en: `if the topology needs it, set ${threadsKey} to 1 in the topology's conf`,
+      zh: `如果 topology 需要它，在 topology 的 conf 里把 ${threadsKey} 设为 1`,
+    },
+  });
+}
+
 export function moduleVariableError(variable: string): StormLabError {
   return new StormLabError({
     code: "SL-THREADS-VARIABLE",

@@ -10,12 +10,15 @@ import { createRingTransport, formatRingAddress } from "../../transport/index.ts
 import {
   findMainThreadCall,
   findModuleVariable,
+  isCalledByStormLab,
   type LoadedCode,
+  listUserFrames,
   loadCode,
   loadTopology,
 } from "../../user-code/index.ts";
 import { createHangDetector } from "../hangs.ts";
 import { Worker } from "../worker.ts";
+import { lateMainThreadCallError } from "./errors.ts";
 import {
   type FromThread,
   type ThreadCode,
@@ -164,8 +167,19 @@ export class ExecutorThread {
     );
     await worker.listen();
     worker.connect(new Map([...assignment.keys()].map((each) => [each, formatRingAddress(each)])));
+    this.#warnOfMainThreadCalls();
     const variable = await findModuleVariable(runtime, files);
     send({ type: "loaded", variable, call: await findMainThreadCall(runtime, files) });
+  }
+
+  /** Node takes a handler of a signal in this thread, and never calls it. By now the executors cannot go back to the first thread. */
+  #warnOfMainThreadCalls(): void {
+    const reported = new Set<string>();
+    this.#runtime.threads.watchMainThreadCalls((call, here) => {
+      if (getUserCodeScope() === null || isCalledByStormLab(here) || reported.has(call)) return;
+      reported.add(call);
+      this.#send({ type: "problem", error: toErrorData(lateMainThreadCallError(call, listUserFrames(here)[0])) });
+    });
   }
 
   #applyState(worker: Worker): void {
