@@ -4,6 +4,8 @@ import type { CommandSpec, ParsedInput } from "./command.ts";
 
 /** These options say where a cluster is. */
 const addressOptions = ["cluster", "config", "conf", "server", "file"];
+/** Other commands, such as `plot`, mean no cluster file by `--file`. */
+const clusterFileCommands: ReadonlySet<string> = new Set(["init", "up", "status", "down"]);
 /** These keys of `--conf` do so, too. Others are a topology's. */
 const addressKeys = /^(nimbus|drpc|storm\.zookeeper)\./;
 /** A command ends at three spaces, behind which its use is told, or with its sentence. */
@@ -29,4 +31,17 @@ export function withClusterOptions(
     const end = `storm-lab${first}${below === undefined ? "" : second}`.length;
     return `${all.slice(0, end)}${taken.map(({ optionText }) => optionText).join("")}${all.slice(end)}`;
   });
+}
+
+/** Returns the options of a typed command as hints need them. Paths are absolute, since a hint may be typed later in another folder. */
+export function resolveHintOptions(
+  name: string,
+  options: ParsedInput["options"],
+  resolve: (path: string) => string,
+): ParsedInput["options"] {
+  const paths = ["config", "file"].flatMap((key) => {
+    const path = options[key];
+    return typeof path === "string" && path !== "" ? [[key, resolve(path)] as const] : [];
+  });
+  return { ...options, ...Object.fromEntries(paths), ...(clusterFileCommands.has(name) ? {} : { file: undefined }) };
 }

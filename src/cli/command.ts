@@ -103,6 +103,8 @@ export interface Terminal {
   /** Hides the cursor. It is shown again whenever the process ends, for whatever reason. */
   hideCursor(): void;
   showCursor(): void;
+  /** Shows the cursor of a terminal, also if another process has hidden it. */
+  resetCursor(): void;
   readonly columns: number;
   readonly rows: number;
 }
@@ -114,16 +116,16 @@ export interface CommandContext {
   readonly stdout: Terminal;
   readonly stderr: Terminal;
   /**
-   * Aborted by the first Ctrl-C or SIGTERM, and when nobody reads the output any more. The command then ends in an orderly way and returns,
-   * and the exit code tells of the interruption. A second Ctrl-C ends the process at once.
+   * Aborted by the first Ctrl-C or SIGTERM, when the terminal is closed, and when nobody reads the output any more. The command then ends
+   * in an orderly way and returns, and the exit code tells of the interruption. A second Ctrl-C ends the process at once.
    */
   readonly interrupted: AbortSignal;
   /** For commands that run other people's code: `claim` is asked about each uncaught error before it ends the process. */
   claimErrors(claim: ErrorClaim): void;
   /** For the same commands: `claim` is called when such code ends the process. Null takes it back. */
   claimExit(claim: ExitClaim | null): void;
-  /** Adds to each command in `text` the options that lead to the cluster of this command, or to `cluster`. */
-  formatHint(text: string, cluster?: string): string;
+  /** Adds to each command in `text` the options that lead to the cluster of this command, or to `cluster`. Null: to the only one. */
+  formatHint(text: string, cluster?: string | null): string;
   /** Opens the real runtime of this process. It may be called only once. `name` is the process's name in logs, such as `nimbus`. */
   openRuntime(options: Omit<RealRuntimeOptions, "self">): Runtime;
 }

@@ -1,7 +1,8 @@
 /** The process `storm-lab`. It reads the command line, runs one command, and ends with its exit code. */
+import { resolve } from "node:path";
 import { exitCodes } from "../platform/base/index.ts";
 import { createRealRuntime, getSelfCommand, type RealRuntimeOptions, type Runtime } from "../runtime/index.ts";
-import { withClusterOptions } from "./cluster-options.ts";
+import { resolveHintOptions, withClusterOptions } from "./cluster-options.ts";
 import type { CommandContext, ParsedInput } from "./command.ts";
 import { commandTable } from "./command-table.ts";
 import { getCommandTranslator, warn } from "./commands/texts.ts";
@@ -38,7 +39,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
   try {
     const invocation = await parseCommandLine(argv, commandTable, version, stdout, process.env);
     if (invocation?.spec.run === undefined) return interruption.exitCode ?? 0;
-    given = invocation.input.options;
+    given = resolveHintOptions(invocation.spec.name, invocation.input.options, resolve);
     if (invocation.spec.hidden !== true) signal.addEventListener("abort", printCtrlCNotice);
     const { claimErrors, claimExit } = lastResort;
     const context: CommandContext = {
@@ -72,8 +73,9 @@ function showError(error: unknown): number {
   return getExitCode(error);
 }
 
-function formatHint(text: string, cluster?: string): string {
-  const commands = withClusterOptions(text, cluster === undefined ? given : { cluster }, commandTable);
+function formatHint(text: string, cluster?: string | null): string {
+  const options = cluster === undefined ? given : { cluster: cluster ?? given.cluster };
+  const commands = withClusterOptions(text, options, commandTable);
   return process.env.npm_command === "exec" ? withShellCommand(commands) : commands;
 }
 
@@ -92,8 +94,8 @@ function printCtrlCNotice(): void {
 
 /** Resolves when all output was taken, or when nobody reads it any more. */
 function waitForDrain(stream: NodeJS.WriteStream): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>();
-  if (!stream.writable) resolve();
-  else stream.write("", () => resolve());
-  return promise;
+  const drained = Promise.withResolvers<void>();
+  if (!stream.writable) drained.resolve();
+  else stream.write("", () => drained.resolve());
+  return drained.promise;
 }

@@ -30,6 +30,10 @@ export function openTerminal(stream: NodeJS.WriteStream, allowColours: boolean):
     write,
     hideCursor: () => setHidden(true),
     showCursor: () => setHidden(false),
+    resetCursor: () => {
+      hidden = false;
+      if (stream.isTTY === true) write(showCursor);
+    },
     style: (colour: Colour, text) => (allowColours ? styleText(colour, text, { stream }) : text),
     interactive: stream.isTTY === true,
     get columns() {

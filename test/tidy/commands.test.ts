@@ -23,6 +23,7 @@ const silent: Terminal = {
   interactive: false,
   hideCursor: () => {},
   showCursor: () => {},
+  resetCursor: () => {},
   columns: 100,
   rows: 40,
 };

@@ -1,7 +1,7 @@
 /** Commands in a hint lead to the cluster of the command that was typed. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { withClusterOptions } from "../../../src/cli/cluster-options.ts";
+import { resolveHintOptions, withClusterOptions } from "../../../src/cli/cluster-options.ts";
 import { commandTable } from "../../../src/cli/command-table.ts";
 
 describe("a command in a hint", () => {
@@ -26,6 +26,16 @@ describe("a command in a hint", () => {
   ] as const) {
     it(`with the options ${JSON.stringify(options)} becomes ${expected}`, () => {
       assert.equal(withClusterOptions(hint, options, commandTable), expected);
+    });
+  }
+
+  for (const [name, options, expected] of [
+    ["up", { file: "cluster.yaml" }, "storm-lab down --file /work/cluster.yaml   storm-lab list"],
+    ["plot", { file: "a.svg", config: "storm.yaml" }, "storm-lab down   storm-lab list --config /work/storm.yaml"],
+  ] as const) {
+    it(`of ${name} names only the files of the cluster, by paths that work in any folder`, () => {
+      const given = resolveHintOptions(name, options, (path) => `/work/${path}`);
+      assert.equal(withClusterOptions("storm-lab down   storm-lab list", given, commandTable), expected);
     });
   }
 });

@@ -18,6 +18,7 @@ export function createRecordedTerminal(
     },
     hideCursor: () => {},
     showCursor: () => {},
+    resetCursor: () => {},
     style: (colour, plain) => (options.colours === true ? `<${colour}>${plain}</>` : plain),
     interactive: options.interactive ?? false,
     columns: 100,

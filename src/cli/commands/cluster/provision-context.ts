@@ -179,7 +179,7 @@ export async function formatClusterHint(
   text: string,
 ): Promise<string> {
   const { listClusterNames } = await import("../../../../provision/index.ts");
-  return context.formatHint(text, (await listClusterNames(provisionContext)).length > 1 ? cluster : undefined);
+  return context.formatHint(text, (await listClusterNames(provisionContext)).length > 1 ? cluster : null);
 }
 
 /** Returns the name that the option or the environment gives. Null: neither does. */
