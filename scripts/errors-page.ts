@@ -22,8 +22,8 @@ const exitMeanings: Catalogue<keyof typeof exitCodes> = {
   unsupported: { en: "this version or platform is not supported", zh: "不支持这个版本或平台" },
   refused: { en: "the cluster refused", zh: "集群拒绝了" },
   interrupted: {
-    en: "interrupted by Ctrl-C, and cleaned up (143: by SIGTERM)",
-    zh: "被 Ctrl-C 中断，并已清理（143：被 SIGTERM 中断）",
+    en: "interrupted by Ctrl-C, and cleaned up (143: by SIGTERM; 129: by a closed terminal)",
+    zh: "被 Ctrl-C 中断，并已清理（143：被 SIGTERM 中断；129：终端被关闭）",
   },
 };
 

@@ -6,6 +6,7 @@ import { watchForInterruption } from "../../../src/cli/interruption.ts";
 
 class FakeProcess extends EventEmitter {
   readonly stdout: EventEmitter & { isTTY?: boolean } = new EventEmitter();
+  readonly stderr: EventEmitter & { isTTY?: boolean } = new EventEmitter();
 }
 
 describe("a command's signal handling", () => {
@@ -52,15 +53,32 @@ describe("a command's signal handling", () => {
     );
   });
 
-  it("handles SIGHUP only when stdout is not a terminal, as under nohup", () => {
-    assert.equal(createFixture().process.listenerCount("SIGHUP"), 1);
-    assert.equal(createFixture({ tty: true }).process.listenerCount("SIGHUP"), 0);
+  it("ignores SIGHUP when stdout is not a terminal, as under nohup", () => {
+    const { emit, interruption } = createFixture();
+    assert.deepEqual([emit("SIGHUP"), interruption.signal.aborted], [true, false]);
+  });
+
+  it("aborts with exit code 129 when the terminal is closed, and takes no further sign of that for a second Ctrl-C", () => {
+    const eio = Object.assign(new Error("write EIO"), { code: "EIO" });
+    for (const first of ["signal", "write"]) {
+      const { process, emit, later, interruption, ends } = createFixture({ tty: true });
+      if (first === "signal") emit("SIGHUP");
+      else process.stdout.emit("error", eio);
+      assert.deepEqual([interruption.signal.aborted, interruption.exitCode], [true, 129]);
+      later(1000);
+      emit("SIGHUP");
+      for (const stream of [process.stdout, process.stderr]) stream.emit("error", eio);
+      assert.deepEqual(ends, []);
+    }
+    for (const stream of ["stdout", "stderr"] as const)
+      assert.throws(() => createFixture().process[stream].emit("error", eio), /EIO/);
   });
 });
 
 function createFixture(options: { readonly tty?: boolean } = {}) {
   const process = new FakeProcess();
   process.stdout.isTTY = options.tty ?? false;
+  process.stderr.isTTY = options.tty ?? false;
   const ends: number[] = [];
   let nowMs = 1;
   const watch = (p: unknown) =>

@@ -1,4 +1,5 @@
 /** Tells of an author's code that does not return, and lets Ctrl-C end the run all the same. */
+import { isatty } from "node:tty";
 import { startLoopWatchdog, type Timers } from "../../../runtime/index.ts";
 import { hangSecs } from "../../../storm/local/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
@@ -30,6 +31,8 @@ export function watchLocalRun(
   const allowInterrupt = (): void => {
     suspendSignalListeners(timers);
     screen.live?.restore();
+    // The signal of a closed terminal may have come while it had a listener, and nobody sends it again.
+    if (process.stdout.isTTY && !isatty(process.stdout.fd)) process.kill(process.pid, "SIGHUP");
   };
   const find = createHangDetector(hangSecs, reportHang, () => conf()?.["storm-lab.executor.hang.secs"]);
   const findLong = createHangDetector(interruptibleSecs, allowInterrupt);
@@ -47,7 +50,7 @@ export function showHang({ globals }: CommandContext, screen: Screen, { text }: 
 
 /** Listeners of signals need the event loop. Without them a signal ends the process. They come back when the loop runs again. */
 function suspendSignalListeners(timers: Timers): void {
-  for (const signal of ["SIGINT", "SIGTERM"] as const) {
+  for (const signal of ["SIGINT", "SIGTERM", ...(process.stdout.isTTY ? (["SIGHUP"] as const) : [])] as const) {
     for (const listener of process.listeners(signal)) {
       process.off(signal, listener);
       timers.soon(() => void process.on(signal, listener));
