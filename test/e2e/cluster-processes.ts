@@ -68,12 +68,17 @@ export class ClusterHome implements AsyncDisposable {
     return startProcess(process.execPath, args, { cwd: this.directory.path, env: this.#env });
   }
 
-  /** Returns what a terminal shows of the command while this input is typed. `script` of util-linux provides the terminal. */
-  async onTerminal(args: readonly string[], input: string): Promise<string> {
+  /** `script` of util-linux provides the terminal, so its end closes that. */
+  startOnTerminal(args: readonly string[], input?: string): RunningProcess {
     const command = [...getStormLabCommand(), ...args];
     const env = { ...this.#env, TERM: "xterm-256color", CI: undefined };
     const argv = ["-qc", command.map((arg) => `'${arg}'`).join(" "), "/dev/null"];
-    await using shell = startProcess("script", argv, { cwd: this.directory.path, env, input });
+    return startProcess("script", argv, { cwd: this.directory.path, env, ...(input === undefined ? {} : { input }) });
+  }
+
+  /** Returns what a terminal shows of the command while this input is typed. */
+  async onTerminal(args: readonly string[], input: string): Promise<string> {
+    await using shell = this.startOnTerminal(args, input);
     await shell.exit(timeouts.cluster);
     return shell.stdout.replaceAll("\r", "");
   }

@@ -55,6 +55,13 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     await waitForNames("mine");
   });
 
+  it("dev --cluster takes a project's folder, and kills its topology when its terminal is closed", async () => {
+    await using terminal = engine.lab.startOnTerminal(["dev", ".", "--cluster"]);
+    await waitForNames("mine", "renamed");
+    await terminal.kill();
+    await waitForNames("mine");
+  });
+
   it("dev --cluster looks for no other cluster when its own is removed", async () => {
     await using dev = engine.lab.start(["dev", "topology.mjs", "--cluster"]);
     await dev.waitForLine(/acked third/, timeouts.cluster);

@@ -1,6 +1,7 @@
 /** `storm-lab dev FILE [args]` runs a topology again at each save. */
 import type { ArgumentSpec, OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
+import { withChosenFile } from "./dev/dev-input.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { confOptions } from "./storm-conf.ts";
 
@@ -8,8 +9,8 @@ const args = [
   {
     name: "<file>",
     summary: {
-      en: "a topology in TypeScript, JavaScript or YAML; a Java source file or folder; or a jar",
-      zh: "TypeScript、JavaScript 或 YAML 写的 topology；Java 源文件或文件夹；或 jar",
+      en: "a topology in TypeScript, JavaScript or YAML; a Java source file; a project's folder; or a jar",
+      zh: "TypeScript、JavaScript 或 YAML 写的 topology；Java 源文件；项目的文件夹；或 jar",
     },
   },
 ] as const satisfies readonly ArgumentSpec[];
@@ -50,11 +51,11 @@ export const devCommand = defineCommand({
       "Runs the topology as storm-lab local does. When you save the file, or one that it imports, the run ends and a new one begins. " +
       "Each run starts anew: it removes the offsets and states that storm-lab keeps under the topology's name. " +
       "Arguments after the file go to the topology.\n" +
-      "With --cluster or --config, each run is a submit --replace --fresh. Ctrl-C kills the topology.",
+      "With --cluster or --config, each run is a submit --replace --fresh. Ctrl-C kills the topology, and so does closing the terminal.",
     zh:
       "像 storm-lab local 一样运行 topology。保存这个文件或它 import 的文件后，本次运行结束，新的一次开始。" +
       "每次运行都从头开始：storm-lab 以这个 topology 的名字保存的 offset 和状态会被删除。写在文件后面的参数都交给 topology。\n" +
-      "加上 --cluster 或 --config 后，每次运行相当于 submit --replace --fresh。Ctrl-C 会终止这个 topology。",
+      "加上 --cluster 或 --config 后，每次运行相当于 submit --replace --fresh。按 Ctrl-C 或关闭终端都会终止这个 topology。",
   },
   args,
   options,
@@ -70,5 +71,6 @@ export const devRunCommand = defineCommand({
   args,
   options,
   takesRest: true,
-  run: async (context, input): Promise<void> => (await import("./dev/run-once.ts")).runOnce(context, input),
+  run: async (context, input): Promise<void> =>
+    (await import("./dev/run-once.ts")).runOnce(context, withChosenFile(input)),
 });

@@ -6,6 +6,7 @@ import { defineCommand } from "../define-command.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { integer } from "./option-values.ts";
+import { resolveProgramPath } from "./program-path.ts";
 
 const workersMax = 64;
 
@@ -54,8 +55,8 @@ export const localCommand = defineCommand({
     {
       name: "<file>",
       summary: {
-        en: "a module whose default export makes a topology; YAML, as for Storm's Flux; a jar; or a Java source file or folder",
-        zh: "默认导出能生成 topology 的模块；Storm Flux 格式的 YAML；jar；或 Java 源文件、文件夹",
+        en: "a module whose default export makes a topology; YAML, as for Storm's Flux; a jar; a Java source file; or a project's folder",
+        zh: "默认导出能生成 topology 的模块；Storm Flux 格式的 YAML；jar；Java 源文件；或项目的文件夹",
       },
     },
   ],
@@ -70,7 +71,7 @@ export const localCommand = defineCommand({
   ],
   takesRest: true,
   run: async (context, input) => {
-    const file = input.args.file;
+    const file = await resolveProgramPath(input.args.file);
     if (await isJavaProgram(file)) {
       const { runLocalJar } = await import("./local/local-jar.ts");
       return runLocalJar(context, { file, args: input.rest, workers: 1 });

@@ -7,19 +7,24 @@ import { allowSubmitKeys, parseOverrides } from "../../storm/conf/index.ts";
 import { submitFile } from "../../storm/submit/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
+import { exitAtHangup } from "../interruption.ts";
 import { findOwnExecutable } from "./cluster/provision-context.ts";
 import { refuseJarsOptions } from "./jar-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { checkConfForEngine, createRetryReporter } from "./nimbus-call.ts";
+import { resolveProgramPath } from "./program-path.ts";
 import { openClient } from "./storm-conf.ts";
 import type { submitCommand } from "./submit.ts";
 import { printNextCommands, printSubmitEvent } from "./submit-output.ts";
 
 export async function runSubmit(context: CommandContext, input: CommandInput<typeof submitCommand>): Promise<number> {
   const { options } = input;
-  const path = resolve(input.args.file);
-  if (await isJavaProgram(path)) return (await import("./submit-jar.ts")).runSubmitJar(context, input);
+  const file = await resolveProgramPath(input.args.file);
+  const path = resolve(file);
+  if (await isJavaProgram(path))
+    return (await import("./submit-jar.ts")).runSubmitJar(context, { ...input, args: { file } });
   refuseJarsOptions(options, path);
+  exitAtHangup(process);
   const { runtime, conf, cluster, ifOwn } = await openClient(context, input, "submit");
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });

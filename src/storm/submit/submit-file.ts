@@ -21,6 +21,7 @@ import {
   type SubmissionArguments,
   submissionVariable,
   topologyToThrift,
+  validateJsonConf,
 } from "../user-code/index.ts";
 import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
@@ -113,7 +114,8 @@ async function submitTopology(
   const conf = { ...toConf(submission.conf), ...pickTopologyKeys(options.conf ?? {}) };
   validateTopologyName(name);
   validateConf(conf, "the topology's conf");
-  const ours = { topology: topologyToThrift(description, entry), jsonConf: confToJson(conf, "the topology's conf") };
+  const thrift = topologyToThrift(description, entry);
+  validateJsonConf(conf, "the topology's conf");
   for (const text of description.warnings) onEvent({ type: "warning", text });
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
   if (options.dryRun === true) {
@@ -135,7 +137,7 @@ async function submitTopology(
         conf: sentConf,
         executable,
       })
-    : { ...ours, jsonConf: confToJson(sentConf, "the topology's conf") };
+    : { topology: thrift, jsonConf: confToJson(sentConf, "the topology's conf") };
   const location = await uploadFile(client, archive, (sentBytes, totalBytes) =>
     onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
   );

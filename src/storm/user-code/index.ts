@@ -15,6 +15,7 @@ export { type LoadedComponent, loadComponent } from "./load/load-component.ts";
 export { type LoadedTopology, loadTopology } from "./load/load-topology.ts";
 export { checkModuleFile, importModule } from "./load/module-file.ts";
 export { resolvePackageToThisProgram } from "./load/program-package.ts";
+export { findTopologyFiles } from "./load/project-folder.ts";
 export { observeSources } from "./load/source-observer.ts";
 export type { SubmissionArguments } from "./load/submission-arguments.ts";
 export { findMainThreadCall, findModuleVariable } from "./load/thread-hazards.ts";
@@ -23,7 +24,7 @@ export { beginLocalRun } from "./submit/local-runs.ts";
 export { StormSubmitter } from "./submit/storm-submitter.ts";
 export { submissionVariable } from "./submit/submit-alone.ts";
 export { topologyFromThrift } from "./thrift/from-thrift.ts";
-export { confFromJson, confToJson } from "./thrift/json-conf.ts";
+export { confFromJson, confToJson, validateJsonConf } from "./thrift/json-conf.ts";
 export { bundledProgram, topologyToThrift } from "./thrift/to-thrift.ts";
 
 /** Loads the packer and Node's parser of TypeScript now, so that the first topology does not wait for them. */

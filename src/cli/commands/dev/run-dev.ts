@@ -8,9 +8,10 @@ import { checkModuleFile } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
 import { createRetryReporter } from "../nimbus-call.ts";
+import { resolveProgramPath } from "../program-path.ts";
 import { type ClientContext, findClusterByFile, openClientFrom } from "../storm-conf.ts";
 import { warn } from "../texts.ts";
-import { type DevInput, parseCluster, sessionVariable } from "./dev-input.ts";
+import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
 import { getDevTranslator, printNote } from "./texts.ts";
 
 /** About the time that a run needs until its first result. */
@@ -23,7 +24,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   const source = parseCluster(input);
   const opened = source === null ? null : await openClientFrom(context, source, "dev");
   const runtime = opened?.runtime ?? context.openRuntime({ name: "dev", level: "error" });
-  const { file } = input.args;
+  const file = await resolveProgramPath(input.args.file);
   const isJava = await isJavaProgram(file);
   if (!isJava) await checkModuleFile(runtime, resolve(file));
   if (opened !== null) await requireNimbus(context, opened);
@@ -36,7 +37,11 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
     await runDevLoop(runtime, {
       args: argv.with(argv.indexOf("dev"), "dev-run"),
       // If this cluster is removed, a run must not go to another one, such as the one on Storm's default port.
-      env: { [sessionVariable]: sessionId, ...(cluster === null ? {} : { STORM_LAB_CLUSTER: cluster }) },
+      env: {
+        [sessionVariable]: sessionId,
+        [fileVariable]: file,
+        ...(cluster === null ? {} : { STORM_LAB_CLUSTER: cluster }),
+      },
       listSources: () => listSources(runtime, resolve(file), isJava),
       standbyAfterMs: standbyAfterMs[isJava ? "java" : "node"],
       signal: context.interrupted,
@@ -97,5 +102,5 @@ function printDevEvent(context: CommandContext, event: DevEvent): void {
     printNote(context, `\n${stdout.style("cyan", `${rule} ${t("changed", { files })} ${rule}`)}`);
   }
   // A run that was killed has left the cursor hidden.
-  if (stdout.interactive) stdout.write("\u001b[?25h");
+  stdout.resetCursor();
 }

@@ -6,8 +6,13 @@ import type { Conf } from "../../topology/index.ts";
 
 /** `where`: a text such as `the topology's conf`. Throws SL-CONF-JSON. */
 export function confToJson(conf: Conf, where: string): string {
-  for (const [key, value] of Object.entries(conf)) check(value, key, where, []);
+  validateJsonConf(conf, where);
   return writeJson(conf);
+}
+
+/** Throws SL-CONF-JSON if JSON cannot hold a value of the conf. */
+export function validateJsonConf(conf: Conf, where: string): void {
+  for (const [key, value] of Object.entries(conf)) check(value, key, where, []);
 }
 
 /** Throws SL-CONF-JSON. */
