@@ -1,6 +1,6 @@
 /** Marks the topologies that one `storm-lab dev --cluster` has submitted, since it replaces and kills only its own. */
 import type { NimbusClient } from "../client/index.ts";
-import { killWithoutWait, matchesFilter, type ReplaceFilter } from "../submit/index.ts";
+import { killMatching, type ReplaceFilter } from "../submit/index.ts";
 
 /** This key in their conf holds the id of the session. */
 export const sessionKey = "storm-lab.dev.session";
@@ -10,17 +10,10 @@ export function createSessionFilter(sessionId: string): ReplaceFilter {
 }
 
 /** Kills the session's topologies without a wait, except those named in `kept`. Returns their names. */
-export async function killSessionTopologies(
+export function killSessionTopologies(
   client: NimbusClient,
   sessionId: string,
   kept: readonly string[] = [],
 ): Promise<string[]> {
-  const killed: string[] = [];
-  for (const { id, name, status } of await client.calls.getTopologySummaries()) {
-    if (status === "KILLED" || kept.includes(name)) continue;
-    if (!(await matchesFilter(client, id, createSessionFilter(sessionId)))) continue;
-    await killWithoutWait(client, name);
-    killed.push(name);
-  }
-  return killed;
+  return killMatching(client, createSessionFilter(sessionId), kept);
 }

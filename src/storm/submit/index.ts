@@ -4,6 +4,13 @@
  */
 export { waitForAssignment } from "./assignment.ts";
 export type { DryRun, SubmitEvent, SubmittedTopology } from "./context.ts";
-export { canReplace, killForReplacement, killWithoutWait, matchesFilter, type ReplaceFilter } from "./replace.ts";
+export {
+  canReplace,
+  killForReplacement,
+  killMatching,
+  listWithMatches,
+  type ReplaceFilter,
+  removeMatching,
+} from "./replace.ts";
 export type { StateNotice } from "./state-notice.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";

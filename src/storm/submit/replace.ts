@@ -1,5 +1,6 @@
-/** Ends a running topology, so that a new one can take its name: `submit --replace`. */
+/** Ends running topologies that new ones replace: for `submit --replace`, `dev` and `quickstart`. */
 import { NotAliveException } from "../../platform/wire/thrift/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
 import type { Conf } from "../topology/index.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
@@ -8,6 +9,16 @@ import { requireFreeName } from "./free-name.ts";
 /** Gets the conf of the topology that has the name. True: it may be killed. */
 export type ReplaceFilter = (runningConf: Conf) => boolean;
 
+export interface ListedTopology {
+  readonly name: string;
+  readonly isKilled: boolean;
+  readonly matches: boolean;
+}
+
+type Client = Pick<NimbusClient, "calls">;
+
+const pollIntervalMs = 500;
+
 /** True if a topology has this name, and `filter` accepts it. Without a filter, nothing is replaced. */
 export async function canReplace(client: NimbusClient, name: string, filter?: ReplaceFilter): Promise<boolean> {
   if (filter === undefined) return false;
@@ -15,8 +26,51 @@ export async function canReplace(client: NimbusClient, name: string, filter?: Re
   return running !== undefined && matchesFilter(client, running.id, filter);
 }
 
+/** Returns nimbus's topologies, each with the answer of `filter`. */
+export async function listWithMatches(client: Client, filter: ReplaceFilter): Promise<ListedTopology[]> {
+  const summaries = await client.calls.getTopologySummaries();
+  return Promise.all(
+    summaries.map(async ({ id, name, status }) => ({
+      name,
+      isKilled: status === "KILLED",
+      matches: await matchesFilter(client, id, filter),
+    })),
+  );
+}
+
+/** Kills the topologies that `filter` accepts without a wait, except those named in `kept`. Returns their names. */
+export async function killMatching(
+  client: Client,
+  filter: ReplaceFilter,
+  kept: readonly string[] = [],
+): Promise<string[]> {
+  const names = (await listWithMatches(client, filter))
+    .filter(({ name, isKilled, matches }) => matches && !isKilled && !kept.includes(name))
+    .map(({ name }) => name);
+  for (const name of names) await killWithoutWait(client, name);
+  return names;
+}
+
+/** Kills the topologies that `filter` accepts, and waits until they are gone, for at most `timeoutMs`. Returns the names of all others. */
+export async function removeMatching(
+  { clock, timers }: Runtime,
+  client: Client,
+  filter: ReplaceFilter,
+  timeoutMs: number,
+): Promise<string[]> {
+  const deadlineMs = clock.monotonicMs() + timeoutMs;
+  for (;;) {
+    const listed = await listWithMatches(client, filter);
+    const old = listed.filter(({ matches }) => matches);
+    if (old.length === 0 || clock.monotonicMs() > deadlineMs)
+      return listed.flatMap(({ matches, name }) => (matches ? [] : [name]));
+    for (const { name, isKilled } of old) if (!isKilled) await killWithoutWait(client, name);
+    await pause(timers, pollIntervalMs);
+  }
+}
+
 /** False if the topology has ended meanwhile. */
-export async function matchesFilter({ calls }: NimbusClient, id: string, filter: ReplaceFilter): Promise<boolean> {
+async function matchesFilter({ calls }: Client, id: string, filter: ReplaceFilter): Promise<boolean> {
   const conf = await calls.getTopologyConf({ id }).catch(ignoreNotAlive);
   return conf !== null && filter(JSON.parse(conf) as Conf);
 }
@@ -32,7 +86,7 @@ export async function killForReplacement(context: SubmitContext<NameEvent>, name
 }
 
 /** Does nothing if the topology has ended meanwhile. */
-export async function killWithoutWait({ calls }: NimbusClient, name: string): Promise<void> {
+async function killWithoutWait({ calls }: Client, name: string): Promise<void> {
   await calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).catch(ignoreNotAlive);
 }
 

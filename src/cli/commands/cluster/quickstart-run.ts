@@ -21,15 +21,23 @@ import {
 } from "../../../../provision/index.ts";
 import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
-import { getPackageFolder, pause, type Runtime } from "../../../runtime/index.ts";
-import { type NimbusCalls, NimbusClient } from "../../../storm/client/index.ts";
+import { getPackageFolder } from "../../../runtime/index.ts";
+import { NimbusClient } from "../../../storm/client/index.ts";
 import { parseStormYaml, StormConf } from "../../../storm/conf/index.ts";
 import { sortByFlow } from "../../../storm/local/index.ts";
-import { type SubmittedFromFile, submitFile } from "../../../storm/submit/index.ts";
-import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../storm/worker/index.ts";
+import {
+  killMatching,
+  listWithMatches,
+  type ReplaceFilter,
+  removeMatching,
+  type SubmittedFromFile,
+  submitFile,
+} from "../../../storm/submit/index.ts";
+import { watchUntilFinished } from "../../../storm/worker/index.ts";
 import { type Answers, findFreeName, newDraft, toClusterFileText } from "../../../tui/wizard/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
+import { exitAtHangup } from "../../interruption.ts";
 import { buildAlias, getProgramFile, isUserCommand } from "../../shell.ts";
 import { LiveTable } from "../local/live-table.ts";
 import { renderProgress } from "../local/report-text.ts";
@@ -48,15 +56,11 @@ const usualName = "quickstart";
 const usualTopology = "word-count";
 /** A key in the conf of the topologies that this command submits. It tells a later run which topologies it may replace. */
 const runKey = "storm-lab.quickstart";
-const pollIntervalMs = 500;
 const plainLineMs = 2000;
 /** The bundled text takes seconds. A machine that needs this long is stuck. */
 const timeoutMs = 90_000;
 
-interface Results extends WorkerProgress {
-  readonly atMs: number;
-  readonly report: WorkerReport;
-}
+const isOwnTopology: ReplaceFilter = (conf) => conf[runKey] !== undefined;
 
 export async function runQuickstart(
   context: CommandContext,
@@ -144,13 +148,11 @@ async function removeIfUnused(
   name: string,
 ): Promise<void> {
   if (!(await listClusterNames(provisionContext)).includes(name)) return;
-  const there = await callAnyNimbus(
-    provisionContext.runtime,
-    await loadCluster(provisionContext, name),
-    fetchTopologies,
+  const there = await callAnyNimbus(provisionContext.runtime, await loadCluster(provisionContext, name), (calls) =>
+    listWithMatches({ calls }, isOwnTopology),
   );
   const others = (there ?? [])
-    .filter(({ run, isKilled }) => run === null && !isKilled)
+    .filter(({ matches, isKilled }) => !matches && !isKilled)
     .map((topology) => topology.name);
   if (others.length === 0) return removeCluster(context, provisionContext, name);
   printText(context, `${getCommandTranslator(context)("staysForOthers", { name, topologies: others.join(", ") })}\n`);
@@ -171,11 +173,13 @@ async function count(
   const yaml = Buffer.from(await runtime.fs.readFile(layout.clientYaml)).toString();
   const conf = new StormConf(parseStormYaml(yaml, layout.clientYaml).values);
   await using client = new NimbusClient({ runtime, conf, signal: context.interrupted });
-  const others = await removeOld(runtime, client);
+  const others = await removeMatching(runtime, client, isOwnTopology, timeoutMs);
   const run = `${process.pid}-${runtime.clock.nowMs()}`;
   // The topologies of a user's file have names that are known only after the submit.
   const names = input.args.file === undefined ? { name: findFreeName(others, usualTopology) } : {};
   const source = { path: file, args: input.rest, workingDirectory: process.cwd() };
+  // On a terminal, the cluster and the topology stay.
+  exitAtHangup(process);
   try {
     const [submitted] = await submitFile(
       { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, name, event) },
@@ -187,52 +191,11 @@ async function count(
   } finally {
     // This also runs after Ctrl-C, when the client above no longer answers.
     if (!context.stdout.interactive)
-      await callAnyNimbus(runtime, layout, async (calls) => {
-        for (const topology of await fetchTopologies(calls)) if (topology.run === run) await kill(calls, topology.name);
-      });
+      await callAnyNimbus(runtime, layout, (calls) => killMatching({ calls }, (running) => running[runKey] === run));
   }
 }
 
-/** Kills the topologies that earlier runs have left. Returns the names of all others. */
-async function removeOld(runtime: Runtime, { calls }: NimbusClient): Promise<string[]> {
-  const deadlineMs = runtime.clock.monotonicMs() + timeoutMs;
-  for (;;) {
-    const there = await fetchTopologies(calls);
-    const old = there.filter(({ run }) => run !== null);
-    if (old.length === 0 || runtime.clock.monotonicMs() > deadlineMs)
-      return there.flatMap(({ run, name }) => (run === null ? [name] : []));
-    for (const { name, isKilled } of old) if (!isKilled) await kill(calls, name);
-    await pause(runtime.timers, pollIntervalMs);
-  }
-}
-
-interface ListedTopology {
-  readonly name: string;
-  readonly isKilled: boolean;
-  /** The run of this command that has submitted it. Null: somebody else has. */
-  readonly run: string | null;
-}
-
-async function fetchTopologies(calls: NimbusCalls): Promise<ListedTopology[]> {
-  const there = await calls.getTopologySummaries();
-  return Promise.all(
-    there.map(async ({ id, name, status }) => {
-      // A topology that is being removed may have no conf any more.
-      const text = await calls.getTopologyConf({ id }).catch(() => "{}");
-      const run = (JSON.parse(text) as Readonly<Record<string, unknown>>)[runKey];
-      return { name, isKilled: status === "KILLED", run: run === undefined ? null : String(run) };
-    }),
-  );
-}
-
-async function kill(calls: NimbusCalls, name: string): Promise<void> {
-  await calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } });
-}
-
-/**
- * Watches until the spouts are exhausted and nothing is under way. All workers must report this twice, with equal sums of sent and received
- * tuples.
- */
+/** Shows the progress of the topology, and at its end the results. */
 async function watch(
   context: CommandContext,
   provisionContext: ProvisionContext,
@@ -248,39 +211,24 @@ async function watch(
     ? new LiveTable({ terminal: stdout, timers: runtime.timers, name: submitted.name, flow, t })
     : null;
   const workers = new Set(submitted.info?.executors.map(({ host, port }) => `${host}:${port}`)).size;
-  const startMs = runtime.clock.monotonicMs();
-  const getElapsedSeconds = () => (runtime.clock.monotonicMs() - startMs) / 1000;
-  let lineMs = startMs;
-  let before = "";
+  let lineMs = 0;
   try {
-    for (;;) {
-      const results = (await readWorkerResults(provisionContext, layout, topologyId)).map(
-        (text) => JSON.parse(text) as Results,
-      );
-      const report = mergeReports(
-        results.map((result) => result.report),
-        getElapsedSeconds() * 1000,
-      );
-      const now = results.map(({ sent, received }) => `${sent} ${received}`).join();
-      const sum = (of: (result: Results) => number) => results.reduce((total, result) => total + of(result), 0);
-      const quiet = results.length === workers && results.every((result) => result.quiet);
-      if (quiet && sum((result) => result.sent) === sum((result) => result.received) && now === before)
-        return endRun(context, { live, flow }, report, getElapsedSeconds(), [
-          t("counted", { seconds: getElapsedSeconds().toFixed(1) }),
-        ]);
-      before = quiet ? now : "";
-      if (interrupted.aborted) return;
-      if (getElapsedSeconds() * 1000 > timeoutMs) throw timeoutError(submitted.name, layout);
-      live?.draw(report, getElapsedSeconds());
-      if (live === null && runtime.clock.monotonicMs() - lineMs >= plainLineMs) {
-        lineMs = runtime.clock.monotonicMs();
-        printText(
-          context,
-          `${renderProgress(report.components, flow, getElapsedSeconds(), getCommandTranslator(context))}\n`,
-        );
-      }
-      await pause(runtime.timers, pollIntervalMs);
-    }
+    const { status, report, elapsedMs } = await watchUntilFinished(runtime, {
+      readResults: () => readWorkerResults(provisionContext, layout, topologyId),
+      workers,
+      timeoutMs,
+      signal: interrupted,
+      onProgress: (progress, atMs) => {
+        live?.draw(progress, atMs / 1000);
+        if (live !== null || atMs - lineMs < plainLineMs) return;
+        lineMs = atMs;
+        printText(context, `${renderProgress(progress.components, flow, atMs / 1000, t)}\n`);
+      },
+    });
+    if (status === "timedOut") throw timeoutError(submitted.name, layout);
+    const seconds = elapsedMs / 1000;
+    if (status === "finished")
+      return endRun(context, { live, flow }, report, seconds, [t("counted", { seconds: seconds.toFixed(1) })]);
   } catch (error) {
     live?.restore();
     throw error;
