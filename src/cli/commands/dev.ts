@@ -1,7 +1,6 @@
 /** `storm-lab dev FILE [args]` runs a topology again at each save. */
 import type { ArgumentSpec, OptionSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
-import { withChosenFile } from "./dev/dev-input.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { confOptions } from "./storm-conf.ts";
 
@@ -71,6 +70,5 @@ export const devRunCommand = defineCommand({
   args,
   options,
   takesRest: true,
-  run: async (context, input): Promise<void> =>
-    (await import("./dev/run-once.ts")).runOnce(context, withChosenFile(input)),
+  run: async (context, input): Promise<void> => (await import("./dev/run-once.ts")).runOnce(context, input),
 });

@@ -25,6 +25,7 @@ const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxy
 export async function runSubmitJar(
   context: CommandContext,
   input: CommandInput<typeof submitCommand>,
+  path: string,
 ): Promise<number> {
   const { options, rest } = input;
   if (options.name !== undefined) throw notForJarsError("name");
@@ -38,7 +39,7 @@ export async function runSubmitJar(
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const [first] = await submitJavaProgram(context, opened, client, {
-    ...{ path: input.args.file, argv: rest, overrides: options.conf, stormHome: options.stormHome, wait: options.wait },
+    ...{ path, argv: rest, overrides: options.conf, stormHome: options.stormHome, wait: options.wait },
     ...artifacts,
     jars: (options.jars ?? []).map((path) => resolve(path)),
     replace: options.replace ? () => true : undefined,

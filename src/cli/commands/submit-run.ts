@@ -21,8 +21,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   const { options } = input;
   const file = await resolveProgramPath(input.args.file);
   const path = resolve(file);
-  if (await isJavaProgram(path))
-    return (await import("./submit-jar.ts")).runSubmitJar(context, { ...input, args: { file } });
+  if (await isJavaProgram(path)) return (await import("./submit-jar.ts")).runSubmitJar(context, input, file);
   refuseJarsOptions(options, path);
   exitAtHangup(process);
   const { runtime, conf, cluster, ifOwn } = await openClient(context, input, "submit");

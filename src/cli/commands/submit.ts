@@ -55,7 +55,7 @@ export const submitCommand = defineCommand({
     {
       name: "<file>",
       summary: {
-        en: "TypeScript or JavaScript that exports a topology or calls StormSubmitter; YAML, as for Storm's Flux; a jar; Java sources; or a project's folder",
+        en: "TypeScript or JavaScript that exports a topology or calls StormSubmitter; Flux's YAML; a jar; Java sources; or a folder",
         zh: "导出 topology 或调用 StormSubmitter 的 TypeScript 或 JavaScript 文件；或 Storm Flux 格式的 YAML；或 jar、Java 源文件、项目的文件夹",
       },
     },

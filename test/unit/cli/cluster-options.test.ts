@@ -30,11 +30,11 @@ describe("a command in a hint", () => {
   }
 
   for (const [name, options, expected] of [
-    ["up", { file: "cluster.yaml" }, "storm-lab down --file /work/cluster.yaml   storm-lab list"],
-    ["plot", { file: "a.svg", config: "storm.yaml" }, "storm-lab down   storm-lab list --config /work/storm.yaml"],
+    ["up", { file: "cluster.yaml" }, "storm-lab down --file /project/cluster.yaml   storm-lab list"],
+    ["plot", { file: "a.svg", config: "storm.yaml" }, "storm-lab down   storm-lab list --config /project/storm.yaml"],
   ] as const) {
     it(`of ${name} names only the files of the cluster, by paths that work in any folder`, () => {
-      const given = resolveHintOptions(name, options, (path) => `/work/${path}`);
+      const given = resolveHintOptions(name, options, (path) => `/project/${path}`);
       assert.equal(withClusterOptions("storm-lab down   storm-lab list", given, commandTable), expected);
     });
   }

@@ -11,11 +11,6 @@ export const sessionVariable = "STORM_LAB_DEV_SESSION";
 /** Holds the program that all runs of one `dev` run. The user may have named its project's folder. */
 export const fileVariable = "STORM_LAB_DEV_FILE";
 
-/** Returns the input of a run, with the program that `dev` has chosen. */
-export function withChosenFile(input: DevInput): DevInput {
-  return { ...input, args: { file: process.env[fileVariable] ?? input.args.file } };
-}
-
 /** Returns null for runs on this machine, without a cluster. Throws SL-USAGE. */
 export function parseCluster({ options: { cluster, config, conf, replace } }: DevInput): ConfSource | null {
   if (cluster !== undefined || config !== undefined)

@@ -6,7 +6,7 @@ import type { LocalStandby } from "../../../storm/java/local/index.ts";
 import { observeSources, preloadTools } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { isJavaProgram } from "../java-program.ts";
-import { type DevInput, parseCluster, sessionVariable } from "./dev-input.ts";
+import { type DevInput, fileVariable, parseCluster, sessionVariable } from "./dev-input.ts";
 
 export async function runOnce(given: CommandContext, input: DevInput): Promise<void> {
   const runtime = given.openRuntime({ name: "dev-run", level: "error" });
@@ -15,8 +15,9 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
   if (parent === null || sessionId === undefined) throw startedManuallyError();
   const control = connectToDev(parent);
   const context = { ...given, interrupted: AbortSignal.any([given.interrupted, control.stopped]) };
-  const isJava = await isJavaProgram(input.args.file);
-  const run = await loadRun(input, isJava, sessionId);
+  const file = process.env[fileVariable] ?? input.args.file;
+  const isJava = await isJavaProgram(file);
+  const run = await loadRun(input, file, isJava, sessionId);
   if (!isJava) await preloadTools();
   const isLocalJava = isJava && parseCluster(input) === null;
   await using standby = isLocalJava ? await (await import("../local/local-jar.ts")).startStandby(context) : null;
@@ -32,15 +33,15 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
   });
 }
 
-async function loadRun(input: DevInput, isJava: boolean, sessionId: string) {
-  const { args, options, rest } = input;
+async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId: string) {
+  const { options, rest } = input;
   const source = parseCluster(input);
   if (source !== null) {
     const { runOnCluster } = await import("./run-on-cluster.ts");
-    const run = { source, sessionId, isJava, file: args.file, args: rest, replacesAny: options.replace };
+    const run = { source, sessionId, isJava, file, args: rest, replacesAny: options.replace };
     return (context: CommandContext) => runOnCluster(context, run);
   }
-  const localArgs = { file: args.file, args: rest, workers: 1, fresh: true, showsNext: false };
+  const localArgs = { file, args: rest, workers: 1, fresh: true, showsNext: false };
   if (isJava) {
     const { runLocalJar } = await import("../local/local-jar.ts");
     return (context: CommandContext, standby: LocalStandby | null) => runLocalJar(context, localArgs, standby);
