@@ -6,4 +6,4 @@ export { createHangDetector, type Hang, hangError } from "./hangs.ts";
 export { mergeReports, type TopologyReport, type WorkerReport } from "./results.ts";
 export { ExecutorThread } from "./threads/executor-thread.ts";
 export { watchUntilFinished } from "./watch-results.ts";
-export { type LocalProgress, type TasksByWorker, type ThreadOptions, Worker, type WorkerProgress } from "./worker.ts";
+export { type LocalProgress, type TasksByWorker, type ThreadOptions, Worker } from "./worker.ts";

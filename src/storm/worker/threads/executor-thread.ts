@@ -172,7 +172,7 @@ export class ExecutorThread {
     send({ type: "loaded", variable, call: await findMainThreadCall(runtime, files) });
   }
 
-  /** Node takes a handler of a signal in this thread, and never calls it. By now the executors cannot go back to the first thread. */
+  /** Node takes a handler of a signal in this thread, and never calls it. The executors can no longer go back to the first thread. */
   #warnOfMainThreadCalls(): void {
     const reported = new Set<string>();
     this.#runtime.threads.watchMainThreadCalls((call, here) => {
