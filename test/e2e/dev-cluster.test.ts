@@ -63,7 +63,7 @@ describe("replacing a topology", { timeout: timeouts.job }, () => {
     const { processes } = createRealRuntime({ name: "test", self: { command: [] } });
     const waitForStandby = () =>
       eventually(
-        async () => /standby worker \S+ has process (\d+)(?![^]*Launching)/.exec(await lab.log(supervisorLog))?.[1],
+        async () => /standby worker \S+ has process (\d+)(?!.*Launching)/s.exec(await lab.log(supervisorLog))?.[1],
         timeouts.cluster,
         "a standby after the last launch",
       ).then(Number);

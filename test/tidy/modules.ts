@@ -116,7 +116,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/dev",
-    mayImport: ["runtime", "client", "submit"],
+    mayImport: ["runtime", "conf", "client", "submit"],
     entryPoints: ["index.ts"],
   },
   {

@@ -29,9 +29,9 @@ export class StandbyWorkers {
   readonly #runtime: Runtime;
   readonly #folder: string;
   readonly #buildCommand: BuildCommand;
-  /** By port. Null: it could not be started. */
+  /** The key is the port. Null: the standby could not be started. */
   readonly #standbys = new Map<number, Promise<Standby | null>>();
-  /** By port: the next start or end of a standby. */
+  /** Each port has one timer, for the next start or end of its standby. */
   readonly #timers = new Map<number, Timer>();
   #isClosed = false;
 
