@@ -1,7 +1,7 @@
 /** Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line. This code is pure. */
 import { basename } from "node:path";
 import { writeJson } from "../../src/platform/base/index.ts";
-import { classroomTimeouts, findSchedulerFile, shortBlacklist } from "../../src/storm/conf/index.ts";
+import { classroomTimeouts, findSchedulerFile, javaStartSecs, shortBlacklist } from "../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, getWorkerMetricsOffset, type Node, toInternalLayout } from "./layout.ts";
 import { buildAuthConf } from "./secret.ts";
@@ -153,9 +153,9 @@ const javaTimings: Readonly<Record<string, unknown>> = {
   "storm.zookeeper.session.timeout": 10_000,
   // A supervisor needs 20 s to start a killed worker again on a busy machine. Nimbus must not move the worker meanwhile.
   "nimbus.task.timeout.secs": 30,
-  "nimbus.task.launch.secs": 120,
+  "nimbus.task.launch.secs": javaStartSecs,
   "supervisor.worker.timeout.secs": 20,
-  "supervisor.worker.start.timeout.secs": 120,
+  "supervisor.worker.start.timeout.secs": javaStartSecs,
   "nimbus.childopts": `-Xmx1024m ${quickStart}`,
   "supervisor.childopts": `-Xmx256m ${quickStart}`,
   "topology.worker.logwriter.childopts": `-Xmx64m ${quickStart}`,

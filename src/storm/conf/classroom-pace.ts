@@ -16,6 +16,12 @@ export const classroomTimeouts = {
   "task.refresh.poll.secs": 2,
 };
 
+/**
+ * Nimbus and the supervisor give a Java worker at least this long for its start, which is Storm's default. On a busy machine it needs more
+ * than half a minute. With less time it would be killed and started again for ever.
+ */
+export const javaStartSecs = 120;
+
 /** Storm avoids a node that was missing for half an hour. A topology in a small cluster could lack a worker for that long. */
 export const shortBlacklist = {
   // This means ten seconds of absence. A node that is restarted within that time gets work at once.

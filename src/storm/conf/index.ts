@@ -11,7 +11,7 @@ export {
   type ZooKeeperSettings,
 } from "./addresses.ts";
 export { listMappedBlobs, type MappedBlob } from "./blob-map.ts";
-export { classroomTimeouts, shortBlacklist } from "./classroom-pace.ts";
+export { classroomTimeouts, javaStartSecs, shortBlacklist } from "./classroom-pace.ts";
 export type { KeySpec, KeySupport, Keys } from "./key.ts";
 export { knownKeys } from "./known-keys.ts";
 export {

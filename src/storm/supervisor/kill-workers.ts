@@ -1,7 +1,7 @@
 /** Ends every worker that a node's supervisor has launched, like Storm's `kill_workers`. The supervisor itself should not run. */
 import { pause, type Runtime } from "../../runtime/index.ts";
 import type { SupervisorSettings } from "./settings.ts";
-import { WorkerFiles, type WorkerPid } from "./worker-files.ts";
+import { javaShutdownSecs, WorkerFiles, type WorkerPid } from "./worker-files.ts";
 
 const pollMs = 20;
 
@@ -16,7 +16,8 @@ export async function killWorkers(runtime: Runtime, settings: SupervisorSettings
 
 async function end(runtime: Runtime, files: WorkerFiles, workerId: string, shutdownMs: number): Promise<number | null> {
   const port = await files.readPort(workerId);
-  const deadlineMs = runtime.clock.monotonicMs() + shutdownMs + (await files.readGraceMs(workerId));
+  const extraMs = (await files.isJava(workerId)) ? javaShutdownSecs * 1000 : 0;
+  const deadlineMs = runtime.clock.monotonicMs() + shutdownMs + extraMs;
   let sent: "SIGTERM" | "SIGKILL" | null = null;
   for (;;) {
     const running: WorkerPid[] = await files.listRunning(workerId);

@@ -3,6 +3,7 @@ import { assertNever, getErrorMessage } from "../../platform/base/index.ts";
 import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
 import { type Clock, type Runtime, toShortageError } from "../../runtime/index.ts";
 import type { HangReport } from "../cluster-state/index.ts";
+import { javaStartSecs } from "../conf/index.ts";
 import { type CodeStore, downloadFailure } from "./code-store.ts";
 import type { SlotCounts } from "./slot-counts.ts";
 import {
@@ -14,7 +15,7 @@ import {
   type SlotWorker,
 } from "./slot-state.ts";
 import { readTopologyConf } from "./topology-conf.ts";
-import type { WorkerFiles } from "./worker-files.ts";
+import { javaShutdownSecs, type WorkerFiles } from "./worker-files.ts";
 import type { WorkerLauncher } from "./worker-launcher.ts";
 
 export interface SlotContext {
@@ -152,10 +153,7 @@ export class Slot {
   async #stepOnce(): Promise<void> {
     const facts = await this.#gatherFacts();
     const before = this.#state;
-    const { times, files } = this.#context;
-    const isLate = "forced" in before && facts.alive && facts.nowMs - before.sinceMs >= times.shutdownMs;
-    const shutdownMs = times.shutdownMs + (isLate ? await files.readGraceMs(before.worker.workerId) : 0);
-    const { state, actions } = nextStep(before, facts, { ...times, shutdownMs });
+    const { state, actions } = nextStep(before, facts, await this.#readTimes(before, facts));
     this.#state = state;
     if (state.name !== before.name)
       this.#context.runtime.log.info(`SLOT ${this.port}: ${before.name} -> ${state.name}`);
@@ -167,6 +165,19 @@ export class Slot {
     if (actions.length > 0 || state.name !== before.name) this.#again = true;
     // The processor time is read only while heartbeats are missing.
     if ("worker" in state && this.#seen?.cpuMs != null) await this.#reportHang(state.worker);
+  }
+
+  /** A Java worker has more time to start and to end. A worker's files are read only when the ordinary time is over. */
+  async #readTimes(state: SlotState, { alive, nowMs }: SlotFacts): Promise<SlotTimes> {
+    const { times, files } = this.#context;
+    const isLate =
+      (state.name === "WAITING_FOR_WORKER_START" && nowMs - state.worker.sinceMs > times.startTimeoutMs) ||
+      ("forced" in state && nowMs - state.sinceMs >= times.shutdownMs);
+    if (!alive || !isLate || !(await files.isJava(state.worker.workerId))) return times;
+    return {
+      startTimeoutMs: Math.max(times.startTimeoutMs, javaStartSecs * 1000),
+      shutdownMs: times.shutdownMs + javaShutdownSecs * 1000,
+    };
   }
 
   async #reportHang({ workerId, assignment }: SlotWorker): Promise<void> {

@@ -92,9 +92,9 @@ export class WorkerFiles {
     return beat === null ? null : { ...beat, executors: beat.executors.filter(({ task_start }) => task_start > 0) };
   }
 
-  /** Returns how much longer than others this worker may take to end. Only a Java worker has a storm.yaml of its own. */
-  async readGraceMs(workerId: string): Promise<number> {
-    return (await this.#runtime.fs.stat(`${this.getHome(workerId)}/storm.yaml`)) === null ? 0 : javaShutdownSecs * 1000;
+  /** Only a Java worker has a storm.yaml of its own. */
+  async isJava(workerId: string): Promise<boolean> {
+    return (await this.#runtime.fs.stat(`${this.getHome(workerId)}/storm.yaml`)) !== null;
   }
 
   remove(workerId: string): Promise<void> {

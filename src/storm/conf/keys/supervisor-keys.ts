@@ -48,7 +48,7 @@ export const supervisorKeys: Keys = {
   "supervisor.worker.start.timeout.secs": supported(
     120,
     positive,
-    "a new worker may take this long until its first heartbeat",
+    "a new worker may take this long until its first heartbeat; a Java worker has at least 120 s",
   ),
   "supervisor.worker.shutdown.sleep.secs": supported(
     3,

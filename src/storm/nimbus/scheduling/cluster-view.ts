@@ -5,7 +5,7 @@ import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Assignment, StormBase, SupervisorInfo } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { type ClusterState, canRunJava, readProblem } from "../../cluster-state/index.ts";
-import type { StormConf } from "../../conf/index.ts";
+import { javaStartSecs, type StormConf } from "../../conf/index.ts";
 import type { ClusterSnapshot, ExistingWorker, SupervisorDetails, TopologyDetails } from "../../scheduler/index.ts";
 import { topologyHostKey } from "../../topology/index.ts";
 import { getConfNumber } from "../conf-values.ts";
@@ -76,16 +76,13 @@ async function readStored(runtime: Runtime, store: TopologyStore, id: string): P
   }
 }
 
-/** Storm's own `nimbus.task.launch.secs`. A Java process starts slowly, and the first one on a node waits for Apache Storm's jars. */
-const javaLaunchSecs = 120;
-
 /** Returns how long this topology's executors may be silent. The topology's own limit counts only if it is longer. */
 export function getLivenessRules(
   { conf, isJava }: Pick<TopologyShape, "conf" | "isJava">,
   { taskTimeoutSecs, taskLaunchSecs }: Pick<NimbusSettings, "taskTimeoutSecs" | "taskLaunchSecs">,
 ): LivenessRules {
   const timeoutSecs = Math.max(getConfNumber(conf, "topology.worker.timeout.secs", 0), taskTimeoutSecs);
-  return { timeoutSecs, launchSecs: Math.max(taskLaunchSecs, timeoutSecs, isJava ? javaLaunchSecs : 0) };
+  return { timeoutSecs, launchSecs: Math.max(taskLaunchSecs, timeoutSecs, isJava ? javaStartSecs : 0) };
 }
 
 /** `scratch`: this topology gives up its slots and is placed anew. */

@@ -89,6 +89,20 @@ describe("a supervisor", () => {
     }
   });
 
+  it("gives a Java worker two minutes for its first heartbeat, and other workers the start timeout", async () => {
+    for (const isJava of [false, true]) {
+      const fixture = await begin(1, ["s1"]);
+      fixture.world.registerProgram("storm-lab", async ({ fs }, args) => {
+        if (isJava) await fs.writeFile(`/storm-local/workers/${args.at(-1)}/storm.yaml`, Buffer.from("{}"));
+        return new Promise(() => {});
+      });
+      await fixture.finish(fixture.assign("wc-1-1", wc.get("wc-1-1") ?? []), "assigned");
+      const findEnd = () => fixture.logs.find((line) => line.includes("ending worker"));
+      await fixture.world.until(() => findEnd() !== undefined, { what: "the worker's end", deadlineMs: 200_000 });
+      assert.match(findEnd() ?? "", new RegExp(`no heartbeat for ${isJava ? 120 : 10} s after its start$`));
+    }
+  });
+
   it("downloads a topology's code once, however many of its slots want it at once", async () => {
     const fixture = await begin(7, ["s1"]);
     const slots = ports.map((port, index) => ({
