@@ -85,7 +85,11 @@ export function describeClusterContract(steering: () => Steering, changeProgram:
         Promise.all(javaNodes.map((node) => run("ssh", node, "cat /tmp/spout 2>/dev/null || :")));
       const areAcked = async () =>
         (await readReports()).some((report) => report.split(" ")[1] === `${javaLines}`) || undefined;
-      await eventually(areAcked, timeouts.largeCluster, "all lines to be acked");
+      await eventually(areAcked, timeouts.largeCluster, "all lines to be acked").catch(async (error: Error) => {
+        const targets = ["nimbus", "supervisor1", "supervisor2", "java-words"];
+        const logs = await Promise.all(targets.map((target) => run("logs", target, "-n", "30").catch(String)));
+        throw new Error([error.message, ...(await readReports()), ...logs].join("\n"), { cause: error });
+      });
       const workers = (await listRows()).filter(({ isJava }) => isJava);
       assert.equal(workers.length, 2);
       assert.deepEqual([...new Set(workers.map(({ node }) => node))].sort(), javaNodes);
