@@ -15,8 +15,10 @@ export function requireClass(
   if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
   if (classes.has(mainClass)) return mainClass;
   const hasPackage = mainClass.includes(".");
-  // A word such as word-count is the topology's name, even if a bolt's class has a similar one.
-  const isArgument = !hasPackage && (!/^[A-Z]/.test(mainClass) || suggestClass(mainClass, classes) === undefined);
+  // A word such as word-count is the topology's name, even if a bolt's class has a similar one. Without a class to put before it, the
+  // similar one is the better guess.
+  const looksLikeName = !/^[A-Z]/.test(mainClass) && guessMainClass(classes) !== undefined;
+  const isArgument = !hasPackage && (looksLikeName || suggestClass(mainClass, classes) === undefined);
   if (isArgument) throw classNotFoundError(command, jar, rest, classes);
   // On a cluster the class may also be one of Storm's own.
   if (command === "local" || !hasPackage) throw wrongClassError(command, jar, rest, classes);
