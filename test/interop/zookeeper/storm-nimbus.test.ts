@@ -94,15 +94,17 @@ test("Apache Storm's nimbus stays leader when our ensemble loses its leader, and
       "two nimbuses",
     );
     assert.equal((await listChildren(client, "/storm/leader-lock")).length, 2);
-    const session = (await client.exists(`/storm/nimbuses/${both[0]}`))?.ephemeralOwner;
+    // A nimbus deletes its node and makes it again whenever it has reconnected. Source: StormClusterStateImpl.addNimbusHost.
+    const readSession = (name: string) =>
+      eventually(async () => (await client.exists(`/storm/nimbuses/${name}`))?.ephemeralOwner, timeouts.command, name);
+    const sessions = await Promise.all(both.map(readSession));
     const modes = await Promise.all(hosts.map((host) => fetchServerMode(port, host)));
     const leader = ours.servers[modes.indexOf("leader")];
     assert.ok(leader, `one of ${modes} leads`);
     await leader.kill();
     leader.start();
-    assert.deepEqual(await listChildren(client, "/storm/nimbuses"), both);
     await Promise.all(ours.servers.map((server) => server.waitUntilServing()));
-    assert.equal((await client.exists(`/storm/nimbuses/${both[0]}`))?.ephemeralOwner, session);
+    assert.deepEqual(await Promise.all(both.map(readSession)), sessions);
     assert.ok(!second.stdout.includes("gained leadership"), "the first one led all the time");
     await first.kill();
     await second.waitForLine(/gained leadership/, timeouts.command);
