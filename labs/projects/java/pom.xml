@@ -58,7 +58,7 @@
         <version>3.5.2</version>
         <configuration>
           <!-- Storm leaves folders there. -->
-          <argLine>-Djava.io.tmpdir=${project.build.directory}</argLine>
+          <argLine>-Djava.io.tmpdir="${project.build.directory}/"</argLine>
           <environmentVariables>
             <!-- Storm's own 10 seconds are short on a busy machine. -->
             <STORM_TEST_TIMEOUT_MS>120000</STORM_TEST_TIMEOUT_MS>
