@@ -20,9 +20,11 @@ export function relay(node, args, onFailure) {
     stdio: ["inherit", "inherit", "inherit", "pipe"],
     env: { ...process.env, [lifelineVariable]: String(process.pid) },
   });
+  // Windows gives each signal of the console to both processes, and `kill` would end the other one at once.
+  const forward = (signal) => process.platform !== "win32" && child.kill(signal);
   // Node takes back what nohup asked for, so a hangup that does not concern the output is passed over here too.
-  const hangup = process.stdout.isTTY ? () => child.kill("SIGHUP") : () => {};
-  for (const signal of forwarded) process.on(signal, () => child.kill(signal));
+  const hangup = process.stdout.isTTY ? () => forward("SIGHUP") : () => {};
+  for (const signal of forwarded) process.on(signal, () => forward(signal));
   process.on("SIGHUP", hangup);
   child.on("error", onFailure);
   child.on("exit", (code, signal) => {

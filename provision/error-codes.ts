@@ -104,6 +104,15 @@ export const provisionErrorCodes: ErrorCodes = {
       hint: "改回原来的写法，或给新集群换一个名字。",
     },
   },
+  "SL-CLUSTER-SYSTEM": {
+    meaning:
+      "This kind of cluster cannot run on this system. Containers need Linux, and Apache's daemons do not run on Windows.",
+    hint: "Use target: processes with engine: storm-lab, or hosts over SSH. Or run storm-lab in WSL 2 or another Linux.",
+    zh: {
+      meaning: "这种集群不能在本系统上运行。容器需要 Linux，Apache 的守护进程不能在 Windows 上运行。",
+      hint: "改用 target: processes 和 engine: storm-lab，或通过 SSH 使用主机；也可以在 WSL 2 或其他 Linux 里运行 storm-lab。",
+    },
+  },
   "SL-CLUSTER-TARGET": {
     meaning: "The cluster has no node, role or process of this name.",
     hint: "`storm-lab ps` shows every process with its node and role.",

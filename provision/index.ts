@@ -12,7 +12,15 @@ export { getArtifacts } from "./apache/get-artifacts.ts";
 export { getSoftware, install, isSoftwareInstalled } from "./apache/get-software.ts";
 export { describeJdkInstall } from "./apache/install-java.ts";
 export { findLocalJava, type Java, type JavaFacts, javaMin, readLocalJavaFacts } from "./apache/java.ts";
-export { buildJarProcess, buildZooKeeperProcess, describeStormProcess, listStormJars } from "./apache/java-process.ts";
+export {
+  buildJarProcess,
+  buildZooKeeperProcess,
+  describeStormProcess,
+  formatLoggingFile,
+  listStormJars,
+  listUtf8Options,
+  workerLibrary,
+} from "./apache/java-process.ts";
 export { localClusterMark, submitterLogging, workerLogging } from "./apache/log-files.ts";
 export {
   type Artifact,
@@ -66,7 +74,7 @@ export { readProcessorType, requireProgram } from "./hosts/program.ts";
 export { serveNode } from "./hosts/serve-node.ts";
 export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
 export { addStormLabToPath } from "./machine/add-to-path.ts";
-export { probePort } from "./machine/launch-daemon.ts";
+export { launchDaemon, probePort } from "./machine/launch-daemon.ts";
 export { removePidFile, writePidFile } from "./machine/managed-process.ts";
 export { runTool, type ToolRun } from "./machine/tool.ts";
 export {
@@ -169,3 +177,4 @@ export async function openSshHost(options: SshHostOptions): Promise<Host> {
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   return (await import("./hosts/ssh/key-setup.ts")).setUpKeys(options);
 }
+export { isSafePath, unpackTar } from "./machine/unpack-tar.ts";

@@ -1,12 +1,15 @@
 /**
  * `npm run build:binary` writes dist/storm-lab: the whole program in one file for Linux, which needs neither Node nor npm. `-- --arch
- * arm64` writes dist/storm-lab-arm64 for the other processor. The same sources give the same bytes.
+ * arm64` writes dist/storm-lab-arm64 for the other processor. It can be built on Windows and macOS, too, for hosts. The same
+ * sources give the same bytes.
  */
+
 import { chmodSync, copyFileSync, globSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { joinFiles } from "../src/runtime/index.ts";
+import { findCarriedNode } from "../bin/modern-node.mjs";
+import { dirname, join, toSlashes } from "../src/platform/base/paths.ts";
+import { joinFiles, thisSystem } from "../src/runtime/index.ts";
 import { collectLicences } from "./binary/licences.ts";
 import { type Architecture, architectures, readZeromqAddon, resolveNode } from "./binary/native-files.ts";
 import { buildProgramFiles, startScript } from "./binary/program-files.ts";
@@ -28,13 +31,13 @@ await withFolder(async (folder) => {
   copyFileSync(file, `${target}.${process.pid}`);
   renameSync(`${target}.${process.pid}`, target);
   const megabytes = Math.ceil(statSync(target).size / 1_000_000);
-  const untried = arch === process.arch ? "" : `; it was not run: this machine is ${process.arch}`;
+  const untried = thisSystem === `linux-${arch}` ? "" : `; it was not run: this machine is ${thisSystem}`;
   process.stdout.write(`${target}  ${megabytes} MB${untried}\n`);
 });
 
 /** Names are relative to the folder, since Node writes them into its output. */
 async function buildExecutable(folder: string, arch: Architecture): Promise<string> {
-  const node = resolveNode(root, folder, arch);
+  const node = await resolveNode(root, folder, arch);
   const { files, packages } = await buildProgramFiles(root);
   const isMap = (name: string) => name.endsWith(".map");
   const carried = {
@@ -60,11 +63,7 @@ async function buildExecutable(folder: string, arch: Architecture): Promise<stri
     assets: Object.fromEntries(Object.keys(carried).map((name) => [name, name])),
   };
   writeFileSync(join(folder, "config.json"), JSON.stringify(config));
-  runTool(
-    resolveNode(root, folder, process.arch as Architecture),
-    ["--experimental-sea-config", "config.json"],
-    folder,
-  );
+  runTool(findCarriedNode(root) ?? process.execPath, ["--experimental-sea-config", "config.json"], folder);
   const file = join(folder, "storm-lab");
   copyFileSync(node, file);
   chmodSync(file, 0o755);
@@ -82,6 +81,7 @@ function readPackageFiles(): [string, Uint8Array][] {
     },
   );
   return names
+    .map(toSlashes)
     .filter((name) => statSync(join(root, name)).isFile())
     .sort()
     .map((name) => [name, readFileSync(join(root, name))]);

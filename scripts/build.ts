@@ -124,6 +124,12 @@ function linkCommand(): void {
   const bin = join(root, "node_modules", ".bin");
   mkdirSync(bin, { recursive: true });
   chmodSync(join(root, "bin", "storm-lab.mjs"), 0o755);
+  if (process.platform === "win32") {
+    // A link needs an administrator there. Git Bash takes the file without an ending.
+    writeFileSync(join(bin, "storm-lab.cmd"), '@node "%~dp0..\\..\\bin\\storm-lab.mjs" %*\r\n');
+    writeFileSync(join(bin, "storm-lab"), '#!/bin/sh\nexec node "$(dirname "$0")/../../bin/storm-lab.mjs" "$@"\n');
+    return;
+  }
   const aside = join(bin, `.storm-lab.${process.pid}`);
   symlinkSync(join("..", "..", "bin", "storm-lab.mjs"), aside);
   renameSync(aside, join(bin, "storm-lab"));

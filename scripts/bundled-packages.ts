@@ -28,7 +28,7 @@ export const wasmInside: Plugin = {
  * they install storm-lab. So it is no dependency, and is bundled into dist/ with everything it needs.
  * The others are bundled because every command loads a small part of them.
  */
-export const carriedPackages: readonly string[] = ["@platformatic/kafka", "get-east-asian-width", "tar"];
+export const carriedPackages: readonly string[] = ["@platformatic/kafka", "cross-spawn", "get-east-asian-width", "tar"];
 
 /** These dependencies are bundled, too. Almost every command would load their 174 files, which took a third of the time of `ps`. */
 const loadedByAll = ["commander", "yaml", "zod"];

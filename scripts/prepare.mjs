@@ -49,8 +49,11 @@ function install(root) {
     "--loglevel=error",
   ];
   const npm = process.env.npm_execpath;
-  const [program, args] = npm?.endsWith("js") ? [process.execPath, [npm, ...words]] : ["npm", words];
-  const run = spawnSync(program, args, { cwd: root, stdio: ["ignore", 2, 2] });
+  const options = { cwd: root, stdio: ["ignore", 2, 2] };
+  // On Windows npm is a `.cmd` file, which only a shell starts.
+  const run = npm?.endsWith("js")
+    ? spawnSync(process.execPath, [npm, ...words], options)
+    : spawnSync(["npm", ...words].join(" "), { ...options, shell: true });
   if (run.status !== 0) {
     fail(
       renderError("SL-INSTALL-FAILED", "npm ci did not succeed", "its own message is above", "npm ci --ignore-scripts"),

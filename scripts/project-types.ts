@@ -1,9 +1,10 @@
 /** Collects the types that `storm-lab new typescript` writes into a project: storm-lab's own, and Node's (docs/decisions/073). */
+
 import { spawnSync } from "node:child_process";
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { dirname, join, toSlashes } from "../src/platform/base/paths.ts";
 
 const entryPoints = ["index.d.ts", "extensions/trident/index.d.ts"];
 /** Node's types import those of undici. The keys are folders in the project's types. */
@@ -15,7 +16,7 @@ export function buildProjectTypes(root: string): Buffer<ArrayBuffer> {
   files.set("storm-lab/LICENSE", readFileSync(join(root, "LICENSE"), "utf8"));
   for (const [folder, name] of Object.entries(packages)) {
     const cwd = join(root, "node_modules", name);
-    for (const path of globSync(["**/*.d.ts", "package.json", "LICENSE"], { cwd }).sort())
+    for (const path of globSync(["**/*.d.ts", "package.json", "LICENSE"], { cwd }).map(toSlashes).sort())
       files.set(`${folder}/${path}`, readFileSync(join(cwd, path), "utf8"));
   }
   return gzipSync(JSON.stringify(Object.fromEntries(files)));

@@ -4,7 +4,6 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { join } from "node:path";
 import type { TestEvent } from "node:test/reporters";
 
 export interface GroupOptions {
@@ -27,7 +26,7 @@ export async function runGroup(
   { files, cwd, timeoutMs, execArgv }: GroupOptions,
   onEvent: (event: TestEvent) => void,
 ): Promise<void> {
-  const reporter = `--test-reporter=${join(import.meta.dirname, "event-reporter.ts")}`;
+  const reporter = `--test-reporter=${import.meta.resolve("./event-reporter.ts")}`;
   const flags = ["--test", "--test-isolation=none", `--test-timeout=${timeoutMs}`, reporter];
   const child = spawn(process.execPath, [...execArgv, ...flags, ...files], {
     cwd,

@@ -21,6 +21,7 @@ import { globSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "node:test";
 import { parseArgs } from "node:util";
+import { toSlashes } from "../src/platform/base/paths.ts";
 import { measureTimeoutFactor } from "./machine-speed.ts";
 import { runInParallel } from "./run-in-parallel.ts";
 import { Tally } from "./tally.ts";
@@ -63,7 +64,7 @@ write(
 );
 
 const set = (["all", "gate", "long"] as const).find((name) => values[name]) ?? "quick";
-const plan = planTests(globSync("test/**/*.test.ts", { cwd: root }), {
+const plan = planTests(globSync("test/**/*.test.ts", { cwd: root }).map(toSlashes), {
   set,
   kinds: values.kinds,
   filters: positionals,
@@ -81,7 +82,7 @@ if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop"].includes(kin
 
 const tally = new Tally({ write, root, files: files.length, forbidSkips: values["forbid-skips"], notes: values.notes });
 const timeoutMs = timeouts.test + (Number(values.minutes ?? 0) + Number(values.patience ?? 0)) * 60_000;
-const execArgv = ["--conditions=storm-lab-source", "--import", join(root, "test", "kit", "leaks.ts")];
+const execArgv = ["--conditions=storm-lab-source", "--import", import.meta.resolve("../test/kit/leaks.ts")];
 await runInParallel(groupFiles(files), runFiles, ([file = ""]) => startsJavaClusters(file));
 if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm run long\n`);
 process.exitCode = tally.finish() ? 0 : 1;

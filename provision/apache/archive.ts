@@ -3,8 +3,8 @@
  * release" of the Apache Software Foundation: a file `.sha512`, a signature `.asc`, and the project's keys in `KEYS`.
  */
 
-import { dirname } from "node:path";
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { dirname } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { computeChecksum } from "../machine/local-file.ts";

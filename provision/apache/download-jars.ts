@@ -1,7 +1,7 @@
 /** Gets jars whose checksums are known, without Maven: from Maven's own folder, or with curl from the repository that Maven would ask. */
 import { createHash } from "node:crypto";
-import { basename } from "node:path";
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { basename } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime } from "../../src/runtime/index.ts";
 import { computeChecksum } from "../machine/local-file.ts";

@@ -5,6 +5,7 @@ import { unpackArchive } from "./archive.ts";
 import { downloadJars, type PinnedJar } from "./download-jars.ts";
 import { getArtifacts } from "./get-artifacts.ts";
 import { storm1Checksums, stormChecksums } from "./jar-checksums.ts";
+import { workerLibrary } from "./java-process.ts";
 import { type Artifact, allThatItNeeds, assemble, type OnDownload } from "./maven.ts";
 import {
   type ApacheSoftware,
@@ -57,7 +58,8 @@ async function download(
     });
   }
   // Storm's archive has a folder of its own for workers; here it is the same one.
-  if (software.program === "apache-storm") await runtime.fs.link("lib", `${into}/lib-worker`);
+  if (software.program === "apache-storm" && workerLibrary !== "lib")
+    await runtime.fs.link("lib", `${into}/${workerLibrary}`);
 }
 
 /** Returns no jars for a version that only Maven can resolve. */

@@ -2,7 +2,10 @@
  * Makes the commands that start Apache's daemons and programs that submit to Storm, like Apache's own scripts. Source: Storm's
  * `bin/storm.py`, ZooKeeper's `bin/zkServer.sh` and `bin/zkEnv.sh`. This code is pure.
  */
-import { basename, dirname } from "node:path";
+
+import { pathToFileURL } from "node:url";
+import { isWindows } from "../../src/platform/base/index.ts";
+import { basename, delimiter, dirname } from "../../src/platform/base/paths.ts";
 
 export interface JavaProcess {
   /** The arguments of `java`. */
@@ -46,7 +49,7 @@ export function describeStormProcess(daemon: keyof typeof mainClass, options: St
     `-Dstorm.home=${home}`,
     `-Dstorm.log.dir=${logFolder}`,
     `-Dstorm.conf.file=${basename(config)}`,
-    ...["-cp", [...listStormJars(home, "lib"), `${home}/extlib-daemon/*`, conf].join(":")],
+    ...["-cp", [...listStormJars(home, "lib"), `${home}/extlib-daemon/*`, conf].join(delimiter)],
     ...childOptions,
     "-Djava.deserialization.disabled=true",
     `-Dlog4j.configurationFile=${conf}/log4j2/cluster.xml`,
@@ -84,7 +87,7 @@ export interface JarProcessOptions {
 export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }: JarProcessOptions): JavaProcess {
   const storm = [...(rest.replacements ?? []), ...listStormJars(home, library)];
   const args = [
-    ...["-cp", [...storm, jar, ...jars, ...Object.values(artifacts), rest.launcher].join(":")],
+    ...["-cp", [...storm, jar, ...jars, ...Object.values(artifacts), rest.launcher].join(delimiter)],
     `-Dstorm.home=${home}`,
     `-Dstorm.conf.file=${rest.config ?? ""}`,
     `-Dstorm.options=${rest.overrides.map(formEncode).join(",")}`,
@@ -96,6 +99,23 @@ export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }
     ...rest.args,
   ];
   return { args, env: {} };
+}
+
+/** The folder with the jars of workers. It is a link to `lib` in a Storm that storm-lab has installed, and Windows has no links. */
+export const workerLibrary = isWindows ? "lib" : "lib-worker";
+
+/**
+ * Returns the options that make Java use UTF-8 on Windows, as it does on the cluster's hosts. Storm reads storm.yaml in Java's default
+ * charset, and storm-lab reads Java's output as UTF-8. `isTerminal`: standard output is the user's terminal, whose charset Java knows.
+ */
+export function listUtf8Options(isTerminal = false): string[] {
+  const names = ["file", "stderr", "sun.stderr", ...(isTerminal ? [] : ["stdout", "sun.stdout"])];
+  return isWindows ? names.map((name) => `-D${name}.encoding=UTF-8`) : [];
+}
+
+/** Returns the value of `log4j.configurationFile`. Log4j would take the drive of `C:/…` for the scheme of a URL. */
+export function formatLoggingFile(file: string): string {
+  return isWindows ? pathToFileURL(file).href : file;
 }
 
 /** Storm 3 keeps the jars that daemons and workers share in `lib-common`. Java skips a folder that is missing. */

@@ -1,8 +1,9 @@
 /** Finds the Java of a machine, for Apache's daemons. */
-import { quoteShellArg } from "../../src/platform/base/index.ts";
+import { isWindows, quoteShellArg } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { runTool } from "../machine/tool.ts";
 import { type ApacheSoftware, parseStormMajorFromName } from "./software.ts";
+import { probeWindowsJava } from "./windows-java.ts";
 
 export interface Java {
   /** The folder that contains `bin`. */
@@ -24,9 +25,13 @@ const javaLookup = `if [ -n "$JAVA_HOME" ] && [ -x "$JAVA_HOME/bin/java" ]; then
 /** Many people set JAVA_HOME in /etc/profile, which a program started over SSH or by systemd has not read. Then a login shell finds it. */
 const loginShellJavaLookup = `bash -lc '${javaLookup}' 2>/dev/null | tail -n 1`;
 
-/** Prints what `parseJava` reads, in any `sh`. The file `release` says it sooner than Java itself, but some packages lack the file. */
+/**
+ * Prints what `parseJava` reads, in any `sh`. The file `release` says it sooner than Java itself, but some packages lack the file.
+ * On macOS, /usr/bin/java is only a starter, and `readlink -f` needs version 12.3.
+ */
 const javaScript = `java=$(${javaLookup}) || java=$(${loginShellJavaLookup})
-home=$(readlink -f "$java") && home=\${home%/bin/java}
+[ "$java" != /usr/bin/java ] || [ ! -x /usr/libexec/java_home ] || java=$(/usr/libexec/java_home 2>/dev/null)/bin/java
+home=$(readlink -f "$java" 2>/dev/null || echo "$java") && home=\${home%/bin/java}
 told=$([ -x "$java" ] && sed -n 's/^JAVA_VERSION="/java-version /p' "$home/release" 2>/dev/null)
 [ -z "$told" ] || told="java-home $home
 $told"
@@ -46,7 +51,7 @@ export interface JavaFacts {
   readonly isHidden?: boolean;
 }
 
-/** Packages, installers, IDEs and version managers put Java there. On Windows, storm-lab runs in WSL, and needs a Java of Linux. */
+/** Packages, installers, IDEs and version managers put Java there. */
 const javaFolders = [
   "/usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/local/*j[dr][ke]* /usr/local/java/* /opt/*j[dr][ke]* /opt/java/* /export/server*/*jdk*",
   "/Library/Java/JavaVirtualMachines/*/Contents/Home ~/Library/Java/JavaVirtualMachines/*/Contents/Home",
@@ -114,6 +119,10 @@ export async function findLocalJava(runtime: Runtime): Promise<JavaLookup> {
 
 /** Returns this machine's Java for these programs. */
 export async function readLocalJavaFacts(runtime: Runtime, software: readonly ApacheSoftware[]): Promise<JavaFacts> {
+  if (isWindows) {
+    const names = software.map(({ program, source }) => (program === "apache-storm" ? `storm-name ${source}\n` : ""));
+    return parseJavaFacts(`${names.join("")}${await probeWindowsJava(runtime)}`);
+  }
   let text = "";
   const run = await runTool(runtime, "sh", ["-c", buildJavaProbeScript(software)], (line) => {
     text += `${line}\n`;

@@ -1,6 +1,6 @@
 /** Reads how this user's Maven reaches Maven Central. Source: Maven's Settings Reference, and its guide to mirror settings. */
-import { dirname } from "node:path";
-import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import { dirname } from "../../src/platform/base/paths.ts";
+import { findProgram, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import { findXml, parseXml, readXmlText, type XmlElement } from "./xml.ts";
 
 export interface MavenSettings {
@@ -19,11 +19,9 @@ const mavenCentral = "https://repo.maven.apache.org/maven2";
 /** The user's settings come before those of the Maven that is installed, where many guides put the mirror. */
 export async function readMavenSettings({ fs, processes }: Runtime): Promise<MavenSettings> {
   const { environment } = processes;
-  const onPath = await Promise.all(
-    (environment.PATH ?? "").split(":").map((folder) => fs.realPath(`${folder}/mvn`).catch(() => null)),
-  );
-  const mvn = onPath.find((path) => path !== null);
-  const installed = mvn === undefined ? (environment.MAVEN_HOME ?? environment.M2_HOME) : dirname(dirname(mvn));
+  const onPath = await findProgram(fs, environment, "mvn");
+  const mvn = onPath === null ? null : await fs.realPath(onPath);
+  const installed = mvn === null ? (environment.MAVEN_HOME ?? environment.M2_HOME) : dirname(dirname(mvn));
   const paths = [`${environment.HOME}/.m2/settings.xml`];
   // Homebrew's mvn is a script beside the folder libexec.
   if (installed !== undefined) paths.push(`${installed}/conf/settings.xml`, `${installed}/libexec/conf/settings.xml`);

@@ -1,14 +1,17 @@
 /** Packs one of Apache's programs into one file, for machines that get it from this one: hosts of a cluster, or readers of a bundle. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, isWindows, StormLabError } from "../../src/platform/base/index.ts";
+import { encodeTarEntry, tarEnd } from "../../src/platform/base/tar.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import type { Runtime } from "../../src/runtime/index.ts";
+import { listFiles, type Runtime } from "../../src/runtime/index.ts";
 import { runTool } from "../machine/tool.ts";
+import { unpackTar } from "../machine/unpack-tar.ts";
 
 /** The folders that daemons and workers read; extlib is for jars of the cluster's owner. */
 const neededFolders = ["lib", "lib-common", "lib-worker", "extlib", "extlib-daemon"];
 
 /** Writes `file`. Throws SL-HOST-FILE. */
 export async function packSoftware(runtime: Runtime, home: string, file: string): Promise<void> {
+  if (isWindows) return packFiles(runtime, home, file);
   const folders: string[] = [];
   for (const name of neededFolders) if ((await runtime.fs.stat(`${home}/${name}`)) !== null) folders.push(name);
   // The jars are compressed already.
@@ -18,14 +21,43 @@ export async function packSoftware(runtime: Runtime, home: string, file: string)
   throw tarFailedError({ en: `${home} cannot be packed`, zh: `无法打包 ${home}` }, run?.output ?? "tar: not found");
 }
 
+/** Not every Windows has `tar`. */
+async function packFiles({ fs }: Runtime, home: string, file: string): Promise<void> {
+  await fs.remove(file);
+  const handle = await fs.open(file, "append");
+  try {
+    for (const folder of neededFolders)
+      for (const name of await listFiles(fs, `${home}/${folder}`)) {
+        const path = `${folder}/${name}`;
+        await handle.write(
+          encodeTarEntry({ path, isExecutable: false, bytes: await fs.readFile(`${home}/${path}`) }),
+          0,
+        );
+      }
+    await handle.write(tarEnd, 0);
+  } finally {
+    await handle.close();
+  }
+}
+
 /** Unpacks `HOME.tar`, and removes it. Throws SL-HOST-FILE. */
 export async function unpackSoftware(runtime: Runtime, home: string): Promise<void> {
+  if (isWindows) return unpackFiles(runtime, home);
   const run = await runTool(runtime, "sh", ["-c", unpackScript, "sh", home]);
   if (run?.code !== 0) throw unpackError(home, run?.output ?? "sh: not found");
 }
 
-/** $1: the new folder, which appears whole or not at all. The archive lies beside it. */
+/** It does what `unpackScript` does. */
+async function unpackFiles({ fs }: Runtime, home: string): Promise<void> {
+  await Promise.all([fs.remove(`${home}.new`), fs.remove(home)]);
+  if (!(await unpackTar(fs, await fs.readFile(`${home}.tar`), `${home}.new`))) throw unpackError(home, "it is damaged");
+  await fs.rename(`${home}.new`, home);
+  await fs.remove(`${home}.tar`);
+}
+
+/** $1: the new folder, which appears whole or not at all. The archive lies beside it. One that was packed on Windows lacks the link. */
 export const unpackScript = `rm -rf "$1.new" "$1" && mkdir "$1.new" && tar -xof "$1.tar" -C "$1.new" &&
+{ [ -e "$1.new/lib-worker" ] || ln -s lib "$1.new/lib-worker"; } &&
 mv "$1.new" "$1" && rm "$1.tar"`;
 
 /** `on`: the name of a host; absent: this machine. */

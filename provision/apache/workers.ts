@@ -1,5 +1,6 @@
 /** Finds the workers of Apache Storm on this machine by their command lines. */
-import type { Runtime } from "../../src/runtime/index.ts";
+import { platform, type Runtime } from "../../src/runtime/index.ts";
+import { runTool } from "../machine/tool.ts";
 
 export interface ApacheWorker {
   readonly workerId: string;
@@ -17,12 +18,9 @@ const logWriter = "org.apache.storm.LogWriter";
 
 /** `localDir`: `storm.local.dir` of the supervisor. Before a worker runs, the process that starts it is returned. */
 export async function findApacheWorkers(runtime: Runtime, localDir: string): Promise<ApacheWorker[]> {
-  const { fs, processes } = runtime;
+  const { processes } = runtime;
   const found = new Map<string, ApacheWorker>();
-  for (const name of await fs.list("/proc").catch((): string[] => [])) {
-    const pid = Number(name);
-    const bytes = Number.isInteger(pid) ? await fs.readFile(`/proc/${name}/cmdline`).catch(() => null) : null;
-    const argv = bytes === null ? [] : Buffer.from(bytes).toString().split("\0");
+  for (const [pid, argv] of await (platform === "darwin" ? askPs(runtime) : readProc(runtime))) {
     if (!argv.includes(`-D${workerFolderProperty}=${localDir}`)) continue;
     const getProperty = (key: string) => argv.find((arg) => arg.startsWith(`-D${key}=`))?.slice(key.length + 3) ?? "";
     const [workerId, identity] = [getProperty("worker.id"), processes.getIdentity(pid)];
@@ -36,4 +34,23 @@ export async function findApacheWorkers(runtime: Runtime, localDir: string): Pro
     });
   }
   return [...found.values()];
+}
+
+async function readProc({ fs }: Runtime): Promise<Map<number, string[]>> {
+  const commands = new Map<number, string[]>();
+  for (const name of await fs.list("/proc").catch((): string[] => [])) {
+    const bytes = /^\d+$/.test(name) ? await fs.readFile(`/proc/${name}/cmdline`).catch(() => null) : null;
+    if (bytes !== null) commands.set(Number(name), Buffer.from(bytes).toString().split("\0"));
+  }
+  return commands;
+}
+
+/** `ps` joins the arguments with spaces, and a path may have spaces. So this cuts only before an option or a class of Storm. */
+async function askPs(runtime: Runtime): Promise<Map<number, string[]>> {
+  const commands = new Map<number, string[]>();
+  await runTool(runtime, "ps", ["-axww", "-o", "pid=", "-o", "command="], (line) => {
+    const [, pid, command = ""] = /^\s*(\d+) (.*)$/.exec(line) ?? [];
+    if (pid !== undefined) commands.set(Number(pid), command.split(/ (?=-|org\.apache\.)|(?<=LogWriter) /));
+  });
+  return commands;
 }

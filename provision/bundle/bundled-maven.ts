@@ -1,5 +1,5 @@
 /** Carries what Maven needs to build the projects of `new java` and of the labs. `mvn package` then works without a network. */
-import { dirname, join } from "node:path";
+import { dirname, join } from "../../src/platform/base/paths.ts";
 import type { TarFile } from "../../src/platform/base/tar.ts";
 import { copyFolder, createTemporaryFolder, listFiles } from "../../src/runtime/index.ts";
 import { describeMavenFailure, type ProvisionContext, runTool } from "../index.ts";

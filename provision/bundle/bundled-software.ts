@@ -1,7 +1,7 @@
 /**
  * Puts Apache's programs into a bundle. Each is one archive. The machine that imports the bundle unpacks it below STORM_LAB_HOME/apache.
  */
-import { basename } from "node:path";
+import { basename } from "../../src/platform/base/paths.ts";
 import type { TarFile } from "../../src/platform/base/tar.ts";
 import {
   type ApacheSoftware,

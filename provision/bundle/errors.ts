@@ -69,8 +69,8 @@ export function nodeUnavailableError(system: string, output: string | null): Sto
   return new StormLabError({
     code: "SL-BUNDLE-INCOMPLETE",
     what: { en: `the Node for ${system} could not be fetched`, zh: `无法下载 ${system} 的 Node` },
-    why: output ?? { en: "npm or tar is not installed", zh: "没有安装 npm 或 tar" },
-    hint: { en: "export on a machine with npm, tar and a network", zh: "在有 npm、tar 和网络的机器上导出" },
+    why: output ?? { en: "npm is not installed", zh: "没有安装 npm" },
+    hint: { en: "export on a machine with npm and a network", zh: "在有 npm 和网络的机器上导出" },
     exitCode: exitCodes.preflight,
   });
 }

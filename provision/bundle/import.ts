@@ -1,11 +1,12 @@
 /** Unpacks a bundle that export has written. It checks everything first, and unpacks either all or nothing. */
 import { createHash } from "node:crypto";
-import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { dirname, join } from "../../src/platform/base/paths.ts";
 import { readTar, type TarFile } from "../../src/platform/base/tar.ts";
+import { unzipSync } from "../../src/platform/base/zip.ts";
 import type { FileSystem } from "../../src/runtime/index.ts";
-import type { ProvisionContext } from "../index.ts";
+import { isSafePath, type ProvisionContext } from "../index.ts";
 import { installMavenFiles } from "./bundled-maven.ts";
 import { excludeSoftware, installSoftware } from "./bundled-software.ts";
 import { bundleDamagedError, pathOccupiedError } from "./errors.ts";
@@ -13,6 +14,9 @@ import type { Installation } from "./installation.ts";
 
 /** A bundle has some 200 MB, and 500 MB with Java's files. */
 const bytesMax = 1024 * 1024 * 1024;
+
+/** A zip begins with "PK". */
+const zipStart = 0x50;
 
 export interface ImportOptions {
   /** The absolute path of the archive. */
@@ -62,7 +66,7 @@ export async function importBundle(
 
 /** Throws SL-BUNDLE-DAMAGED. */
 export function readVerifiedFiles(file: string, archive: Uint8Array): TarFile[] {
-  const files = readTar(decompress(file, archive));
+  const files = archive[0] === zipStart ? readZip(file, archive) : readTar(decompress(file, archive));
   if (files === null)
     throw bundleDamagedError(file, "the archive does not end as it should, or holds more than plain files");
   const sums = files.find(({ path }) => path === "SHA256SUMS");
@@ -73,7 +77,7 @@ export function readVerifiedFiles(file: string, archive: Uint8Array): TarFile[] 
     .filter((line) => line !== "");
   const expected = new Map(lines.map((line) => [line.slice(66), line.slice(0, 64)]));
   const carried = files.filter((one) => one !== sums);
-  const unsafe = carried.find(({ path }) => !isSafe(path));
+  const unsafe = carried.find(({ path }) => !isSafePath(path));
   if (unsafe !== undefined)
     throw bundleDamagedError(file, `${JSON.stringify(unsafe.path)} would be outside the folder`);
   const changed = carried.find(
@@ -95,8 +99,21 @@ function decompress(file: string, archive: Uint8Array): Uint8Array {
   }
 }
 
-function isSafe(path: string): boolean {
-  return !path.includes("\\") && path.split("/").every((part) => part !== "" && part !== "." && part !== "..");
+function readZip(file: string, archive: Uint8Array): TarFile[] {
+  let bytes = 0;
+  const filter = ({ originalSize }: { readonly originalSize: number }) => {
+    bytes += originalSize;
+    return bytes <= bytesMax;
+  };
+  try {
+    return Object.entries(unzipSync(archive, { filter })).map(([path, bytes]) => ({
+      path,
+      isExecutable: false,
+      bytes,
+    }));
+  } catch {
+    throw bundleDamagedError(file, "it is not a complete zip file");
+  }
 }
 
 function isEmpty(fs: FileSystem, folder: string): Promise<boolean> {

@@ -1,7 +1,7 @@
 /** Lists every file and folder of a cluster that `up` writes. This code is pure. */
 
-import { basename } from "node:path";
-import { writeJson } from "../../src/platform/base/index.ts";
+import { formatBatchFile, isWindows, writeJson } from "../../src/platform/base/index.ts";
+import { basename } from "../../src/platform/base/paths.ts";
 import { clusterLogging, workerLogging } from "../apache/log-files.ts";
 import type { DesiredFile } from "../machine/desired-file.ts";
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
@@ -37,6 +37,20 @@ export function buildClusterFiles(
     { path: clientYaml, text: buildClientStormYaml({ ...layout, clientYaml }), isPrivate: true },
     { path: `${folder}/start-all.sh`, text: startAllScript(part, program), executable: true },
     { path: `${folder}/stop-all.sh`, text: stopAllScript(part, program), executable: true },
+    ...buildBatchFiles(layout, folder, program),
+  ];
+}
+
+/** On Windows, each script has a `.cmd` file beside it, which lets storm-lab do the same. */
+function buildBatchFiles({ spec }: ClusterLayout, folder: string, program: readonly string[]): DesiredFile[] {
+  if (!isWindows) return [];
+  const build = (name: string, comment: string, args: readonly string[]) => ({
+    path: `${folder}/${name}.cmd`,
+    text: formatBatchFile(`${comment} storm-lab wrote this file.`, [...program, ...args, "--cluster", spec.name]),
+  });
+  return [
+    build("start-all", "Starts the daemons.", ["up", "--file", "%~dp0cluster.yaml"]),
+    build("stop-all", "Stops the daemons and workers, and keeps the data.", ["down", "--keep-data", "--yes"]),
   ];
 }
 
@@ -56,7 +70,12 @@ function buildStormFiles(layout: ClusterLayout, node: Node): DesiredFile[] {
 }
 
 /** Returns the files of such a cluster on the machine that controls it. */
-export function buildClientFiles(layout: ClusterLayout, folder: string, clusterFile: string): DesiredFile[] {
+export function buildClientFiles(
+  layout: ClusterLayout,
+  folder: string,
+  clusterFile: string,
+  program: readonly string[],
+): DesiredFile[] {
   const files: DesiredFile[] = [
     { path: `${folder}/cluster.yaml`, text: clusterFile },
     { path: layout.clientYaml, text: buildClientStormYaml(layout), isPrivate: true },
@@ -67,6 +86,7 @@ export function buildClientFiles(layout: ClusterLayout, folder: string, clusterF
     ...files,
     { path: `${folder}/start-all.sh`, text: startHostsScript(layout), executable: true },
     { path: `${folder}/stop-all.sh`, text: stopHostsScript(layout), executable: true },
+    ...buildBatchFiles(layout, folder, program),
   ];
 }
 

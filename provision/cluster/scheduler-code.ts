@@ -1,6 +1,7 @@
 /** Reads the scheduler that cluster.yaml names. Each nimbus gets a copy, wherever it runs. */
-import { dirname, resolve } from "node:path";
+
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";

@@ -3,7 +3,9 @@
  * beside it. They do the same as `up` and `down --keep-data`, without a plan. `ps`, `status` and `down` see what they start. This code is
  * pure.
  */
+
 import { quoteShellArg } from "../../src/platform/base/index.ts";
+import { platform } from "../../src/runtime/index.ts";
 import { workerFolderProperty } from "../apache/workers.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
@@ -119,7 +121,12 @@ function stopLines(layout: ClusterLayout, { id, role, node, pidFile, configFiles
  * start. A worker ends with the process that has started it, so one of them may be gone already.
  */
 function buildApacheWorkersScript(folder: string): string {
-  return `grep -lszxF -- "-D${workerFolderProperty}="${folder} /proc/[0-9]*/cmdline | cut -d/ -f3 | xargs -r kill -9 2>/dev/null || :`;
+  const option = `"-D${workerFolderProperty}="${folder}`;
+  if (platform === "linux")
+    return `grep -lszxF -- ${option} /proc/[0-9]*/cmdline | cut -d/ -f3 | xargs -r kill -9 2>/dev/null || :`;
+  return `ps -axww -o pid= -o command= | while read -r pid command; do
+  case "$command" in *" "${option}" "*) kill -9 "$pid" 2>/dev/null ;; esac
+done`;
 }
 
 /** Returns a path relative to the cluster's folder, which may be moved. */

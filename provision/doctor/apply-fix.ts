@@ -1,5 +1,5 @@
 /** Applies the fixes that cannot destroy anything. */
-import { dirname } from "node:path";
+import { dirname } from "../../src/platform/base/paths.ts";
 import { createSite, loadCluster, type ProvisionContext, removeStalePidFile, withClusterLock } from "../index.ts";
 import type { SafeFix } from "./finding.ts";
 

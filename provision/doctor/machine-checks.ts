@@ -1,4 +1,5 @@
 /** Finds out what is wrong with this machine, from facts about it. This code is pure. */
+import { formatKillCommand } from "../../src/platform/base/index.ts";
 import { type JavaFacts, javaMin } from "../index.ts";
 import { error, type Finding, warning } from "./finding.ts";
 
@@ -53,7 +54,7 @@ export function checkMachine(facts: MachineFacts): Finding[] {
       warning("SL-DOCTOR-PID-FILE", { pid }, path, "storm-lab doctor --fix", { kind: "remove-pid-file", path }),
     ),
     ...facts.leftProcesses.map(({ pid, command, cluster }) =>
-      warning("SL-DOCTOR-PROCESS-LEFT", { pid, cluster }, command.slice(0, commandMax), `kill ${pid}`),
+      warning("SL-DOCTOR-PROCESS-LEFT", { pid, cluster }, command.slice(0, commandMax), formatKillCommand(pid)),
     ),
   ];
 }

@@ -6,7 +6,10 @@ const otherHome = /\/(?:home|Users)\/[^/\s"':,]+/g;
 /** `homes` are folders that become `~`. `secrets` are masked wherever they appear. */
 export function maskText(text: string, homes: readonly string[], secrets: Iterable<string> = []): string {
   let redacted = redactSecrets(text, secrets);
-  for (const home of homes.filter((one) => one.length > 1).sort((a, b) => b.length - a.length))
-    redacted = redacted.replaceAll(home, "~");
+  // Programs of Windows write backslashes, and JSON doubles them.
+  const forms = homes
+    .filter((home) => home.length > 1)
+    .flatMap((home) => ["/", "\\", "\\\\"].map((separator) => home.replaceAll("/", separator)));
+  for (const home of forms.sort((a, b) => b.length - a.length)) redacted = redacted.replaceAll(home, "~");
   return redacted.replace(otherHome, "~");
 }

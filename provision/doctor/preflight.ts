@@ -3,7 +3,7 @@
  * doctor decides what would make `up` fail.
  */
 
-import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { checkConf, checkForOwnEngine } from "../../src/storm/conf/index.ts";
 import {
@@ -106,7 +106,7 @@ async function preflightError(finding: Finding, others: number, file: string): P
   const [en, zh] = [localizeFinding(finding, "en"), localizeFinding(finding, "zh")];
   const toText = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
   const { en: fix, zh: fixZh } = toText("fix");
-  const seeAll = `storm-lab doctor ${quoteShellArg(file)}`;
+  const seeAll = `storm-lab doctor ${quoteTypedArg(file)}`;
   const [more, moreZh] =
     others === 0 ? ["", ""] : [`; ${others} more: ${seeAll}`, `；还有 ${others} 个问题：${seeAll}`];
   return new StormLabError({

@@ -36,7 +36,10 @@ export async function reportFiles(
   { summary, files, masked: others, homes }: ReportContents,
 ): Promise<Map<string, Uint8Array>> {
   const texts = await Promise.all(layouts.map((layout) => readClusterTexts(context, layout)));
-  const configs = [...(await read(context, files, (path) => `files${path}`)), ...texts.flatMap((one) => one.configs)];
+  const configs = [
+    ...(await read(context, files, (path) => `files${path.replace(/^([A-Z]):/, "/$1")}`)),
+    ...texts.flatMap((one) => one.configs),
+  ];
   const logs = [
     { name: "findings.json", text: `${JSON.stringify(summary, null, 2)}\n` },
     ...texts.flatMap((one) => one.logs),

@@ -152,7 +152,7 @@ export async function planOwnFiles(
   clusterFile: string,
 ): Promise<Plan> {
   const folder = getClusterFolder(context, layout.spec.name);
-  const files = buildClientFiles(layout, folder, clusterFile);
+  const files = buildClientFiles(layout, folder, clusterFile, context.program);
   const folders = [folder, `${folder}/conf`];
   const none = { ...layout, folder, daemons: [], nodes: [], software: [] };
   return toHostPlan(planUp(none, files, folders, await observe(context.runtime, none, files, folders)));

@@ -1,6 +1,7 @@
 /** Lets other programs start `storm-lab` by its name, even where it is not installed. */
-import { resolve } from "node:path";
-import { quoteShellArg } from "../../src/platform/base/index.ts";
+
+import { formatBatchFile, isWindows, quoteShellArg } from "../../src/platform/base/index.ts";
+import { delimiter, resolve } from "../../src/platform/base/paths.ts";
 import { getSelfCommand, type Runtime } from "../../src/runtime/index.ts";
 import { makeExecutable } from "./desired-file.ts";
 
@@ -17,5 +18,7 @@ export async function addStormLabToPath(
     Buffer.from(`#!/bin/sh\nexec ${getSelfCommand().map(quoteShellArg).join(" ")} "$@"\n`),
   );
   await makeExecutable(runtime, [file]);
-  return `${resolve(folder)}:${path}`;
+  if (isWindows)
+    await runtime.fs.writeFile(`${file}.cmd`, Buffer.from(formatBatchFile("Starts storm-lab.", getSelfCommand())));
+  return `${resolve(folder)}${delimiter}${path}`;
 }

@@ -1,6 +1,6 @@
 /** Starts daemons of storm-lab on this machine. */
 
-import { dirname } from "node:path";
+import { dirname } from "../../src/platform/base/paths.ts";
 import { type Child, type NetError, pause, type Runtime } from "../../src/runtime/index.ts";
 import { type ManagedProcess, readPidFile } from "./managed-process.ts";
 

@@ -3,8 +3,8 @@
  * tells it from a later process with the same id. So a signal only ever goes to the process that has written the file.
  */
 
-import { dirname } from "node:path";
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, formatKillCommand, StormLabError } from "../../src/platform/base/index.ts";
+import { dirname } from "../../src/platform/base/paths.ts";
 import { pause, type Runtime, readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 
 export interface ManagedProcess {
@@ -35,8 +35,8 @@ function daemonRunningError(path: string, pid: number): StormLabError {
       zh: "一个守护进程只启动一次，并有自己的 pid 文件",
     },
     hint: {
-      en: `end it with   kill ${pid}   or name another --pid-file`,
-      zh: `kill ${pid}   结束它；或者换一个 --pid-file`,
+      en: `end it with   ${formatKillCommand(pid)}   or name another --pid-file`,
+      zh: `${formatKillCommand(pid)}   结束它；或者换一个 --pid-file`,
     },
     exitCode: exitCodes.conflict,
   });

@@ -1,8 +1,10 @@
-/** The functions that scripts use for pid files; managed-process.ts explains these. Without /proc, the process id alone must do. */
+/** The functions that scripts use for pid files; managed-process.ts explains these. The identities are those of the real Runtime. */
 export const pidFileFunctions = `# identity PID: what tells this process from a later one with the same number.
 identity() {
-  if [ -r "/proc/$1/stat" ]; then
+  if [ -d /proc/self ] && [ "$STORM_LAB_PLATFORM" != darwin ]; then
     echo "$(cat /proc/sys/kernel/random/boot_id):$(sed 's/.*) //' "/proc/$1/stat" 2>/dev/null | cut -d' ' -f20)"
+  else
+    LC_ALL=C TZ=UTC ps -o lstart= -p "$1" | xargs | tr ' ' -
   fi
 }
 

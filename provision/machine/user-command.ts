@@ -1,12 +1,14 @@
 /**
  * Puts the command `storm-lab` on a user's PATH, and takes it away again. It needs no root: the command is a script in `~/.local/bin` or
- * `~/bin`. If neither folder is on the PATH, one line in the shell's startup file adds the first.
+ * `~/bin`. If neither folder is on the PATH, one line in the shell's startup file adds the first. On Windows it is a `.cmd` file in a
+ * folder of the user that is on the PATH already.
  */
-import { delimiter, dirname, join, resolve } from "node:path";
-import { exitCodes, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
-import type { FileSystem } from "../../src/runtime/index.ts";
 
-/** The user's environment variables. HOME, PATH, SHELL, ZDOTDIR and XDG_CONFIG_HOME are read. */
+import { exitCodes, formatBatchFile, isWindows, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
+import { dirname, join, resolve } from "../../src/platform/base/paths.ts";
+import { type FileSystem, listPathFolders } from "../../src/runtime/index.ts";
+
+/** The user's environment variables. HOME, PATH, SHELL, ZDOTDIR, XDG_CONFIG_HOME, APPDATA and LOCALAPPDATA are read. */
 export type ShellEnvironment = Readonly<Record<string, string | undefined>> & { readonly HOME: string };
 
 /** What `addUserCommand` will write. */
@@ -18,7 +20,8 @@ export interface UserCommandPlan {
 }
 
 /** The script's second line begins so. A file without it belongs to somebody else. */
-const scriptMark = "# storm-lab path remove deletes this file.";
+const scriptNote = "storm-lab path remove deletes this file.";
+const scriptMark = isWindows ? `rem ${scriptNote}\r` : `# ${scriptNote}`;
 const lineMark = " # storm-lab path remove deletes this line";
 const scriptMode = 0o755;
 
@@ -28,10 +31,11 @@ export async function planUserCommand(
   environment: ShellEnvironment,
   platform: string,
 ): Promise<UserCommandPlan> {
-  const onPath = (environment.PATH ?? "").split(delimiter).flatMap((folder) => (folder === "" ? [] : resolve(folder)));
+  const onPath = listPathFolders(environment).map((folder) => resolve(folder));
   const [usual, other] = listScripts(environment);
   const reachable = [usual, other].find((script) => onPath.includes(dirname(script)));
   const file = reachable ?? usual;
+  if (isWindows && reachable === undefined) throw noFolderError(dirname(usual));
   if ((await exists(fs, file)) && !(await isOwnScript(fs, file))) throw takenError(file);
   return { file, startup: reachable === undefined ? await planStartup(fs, environment, platform) : null };
 }
@@ -77,7 +81,13 @@ export async function removeUserCommand(fs: FileSystem, environment: ShellEnviro
   return changed;
 }
 
-function listScripts({ HOME: home }: ShellEnvironment): [usual: string, other: string] {
+/** Windows 10 puts the first of its two folders on the PATH, and Node's installer the second. */
+function listScripts({
+  HOME: home,
+  LOCALAPPDATA = "",
+  APPDATA = "",
+}: ShellEnvironment): [usual: string, other: string] {
+  if (isWindows) return [join(LOCALAPPDATA, "Microsoft/WindowsApps/storm-lab.cmd"), join(APPDATA, "npm/storm-lab.cmd")];
   return [join(home, ".local", "bin", "storm-lab"), join(home, "bin", "storm-lab")];
 }
 
@@ -103,6 +113,7 @@ async function planStartup(fs: FileSystem, environment: ShellEnvironment, platfo
 }
 
 function formatScript(command: readonly string[]): string {
+  if (isWindows) return formatBatchFile(scriptNote, command);
   const quoted = command.map(quoteShellArg);
   return `#!/bin/sh
 ${scriptMark}
@@ -147,7 +158,22 @@ function takenError(file: string): StormLabError {
     code: "SL-PATH-TAKEN",
     what: { en: `${file} exists already`, zh: `${file} 已经存在` },
     why: { en: "storm-lab replaces only a file that it has written itself", zh: "storm-lab 只替换它自己写的文件" },
-    hint: `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)} && storm-lab path add`,
+    hint: isWindows
+      ? { en: "rename that file; then: storm-lab path add", zh: "给那个文件改名，再运行：storm-lab path add" }
+      : `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)} && storm-lab path add`,
     exitCode: exitCodes.conflict,
+  });
+}
+
+function noFolderError(folder: string): StormLabError {
+  return new StormLabError({
+    code: "SL-PATH-FILE",
+    what: { en: `${folder} is not on your PATH`, zh: `${folder} 不在你的 PATH 里` },
+    why: { en: "storm-lab does not change the settings of Windows", zh: "storm-lab 不修改 Windows 的设置" },
+    hint: {
+      en: 'search the start menu for "environment variables", and add that folder to Path; then, in a new terminal: storm-lab path add',
+      zh: "在开始菜单里搜索“环境变量”，把该文件夹加入 Path；然后在新的终端里运行：storm-lab path add",
+    },
+    exitCode: exitCodes.preflight,
   });
 }

@@ -1,5 +1,5 @@
 /** The errors that prevent a migration. */
-import { exitCodes, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 
 /** `reasons` holds a reason for each topology. */
@@ -12,8 +12,8 @@ export function cannotRunError(title: string, names: readonly string[], reasons:
     },
     why: reasons,
     hint: {
-      en: `change them and submit them again, or kill them: storm-lab kill ${names.map(quoteShellArg).join(" ")}`,
-      zh: `修改后重新提交，或终止它们：storm-lab kill ${names.map(quoteShellArg).join(" ")}`,
+      en: `change them and submit them again, or kill them: storm-lab kill ${names.map(quoteTypedArg).join(" ")}`,
+      zh: `修改后重新提交，或终止它们：storm-lab kill ${names.map(quoteTypedArg).join(" ")}`,
     },
     exitCode: exitCodes.unsupported,
   });

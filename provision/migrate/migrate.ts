@@ -1,5 +1,5 @@
 /** Moves a cluster to the other engine: it checks whether that can work, makes the plan, asks, and carries it out. */
-import { dirname } from "node:path";
+import { dirname } from "../../src/platform/base/paths.ts";
 import { requireOwnKeys } from "../doctor/preflight.ts";
 import {
   createSite,

@@ -1,6 +1,7 @@
 /** Lets commands work on a cluster on hosts that this machine knows only from a cluster.yaml. */
-import { resolve } from "node:path";
+
 import { isStormLabError } from "../../src/platform/base/index.ts";
+import { resolve } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import type { ClusterFile } from "../cluster/file-copy.ts";

@@ -1,5 +1,5 @@
 /** The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file, and calls `converge`. */
-import { dirname, resolve } from "node:path";
+import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { type ClusterSpec, defaultSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";

@@ -1,5 +1,5 @@
 /** Finds the text that describes a cluster, for `up`, `scale`, `reload` and all others that change it. */
-import { resolve } from "node:path";
+import { resolve } from "../../src/platform/base/paths.ts";
 import { type ClusterFile, readCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import type { Plan } from "../plan/actions.ts";

@@ -1,5 +1,7 @@
 /** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `reload`, `upgrade` and `migrate` all end here. */
+
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { platform } from "../../src/runtime/index.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
@@ -11,6 +13,7 @@ import { adoptBeforeUp } from "./adopt-from-file.ts";
 import { withSource } from "./cluster-file.ts";
 import { createSite } from "./create-site.ts";
 import { removeOldHeartbeats } from "./old-heartbeats.ts";
+import { requireSupportedSystem } from "./system-support.ts";
 import { prepareUp } from "./up.ts";
 
 export interface UpOptions {
@@ -80,6 +83,7 @@ export async function converge(
   const startedMs = clock.monotonicMs();
   const file = await adoptBeforeUp(context, name, desired, onWarning);
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
+  requireSupportedSystem(spec, platform);
   const planned = await prepareUp(context, { ...spec, name }, formatClusterFileCopy(file), upgrade);
   const prepared = { ...planned, plan: await withSource(context, planned.plan, file) };
   const { layout, plan } = prepared;

@@ -1,6 +1,7 @@
 /** Writes the cluster.yaml of `storm-lab init`, and the folder of the cluster that it describes. */
-import { dirname, resolve } from "node:path";
+
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { FsError } from "../../src/runtime/index.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";

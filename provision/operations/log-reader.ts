@@ -42,7 +42,7 @@ export class LogReader {
       if (number === 0) this.#begin(inode, size);
       const text = (await readRange(file.handle, Math.max(0, size - left), size)).toString("utf8");
       left -= size;
-      found = [...parseLogEntries(text.split("\n")).filter(admits), ...found];
+      found = [...parseLogEntries(text.split(/\r?\n/)).filter(admits), ...found];
     }
     return found.slice(Math.max(0, found.length - count));
   }
@@ -64,7 +64,7 @@ export class LogReader {
     const bytes = Buffer.concat(parts);
     const end = bytes.lastIndexOf("\n") + 1;
     this.#begun = bytes.subarray(end);
-    return parseLogEntries(bytes.subarray(0, end).toString("utf8").split("\n"));
+    return parseLogEntries(bytes.subarray(0, end).toString("utf8").split(/\r?\n/));
   }
 
   #begin(inode: string, position: number): void {

@@ -3,7 +3,7 @@
  * (`src/runtime/faults`), since there is no cable to pull between two processes.
  */
 
-import { dirname } from "node:path";
+import { dirname } from "../../src/platform/base/paths.ts";
 import {
   type FaultPlan,
   type NetworkFault,

@@ -11,7 +11,7 @@ export async function listProcesses(runtime: Runtime, layout: ClusterLayout): Pr
   const rows: ProcessRow[] = [];
   for (const daemon of layout.daemons) {
     rows.push(await buildDaemonRow(runtime, daemon, running.get(daemon.id)));
-    for (const worker of workers.get(daemon.id) ?? []) rows.push(await buildWorkerRow(runtime, daemon, worker));
+    for (const worker of workers.get(daemon.id) ?? []) rows.push(buildWorkerRow(runtime, daemon, worker));
   }
   return rows;
 }
@@ -23,23 +23,21 @@ async function buildDaemonRow(
 ): Promise<ProcessRow> {
   const { id, role, node } = daemon;
   const ports = daemon.ports.map(({ port }) => port);
-  const state = await readProcessState(runtime, managed);
+  const state = readProcessState(runtime, managed);
   // An orderly end takes the file away.
   const hasDied = managed === undefined && (await readTextIfExists(runtime.fs, daemon.pidFile)) !== null;
   const row = { id, role, node, state, pid: managed?.pid ?? null, ports, topology: null };
   return hasDied ? { ...row, hasDied } : row;
 }
 
-async function buildWorkerRow(runtime: Runtime, { node }: Daemon, worker: WorkerProcess): Promise<ProcessRow> {
+function buildWorkerRow(runtime: Runtime, { node }: Daemon, worker: WorkerProcess): ProcessRow {
   const { id, pid, port, topologyId } = worker;
-  const state = await readProcessState(runtime, worker);
+  const state = readProcessState(runtime, worker);
   const java = worker.isJava ? { isJava: true as const } : {};
   return { id, role: "worker", node, state, pid, ports: [port], topology: topologyId, ...java };
 }
 
-/** The third field of `/proc/pid/stat` is T for a process that a signal has stopped. Source: proc(5). */
-async function readProcessState(runtime: Runtime, managed: ManagedProcess | undefined): Promise<ProcessRow["state"]> {
+function readProcessState({ processes }: Runtime, managed: ManagedProcess | undefined): ProcessRow["state"] {
   if (managed === undefined) return "stopped";
-  const stat = (await readTextIfExists(runtime.fs, `/proc/${managed.pid}/stat`).catch(() => null)) ?? "";
-  return stat.slice(stat.lastIndexOf(")") + 2).startsWith("T") ? "paused" : "running";
+  return processes.isPaused(managed.pid) ? "paused" : "running";
 }

@@ -1,5 +1,5 @@
 /** The site of a cluster whose nodes are folders and processes of this machine. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { buildShellArgv, exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ApacheSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -152,10 +152,10 @@ export class LocalSite implements Site {
   }
 
   async runOnNode({ folder }: Node, line: string | null): Promise<number> {
-    const args = ["-c", line ?? `exec "\${SHELL:-/bin/sh}" -i`];
     const env = { STORM_LAB_CLUSTER: this.#layout.spec.name };
     const { processes } = this.#context.runtime;
-    const child = await processes.spawn({ program: "sh", args, cwd: folder, env, output: "terminal" });
+    const [program, ...args] = buildShellArgv(line, processes.environment);
+    const child = await processes.spawn({ program, args, cwd: folder, env, output: "terminal" });
     return (await child.exited).code ?? 0;
   }
 

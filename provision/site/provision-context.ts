@@ -1,7 +1,7 @@
 /** All clusters of this machine are in one folder. Each has a folder in it, and stores nothing outside. */
 
 import { exitCodes, readJson, StormLabError } from "../../src/platform/base/index.ts";
-import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import { platform, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import { type ClusterLayout, countNodes, getClientYamlPath, layoutCluster } from "../cluster/layout.ts";
@@ -88,7 +88,7 @@ export async function prepareLayout(context: ProvisionContext, spec: ClusterSpec
 
 /** Returns whether nodes can have their own loopback addresses, such as 127.0.0.2. On Linux they always exist. */
 export async function hasLoopbackAliases(runtime: Runtime): Promise<boolean> {
-  return (await probePort(runtime, "127.0.0.2", 0)) === null;
+  return platform !== "darwin" && (await probePort(runtime, "127.0.0.2", 0)) === null;
 }
 
 /** Returns the only cluster, for commands that name none. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */

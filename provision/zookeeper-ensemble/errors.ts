@@ -1,5 +1,5 @@
 /** The errors of an ensemble that runs by itself, outside of a cluster. */
-import { exitCodes, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
 import { connectString, type EnsembleLayout, type EnsembleServer } from "./layout.ts";
@@ -20,15 +20,15 @@ export function requireSame(found: EnsembleLayout, expected: EnsembleLayout): vo
       zh: "它的服务器数或端口与要求的不同，而且里面可能有数据",
     },
     hint: {
-      en: `storm-lab zookeeper ensemble start --dir ${quoteShellArg(found.dir)}   starts that one; or choose another folder with --dir`,
-      zh: `storm-lab zookeeper ensemble start --dir ${quoteShellArg(found.dir)}   会启动它；或用 --dir 换一个文件夹`,
+      en: `storm-lab zookeeper ensemble start --dir ${quoteTypedArg(found.dir)}   starts that one; or choose another folder with --dir`,
+      zh: `storm-lab zookeeper ensemble start --dir ${quoteTypedArg(found.dir)}   会启动它；或用 --dir 换一个文件夹`,
     },
     exitCode: exitCodes.conflict,
   });
 }
 
 export function noEnsembleError(dir: string, id?: number): StormLabError {
-  const there = quoteShellArg(dir);
+  const there = quoteTypedArg(dir);
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-NONE",
     what:

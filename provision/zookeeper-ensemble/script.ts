@@ -1,6 +1,9 @@
 /**
  * Makes the zkServer.sh beside each server's configuration. It accepts the same commands as ZooKeeper's own, so the tutorial's lines work.
  */
+
+import { formatBatchFile } from "../../src/platform/base/index.ts";
+import { relative } from "../../src/platform/base/paths.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { EnsembleServer } from "./layout.ts";
 
@@ -101,6 +104,19 @@ case "$1" in
     ;;
 esac
 `;
+}
+
+/** Like ZooKeeper's own zkServer.cmd, it runs the server in the foreground. */
+export function buildZkServerBatchFile(server: EnsembleServer, program: readonly string[]): string {
+  const comment = `Runs server ${server.id} until Ctrl-C. storm-lab wrote this file.`;
+  const args = [
+    "zookeeper",
+    "--config",
+    "%~dp0../conf/zoo.cfg",
+    "--pid-file",
+    `%~dp0${relative(`${server.home}/bin`, server.dataDir)}/zookeeper_server.pid`,
+  ];
+  return formatBatchFile(comment, [...program, ...args]);
 }
 
 function quoteArg(arg: string): string {

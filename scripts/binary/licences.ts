@@ -1,6 +1,6 @@
 /** Collects the licences of bundled packages and of Node, which must travel with the executable. */
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 
 /** `folders`: the packages' folders. */
 export function collectLicences(folders: readonly string[]): Uint8Array {
@@ -16,7 +16,7 @@ export function collectLicences(folders: readonly string[]): Uint8Array {
 
 /** The font of `storm-lab plot` has a licence of its own. */
 function findFontLicences(folder: string): string[] {
-  return folder.endsWith("/blessed") ? ["usr/fonts/LICENSE"] : [];
+  return basename(folder) === "blessed" ? ["usr/fonts/LICENSE"] : [];
 }
 
 function readTitle(folder: string): string {

@@ -1,7 +1,11 @@
 /** Finds the parts of the executable that belong to one kind of processor: Node, and ZeroMQ's native part. */
+
 import { createHash } from "node:crypto";
-import { chmodSync, existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { unpackTar } from "../../provision/index.ts";
+import { realFileSystem } from "../../src/runtime/index.ts";
 import { runTool } from "./tools.ts";
 
 export const architectures = ["x64", "arm64"] as const;
@@ -30,22 +34,19 @@ interface Locked {
  * Returns Node's executable. npm has installed the one for this machine; another one is fetched into `folder`, and must be the one of the
  * lockfile.
  */
-export function resolveNode(root: string, folder: string, arch: Architecture): string {
+export async function resolveNode(root: string, folder: string, arch: Architecture): Promise<string> {
   const name = `node-linux-${arch}`;
   const installed = join(root, "node_modules", name, "bin", "node");
   if (existsSync(installed)) return installed;
   const unpacked = join(folder, name, "package", "bin", "node");
-  if (existsSync(unpacked)) return unpacked;
   const lock = JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8")) as Locked;
   const entry = lock.packages[`node_modules/${name}`];
   if (entry === undefined) throw new Error(`package-lock.json has no ${name}`);
   const archive = runTool("npm", ["pack", `${name}@${entry.version}`, "--silent"], folder).trim();
-  const digest = createHash("sha512")
-    .update(readFileSync(join(folder, archive)))
-    .digest("base64");
+  const bytes = readFileSync(join(folder, archive));
+  const digest = createHash("sha512").update(bytes).digest("base64");
   if (`sha512-${digest}` !== entry.integrity) throw new Error(`${archive} is not the one of package-lock.json`);
-  runTool("mkdir", [name], folder);
-  runTool("tar", ["-xzf", archive, "-C", name], folder);
-  chmodSync(unpacked, 0o755);
+  if (!(await unpackTar(realFileSystem, gunzipSync(bytes), join(folder, name))))
+    throw new Error(`${archive} is damaged`);
   return unpacked;
 }

@@ -85,11 +85,11 @@ function embeddedZeromqPlugin(root: string): Plugin {
   return {
     name: "zeromq inside",
     setup: ({ onLoad }) => {
-      onLoad({ filter: /\/src\/storm\/transport\/zeromq\/library\.ts$/ }, () => ({
+      onLoad({ filter: /[/\\]transport[/\\]zeromq[/\\]library\.ts$/ }, () => ({
         contents: exports,
         resolveDir: root,
       }));
-      onLoad({ filter: /\/zeromq\/lib\/load-addon\.js$/ }, () => ({
+      onLoad({ filter: /[/\\]zeromq[/\\]lib[/\\]load-addon\.js$/ }, () => ({
         contents:
           'module.exports = { __esModule: true, default: require("./scripts/binary/zeromq-addon.ts").zeromqAddon };',
         resolveDir: root,

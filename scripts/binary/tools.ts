@@ -14,7 +14,12 @@ export async function withFolder(work: (folder: string) => Promise<void>): Promi
 }
 
 export function runTool(program: string, args: readonly string[], cwd: string): string {
-  const { status, stdout, stderr, error } = spawnSync(program, args, { cwd, encoding: "utf8" });
+  // On Windows npm is a `.cmd` file, which only a shell starts. The arguments here need no quotes.
+  const options = { cwd, encoding: "utf8" } as const;
+  const { status, stdout, stderr, error } =
+    program === "npm"
+      ? spawnSync([program, ...args].join(" "), { ...options, shell: true })
+      : spawnSync(program, args, options);
   if (status !== 0) throw new Error(`${program} ${args.join(" ")} failed: ${error?.message ?? `${stdout}${stderr}`}`);
   return stdout;
 }

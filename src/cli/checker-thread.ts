@@ -1,8 +1,9 @@
 /** The thread in which a student's part is tried. It answers one order, and the first thread then ends it. */
-import { basename } from "node:path";
+
 import { pathToFileURL } from "node:url";
 import { partTable } from "../../labs/part-table.ts";
 import { must } from "../platform/base/index.ts";
+import { basename } from "../platform/base/paths.ts";
 import { findModuleVariable, importModule } from "../storm/user-code/index.ts";
 import { type CheckerRequest, Trial, type Verdict, withVariable } from "../teaching/checker/index.ts";
 import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./user-code-thread.ts";

@@ -1,5 +1,5 @@
 /** Hints keep the options that say where the cluster is, so that they work as printed. Pure. */
-import { quoteShellArg } from "../platform/base/index.ts";
+import { quoteTypedArg } from "../platform/base/index.ts";
 import type { CommandSpec, ParsedInput } from "./command.ts";
 
 /** These options say where a cluster is. */
@@ -21,7 +21,7 @@ export function withClusterOptions(
     [options[name] ?? []]
       .flat()
       .filter((value) => typeof value === "string" && value !== "" && (name !== "conf" || addressKeys.test(value)))
-      .map((value) => ({ flag: `--${name} `, optionText: ` --${name} ${quoteShellArg(String(value))}` })),
+      .map((value) => ({ flag: `--${name} `, optionText: ` --${name} ${quoteTypedArg(String(value))}` })),
   );
   return text.replaceAll(command, (all, first: string, second = "") => {
     if (addressOptions.some((name) => all.includes(`--${name} `))) return all;

@@ -1,5 +1,7 @@
 /** Reads the keyboard of a terminal, for commands that a person controls with single keys. */
+
 import { emitKeypressEvents } from "node:readline";
+import { raiseSignal } from "../runtime/index.ts";
 
 /** The maximum number of keys that are typed ahead. */
 const keysMax = 16;
@@ -12,7 +14,7 @@ export class KeyReader implements Disposable {
 
   constructor(interrupted: AbortSignal) {
     this.#onKey = (text, { name, ctrl }) => {
-      if (ctrl === true && name === "c") process.kill(process.pid, "SIGINT");
+      if (ctrl === true && name === "c") raiseSignal("SIGINT");
       else if (name === "return" || name === "enter" || name === "n" || name === "space") this.#push("next");
       else if (text !== undefined) this.#push(text);
     };

@@ -1,6 +1,7 @@
 /** The process `storm-lab`. It reads the command line, runs one command, and ends with its exit code. */
-import { resolve } from "node:path";
+
 import { exitCodes } from "../platform/base/index.ts";
+import { resolve } from "../platform/base/paths.ts";
 import { createRealRuntime, getSelfCommand, type RealRuntimeOptions, type Runtime } from "../runtime/index.ts";
 import { resolveHintOptions, withClusterOptions } from "./cluster-options.ts";
 import type { CommandContext, ParsedInput } from "./command.ts";

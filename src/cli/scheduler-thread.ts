@@ -1,6 +1,7 @@
 /** The thread in which nimbus calls a user's scheduler. It answers one question, and nimbus then ends it. */
-import { basename } from "node:path";
+
 import { getErrorMessage, isStormLabError } from "../platform/base/index.ts";
+import { basename } from "../platform/base/paths.ts";
 import type { FromScheduler, ToScheduler } from "../storm/nimbus/index.ts";
 import { importModule, listUserFrames } from "../storm/user-code/index.ts";
 import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./user-code-thread.ts";

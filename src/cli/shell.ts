@@ -1,8 +1,8 @@
 /** Finds out how the person's shell can call `storm-lab`. */
 import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
-import { must, quoteShellArg } from "../platform/base/index.ts";
-import { getSelfCommand } from "../runtime/index.ts";
+import { formatAliasCommand, isWindows, must, quoteTypedArg } from "../platform/base/index.ts";
+import { join } from "../platform/base/paths.ts";
+import { getSelfCommand, listPathFolders, listProgramFiles } from "../runtime/index.ts";
 
 /** Returns the real file of the program. npx uses a link in a cache that may be deleted. */
 export function getProgramFile(): string {
@@ -10,22 +10,28 @@ export function getProgramFile(): string {
 }
 
 /** Returns the program's file. Null: it is not on the PATH. */
-export function onPath(program: string, folders = (process.env.PATH ?? "").split(delimiter)): string | null {
-  return folders.flatMap((folder) => (folder === "" ? [] : [join(folder, program)])).find(existsSync) ?? null;
+export function onPath(program: string, folders = listPathFolders(process.env)): string | null {
+  return folders.flatMap((folder) => listProgramFiles(join(folder, program))).find(existsSync) ?? null;
 }
 
 /** True: the user's shell finds `storm-lab`. npm and npx add folders to PATH that only their own children see. */
 export function isUserCommand(path = process.env.PATH ?? ""): boolean {
-  const own = path.split(delimiter).filter((folder) => !/[/\\]node_modules[/\\]/.test(`${folder}/`));
+  const own = listPathFolders({ PATH: path }).filter((folder) => !`${folder}/`.includes("/node_modules/"));
   return onPath("storm-lab", own) !== null;
 }
 
 /** Returns what starts storm-lab in the user's shell, in any folder. It is never npx, which would ask the npm registry for the name. */
 export function getShellCommand(): string {
-  return isUserCommand() ? "storm-lab" : quoteShellArg(getProgramFile());
+  return isUserCommand() ? "storm-lab" : listTypedCommand(getProgramFile()).map(quoteTypedArg).join(" ");
 }
 
 /** Returns an alias that makes `storm-lab` a command in every folder. Null: it already is one. */
 export function buildAlias(file: string, path?: string): string | null {
-  return isUserCommand(path) ? null : `alias storm-lab=${quoteShellArg(file)}`;
+  return isUserCommand(path) ? null : formatAliasCommand("storm-lab", listTypedCommand(file), process.env);
+}
+
+/** Windows does not start a script by its first line. The user of a bundle may have no Node on the PATH. */
+function listTypedCommand(file: string): string[] {
+  if (!isWindows) return [file];
+  return onPath("node") === null ? getSelfCommand() : ["node", file];
 }

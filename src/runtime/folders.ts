@@ -1,5 +1,5 @@
 /** Lists, copies and creates whole folders through the Runtime. */
-import { dirname, join } from "node:path";
+import { dirname, join } from "../platform/base/paths.ts";
 import type { FileSystem, Runtime } from "./runtime.ts";
 
 /**

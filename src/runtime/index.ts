@@ -26,7 +26,10 @@ export { asNodeVariable } from "./real/environment.ts";
 export { realFileSystem } from "./real/file-system.ts";
 export { createOutputSink } from "./real/log-sinks.ts";
 export { createLineSplitter } from "./real/output-lines.ts";
+export { getHomeFolder, platform, thisSystem } from "./real/platform.ts";
+export { raiseSignal } from "./real/processes.ts";
 export { createRealRuntime, type RealRuntimeOptions } from "./real/real-runtime.ts";
+export { replaceProcess } from "./real/replace-process.ts";
 export { openRotatingFile, type RotatingFile } from "./real/rotating-file.ts";
 export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-command.ts";
 export { parseSubnet } from "./real/subnet.ts";
@@ -64,7 +67,7 @@ export {
   type Timer,
   type Timers,
 } from "./runtime.ts";
-export { isOnPath } from "./search-path.ts";
+export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
 export { diskFullPrefix, notEnoughSlots, toShortageError } from "./shortage.ts";
 export type { Program } from "./simulated/kernel.ts";
 export type { SimulatedProcess } from "./simulated/process.ts";

@@ -1,5 +1,6 @@
 /** Replaces files safely: after a power failure, a file is either the old one or the new one. */
 
+import { dirname } from "../platform/base/paths.ts";
 import { type FileSystem, FsError } from "./runtime.ts";
 
 /** Where the new contents wait until they are complete; a left-over one is overwritten by the next replacement. */
@@ -24,27 +25,20 @@ export async function replaceFile(
     await handle.close();
   }
   await fs.rename(replacement, path);
-  await fs.syncDirectory(getParentFolder(path));
+  await fs.syncDirectory(dirname(path));
 }
 
 /** Makes the folder with its parents, each of them durable, up to the first that this user may not read. */
 export async function makeDurableDirectory(fs: FileSystem, path: string): Promise<void> {
   await fs.makeDirectory(path);
-  for (let folder = getParentFolder(path); ; folder = getParentFolder(folder)) {
+  for (let folder = dirname(path); ; folder = dirname(folder)) {
     const isSynced = await fs.syncDirectory(folder).then(() => true, isForbidden);
-    if (!isSynced || folder === getParentFolder(folder)) return;
+    if (!isSynced || folder === dirname(folder)) return;
   }
 }
 
 /** Returns false when the folder belongs to somebody else, and so was there before. Throws other errors again. */
 function isForbidden(error: unknown): false {
-  if (error instanceof FsError && error.code === "EACCES") return false;
+  if (error instanceof FsError && ["EACCES", "EPERM"].includes(error.code)) return false;
   throw error;
-}
-
-function getParentFolder(path: string): string {
-  const trimmed = path.replace(/\/+$/, "");
-  const slash = trimmed.lastIndexOf("/");
-  if (slash < 0) return ".";
-  return slash === 0 ? "/" : trimmed.slice(0, slash);
 }

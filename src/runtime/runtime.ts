@@ -312,6 +312,8 @@ export interface Processes {
   getCpuMs(pid: number): number | null;
   /** Memory that the process holds, in bytes. Null when it does not run or the system does not tell. */
   getResidentBytes(pid: number): number | null;
+  /** True for a process that SIGSTOP has paused. */
+  isPaused(pid: number): boolean;
   /** False when there is no such process. */
   signal(pid: number, signal: Signal): boolean;
   /** Runs instead of what the signal does to a process by default (its death). One handler a signal; the last one counts. */

@@ -1,9 +1,31 @@
 /** Looks for programs in the folders of PATH. */
-import { delimiter, join } from "node:path";
-import type { Runtime } from "./runtime.ts";
+import { isWindows } from "../platform/base/index.ts";
+import { delimiter, extname, join } from "../platform/base/paths.ts";
+import type { FileSystem, Runtime } from "./runtime.ts";
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Windows starts these without a shell's help, or with cmd's. Maven and npm have a script for `sh` beside their `.cmd` file. */
+const windowsEndings = [".com", ".exe", ".bat", ".cmd"];
+
+/** Returns the folders in their order. Windows allows quotes around a folder. */
+export function listPathFolders({ PATH = "" }: Environment): string[] {
+  return PATH.split(delimiter).flatMap((folder) => (folder === "" ? [] : join(folder.replace(/^"(.*)"$/, "$1"))));
+}
+
+/** Returns the file that would be started for this name. Null: there is none. */
+export async function findProgram(fs: FileSystem, environment: Environment, program: string): Promise<string | null> {
+  const files = listPathFolders(environment).flatMap((folder) => listProgramFiles(join(folder, program)));
+  const stats = await Promise.all(files.map((file) => fs.stat(file).catch(() => null)));
+  return files.find((_, index) => stats[index]?.kind === "file") ?? null;
+}
 
 export async function isOnPath({ fs, processes }: Runtime, program: string): Promise<boolean> {
-  const folders = (processes.environment.PATH ?? "").split(delimiter).filter((folder) => folder !== "");
-  const found = await Promise.all(folders.map((folder) => fs.stat(join(folder, program)).catch(() => null)));
-  return found.some((stat) => stat !== null);
+  return (await findProgram(fs, processes.environment, program)) !== null;
+}
+
+/** Returns the names that the file of a program may have, such as `bin/java.exe` for `bin/java`. */
+export function listProgramFiles(path: string): string[] {
+  const isComplete = !isWindows || windowsEndings.includes(extname(path).toLowerCase());
+  return isComplete ? [path] : windowsEndings.map((ending) => `${path}${ending}`);
 }

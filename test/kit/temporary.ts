@@ -1,7 +1,7 @@
 /** Provides folders that belong to one test. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, toSlashes } from "../../src/platform/base/paths.ts";
 
 export interface TemporaryDirectory extends AsyncDisposable {
   readonly path: string;
@@ -11,7 +11,7 @@ export interface TemporaryDirectory extends AsyncDisposable {
 
 /** Use it as `await using dir = await temporaryDirectory()`. The folder is removed with its contents when the test ends. */
 export async function createTemporaryDirectory(): Promise<TemporaryDirectory> {
-  const path = await mkdtemp(join(tmpdir(), "storm-lab-test-"));
+  const path = toSlashes(await mkdtemp(join(tmpdir(), "storm-lab-test-")));
   return {
     path,
     join: (...parts) => join(path, ...parts),

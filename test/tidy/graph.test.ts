@@ -40,6 +40,8 @@ const triedAlone = [
   "src/web/ui/tuple-trees.ts: buildTrees",
   "src/zookeeper/server/disk/purge.ts: purge",
   "src/zookeeper/server/requests/node-reaper.ts: listReapable",
+  "src/runtime/real/bsd-machine.ts: parseVmStat",
+  "src/runtime/real/bsd-process-info.ts: parsePsRow",
   "provision/apache/get-artifacts.ts: parseArtifactList",
   "provision/bundle/import.ts: readVerifiedFiles",
   "provision/hosts/containers/node-image.ts: parseLddOutput",
@@ -90,7 +92,8 @@ describe("the files of the repository", () => {
     const crowded = [...importers, ...ofPage].filter(([name, files]) => name !== "zod" && files.length > 1);
     assert.deepEqual(crowded, []);
     const installed = [...importers.keys()].filter((name) => !isBundled(name));
-    assert.deepEqual(installed.sort(), Object.keys(packageFile.dependencies).sort());
+    const optional = Object.keys(packageFile.optionalDependencies).filter((name) => !name.startsWith("node-"));
+    assert.deepEqual(installed.sort(), [...Object.keys(packageFile.dependencies), ...optional].sort());
     for (const name of [...ofPage.keys(), ...carriedPackages])
       assert.ok(Object.hasOwn(packageFile.devDependencies, name), name);
   });

@@ -14,7 +14,7 @@ export interface Module {
 
 export const modules: readonly Module[] = [
   { path: "src/platform/i18n", mayImport: [], entryPoints: ["index.ts"] },
-  { path: "src/platform/base", mayImport: ["i18n"], entryPoints: ["index.ts", "tar.ts"] },
+  { path: "src/platform/base", mayImport: ["i18n"], entryPoints: ["index.ts", "paths.ts", "tar.ts", "zip.ts"] },
   { path: "src/runtime", mayImport: ["base", "i18n"], entryPoints: ["index.ts", "real/machine.ts"] },
   {
     path: "src/platform/wire",
@@ -116,7 +116,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/dev",
-    mayImport: ["runtime", "conf", "client", "submit"],
+    mayImport: ["base", "runtime", "conf", "client", "submit"],
     entryPoints: ["index.ts"],
   },
   {

@@ -11,6 +11,7 @@ import { nameRules } from "./rules/names.ts";
 import { outsideWorldRules } from "./rules/outside-world.ts";
 import { siteRules } from "./rules/site.ts";
 import { sizeRules } from "./rules/size.ts";
+import { systemRules } from "./rules/systems.ts";
 import { testRules } from "./rules/tests.ts";
 
 const codeRules = [
@@ -22,6 +23,7 @@ const codeRules = [
   ...nameRules,
   ...testRules,
   ...siteRules,
+  ...systemRules,
 ];
 
 describe("every code file", () => {

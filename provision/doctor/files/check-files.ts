@@ -1,5 +1,5 @@
 /** Checks configurations of any ZooKeeper and Storm that the user names, and the servers and daemons in them. */
-import { quoteShellArg } from "../../../src/platform/base/index.ts";
+import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { Attempts } from "../attempts.ts";
 import type { Finding } from "../finding.ts";
@@ -39,7 +39,7 @@ async function checkZooConfigs(
 ): Promise<Finding[]> {
   const found = await Promise.all(
     files.map((configFile) => {
-      const start = `storm-lab zookeeper --config ${quoteShellArg(configFile)}`;
+      const start = `storm-lab zookeeper --config ${quoteTypedArg(configFile)}`;
       return attempts.to(configFile, null, () => gatherServerFacts(runtime, { configFile, ownId: null, start }));
     }),
   );

@@ -1,6 +1,7 @@
 /** Finds the command that runs a component's file, as a ShellBolt or ShellSpout would name it. */
-import { basename, dirname, extname, resolve } from "node:path";
-import { exitCodes, quoteShellArg, StormLabError } from "../../../src/platform/base/index.ts";
+
+import { exitCodes, quoteTypedArg, StormLabError } from "../../../src/platform/base/index.ts";
+import { basename, dirname, extname, resolve } from "../../../src/platform/base/paths.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import type { ComponentToExamine } from "./examiner.ts";
 
@@ -72,7 +73,7 @@ function noProgramError(file: string, isFolder: boolean): StormLabError {
           en: "its file extension is unknown, and it does not begin with a line such as #!/usr/bin/env python3",
           zh: "无法识别文件的扩展名，第一行也不是 #!/usr/bin/env python3 这样的写法",
         },
-    hint: `storm-lab doctor multilang ${quoteShellArg(file)} -- python3${isFolder ? " SCRIPT" : ""}`,
+    hint: `storm-lab doctor multilang ${quoteTypedArg(file)} -- python3${isFolder ? " SCRIPT" : ""}`,
     exitCode: exitCodes.usage,
   });
 }

@@ -1,5 +1,5 @@
 /** Finds out what is wrong with the daemons of a Storm cluster and with its topologies, from facts about them. This code is pure. */
-import { quoteShellArg } from "../../../src/platform/base/index.ts";
+import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import type { ServiceFacts, ZooKeeperFacts } from "./service-facts.ts";
 import type { TopologyFacts } from "./topology-facts.ts";
@@ -22,7 +22,7 @@ export function checkServices(facts: ServiceFacts, reach: ClusterAccess): Findin
   return [
     ...(state === "missing" ? [error("SL-DOCTOR-ZK-ROOT", { root, servers }, root)] : checkClocks(memory)),
     ...unreadable.slice(0, unreadableShownMax).map(({ path, what, isOfStorm }) => {
-      const command = isOfStorm ? `zk get ${quoteShellArg(path)}` : `zk delete ${quoteShellArg(path)} --recursive`;
+      const command = isOfStorm ? `zk get ${quoteTypedArg(path)}` : `zk delete ${quoteTypedArg(path)} --recursive`;
       return warning("SL-DOCTOR-ZNODE", { what }, path, on(reach, command));
     }),
     ...checkLeader(facts, reach),
@@ -85,7 +85,7 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
   for (const { component, worker, secondsAgo, text } of errors) {
     if (component === "__system" && !topology.hasStarted) {
       const values = { topology: name, host: worker, error: text };
-      found.push(error("SL-DOCTOR-WORKER-START", values, worker, on(reach, `get-errors ${quoteShellArg(name)}`)));
+      found.push(error("SL-DOCTOR-WORKER-START", values, worker, on(reach, `get-errors ${quoteTypedArg(name)}`)));
       continue;
     }
     // A worker that dies again and again is told by the log of its supervisor.
@@ -93,10 +93,10 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
     const isFile = /ENOENT|no such file|FileNotFoundException/i.test(text);
     const values = { component, topology: name, host: worker, error: text, seconds: secondsAgo };
     const code = isFile ? "SL-DOCTOR-FILE-MISSING" : "SL-DOCTOR-COMPONENT-ERROR";
-    found.push(error(code, values, worker, isFile ? null : on(reach, `get-errors ${quoteShellArg(name)}`)));
+    found.push(error(code, values, worker, isFile ? null : on(reach, `get-errors ${quoteTypedArg(name)}`)));
   }
   for (const { id: component, failed, completeMs } of spouts) {
-    const where = on(reach, `monitor ${quoteShellArg(name)}`);
+    const where = on(reach, `monitor ${quoteTypedArg(name)}`);
     if (failed > 0) found.push(warning("SL-DOCTOR-TUPLES-FAILED", { component, topology: name, failed }, where));
     // If the mean is above half of the timeout, some tuples take longer than the timeout.
     else if (completeMs > messageSecs * 500)

@@ -1,5 +1,5 @@
 /** Reads ssh's configuration files for a host, with the files that they include. */
-import { basename, dirname, isAbsolute, join } from "node:path";
+import { basename, dirname, isAbsolute, join } from "../../../src/platform/base/paths.ts";
 import { type FileSystem, FsError } from "../../../src/runtime/index.ts";
 import { listIncludes, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
 

@@ -1,5 +1,5 @@
 /** The errors of reaching a host and working on it. */
-import { exitCodes, quoteShellArg, StormLabError } from "../../../src/platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { NetError } from "../../../src/runtime/index.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
@@ -39,7 +39,7 @@ export function hostUnreachableError(target: Target, cause: Error & { code?: unk
     en: `the connection failed: ${cause.message}`,
     zh: `没能建立连接：${cause.message}`,
   };
-  const tryIt = `ssh -p ${target.port} ${quoteShellArg(`${target.user}@${target.host}`)} true`;
+  const tryIt = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)} true`;
   return new StormLabError({
     code: "SL-HOST-UNREACHABLE",
     what: { en: `${formatTarget(target)} cannot be reached by SSH`, zh: `无法通过 SSH 连接 ${formatTarget(target)}` },
@@ -100,7 +100,7 @@ export function jumpLoopError(address: string): StormLabError {
 
 export function loginRefusedError(target: Target, tried: readonly Text[], accepted: readonly string[]): StormLabError {
   const methods = accepted.join(", ");
-  const copy = `ssh-copy-id -p ${target.port} ${quoteShellArg(`${target.user}@${target.host}`)}`;
+  const copy = `ssh-copy-id -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)}`;
   return new StormLabError({
     code: "SL-HOST-LOGIN",
     what: { en: `${formatTarget(target)} refuses the login`, zh: `${formatTarget(target)} 拒绝登录` },
@@ -137,8 +137,8 @@ export function hostKeyChangedError(target: Target, shown: HostKey, known: Known
       zh: "那台机器重装过，或者有另一台机器在冒充它",
     },
     hint: {
-      en: `ask its administrator; if the new key is right: ssh-keygen -f ${quoteShellArg(file)} -R ${quoteShellArg(name)}`,
-      zh: `请向它的管理员核实；如果新密钥无误：ssh-keygen -f ${quoteShellArg(file)} -R ${quoteShellArg(name)}`,
+      en: `ask its administrator; if the new key is right: ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`,
+      zh: `请向它的管理员核实；如果新密钥无误：ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`,
     },
     exitCode: exitCodes.access,
   });
@@ -161,7 +161,7 @@ export function hostKeyRevokedError(target: Target, shown: HostKey, known: Known
 }
 
 export function hostKeyUnknownError(target: Target, shown: HostKey, hasAuthority: boolean): StormLabError {
-  const login = `ssh -p ${target.port} ${quoteShellArg(`${target.user}@${target.host}`)}`;
+  const login = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)}`;
   return new StormLabError({
     code: "SL-HOST-KEY-UNKNOWN",
     what: {

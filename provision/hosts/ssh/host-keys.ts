@@ -1,6 +1,7 @@
 /** Checks that a machine is the right one: compares its host key with known_hosts, and asks a person about a new one. */
-import { dirname } from "node:path";
+
 import type { StormLabError } from "../../../src/platform/base/index.ts";
+import { dirname } from "../../../src/platform/base/paths.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { readText } from "./config-files.ts";
 import { hostKeyChangedError, hostKeyRevokedError, hostKeyUnknownError } from "./errors.ts";

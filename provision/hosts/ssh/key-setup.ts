@@ -1,6 +1,7 @@
 /** Sets up a login without a password, like `ssh-keygen` and `ssh-copy-id`: the host gets our public key. */
-import { dirname, join } from "node:path";
-import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../../../src/platform/base/index.ts";
+
+import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../../src/platform/base/index.ts";
+import { dirname, join } from "../../../src/platform/base/paths.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { runTool } from "../../machine/tool.ts";
 import { readText } from "./config-files.ts";
@@ -86,8 +87,8 @@ function noUserKeyError(file: string): StormLabError {
     what: { en: `${file} has no SSH key, and none could be made`, zh: `${file} 里没有 SSH 密钥，也没能生成` },
     why: { en: "ssh-keygen is not installed, or cannot write there", zh: "没有安装 ssh-keygen，或它没有那里的写权限" },
     hint: {
-      en: `install the package openssh-client if it is missing, then: ssh-keygen -t ed25519 -f ${quoteShellArg(file)}`,
-      zh: `如果没有 openssh-client 软件包，先安装它，然后运行：ssh-keygen -t ed25519 -f ${quoteShellArg(file)}`,
+      en: `install the package openssh-client if it is missing, then: ssh-keygen -t ed25519 -f ${quoteTypedArg(file)}`,
+      zh: `如果没有 openssh-client 软件包，先安装它，然后运行：ssh-keygen -t ed25519 -f ${quoteTypedArg(file)}`,
     },
     exitCode: exitCodes.access,
   });

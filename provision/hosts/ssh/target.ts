@@ -1,5 +1,5 @@
 /** Decides where and as whom to log in: the values of cluster.yaml, completed by the user's ssh configuration, like `ssh NAME`. */
-import { join } from "node:path";
+import { join } from "../../../src/platform/base/paths.ts";
 import type { FileSystem } from "../../../src/runtime/index.ts";
 import type { SshConfig } from "./config.ts";
 import { expandHome, loadHostConfig } from "./config-files.ts";

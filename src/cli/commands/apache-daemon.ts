@@ -3,7 +3,7 @@
  * one-key scripts and systemd work as before.
  */
 
-import { join, resolve } from "node:path";
+import { join, resolve } from "../../platform/base/paths.ts";
 import type { CommandContext, OptionSpec } from "../command.ts";
 import type { PidFileInput } from "./pid-file.ts";
 import type { ConfInput } from "./storm-conf.ts";

@@ -1,10 +1,9 @@
 /** Runs `storm-lab bundle export` and `storm-lab bundle import`, and prints their results. */
 
-import { homedir } from "node:os";
-import { basename, resolve } from "node:path";
 import { exportBundle, type Installation, importBundle } from "../../../provision/bundle/index.ts";
-import { quoteShellArg } from "../../platform/base/index.ts";
-import { getPackageFolder, isSingleFile, realFileSystem } from "../../runtime/index.ts";
+import { formatCdCommand, isWindows, joinCommands, quoteTypedArg } from "../../platform/base/index.ts";
+import { basename, resolve } from "../../platform/base/paths.ts";
+import { getHomeFolder, getPackageFolder, isSingleFile, realFileSystem, thisSystem } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { SubcommandInput } from "../define-command.ts";
 import type { bundleCommand } from "./bundle.ts";
@@ -27,11 +26,13 @@ export async function runExport(
   });
   const megabytes = Math.ceil(result.bytes / 1024 / 1024);
   const written = translate("bundleWritten", { ...result, count: result.files, megabytes });
-  const next = java
-    ? translate("bundleNextJava", { file: quoteShellArg(basename(result.file)) })
-    : translate("bundleNext");
+  const keys = result.platform === "win32" ? windowsKeys : posixKeys;
+  const next = translate(java ? keys.java : keys.plain, { file: quoteTypedArg(basename(result.file)) });
   printResult(context, { v: 1, type: "bundle", ...result }, `${written}\n\n${translate("next")}  ${next}\n`);
 }
+
+const posixKeys = { plain: "bundleNext", java: "bundleNextJava" } as const;
+const windowsKeys = { plain: "bundleNextWindows", java: "bundleNextWindowsJava" } as const;
 
 export async function runImport(
   context: CommandContext,
@@ -48,16 +49,20 @@ export async function runImport(
     ...(maven === null ? [] : [translate("mavenInstalled", { folder: maven })]),
     translate("unpacked", { count: files, folder }),
   ];
-  const text = `${lines.join("\n")}\n\n${translate("next")}  ${folder}/storm-lab up\n`;
+  const text = `${lines.join("\n")}\n\n${translate("next")}  ${formatUpCommand(folder)}\n`;
   printResult(context, { v: 1, type: "bundle", ...result }, text);
+}
+
+function formatUpCommand(folder: string): string {
+  return isWindows ? joinCommands([formatCdCommand(folder), ".\\storm-lab up"], process.env) : `${folder}/storm-lab up`;
 }
 
 function describeInstallation(): Installation {
   return {
     packageFolder: getPackageFolder(),
-    system: `${process.platform}-${process.arch}`,
+    system: thisSystem,
     singleFile: isSingleFile() ? process.execPath : null,
-    userHome: homedir(),
+    userHome: getHomeFolder(),
     fs: realFileSystem,
   };
 }

@@ -9,10 +9,12 @@ export const bundleCommand = defineCommand({
   },
   description: {
     en:
-      "The archive is a .tar.gz with the program, the Node that npm installed beside it, all packages that it needs, labs and " +
-      "documents, for one system and processor. " +
+      "The archive is a .tar.gz, or a .zip for Windows, with the program, the Node that npm installed beside it, " +
+      "all packages that it needs, labs and documents, for one system and processor. " +
       "Where there is no storm-lab yet, tar xzf FILE unpacks it, and sha256sum -c SHA256SUMS checks it.",
-    zh: "离线包是 .tar.gz，包含程序、npm 随它安装的 Node、需要的所有包、实验和文档，适用于一种系统和处理器。在还没有 storm-lab 的机器上，用 tar xzf FILE 解压，用 sha256sum -c SHA256SUMS 检查。",
+    zh:
+      "离线包是 .tar.gz（Windows 版是 .zip），包含程序、npm 随它安装的 Node、需要的所有包、实验和文档，适用于一种系统和处理器。" +
+      "在还没有 storm-lab 的机器上，用 tar xzf FILE 解压，用 sha256sum -c SHA256SUMS 检查。",
   },
   subcommands: [
     defineCommand({
@@ -21,6 +23,10 @@ export const bundleCommand = defineCommand({
       examples: [
         ["bundle export storm-lab.tar.gz", { en: "onto a stick, for the class", zh: "写到 U 盘，带给全班" }],
         ["bundle export storm-lab.tar.gz --java", { en: "for a class that writes Java", zh: "给用 Java 的班级" }],
+        [
+          "bundle export storm-lab.zip --for win32-x64",
+          { en: "for laptops with Windows", zh: "给 Windows 笔记本电脑" },
+        ],
         [
           "bundle export storm-lab.tar.gz --file cluster.yaml",
           { en: "with Apache Storm, if that cluster runs it", zh: "如果那个集群使用 Apache Storm，就把它也带上" },
@@ -40,7 +46,7 @@ export const bundleCommand = defineCommand({
             en: "the system of the machines there; npm fetches its Node. Default: this machine's. WSL 2 is Linux",
             zh: "目标机器的系统；npm 会下载对应的 Node。默认与本机相同。WSL 2 属于 Linux",
           },
-          choices: ["linux-x64", "linux-arm64", "darwin-arm64", "darwin-x64"],
+          choices: ["linux-x64", "linux-arm64", "darwin-arm64", "darwin-x64", "win32-x64"],
         },
         {
           flags: "--java",

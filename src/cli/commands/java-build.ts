@@ -1,6 +1,7 @@
 /** Gives `local` and `submit` the jar of what the user has named, and prints what its build reports. */
-import { relative, resolve } from "node:path";
-import { quoteShellArg } from "../../platform/base/index.ts";
+
+import { quoteTypedArg } from "../../platform/base/index.ts";
+import { relative, resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type BuildOptions, buildJavaSources, findStaleJar } from "../../storm/java/sources/index.ts";
 import type { CommandContext } from "../command.ts";
@@ -35,7 +36,7 @@ export async function prepareJavaProgram(
   const stale = await findStaleJar(runtime.fs, path).catch(() => null);
   if (stale !== null) {
     const dashes = argv.some((arg) => arg.startsWith("-")) ? ["--"] : [];
-    const words = [relative(".", stale.folder) || ".", ...dashes, ...argv].map(quoteShellArg).join(" ");
+    const words = [relative(".", stale.folder) || ".", ...dashes, ...argv].map(quoteTypedArg).join(" ");
     const values = {
       jar: path,
       source: relative(".", stale.source),

@@ -1,7 +1,7 @@
 /** `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it is. */
 
-import { join } from "node:path";
-import { quoteShellArg } from "../../platform/base/index.ts";
+import { formatCdCommand } from "../../platform/base/index.ts";
+import { join } from "../../platform/base/paths.ts";
 import { getPackageFolder, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext, CommandSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
@@ -59,5 +59,5 @@ async function writeProject(context: CommandContext, name: string, language: "ja
   }
   const first = language === "java" ? "storm-lab local ." : "storm-lab local topology.ts";
   const message = getCommandTranslator(context)("wroteProject", { folder: name });
-  printResult(context, { folder: name }, `${message}\n\n  cd ${quoteShellArg(name)}\n  ${context.formatHint(first)}\n`);
+  printResult(context, { folder: name }, `${message}\n\n  ${formatCdCommand(name)}\n  ${context.formatHint(first)}\n`);
 }

@@ -1,5 +1,4 @@
 /** Asks and prints for `storm-lab path`, and for the same offer at the end of `npm start`. */
-import { homedir } from "node:os";
 import {
   addUserCommand,
   planUserCommand,
@@ -9,7 +8,7 @@ import {
 } from "../../../provision/index.ts";
 import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
-import { FsError, getSelfCommand, realFileSystem } from "../../runtime/index.ts";
+import { FsError, getHomeFolder, getSelfCommand, platform, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./cluster/confirm.ts";
 import { printResult, printText, warn } from "./texts.ts";
@@ -65,7 +64,7 @@ export async function offerUserCommand(context: CommandContext): Promise<boolean
 }
 
 function makePlan(): Promise<UserCommandPlan> {
-  return withPathErrors(() => planUserCommand(realFileSystem, readEnvironment(), process.platform));
+  return withPathErrors(() => planUserCommand(realFileSystem, readEnvironment(), platform));
 }
 
 function askToAdd(context: CommandContext, { file, startup }: UserCommandPlan): Promise<boolean> {
@@ -84,7 +83,7 @@ async function add(context: CommandContext, plan: UserCommandPlan): Promise<void
 }
 
 function readEnvironment(): ShellEnvironment {
-  return { ...process.env, HOME: homedir() };
+  return { ...process.env, PATH: process.env.PATH, HOME: getHomeFolder() };
 }
 
 async function withPathErrors<T>(work: () => Promise<T>): Promise<T> {

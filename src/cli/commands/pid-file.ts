@@ -1,6 +1,6 @@
 /** Handles `--pid-file` of the daemons. `up`, `ps` and the one-key scripts find processes by these files. */
 
-import { resolve } from "node:path";
+import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { OptionSpec } from "../command.ts";
 import type { OptionsInput } from "../define-command.ts";

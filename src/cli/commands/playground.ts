@@ -1,7 +1,7 @@
 /** `storm-lab playground` writes the playground: one HTML file with a whole simulated cluster inside. */
 
-import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { join, resolve } from "../../platform/base/paths.ts";
 import { getPackageFolder } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";

@@ -1,6 +1,7 @@
 /** Decides which program `local`, `submit` and `dev` run when the user names a project. */
-import { basename, dirname } from "node:path";
-import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+
+import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { basename, dirname } from "../../platform/base/paths.ts";
 import { realFileSystem } from "../../runtime/index.ts";
 import { isJavaProgram } from "./java-program.ts";
 
@@ -21,7 +22,7 @@ export async function resolveProgramPath(given: string): Promise<string> {
 }
 
 function severalTopologiesError(folder: string, files: readonly string[]): StormLabError {
-  const names = files.map(quoteShellArg).join("   ");
+  const names = files.map(quoteTypedArg).join("   ");
   return new StormLabError({
     code: "SL-FILE-DIRECTORY",
     what: { en: `the folder ${folder} has several topology files`, zh: `文件夹 ${folder} 里有多个 topology 文件` },

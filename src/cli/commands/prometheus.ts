@@ -1,7 +1,8 @@
 /** `up` starts Prometheus with this command. The process becomes Prometheus and keeps its id, so its pid file stays right. */
 
-import { resolve } from "node:path";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
+import { replaceProcess } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { onPath } from "../shell.ts";
 import { pidFileOption } from "./pid-file.ts";
@@ -26,8 +27,7 @@ export const prometheusCommand = defineCommand({
       `--web.listen-address=${options.listen}`,
       `--storage.tsdb.path=${resolve("prometheus-data")}`,
     ];
-    process.execve?.(program, [program, ...args]);
-    throw new Error("this Node cannot become another program");
+    return replaceProcess(program, args, process.env);
   },
 });
 

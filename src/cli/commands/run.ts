@@ -1,8 +1,8 @@
 /** `storm-lab run FILE` runs a program like `node FILE`. The program can import `storm-lab` even if nobody has installed it there. */
 
-import { join, resolve } from "node:path";
-import { must } from "../../platform/base/index.ts";
-import { asNodeVariable, getPackageFolder, isSingleFile } from "../../runtime/index.ts";
+import { pathToFileURL } from "node:url";
+import { join, resolve } from "../../platform/base/paths.ts";
+import { asNodeVariable, getPackageFolder, isSingleFile, replaceProcess } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 
 export const runCommand = defineCommand({
@@ -42,11 +42,15 @@ export const runCommand = defineCommand({
     const quiet = "--disable-warning=MODULE_TYPELESS_PACKAGE_JSON";
     const nodeArgs = isSingleFile()
       ? [file]
-      : [...process.execArgv, quiet, "--import", join(getPackageFolder(), "bin", "own-package.mjs"), file];
+      : [
+          ...process.execArgv,
+          quiet,
+          "--import",
+          pathToFileURL(join(getPackageFolder(), "bin", "own-package.mjs")).href,
+          file,
+        ];
     const inherited = runtime.processes.environment;
     const env = isSingleFile() ? { ...inherited, [asNodeVariable]: "1" } : inherited;
-    const { execPath } = process;
-    // Replaces this process, so the terminal, the signals and the exit code are the program's.
-    return must(process.execve, "a system that replaces programs")(execPath, [execPath, ...nodeArgs, ...rest], env);
+    return replaceProcess(process.execPath, [...nodeArgs, ...rest], env);
   },
 });

@@ -1,10 +1,9 @@
 /** Handles `--config` and `-c`, the options by which every Storm command finds its configuration. */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { homedir } from "node:os";
-import { basename, dirname, join, resolve } from "node:path";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
+import { getHomeFolder, type Runtime } from "../../runtime/index.ts";
 import type { CheckedConf, ReadConf, StormConf } from "../../storm/conf/index.ts";
 import type { CommandContext, OptionSpec } from "../command.ts";
 import type { OptionValues } from "../define-command.ts";
@@ -200,7 +199,9 @@ async function findClientConfFile(
   // A dry run needs no cluster.
   if (config !== undefined || dryRun === true) return null;
   const named = resolveClusterName(cluster);
-  const storms = [...listDaemonConfFiles(process.env), resolve(homedir(), ".storm", "storm.yaml")].find(existsSync);
+  const storms = [...listDaemonConfFiles(process.env), resolve(getHomeFolder(), ".storm", "storm.yaml")].find(
+    existsSync,
+  );
   if (named === null && storms !== undefined) return storms;
   const clusters = join(getClusterHome(), "clusters");
   const names = named !== null ? [named] : existsSync(clusters) ? readdirSync(clusters) : [];

@@ -1,8 +1,8 @@
 /** Runs `storm-lab submit APP.jar CLASS`: it reads the options, and prints what `submitJar` reports. */
 
-import { resolve } from "node:path";
 import { createSite, listClusterNames, loadCluster } from "../../../provision/index.ts";
 import { exitCodes } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
 import { parseJavaOptions, type SubmitJarOptions, submitJar } from "../../storm/java/index.ts";
 import type { BuildOptions } from "../../storm/java/sources/index.ts";

@@ -1,6 +1,6 @@
 /** Prints what a submission reports: its progress, what runs where, and what to do next. */
 
-import { escapeControls, quoteShellArg } from "../../platform/base/index.ts";
+import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
 import { translateScheduling } from "../../platform/i18n/index.ts";
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import type { SubmitEvent, SubmittedTopology } from "../../storm/submit/index.ts";
@@ -34,7 +34,7 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       warnAboutAddons(context, event.addons);
       break;
     case "waitingForName":
-      context.stderr.write(`${context.formatHint(translate("awaitsEnd", { name: quoteShellArg(event.name) }))}\n`);
+      context.stderr.write(`${context.formatHint(translate("awaitsEnd", { name: quoteTypedArg(event.name) }))}\n`);
       break;
     case "uploadProgress":
       drawUploadBar(context, event.sentBytes, event.totalBytes);
@@ -97,10 +97,10 @@ function groupByWorker(
 
 export function printNextCommands(context: CommandContext, topology: string, { config }: ConfInput["options"]): void {
   // `status` looks at a cluster that `up` made.
-  const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteShellArg(topology)} -w 0`];
+  const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteTypedArg(topology)} -w 0`];
   const commands = suggestions.map((suggestion) => `storm-lab ${suggestion}`).join("   ");
   printText(context, `\n${getCommandTranslator(context)("next")}  ${context.formatHint(commands)}\n`);
-  const hint = getCommandTranslator(context)("resultsHint", { name: quoteShellArg(topology) });
+  const hint = getCommandTranslator(context)("resultsHint", { name: quoteTypedArg(topology) });
   printText(context, `${context.formatHint(hint)}\n`);
 }
 
@@ -126,6 +126,6 @@ function warnAboutAddons(context: CommandContext, addons: readonly ForeignAddon[
     if (install.length === 0) context.stderr.write(`  ${translate("addonBuild", { nodeSystem })}\n`);
   }
   // One command names all packages, since npm removes those that an earlier command has not saved.
-  const packages = addons.flatMap(({ install }) => install.map(quoteShellArg)).join(" ");
+  const packages = addons.flatMap(({ install }) => install.map(quoteTypedArg)).join(" ");
   if (packages !== "") context.stderr.write(`  ${translate("addonInstall", { packages })}\n`);
 }

@@ -1,7 +1,7 @@
 /** Runs `storm-lab submit`: it reads the options, and prints what `submitFile` reports. */
 
-import { resolve } from "node:path";
 import { exitCodes } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
 import { allowSubmitKeys, parseOverrides } from "../../storm/conf/index.ts";
 import { submitFile } from "../../storm/submit/index.ts";
@@ -35,7 +35,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
     {
       path,
       args: input.rest,
-      workingDirectory: process.cwd(),
+      workingDirectory: resolve(),
       name: options.name,
       conf: parseOverrides(options.conf),
       replace: options.replace ? () => true : undefined,

@@ -2,8 +2,9 @@
 
 import { existsSync } from "node:fs";
 import { hostname } from "node:os";
-import { resolve } from "node:path";
 import { exitCodes } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
+import { thisSystem } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { defineCommand, type OptionsInput } from "../define-command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
@@ -33,7 +34,7 @@ export const supervisorCommand = defineCommand({
         runtime,
         conf,
         hostName: hostname(),
-        system: `${process.platform}-${process.arch}`,
+        system: thisSystem,
         workerArgs: buildWorkerArgs(input, isSecretKey),
         java: {
           ...createNodeJava(runtime, getClusterHome(), conf.get("storm-lab.java.storm.version")?.toString()),

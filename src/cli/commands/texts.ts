@@ -371,6 +371,14 @@ const texts = {
     en: "storm-lab bundle import FILE   or, where there is none yet, tar xzf FILE",
     zh: "storm-lab bundle import FILE   还没有 storm-lab 的机器上用 tar xzf FILE",
   },
+  bundleNextWindows: {
+    en: "on each machine, extract {file}; then, in its folder:   .\\storm-lab path add",
+    zh: "在每台机器上解压 {file}，然后在解压出的文件夹里运行：   .\\storm-lab path add",
+  },
+  bundleNextWindowsJava: {
+    en: "on each machine, extract {file} into the folder that holds it; then, there:   .\\storm-lab bundle import {file} --dir lab",
+    zh: "在每台机器上，把 {file} 解压到它所在的文件夹，然后在那里运行：   .\\storm-lab bundle import {file} --dir lab",
+  },
   bundleNextJava: {
     en: "on each machine, in an empty folder with this file:   tar xzf {file} && ./storm-lab bundle import {file} --dir lab",
     zh: "在每台机器上，把这个文件放进一个空文件夹，然后：   tar xzf {file} && ./storm-lab bundle import {file} --dir lab",

@@ -1,6 +1,6 @@
 /** `storm-lab ui` runs the daemon in the foreground until Ctrl-C. */
 
-import { join } from "node:path";
+import { join } from "../../platform/base/paths.ts";
 import { getPackageFolder } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { runDaemon } from "./daemon.ts";

@@ -1,7 +1,7 @@
 /** `storm-lab worker` is the process that a supervisor starts for a slot. */
 
-import { basename } from "node:path";
 import { exitCodes } from "../../platform/base/index.ts";
+import { basename } from "../../platform/base/paths.ts";
 import { openRotatingFile, type RotatingFile, startLoopWatchdog, waitForAbort } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";

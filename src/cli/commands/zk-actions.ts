@@ -1,6 +1,6 @@
 /** Runs the `zk` commands, and prints their results. Each command opens a client of its own. */
 
-import { quoteShellArg } from "../../platform/base/index.ts";
+import { quoteTypedArg } from "../../platform/base/index.ts";
 import { formatData, formatStat, toDataJson, toStatJson } from "../../storm/cluster-state/index.ts";
 import {
   type AuthInfo,
@@ -174,8 +174,8 @@ async function confirmDelete(context: CommandContext, path: string, count: numbe
   const text = action[context.globals.language];
   if (!(await confirm(context, `${text.slice(0, 1).toUpperCase()}${text.slice(1)}?`)))
     throw notConfirmedError({
-      en: `storm-lab zk ls -R ${quoteShellArg(path)}   shows what would be deleted`,
-      zh: `storm-lab zk ls -R ${quoteShellArg(path)}   会列出将被删除的节点`,
+      en: `storm-lab zk ls -R ${quoteTypedArg(path)}   shows what would be deleted`,
+      zh: `storm-lab zk ls -R ${quoteTypedArg(path)}   会列出将被删除的节点`,
     });
 }
 

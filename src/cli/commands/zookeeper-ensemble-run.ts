@@ -1,6 +1,5 @@
 /** Runs `storm-lab zookeeper ensemble` and its subcommands, and prints the roles of the servers. */
 
-import { resolve as absolute } from "node:path";
 import {
   connectString,
   type EnsembleLayout,
@@ -13,6 +12,7 @@ import {
   startServers,
   stopServers,
 } from "../../../provision/index.ts";
+import { resolve as absolute } from "../../platform/base/paths.ts";
 import { getSelfCommand, type Runtime } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput, SubcommandInput } from "../define-command.ts";

@@ -1,6 +1,6 @@
 /** Finds words that are not in the table of commands: existing clusters, their processes, running topologies and error codes. */
 import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { join } from "../../platform/base/paths.ts";
 import type { CommandContext, CompletionKind } from "../command.ts";
 import { getClusterHome } from "../commands/cluster/provision-context.ts";
 

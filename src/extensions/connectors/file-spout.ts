@@ -1,5 +1,5 @@
 /** Emits the lines of files as they grow, like `tail -F`, each at least once. */
-import { resolve } from "node:path";
+import { resolve } from "../../platform/base/paths.ts";
 import {
   BaseRichSpout,
   type Conf,

@@ -1,6 +1,7 @@
 /** Reads the arguments after a YAML file on the command line: Flux's own options, which decide how the file is read. */
-import { resolve } from "node:path";
+
 import { exitCodes, parseProperties, StormLabError } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { VariableSources } from "./variables.ts";
 

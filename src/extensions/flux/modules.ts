@@ -1,5 +1,5 @@
 /** Finds the modules whose classes a definition names. */
-import { dirname, resolve } from "node:path";
+import { dirname, resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { parseModuleClass } from "./class-names.ts";
 import type { ObjectDef } from "./definition.ts";

@@ -1,5 +1,5 @@
 /** Reads a YAML topology with its variables and the files that it includes. */
-import { dirname, join, relative, resolve, sep } from "node:path";
+import { dirname, join, relative, resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { rebaseClassName } from "./class-names.ts";
 import type { BeanDef, IncludeDef, TopologyDef } from "./definition.ts";
@@ -64,7 +64,7 @@ interface Files {
 
 async function readOne(files: Files, path: string): Promise<ReadDefinition> {
   const { runtime, root, workingDirectory, variables, locations } = files;
-  const isBelow = path.startsWith(workingDirectory + sep);
+  const isBelow = path.startsWith(`${workingDirectory}/`);
   return readDefinition(
     {
       file: isBelow ? relative(workingDirectory, path) : path,

@@ -27,5 +27,16 @@ export { RotatingMap } from "./rotating-map.ts";
 export { isSameSecret } from "./same-secret.ts";
 export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
 export { settleAll } from "./settle.ts";
-export { quoteShellArg } from "./shell-quote.ts";
+export {
+  buildShellArgv,
+  formatAliasCommand,
+  formatBatchFile,
+  formatCdCommand,
+  formatKillCommand,
+  formatSetCommand,
+  isWindows,
+  joinCommands,
+  quoteShellArg,
+  quoteTypedArg,
+} from "./shell.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";

@@ -52,18 +52,21 @@ export function encodeTarEntry({ path, isExecutable, bytes }: TarFile): Uint8Arr
   return Buffer.concat([encodeHeader({ path, mode: isExecutable ? 0o755 : 0o644, content }), bytes, padding]);
 }
 
-/** Null: this is not an archive of plain files, or it was cut off or changed. */
-export function readTar(archive: Uint8Array): TarFile[] | null {
+/** Null: this is not an archive of plain files, or it was cut off or changed. `skipsOthers`: folders, links and the like are left out. */
+export function readTar(archive: Uint8Array, skipsOthers = false): TarFile[] | null {
   const files: TarFile[] = [];
   for (let at = 0; at + blockBytes <= archive.length; ) {
     const block = Buffer.from(archive.subarray(at, at + blockBytes));
     if (block.every((byte) => byte === 0)) return files;
     const header = decodeHeader(block);
-    if (header?.type !== "File" || header.path === undefined || header.size === undefined) return null;
+    if (header?.path === undefined || header.size === undefined) return null;
+    // A long name stands in an entry of its own, and the next file's name is cut.
+    if (header.type !== "File" && (!skipsOthers || header.type === "NextFileHasLongPath")) return null;
     const { path, size, mode = 0 } = header;
     const end = at + blockBytes + size;
     if (end > archive.length) return null;
-    files.push({ path, isExecutable: (mode & 0o100) !== 0, bytes: archive.subarray(at + blockBytes, end) });
+    if (header.type === "File")
+      files.push({ path, isExecutable: (mode & 0o100) !== 0, bytes: archive.subarray(at + blockBytes, end) });
     at = end + paddingBytes(size);
   }
   return null;

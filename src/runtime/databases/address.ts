@@ -1,5 +1,6 @@
 /** A database is named by a text; this reads where the database is from it. */
 
+import { isAbsolute, toSlashes } from "../../platform/base/paths.ts";
 import { databaseAddressError } from "./errors.ts";
 
 export type DatabaseAddress = SqliteAddress | RedisAddress;
@@ -29,8 +30,8 @@ const redisPort = 6379;
 
 /** Throws `SL-DATABASE-ADDRESS`. */
 export function parseDatabaseAddress(address: string): DatabaseAddress {
-  if (address.startsWith("sqlite:/")) {
-    return { kind: "sqlite", path: address.slice("sqlite:".length), shown: address };
+  if (address.startsWith("sqlite:") && isAbsolute(address.slice("sqlite:".length))) {
+    return { kind: "sqlite", path: toSlashes(address.slice("sqlite:".length)), shown: address };
   }
   const url = URL.canParse(address) ? new URL(address) : null;
   const index = /^\/?(\d*)$/.exec(url?.pathname ?? "");

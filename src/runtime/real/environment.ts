@@ -1,6 +1,7 @@
 /** This is the one place that reads the process's environment for the Runtime. */
 
-import { isSecretName } from "../../platform/base/index.ts";
+import { isSecretName, isWindows } from "../../platform/base/index.ts";
+import { toSlashes } from "../../platform/base/paths.ts";
 import { logLevels } from "../log.ts";
 import type { LogLevel } from "../runtime.ts";
 
@@ -16,7 +17,10 @@ export interface RuntimeEnvironment {
   readonly lifeline: Lifeline;
   /** `STORM_LAB_FAULTS` is the file of network faults, `STORM_LAB_NODE` the cluster's node that this process belongs to. */
   readonly faults: { readonly file: string; readonly node: string } | null;
-  /** Everything else, for children; without the secrets of this program, such as `STORM_LAB_SSH_PASSWORD`. */
+  /**
+   * Everything else, for children; without the secrets of this program, such as `STORM_LAB_SSH_PASSWORD`. Windows ignores the case of
+   * names, and writes `Path`. There, they are in capitals, and HOME is set.
+   */
   readonly inherited: Readonly<Record<string, string>>;
 }
 
@@ -39,8 +43,9 @@ export function readEnvironment(env: Readonly<NodeJS.ProcessEnv> = process.env):
       name.startsWith("NODE_CHANNEL") ||
       (name.startsWith("STORM_LAB_") && isSecretName(name)) ||
       oneArena[name as keyof typeof oneArena] === value;
-    if (value !== undefined && !isOurs) inherited[name] = value;
+    if (value !== undefined && !isOurs) inherited[isWindows ? name.toUpperCase() : name] = value;
   }
+  if (isWindows && env.USERPROFILE !== undefined) inherited.HOME = toSlashes(env.USERPROFILE);
   const level = logLevels.find((known) => known === env.STORM_LAB_LOG_LEVEL?.toLowerCase());
   const lifeline = env[lifelineVariable];
   const { STORM_LAB_FAULTS: file, STORM_LAB_NODE: node } = env;

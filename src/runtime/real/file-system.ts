@@ -5,8 +5,12 @@
 
 import fs from "node:fs";
 import { tmpdir } from "node:os";
+import { isWindows } from "../../platform/base/index.ts";
+import { toSlashes } from "../../platform/base/paths.ts";
 import { type FileHandle, type FileStat, type FileSystem, FsError, type OpenMode } from "../runtime.ts";
+import { adaptToWindows } from "../windows-file-system.ts";
 import { reportShortage } from "./shortages.ts";
+import { realTimers } from "./time.ts";
 
 const flags: Readonly<Record<OpenMode, string>> = {
   read: "r",
@@ -16,6 +20,9 @@ const flags: Readonly<Record<OpenMode, string>> = {
   append: "a+",
 };
 
+/** On Windows, `adaptToWindows` tries again, too. */
+const maxRetries = isWindows ? 1 : 10;
+
 /** The umask decides who can read new files. */
 export const realFileSystem = createFileSystem({ file: 0o666, folder: 0o777 });
 
@@ -23,8 +30,8 @@ export const realFileSystem = createFileSystem({ file: 0o666, folder: 0o777 });
 export const privateFileSystem = createFileSystem({ file: 0o600, folder: 0o700 });
 
 function createFileSystem(rights: { readonly file: number; readonly folder: number }): FileSystem {
-  return {
-    temporaryDirectory: tmpdir(),
+  const system: FileSystem = {
+    temporaryDirectory: toSlashes(tmpdir()),
     open: async (path, mode) => {
       const descriptor = await call<number>(path, (done) => fs.open(path, flags[mode], rights.file, done));
       if (mode === "read") await refuseDirectory(path, descriptor);
@@ -35,7 +42,7 @@ function createFileSystem(rights: { readonly file: number; readonly folder: numb
     rename: (from, to) => call(from, (done) => fs.rename(from, to, done)),
     link: (target, path) => call(path, (done) => fs.symlink(target, path, done)),
     // A process that is about to end may still write into the folder; removing it is then tried again.
-    remove: (path) => call(path, (done) => fs.rm(path, { recursive: true, force: true, maxRetries: 10 }, done)),
+    remove: (path) => call(path, (done) => fs.rm(path, { recursive: true, force: true, maxRetries }, done)),
     makeDirectory: async (path, mode = rights.folder) => {
       await call<string | undefined>(path, (done) => fs.mkdir(path, { recursive: true, mode }, done));
     },
@@ -54,6 +61,7 @@ function createFileSystem(rights: { readonly file: number; readonly folder: numb
       }
     },
   };
+  return isWindows ? adaptToWindows(system, realTimers) : system;
 }
 
 class RealFileHandle implements FileHandle {
@@ -129,7 +137,7 @@ async function stat(path: string): Promise<FileStat | null> {
     const found = await call<fs.BigIntStats>(path, (done) => fs.stat(path, { bigint: true }, done));
     const kind = found.isFile() ? "file" : found.isDirectory() ? "directory" : "other";
     const modifiedMs = Number(found.mtimeNs) / 1e6;
-    const mode = process.platform === "win32" ? {} : { mode: Number(found.mode) & 0o777 };
+    const mode = isWindows ? {} : { mode: Number(found.mode) & 0o777 };
     return { kind, size: Number(found.size), modifiedMs, inode: String(found.ino), ...mode };
   } catch (error) {
     if (error instanceof FsError && (error.code === "ENOENT" || error.code === "ENOTDIR")) return null;
@@ -139,7 +147,7 @@ async function stat(path: string): Promise<FileStat | null> {
 
 async function realPath(path: string): Promise<string | null> {
   try {
-    return await call<string>(path, (done) => fs.realpath(path, done));
+    return toSlashes(await call<string>(path, (done) => fs.realpath(path, done)));
   } catch (error) {
     if (error instanceof FsError && ["ENOENT", "ENOTDIR", "ELOOP"].includes(error.code)) return null;
     throw error;

@@ -3,8 +3,10 @@ import { lookup } from "node:dns/promises";
 import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
 import { mkdtemp, statfs } from "node:fs/promises";
 import { freemem, hostname, tmpdir } from "node:os";
-import { dirname, join } from "node:path";
 import { getErrorMessage } from "../../platform/base/index.ts";
+import { dirname, join } from "../../platform/base/paths.ts";
+import { findBsdPortHolder, listBsdProcesses, readBsdAvailableBytes } from "./bsd-machine.ts";
+import { platform } from "./platform.ts";
 
 /** The doctor's `LocalMachine` describes each member. */
 export const thisMachine = {
@@ -20,7 +22,7 @@ export const thisMachine = {
     ),
   readSystemFacts,
   isAdminServer,
-  listProcesses: () => processIds().map((pid) => ({ pid, command: readCommandLine(pid) })),
+  listProcesses: () => (platform === "darwin" ? listBsdProcesses() : processIds().map(describeProcess)),
 };
 
 async function readSystemFacts(folder: string) {
@@ -28,7 +30,7 @@ async function readSystemFacts(folder: string) {
   const { bavail, bsize } = await statfs(path);
   return {
     nodeVersion: process.version,
-    platform: process.platform,
+    platform,
     glibc: getGlibcVersion(),
     availableBytes: readAvailableBytes(),
     openFilesMax: openFilesMax(),
@@ -62,6 +64,7 @@ function getGlibcVersion(): string | null {
 
 /** Returns the memory that the system can give without ending other processes. Source: proc(5), MemAvailable. */
 function readAvailableBytes(): number {
+  if (platform === "darwin") return readBsdAvailableBytes() ?? freemem();
   const kilobytes = /^MemAvailable:\s+(\d+) kB$/m.exec(readTextOrEmpty("/proc/meminfo"))?.[1];
   return kilobytes === undefined ? freemem() : Number(kilobytes) * 1024;
 }
@@ -89,6 +92,7 @@ async function isAdminServer(host: string, port: number): Promise<boolean> {
  * Source: proc(5): /proc/net/tcp names a socket's inode, /proc/PID/fd whose it is.
  */
 export function findPortHolder(host: string, port: number): { readonly pid: number; readonly command: string } | null {
+  if (platform === "darwin") return findBsdPortHolder(host, port);
   const portHex = port.toString(16).toUpperCase().padStart(4, "0");
   const address = Buffer.from(host.split(".").map(Number).reverse()).toString("hex").toUpperCase();
   const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/gm;
@@ -101,7 +105,7 @@ export function findPortHolder(host: string, port: number): { readonly pid: numb
     .map(([, , , inode]) => `socket:[${inode}]`);
   for (const pid of processIds()) {
     if (listDirectory(`/proc/${pid}/fd`).some((fd) => inodes.includes(readLinkOrEmpty(`/proc/${pid}/fd/${fd}`))))
-      return { pid, command: readCommandLine(pid) };
+      return describeProcess(pid);
   }
   return null;
 }
@@ -112,8 +116,8 @@ function processIds(): number[] {
     .map(Number);
 }
 
-function readCommandLine(pid: number): string {
-  return readTextOrEmpty(`/proc/${pid}/cmdline`).replaceAll("\0", " ").trim();
+function describeProcess(pid: number) {
+  return { pid, command: readTextOrEmpty(`/proc/${pid}/cmdline`).replaceAll("\0", " ").trim() };
 }
 
 function readTextOrEmpty(path: string): string {

@@ -1,7 +1,7 @@
 /** Notices calls that Node refuses in a further thread, or that have no effect there. Source: class Worker in Node 24's documentation. */
 import { readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { basename } from "node:path";
+import { basename } from "../../platform/base/paths.ts";
 import type { MainThreadCallListener } from "../threads.ts";
 
 const refused = ["chdir", "umask", "setuid", "seteuid", "setgid", "setegid", "setgroups", "initgroups"] as const;

@@ -7,8 +7,9 @@ import { closeSync, constants, openSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { Socket } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { promisify } from "node:util";
+import { join } from "../../platform/base/paths.ts";
+import { platform } from "./platform.ts";
 
 /** The descriptors of both pipes. Whoever opened them closes them. */
 export interface NamedPipes {
@@ -23,7 +24,7 @@ const readBytes = 64 * 1024;
 
 /** Returns null where named pipes are not available: they need the program `mkfifo`, and were tried on Linux only. */
 export async function openNamedPipes(): Promise<NamedPipes | null> {
-  if (process.platform !== "linux") return null;
+  if (platform !== "linux") return null;
   const opened: number[] = [];
   const open = (path: string, flags: number): number => {
     const descriptor = openSync(path, flags);

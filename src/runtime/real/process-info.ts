@@ -1,77 +1,30 @@
-/** Reads what the system tells about a process. Source: proc(5), `/proc/pid/stat` and `/proc/pid/status`. */
-import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { FsError } from "../runtime.ts";
-import { toShortageError } from "../shortage.ts";
-import { reportShortage } from "./shortages.ts";
+/** Reads what the system tells about a process. Each system has its own source. */
+import { bsdProcessInfo } from "./bsd-process-info.ts";
+import { linuxProcessInfo } from "./linux-process-info.ts";
+import { platform } from "./platform.ts";
+import { isSuspended, readProcess } from "./windows/kernel.ts";
 
-/** See `Processes.identity`. The system reuses process ids, but not an id together with the boot and the start time. */
-export function processIdentity(pid: number): string | null {
-  if (!Number.isInteger(pid) || pid <= 0) return null;
-  return process.platform === "linux" ? readLinuxIdentity(pid) : readPortableIdentity(pid);
+/** `Processes` describes each member. The id is a positive integer here. */
+export interface ProcessInfo {
+  getIdentity(pid: number): string | null;
+  getCpuMs(pid: number): number | null;
+  getResidentBytes(pid: number): number | null;
+  isPaused(pid: number): boolean;
 }
 
-let boot: string | undefined;
+const windowsProcessInfo: ProcessInfo = {
+  getIdentity: (pid) => readProcess(pid)?.createdAt.toString() ?? null,
+  getCpuMs: (pid) => readProcess(pid)?.cpuMs ?? null,
+  getResidentBytes: (pid) => readProcess(pid)?.residentBytes ?? null,
+  isPaused: isSuspended,
+};
 
-/** Field 22 is the start time in clock ticks since boot. */
-function readLinuxIdentity(pid: number): string | null {
-  const startTicks = readStatFields(pid)?.[22 - firstField];
-  if (startTicks === undefined) return null;
-  boot ??= readFileSync("/proc/sys/kernel/random/boot_id", "latin1").trim();
-  return `${boot}:${startTicks}`;
-}
+const source = platform === "linux" ? linuxProcessInfo : platform === "win32" ? windowsProcessInfo : bsdProcessInfo;
+const isPid = (pid: number) => Number.isInteger(pid) && pid > 0;
 
-/** See `Processes.cpuMs`. Fields 14 and 15 are the clock ticks that it took in user and in kernel mode. */
-export function processCpuMs(pid: number): number | null {
-  if (process.platform !== "linux" || !Number.isInteger(pid) || pid <= 0) return null;
-  const fields = readStatFields(pid);
-  if (fields === null) return null;
-  const ticks = Number(fields[14 - firstField]) + Number(fields[15 - firstField]);
-  return Number.isNaN(ticks) ? null : ticks * msPerTick;
-}
-
-/**
- * See `Processes.residentBytes`. Reads the line `VmRSS: 1234 kB`; a process that has ended has none. Outside Linux only this process can be
- * measured.
- */
-export function processResidentBytes(pid: number): number | null {
-  if (process.platform !== "linux") return pid === process.pid ? process.memoryUsage.rss() : null;
-  if (!Number.isInteger(pid) || pid <= 0) return null;
-  const found = /^VmRSS:\s+(\d+) kB$/m.exec(readProcFile(pid, "status") ?? "");
-  return found === null ? null : Number(found[1]) * 1024;
-}
-
-const firstField = 3;
-/** USER_HZ is 100 on every platform that Node runs on. */
-const msPerTick = 10;
-
-/**
- * Returns the fields from the third, the state, on. The second is the name in brackets, which may itself hold spaces and brackets. Null:
- * the process does not run.
- */
-function readStatFields(pid: number): string[] | null {
-  const stat = readProcFile(pid, "stat");
-  if (stat === null) return null;
-  const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  // A zombie has ended; its parent has not asked for its exit code yet.
-  return fields[0] === "Z" || fields[0] === "X" ? null : fields;
-}
-
-/** Null when there is no such process. Throws `FsError` when this process can open no more files: the other one may still run. */
-function readProcFile(pid: number, file: "stat" | "status"): string | null {
-  const path = `/proc/${pid}/${file}`;
-  try {
-    return readFileSync(path, "latin1");
-  } catch (thrown) {
-    const { code = "EIO", message } = thrown as NodeJS.ErrnoException;
-    const error = reportShortage(new FsError(code, path, message));
-    if (toShortageError(error) !== null) throw error;
-    return null;
-  }
-}
-
-function readPortableIdentity(pid: number): string | null {
-  const { stdout, status } = spawnSync("ps", ["-o", "lstart=", "-p", String(pid)], { encoding: "utf8" });
-  const started = (stdout ?? "").trim();
-  return status === 0 && started !== "" ? started.replaceAll(/\s+/g, "-") : null;
-}
+export const processInfo: ProcessInfo = {
+  getIdentity: (pid) => (isPid(pid) ? source.getIdentity(pid) : null),
+  getCpuMs: (pid) => (isPid(pid) ? source.getCpuMs(pid) : null),
+  getResidentBytes: (pid) => (isPid(pid) ? source.getResidentBytes(pid) : null),
+  isPaused: (pid) => isPid(pid) && source.isPaused(pid),
+};

@@ -1,18 +1,20 @@
 /** Starts and signals processes by Node. */
 
-import { type ChildProcess, type StdioOptions, spawn as spawnProcess } from "node:child_process";
+import { type ChildProcess, type StdioOptions, spawn as spawnByNode } from "node:child_process";
 import fs from "node:fs";
 import os from "node:os";
 import type { Readable } from "node:stream";
-import { BoundedQueue } from "../../platform/base/index.ts";
+import { BoundedQueue, isWindows } from "../../platform/base/index.ts";
 import type { Child, ExitStatus, ParentChannel, Pipe, Processes, Signal, SpawnOptions } from "../runtime.ts";
 import { selfProgram, spawnError } from "../spawn-error.ts";
 import { lifelineVariable, oneArena, type RuntimeEnvironment } from "./environment.ts";
 import { type NamedPipes, openNamedPipes, openPipeReader, openPipeWriter } from "./named-pipes.ts";
 import { readLines } from "./output-lines.ts";
 import { RealPipe } from "./pipe.ts";
-import { processCpuMs, processIdentity, processResidentBytes } from "./process-info.ts";
+import { processInfo } from "./process-info.ts";
 import { isSingleFile } from "./self-command.ts";
+import { chooseSpawn } from "./windows/batch-files.ts";
+import { handleWindowsExit, raiseOnWindows, signalOnWindows, stopFileEnvironment } from "./windows/signals.ts";
 
 /**
  * A child's last output may still be in its pipe when the child has ended; grandchildren can hold the pipe open. Reading goes on this long.
@@ -34,10 +36,8 @@ export function createRealProcesses(options: ProcessesOptions): Processes {
     environment: options.environment.inherited,
     spawn: (spawnOptions) => spawn(options, spawnOptions),
     isAlive: (pid) => sendSignal(pid, 0),
-    getIdentity: processIdentity,
-    getCpuMs: processCpuMs,
-    getResidentBytes: processResidentBytes,
-    signal: (pid, signal) => sendSignal(pid, signal),
+    ...processInfo,
+    signal: isWindows ? signalOnWindows : sendSignal,
     onSignal: (signal, handler) => {
       if (!handlers.has(signal)) process.on(signal, () => handlers.get(signal)?.());
       handlers.set(signal, handler);
@@ -45,6 +45,12 @@ export function createRealProcesses(options: ProcessesOptions): Processes {
     parentChannel: () => options.parent,
     openStdio: () => new RealPipe(process.stdin, process.stdout),
   };
+}
+
+/** Sends a signal to this process. */
+export function raiseSignal(signal: NodeJS.Signals): void {
+  if (isWindows) raiseOnWindows(signal);
+  else process.kill(process.pid, signal);
 }
 
 /** Children that must not outlive this process; killed when it ends in order. */
@@ -65,6 +71,13 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   if (executable === undefined) throw spawnError(spawnOptions.program, "ENOENT");
   const lifeline =
     !isSelf || spawnOptions.detached === true ? null : spawnOptions.channel === true ? "channel" : "pipe";
+  const env = {
+    ...(isWindows ? stopFileEnvironment : isSelf ? oneArena : {}),
+    ...options.environment.inherited,
+    ...spawnOptions.env,
+    ...(lifeline === null ? {} : { [lifelineVariable]: lifeline }),
+  };
+  const spawnProcess = isWindows ? await chooseSpawn(executable, env) : spawnByNode;
   const pipes = spawnOptions.output === "talk" ? await openNamedPipes() : null;
   let output: OutputTargets;
   try {
@@ -84,16 +97,13 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   else if (lifeline === "pipe") stdio.push("pipe");
   const child = spawnProcess(executable, [...prefix, ...spawnOptions.args], {
     ...(spawnOptions.cwd === undefined ? {} : { cwd: spawnOptions.cwd }),
-    env: {
-      ...(isSelf ? oneArena : {}),
-      ...options.environment.inherited,
-      ...spawnOptions.env,
-      ...(lifeline === null ? {} : { [lifelineVariable]: lifeline }),
-    },
+    env,
     // Ctrl-C reaches every process of the terminal's group. A child that talks is kept out of it, so that this process can end it in good
     // order.
     detached: spawnOptions.detached === true || (spawnOptions.output === "talk" && spawnOptions.inSession !== true),
     serialization: "advanced",
+    // A child of a daemon would open a console window.
+    windowsHide: spawnOptions.output !== "terminal",
     stdio,
   });
   for (const descriptor of output.opened) fs.closeSync(descriptor);
@@ -194,7 +204,8 @@ class RealChild implements Child {
     const stdout = pipes === null ? child.stdout : openPipeReader(pipes.input);
     // Node does the same with its own pipes.
     if (pipes !== null) child.once("exit", () => stdin?.destroy());
-    this.exited = stderr === null ? waitForExit(child) : exitWithOutput(child, stdout);
+    const exited = stderr === null ? waitForExit(child) : exitWithOutput(child, stdout);
+    this.exited = isWindows ? exited.then((status) => handleWindowsExit(this.pid, status)) : exited;
     this.pipe =
       spawnOptions.output === "talk" && stdin !== null && stdout !== null ? new RealPipe(stdout, stdin) : null;
     child.on("message", (message) => {
@@ -207,7 +218,9 @@ class RealChild implements Child {
   }
 
   signal(signal: Signal): void {
-    this.#child.kill(signal);
+    // Windows does not reuse the id before Node has seen the child's end.
+    if (!isWindows) this.#child.kill(signal);
+    else if (this.#child.exitCode === null && this.#child.signalCode === null) signalOnWindows(this.pid, signal);
   }
 
   send(message: unknown): void {

@@ -2,7 +2,7 @@
 
 import { setFlagsFromString } from "node:v8";
 import { isMainThread } from "node:worker_threads";
-import { StormLabError } from "../../platform/base/index.ts";
+import { isWindows, StormLabError } from "../../platform/base/index.ts";
 import { createFaultyLinks, createFaultyNet } from "../faults/faulty-network.ts";
 import { Gates } from "../faults/gates.ts";
 import { createLog, type LogSink } from "../log.ts";
@@ -22,6 +22,7 @@ import { realClock, realTimers } from "./time.ts";
 import { showUncaughtErrors } from "./uncaught-errors.ts";
 import { watchFile } from "./watch-file.ts";
 import { startParentWatchdog } from "./watchdogs.ts";
+import { listenForSignals } from "./windows/signals.ts";
 
 export interface RealRuntimeOptions {
   /** The process's name in logs, such as `nimbus` or `worker-6700`. */
@@ -60,6 +61,7 @@ export function createRealRuntime(options: RealRuntimeOptions): Runtime {
     setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`);
     watchParent(environment.lifeline);
     showUncaughtErrors();
+    if (isWindows) listenForSignals();
   }
   if (options.runsCodeOfOthers === true && environment.lifeline !== "none") startParentWatchdog();
   const log = createLog({

@@ -3,7 +3,7 @@
  * line when `write` returns, so the line stays even if the process dies at once.
  */
 import fs from "node:fs";
-import { dirname } from "node:path";
+import { dirname } from "../../platform/base/paths.ts";
 
 export interface RotatingFileOptions {
   readonly path: string;

@@ -2,8 +2,9 @@
  * storm-lab is either a package that Node runs or one executable that carries everything. Code that starts storm-lab again, or reads its
  * files, asks here.
  */
-import { dirname, join, resolve } from "node:path";
+
 import { isSea } from "node:sea";
+import { basename, dirname, join, resolve, toSlashes } from "../../platform/base/paths.ts";
 import { ensureUnpackedPackage } from "./unpacked-package.ts";
 
 let folder: string | null = null;
@@ -15,7 +16,8 @@ export function isSingleFile(): boolean {
 
 /** The words that start this program again: the executable, or Node and the launcher. */
 export function getSelfCommand(): string[] {
-  return isSea() ? [process.execPath] : [process.execPath, join(getPackageFolder(), "bin", "storm-lab.mjs")];
+  const node = toSlashes(process.execPath);
+  return isSea() ? [node] : [node, join(getPackageFolder(), "bin", "storm-lab.mjs")];
 }
 
 /** The package's files that are read by path: labs, the web page, package.json. Absolute. Throws SL-PACKAGE-UNPACK. */
@@ -26,5 +28,5 @@ export function getPackageFolder(): string {
 
 /** In the bundle, this file is in dist/ itself. */
 function findInstalledPackage(here: string): string {
-  return here.endsWith("/dist") ? dirname(here) : resolve(here, "../../..");
+  return basename(here) === "dist" ? dirname(here) : resolve(here, "../../..");
 }

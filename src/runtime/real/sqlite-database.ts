@@ -3,7 +3,7 @@
  * disk needs to sync. While another process holds the file, the call waits here instead, and the event loop goes on.
  */
 
-import { dirname } from "node:path";
+import { dirname } from "../../platform/base/paths.ts";
 import type { SqliteAddress } from "../databases/address.ts";
 import { databaseRefusedError, databaseTimeoutMs, databaseUnreachableError } from "../databases/errors.ts";
 import { pause } from "../pause.ts";

@@ -1,6 +1,6 @@
 /** Reports changes of a file that may come, go and be replaced. It watches the folder, since the file itself may not be there. */
 import { watch } from "node:fs";
-import { basename, dirname } from "node:path";
+import { basename, dirname } from "../../platform/base/paths.ts";
 
 /** Returns null when this system cannot watch this folder. Watching does not keep the process alive. */
 export function watchFile(file: string, changed: () => void): { close(): void } | null {

@@ -84,6 +84,10 @@ export class SimulatedProcesses implements Processes {
     return null;
   }
 
+  isPaused(pid: number): boolean {
+    return this.#find(pid)?.stopped === true;
+  }
+
   signal(pid: number, signal: Signal): boolean {
     if (!this.#process.beginCall()) return false;
     const target = this.#find(pid);

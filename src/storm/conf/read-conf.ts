@@ -2,8 +2,9 @@
  * Reads storm.yaml and `-c key=value` with Storm's precedence: defaults < file < command line. Source: Storm's ConfigUtils.readStormConfig
  * and Utils.readCommandLineOpts, 2.8.
  */
-import { dirname, resolve } from "node:path";
+
 import { exitCodes, getErrorMessage, readJson, StormLabError } from "../../platform/base/index.ts";
+import { dirname, resolve } from "../../platform/base/paths.ts";
 import { FsError, type Runtime } from "../../runtime/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";

@@ -1,5 +1,5 @@
 /** Lists the programs of multilang components. No module imports them, so no run reports them. */
-import { dirname, join } from "node:path";
+import { dirname, join } from "../../platform/base/paths.ts";
 import { type FileSystem, listFiles } from "../../runtime/index.ts";
 
 /** Other files are left out: a component may write its output into the folder, and would start itself again. */

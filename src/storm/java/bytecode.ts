@@ -1,7 +1,8 @@
 /** Finds this machine's Java for a jar, and refuses a jar that was compiled for a newer Java than the one that has to run it. */
-import { basename } from "node:path";
+
 import { type ApacheSoftware, getSoftwareKind, javaMin, readLocalJavaFacts } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { basename } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { JarClasses } from "./jar-classes.ts";
 import { requireJava } from "./jvm.ts";

@@ -1,6 +1,7 @@
 /** The errors of a jar and of the program in it. */
-import { basename } from "node:path";
-import { exitCodes, findNearest, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+
+import { exitCodes, findNearest, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { basename } from "../../platform/base/paths.ts";
 
 export type JarCommand = "submit" | "local";
 
@@ -59,8 +60,8 @@ export function wrongClassError(
     hint:
       meant === undefined
         ? {
-            en: `jar tf ${quoteShellArg(jar)} lists what is in it`,
-            zh: `jar tf ${quoteShellArg(jar)} 会列出其中的内容`,
+            en: `jar tf ${quoteTypedArg(jar)} lists what is in it`,
+            zh: `jar tf ${quoteTypedArg(jar)} 会列出其中的内容`,
           }
         : formatCommand(command, [jar, meant], args),
     exitCode: exitCodes.usage,
@@ -107,7 +108,7 @@ export function noJavaOnNodesError(versions: string, isInContainers: boolean): S
 /** Options of the program stand after two dashes, so that storm-lab takes none of them for its own. */
 export function formatCommand(command: JarCommand, program: readonly string[], args: readonly string[]): string {
   const dashes = args.some((arg) => arg.startsWith("-")) ? ["--"] : [];
-  return `storm-lab ${command} ${[...program, ...dashes, ...args].map(quoteShellArg).join(" ")}`;
+  return `storm-lab ${command} ${[...program, ...dashes, ...args].map(quoteTypedArg).join(" ")}`;
 }
 
 /** `home`: the folder that STORM_HOME or --storm-home names. */

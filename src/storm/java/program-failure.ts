@@ -1,6 +1,7 @@
 /** Explains why the program in a jar has failed, from the exception that Java has printed. This code is pure. */
-import { basename } from "node:path";
-import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+
+import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { formatCommand, type JarCommand } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
@@ -128,7 +129,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
 }
 
 function adviseKill(name: string): Advice {
-  const kill = `storm-lab kill ${quoteShellArg(name)} -w 0`;
+  const kill = `storm-lab kill ${quoteTypedArg(name)} -w 0`;
   return {
     why: { en: `a topology named ${name} runs on this cluster`, zh: `这个集群上已有名为 ${name} 的 topology` },
     hint: {

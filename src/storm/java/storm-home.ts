@@ -1,5 +1,5 @@
 /** Gets Apache Storm for Java topologies: onto this machine, and into clusters whose nodes need it. */
-import { dirname, resolve } from "node:path";
+
 import {
   type ApacheSoftware,
   getSoftware,
@@ -11,6 +11,7 @@ import {
   resolveSoftware,
   storm1Version,
 } from "../../../provision/index.ts";
+import { dirname, resolve } from "../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 import { keepBlob, type NimbusClient } from "../client/index.ts";
 import type { JavaContext, StormInstallEvent } from "./context.ts";

@@ -1,6 +1,7 @@
 /** `LocalCluster` runs topologies in this process, for programs and tests. Source: Storm, Local mode. */
-import { dirname } from "node:path";
+
 import { exitCodes, formatErrorLine, StormLabError } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
 import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
 import { beginLocalRun } from "../user-code/index.ts";

@@ -1,6 +1,7 @@
 /** Runs a topology file to its end: `storm-lab local`. */
-import { resolve } from "node:path";
+
 import type { StormLabError } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { type Conf, mergeConf, stateKeys } from "../topology/index.ts";

@@ -1,13 +1,14 @@
 /** The errors of a component's process. */
-import { isAbsolute, join } from "node:path";
+
 import {
   escapeControls,
   exitCodes,
   getErrorMessage,
-  quoteShellArg,
+  quoteTypedArg,
   StormLabError,
   truncateText,
 } from "../../platform/base/index.ts";
+import { isAbsolute, join } from "../../platform/base/paths.ts";
 
 /** The command and the process id, as people search for them. */
 export interface ProcessName {
@@ -115,8 +116,8 @@ export function invalidOutputError(name: ProcessName, text: string, reason: stri
       zh: `它的标准输出只能用于协议（${reason}）`,
     },
     hint: {
-      en: `print to standard error, or log; try in the topology's folder: storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
-      zh: `打印到标准错误，或用协议写日志；在 topology 的文件夹里试试：storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
+      en: `print to standard error, or log; try in the topology's folder: storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
+      zh: `打印到标准错误，或用协议写日志；在 topology 的文件夹里试试：storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
     },
     exitCode: exitCodes.refused,
   });
@@ -134,8 +135,8 @@ export function noHandshakeError(name: ProcessName, got: string): StormLabError 
       zh: '组件收到第一条消息后，必须先回答 {"pid": …}',
     },
     hint: {
-      en: `in the folder of the topology's file: storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
-      zh: `在 topology 文件所在的文件夹里：storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
+      en: `in the folder of the topology's file: storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
+      zh: `在 topology 文件所在的文件夹里：storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
     },
     exitCode: exitCodes.refused,
   });

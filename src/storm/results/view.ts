@@ -1,5 +1,5 @@
 /** Prepares results for people: tables of a limited size, and notes that say what is missing and why. This code is pure. */
-import { quoteShellArg, truncateText } from "../../platform/base/index.ts";
+import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
 import {
   createTranslator,
   type Language,
@@ -39,7 +39,7 @@ function formatTask({ component, tasks }: TaskOutput): string | null {
 function listNotes(results: TopologyResults, language: Language): string[] {
   const translate = createTranslator(texts, language);
   const t: Translate<keyof typeof texts> = (key, values) =>
-    translate(key, { name: quoteShellArg(results.name), ...values });
+    translate(key, { name: quoteTypedArg(results.name), ...values });
   const noteWorkers = (key: keyof typeof texts, wanted: WorkerState) => {
     const found = results.workers.filter(({ state }) => state === wanted).map(({ host, port }) => `${host}:${port}`);
     return found.length === 0 ? [] : [t(key, { workers: found.join(", ") })];

@@ -95,7 +95,7 @@ function followLog({ fs }: Runtime, path: string): () => Promise<TaskOutput[]> {
     const file = await fs.open(path, "read");
     const count = await file.read(buffer, from).finally(() => file.close());
     const end = buffer.subarray(0, count).lastIndexOf("\n") + 1;
-    for (const line of buffer.toString("utf8", 0, end).split("\n")) printed.add(line);
+    for (const line of buffer.toString("utf8", 0, end).split(/\r?\n/)) printed.add(line);
     position = from + end;
     return printed.list();
   };

@@ -1,5 +1,5 @@
 /** Checks whether a topology's name is free. A killed topology still holds its name for a moment. */
-import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { computePollMs } from "./assignment.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
@@ -42,8 +42,8 @@ function nameTakenError(name: string): StormLabError {
       zh: "两个 topology 不能同名；旧的可能还在运行",
     },
     hint: {
-      en: `add --replace to the same command, which kills the old one; or add --name ${quoteShellArg(`${name}-2`)} to run both`,
-      zh: `在同一条命令后加上 --replace，它会终止旧的；或加上 --name ${quoteShellArg(`${name}-2`)}，让两个同时运行`,
+      en: `add --replace to the same command, which kills the old one; or add --name ${quoteTypedArg(`${name}-2`)} to run both`,
+      zh: `在同一条命令后加上 --replace，它会终止旧的；或加上 --name ${quoteTypedArg(`${name}-2`)}，让两个同时运行`,
     },
     exitCode: exitCodes.conflict,
   });

@@ -30,7 +30,7 @@ function findStartError(log: string, printed: string): string | null {
   const [, message, details = ""] = /\[ERROR\] (.*)\n((?:(?!\d{4}-\d\d-\d\d ).*\n)*)/.exec(log) ?? [];
   const cause = readJavaException(message === undefined ? printed : details).at(-1);
   if (cause !== undefined) return [formatJavaException(cause), ...cause.frames.slice(0, framesMax)].join("\n\tat ");
-  const lines = printed.split("\n").filter((line) => line !== "" && !line.startsWith("Picked up "));
+  const lines = printed.split(/\r?\n/).filter((line) => line !== "" && !line.startsWith("Picked up "));
   return message ?? (log === "" && lines.length > 0 ? lines.slice(0, 2).join("; ") : null);
 }
 

@@ -1,6 +1,7 @@
 /** Starts worker processes, finds them again after a restart of the supervisor, and ends them. */
-import { resolve } from "node:path";
-import { must, writeJson } from "../../platform/base/index.ts";
+
+import { isWindows, must, writeJson } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
 import type { Child, Runtime, SpawnOptions } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
@@ -156,8 +157,12 @@ export class WorkerLauncher {
       [shutdownKey]: worker.conf.getNumber(shutdownKey) + javaShutdownSecs,
     };
     await fs.writeFile(`${home}/storm.yaml`, Buffer.from(writeJson(conf)));
-    await fs.link(resolve(artifacts), `${home}/artifacts`);
-    await fs.link(resolve(codeDirectory, "resources"), `${home}/resources`);
+    // Windows has no links. Java writes its gc.log into this folder.
+    if (isWindows) await fs.makeDirectory(`${home}/artifacts`);
+    else {
+      await fs.link(resolve(artifacts), `${home}/artifacts`);
+      await fs.link(resolve(codeDirectory, "resources"), `${home}/resources`);
+    }
     return java.preparePath(`${home}/tmp/bin`, path);
   }
 

@@ -1,5 +1,5 @@
 /** Keeps a task on the host whose disk has its data: a SQLite file, or the files that it reads (docs/decisions/069). */
-import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { isLoopback } from "../../runtime/index.ts";
 import type { SystemContext } from "./system-context.ts";
 
@@ -20,7 +20,7 @@ export function isSameMachine(a: string, b: string): boolean {
 export function requireDataHost({ host, conf, topologyName, reportError }: Task, path: string, dataHost: string): void {
   if (conf[topologyHostKey] !== host) {
     const conf = JSON.stringify({ [topologyHostKey]: dataHost });
-    const command = `storm-lab rebalance ${quoteShellArg(topologyName)} -w 0 -t ${quoteShellArg(conf)}`;
+    const command = `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -t ${quoteTypedArg(conf)}`;
     throw new StormLabError({
       code: "SL-DATA-ELSEWHERE",
       what: {

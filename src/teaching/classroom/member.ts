@@ -3,7 +3,7 @@
  * student's own file, so nothing is lost when nobody answers.
  */
 import { createHash } from "node:crypto";
-import { exitCodes, isRecord, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, isRecord, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { FsError, type RequestLink, type Runtime } from "../../runtime/index.ts";
 import { LineFile } from "../lab-engine/index.ts";
 import { generateId } from "./class-store.ts";
@@ -324,8 +324,8 @@ function refusedError(why: RefusalReason, name: string): StormLabError {
     }[why],
     hint: {
       name: {
-        en: `join again with another name: add --name ${quoteShellArg(`${name}2`)}`,
-        zh: `换个名字再加入：加上 --name ${quoteShellArg(`${name}2`)}`,
+        en: `join again with another name: add --name ${quoteTypedArg(`${name}2`)}`,
+        zh: `换个名字再加入：加上 --name ${quoteTypedArg(`${name}2`)}`,
       },
       full: { en: "ask your teacher to remove a row from the board", zh: "请老师从看板上移除一条记录" },
       address: {

@@ -1,7 +1,7 @@
 /** Serves a class to its students. What they have sent is kept, even after a crash. */
 import type { NetworkInterfaceInfo } from "node:os";
-import { basename, dirname, join } from "node:path";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { basename, dirname, join } from "../../platform/base/paths.ts";
 import { isLoopback, listFolderIfExists, NetError, pause, type ReplyLink, type Runtime } from "../../runtime/index.ts";
 import { listReachableAddresses } from "./addresses.ts";
 import { type ClassHandlerOptions, createClassHandler } from "./class-handler.ts";

@@ -1,5 +1,6 @@
 /** Does what a student would do, to prove a lab: types commands, keeps some of them running, and writes files. */
 
+import { buildShellArgv, isWindows } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Child, pause, type Runtime } from "../../runtime/index.ts";
 import { actionFailedError, applyEdit } from "./apply-edit.ts";
@@ -42,7 +43,8 @@ export class ActionRunner implements AsyncDisposable {
     else if ("stop" in action) await this.#stop(action.stop);
     else if ("write" in action) await this.#write(action.write, action.text);
     else if ("edit" in action) await this.#edit(action);
-    else if ("shell" in action) await this.#finish(["bash", "-c", action.shell]);
+    else if ("shell" in action)
+      await this.#finish(isWindows ? buildShellArgv(action.shell, {}) : ["bash", "-c", action.shell]);
     else if ("hands" in action) this.#context.onHands(action.hands);
     else await this.#finish(["storm-lab", ...action]);
   }

@@ -147,7 +147,8 @@ export class LabCluster {
   async readWorkerLog(topologyId: string, host: string, port: number): Promise<string> {
     const query = { file: `${topologyId}/${port}/worker.log`, host, length: String(logBytes) };
     try {
-      return (await this.ui.log("log", { query, signal: this.#signal })).text;
+      // Java ends its lines with CRLF on Windows.
+      return (await this.ui.log("log", { query, signal: this.#signal })).text.replaceAll("\r\n", "\n");
     } catch (error) {
       if (getRefusalStatus(error) === 404) return "";
       throw error;

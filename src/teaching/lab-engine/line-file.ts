@@ -1,5 +1,5 @@
 /** A file that grows line by line, with several readers and writers. A line that a crash has cut short is ignored. */
-import { dirname } from "node:path";
+import { dirname } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 
 const lineEnd = 0x0a;

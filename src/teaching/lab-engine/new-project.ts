@@ -1,6 +1,7 @@
 /** Creates a project from a template in `labs/projects`. It is an entry point of its own, so that `new` loads nothing else of the labs. */
-import { dirname, join } from "node:path";
+
 import { gunzipSync } from "node:zlib";
+import { dirname, join } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import { copyFolder, type FileSystem } from "../../runtime/index.ts";
 import type { LabLanguage } from "./catalog.ts";

@@ -1,8 +1,8 @@
 /** Checks that this machine has the tools that a lab needs. */
 import { describeJdkInstall, javaMin, readLocalJavaFacts } from "../../../provision/index.ts";
-import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, formatSetCommand, isWindows, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { isOnPath, type Runtime } from "../../runtime/index.ts";
+import { isOnPath, platform, type Runtime } from "../../runtime/index.ts";
 import type { Lab } from "./lab.ts";
 
 /** Returns the missing programs that the lab needs besides storm-lab. */
@@ -24,12 +24,24 @@ export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void>
     code: "SL-LAB-NEEDS",
     what: { en: `lab ${lab.number} needs ${absent.join(", ")}`, zh: `实验 ${lab.number} 需要 ${absent.join("、")}` },
     why: { en: "it is not on the PATH of this machine", zh: "本机的 PATH 里没有它" },
-    hint: (lab.in === "java" && !absent.includes("mvn") ? await adviseJdk(runtime) : null) ?? {
-      en: `sudo apt-get install ${packages}   then the same command again`,
-      zh: `sudo apt-get install ${packages}   然后再运行同一条命令`,
-    },
+    hint:
+      (lab.in === "java" && !absent.includes("mvn") ? await adviseJdk(runtime) : null) ??
+      describeInstall(absent, packages),
     exitCode: exitCodes.preflight,
   });
+}
+
+/** `packages` are Debian's. */
+function describeInstall(programs: readonly string[], packages: string): Text {
+  if (platform !== "linux")
+    return {
+      en: `install ${programs.join(", ")}, and add it to the PATH; then run the same command in a new terminal`,
+      zh: `安装 ${programs.join("、")} 并加入 PATH；然后在新的终端里再运行同一条命令`,
+    };
+  return {
+    en: `sudo apt-get install ${packages}   then the same command again`,
+    zh: `sudo apt-get install ${packages}   然后再运行同一条命令`,
+  };
 }
 
 /** Null: the Java that fits is the usual one already, and has no compiler. */
@@ -37,6 +49,7 @@ async function adviseJdk(runtime: Runtime): Promise<Text | null> {
   const { java, isHidden } = await readLocalJavaFacts(runtime, []);
   if (typeof java === "string" || java.version < javaMin) return describeJdkInstall(runtime, javaMin);
   if (isHidden !== true) return null;
-  const command = `export JAVA_HOME=${quoteShellArg(java.home)} PATH=${quoteShellArg(`${java.home}/bin`)}:"$PATH"`;
+  const setHome = formatSetCommand("JAVA_HOME", java.home, runtime.processes.environment);
+  const command = isWindows ? setHome : `${setHome} PATH=${quoteTypedArg(`${java.home}/bin`)}:"$PATH"`;
   return { en: `${command}   then the same command again`, zh: `${command}   然后再运行同一条命令` };
 }

@@ -1,7 +1,8 @@
 /** Starts a lab, or resumes it: it checks the machine, has the cluster prepared, and writes the starter files. */
-import { resolve } from "node:path";
+
 import { type ProvisionContext, requireProgram } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { ClusterLab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";

@@ -1,5 +1,5 @@
 /** Runs storm-lab's commands for the dashboard, one at a time, and stores their output. */
-import { getErrorMessage, quoteShellArg } from "../../platform/base/index.ts";
+import { getErrorMessage, quoteTypedArg } from "../../platform/base/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import type { CommandRun } from "./model.ts";
 
@@ -35,7 +35,7 @@ export function createCommandRunner(
     /** `args` are the words after `storm-lab`. Resolves when the command has ended. */
     run: async (args: readonly string[], cwd: string): Promise<void> => {
       const output: string[] = [];
-      const text = `storm-lab ${args.map(quoteShellArg).join(" ")}`;
+      const text = `storm-lab ${args.map(quoteTypedArg).join(" ")}`;
       const begun: CommandRun = { atMs: clock.nowMs(), text, exitCode: null, output };
       const others = commands.slice(0, commandsMax - 1);
       commands = [begun, ...others];

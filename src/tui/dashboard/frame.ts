@@ -2,7 +2,7 @@
  * Builds the whole screen from lines of cells: the head, the names of the views, the current view, the last command, and the keys. This
  * code is pure.
  */
-import { escapeControls, quoteShellArg } from "../../platform/base/index.ts";
+import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, type Span, span, toPlainText } from "../cells.ts";
 import { renderKeyHints, renderMenu } from "../keys.ts";
@@ -112,7 +112,7 @@ function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTransl
   if (prompt.kind === "command") return [span(`:${prompt.text}`)];
   if (prompt.kind === "filter") return [span(`/${prompt.text}`)];
   const { name, args, text } = prompt;
-  return [span(t("confirm", { name, command: `storm-lab ${args.map(quoteShellArg).join(" ")}` }), "warn"), span(text)];
+  return [span(t("confirm", { name, command: `storm-lab ${args.map(quoteTypedArg).join(" ")}` }), "warn"), span(text)];
 }
 
 /** Shows the keys of this view. If there is not enough room, the key for the command line is left out, and only the help tells it. */

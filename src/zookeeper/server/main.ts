@@ -2,7 +2,7 @@
  * Runs one server from its configuration to its end: database, client port, role, purge, admin port. The quorum's code is loaded only when
  * zoo.cfg describes an ensemble.
  */
-import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, isWindows } from "../../platform/base/index.ts";
 import { servePages } from "../../platform/http/index.ts";
 import { createMetricsPage } from "../../platform/metrics/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -44,7 +44,7 @@ export async function readZooConfig(runtime: Runtime, path: string): Promise<Zoo
   runtime.log.info(`Reading configuration from: ${path}`);
   try {
     const text = Buffer.from(await runtime.fs.readFile(path)).toString("utf8");
-    return parseZooConfig(text, path, process.platform === "win32");
+    return parseZooConfig(text, path, isWindows);
   } catch (error) {
     throw isStormLabError(error) ? error : await unreadableConfigError(runtime, path, error);
   }

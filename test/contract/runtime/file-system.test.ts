@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { assertEvery } from "../../kit/index.ts";
+import { assertEvery, posixOnly } from "../../kit/index.ts";
 import { getErrorCode, toBytes } from "./conversation.ts";
 import { bothSides } from "./harness.ts";
 
@@ -110,8 +110,8 @@ for (const side of bothSides) {
       side.run(async ({ runtime: { fs }, directory }) => {
         await fs.makeDirectory(`${directory}/a/b/c`);
         await fs.makeDirectory(`${directory}/a/b/c`);
-        for (const name of ["z", "a", "Z", "10", "9"]) await fs.writeFile(`${directory}/a/b/${name}`, toBytes(name));
-        assert.deepEqual(await fs.list(`${directory}/a/b`), ["10", "9", "Z", "a", "c", "z"]);
+        for (const name of ["z", "a", "Y", "10", "9"]) await fs.writeFile(`${directory}/a/b/${name}`, toBytes(name));
+        assert.deepEqual(await fs.list(`${directory}/a/b`), ["10", "9", "Y", "a", "c", "z"]);
         await fs.syncDirectory(`${directory}/a/b`);
         assert.equal((await fs.stat(`${directory}/a/b`))?.kind, "directory");
         await fs.remove(`${directory}/a`);
@@ -142,7 +142,7 @@ for (const side of bothSides) {
         assert.equal(await fs.realPath(`${directory}/in/a/b`), null);
       }));
 
-    it("follows links, but renames and removes the links themselves", () =>
+    it("follows links, but renames and removes the links themselves", { skip: posixOnly("symbolic links") }, () =>
       side.run(async ({ runtime: { fs }, directory }) => {
         await fs.makeDirectory(`${directory}/in`);
         await fs.link("in", `${directory}/near`);
@@ -159,7 +159,8 @@ for (const side of bothSides) {
         await fs.remove(`${directory}/circle`);
         assert.deepEqual(await fs.list(directory), ["in"]);
         assert.equal((await fs.stat(`${directory}/in/deep/a`))?.size, 3);
-      }));
+      }),
+    );
 
     it("includes the file's path in an error", () =>
       side.run(async ({ runtime: { fs }, directory }) => {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Socket } from "../../../src/runtime/index.ts";
+import { linuxOnly } from "../../kit/index.ts";
 import { Conversation, getErrorCode, pause, toBytes } from "./conversation.ts";
 import {
   bothSides,
@@ -112,32 +113,36 @@ for (const side of [...bothSides, withFaultGates(createSimulatedHarness(1)), wit
         await listener.close();
       }));
 
-    it("reports the peer's disconnect while paused, and delivers the earlier data on resume", () =>
-      side.run(async ({ runtime, peer, host }) => {
-        const [left, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-        const accepted = Promise.withResolvers<Socket>();
-        let receivedBytes = 0;
-        const listener = await runtime.net.listen({ port: 0 }, (socket) => {
-          socket.handle({
-            data: (bytes) => {
-              receivedBytes += bytes.length;
-            },
-            peerClosed: left.resolve,
-            close: () => ended.resolve(),
+    it(
+      "reports the peer's disconnect while paused, and delivers the earlier data on resume",
+      { skip: linuxOnly("/proc/net/tcp") },
+      () =>
+        side.run(async ({ runtime, peer, host }) => {
+          const [left, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+          const accepted = Promise.withResolvers<Socket>();
+          let receivedBytes = 0;
+          const listener = await runtime.net.listen({ port: 0 }, (socket) => {
+            socket.handle({
+              data: (bytes) => {
+                receivedBytes += bytes.length;
+              },
+              peerClosed: left.resolve,
+              close: () => ended.resolve(),
+            });
+            socket.pause();
+            accepted.resolve(socket);
           });
-          socket.pause();
-          accepted.resolve(socket);
-        });
-        const client = new Conversation(await peer.net.connect({ host, port: listener.port, timeoutMs }));
-        client.socket.write(toBytes("unread"));
-        client.socket.end();
-        await left.promise;
-        assert.equal(receivedBytes, 0);
-        (await accepted.promise).resume();
-        await Promise.all([ended.promise, client.closed]);
-        assert.equal(receivedBytes, 6);
-        await listener.close();
-      }));
+          const client = new Conversation(await peer.net.connect({ host, port: listener.port, timeoutMs }));
+          client.socket.write(toBytes("unread"));
+          client.socket.end();
+          await left.promise;
+          assert.equal(receivedBytes, 0);
+          (await accepted.promise).resume();
+          await Promise.all([ended.promise, client.closed]);
+          assert.equal(receivedBytes, 6);
+          await listener.close();
+        }),
+    );
 
     it("closes both ends at once on destroy, and ignores later writes", () =>
       side.run(async (context) => {

@@ -1,8 +1,7 @@
 /** Finds the files of a class on this machine, for the teacher and for a student, and the labs for the board. */
-import { homedir } from "node:os";
 import { labTable } from "../../../../labs/lab-table.ts";
 import type { Language } from "../../../platform/i18n/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+import { getHomeFolder, type Runtime } from "../../../runtime/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import {
   type BoardLab,
@@ -33,7 +32,7 @@ export function requireServedClass(runtime: Runtime): Promise<ClassStore> {
 
 export function createMemberContext(runtime: Runtime): MemberContext {
   const home = getClusterHome();
-  return { runtime, folder: `${home}/class/joined`, eventsPath: `${home}/labs/events.ndjson`, home: homedir() };
+  return { runtime, folder: `${home}/class/joined`, eventsPath: `${home}/labs/events.ndjson`, home: getHomeFolder() };
 }
 
 /** Throws SL-CLASS-NONE. */

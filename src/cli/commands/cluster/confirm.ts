@@ -1,8 +1,10 @@
 /** Asks questions of one line on a terminal. */
+
 import { createInterface } from "node:readline/promises";
 import { Writable } from "node:stream";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
+import { raiseSignal } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 
 /** True: a person reads the output on a terminal. */
@@ -39,7 +41,7 @@ async function readAnswer(
 ): Promise<string | null> {
   const terminal = createInterface({ input: process.stdin, output, terminal: true });
   // The terminal gives Ctrl-C to whoever asks, and it is meant for the whole command.
-  terminal.on("SIGINT", () => process.kill(process.pid, "SIGINT"));
+  terminal.on("SIGINT", () => raiseSignal("SIGINT"));
   try {
     return await terminal.question(question, { signal: interrupted });
   } catch {

@@ -1,7 +1,8 @@
 /** `storm-lab dashboard` shows the cluster in this terminal. Without a terminal it prints the status line by line. */
 
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { buildShellArgv, exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { resolve } from "../../../platform/base/paths.ts";
 import { pause } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
@@ -68,8 +69,8 @@ async function run(context: CommandContext, input: CommandInput<typeof dashboard
     theme: resolveTheme(input.options.theme),
     isReadOnly: input.options.readOnly,
     onlyAscii: context.globals.ascii,
-    folder: process.cwd(),
-    shell: process.env.SHELL ?? "/bin/sh",
+    folder: resolve(),
+    shell: buildShellArgv(null, process.env)[0],
     alias: buildAlias(getProgramFile()),
     openLabs: async () => (await import("../lab/lab-source.ts")).openLabSource(context, input),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),

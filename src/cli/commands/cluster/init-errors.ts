@@ -1,5 +1,5 @@
 /** The errors for options and files that `storm-lab init` cannot use. */
-import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
 
 export function cannotEditError(file: string): StormLabError {
   return new StormLabError({
@@ -10,8 +10,8 @@ export function cannotEditError(file: string): StormLabError {
       zh: "有些行共用同一个值（YAML 的 & 和 *）：改一处会改变或丢失另一处",
     },
     hint: {
-      en: `change it in an editor, then   storm-lab up --file ${quoteShellArg(file)}`,
-      zh: `用编辑器修改它，然后   storm-lab up --file ${quoteShellArg(file)}`,
+      en: `change it in an editor, then   storm-lab up --file ${quoteTypedArg(file)}`,
+      zh: `用编辑器修改它，然后   storm-lab up --file ${quoteTypedArg(file)}`,
     },
     exitCode: exitCodes.unsupported,
   });

@@ -1,6 +1,5 @@
 /** Collects the answers of `storm-lab init` from its flags or from the wizard, and prints what was saved. */
 
-import { dirname, resolve } from "node:path";
 import { requireJava } from "../../../../provision/doctor/preflight.ts";
 import {
   type ClusterSpec,
@@ -17,7 +16,8 @@ import {
   saveAndStartCluster,
   saveCluster,
 } from "../../../../provision/index.ts";
-import { exitCodes, isStormLabError, quoteShellArg } from "../../../platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg } from "../../../platform/base/index.ts";
+import { dirname, resolve } from "../../../platform/base/paths.ts";
 import { localize } from "../../../platform/i18n/index.ts";
 import {
   type Answers,
@@ -179,6 +179,6 @@ function printSaved(
   const written = (isThere ? [file] : [file, startAll, stopAll]).map((path) => `${t("wrote", { file: path })}\n`);
   // Hosts need `up` first, since it brings them the program and their own scripts.
   const other = getTraits({ target }).sharesMachine ? `   ${t("or")}   ${startAll}` : "";
-  const next = isThere ? `storm-lab up --file ${quoteShellArg(file)}` : `storm-lab up --cluster ${name}${other}`;
+  const next = isThere ? `storm-lab up --file ${quoteTypedArg(file)}` : `storm-lab up --cluster ${name}${other}`;
   printResult(context, { file, name, folder, startAll, stopAll }, `${written.join("")}\n${t("next")}  ${next}\n`);
 }

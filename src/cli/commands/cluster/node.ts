@@ -1,8 +1,8 @@
 /** `storm-lab node` runs one request on a host. The machine that manages a cluster on several hosts sends it. */
 
-import { homedir } from "node:os";
 import { text } from "node:stream/consumers";
 import { writeJson } from "../../../platform/base/index.ts";
+import { getHomeFolder } from "../../../runtime/index.ts";
 import { defineCommand } from "../../define-command.ts";
 import { openProvisionContext } from "./provision-context.ts";
 
@@ -20,7 +20,12 @@ export const nodeCommand = defineCommand({
     const examine: Parameters<typeof serveNode>[0]["examine"] = async (layout, withFiles) => {
       const { examinePart } = await import("../../../../provision/doctor/index.ts");
       const { thisMachine } = await import("../../../runtime/real/machine.ts");
-      return examinePart(provisionContext, thisMachine, layout, withFiles ? [provisionContext.home, homedir()] : null);
+      return examinePart(
+        provisionContext,
+        thisMachine,
+        layout,
+        withFiles ? [provisionContext.home, getHomeFolder()] : null,
+      );
     };
     await serveNode(
       { context: provisionContext, interrupted: context.interrupted, write, examine },

@@ -2,7 +2,7 @@
 
 import type { ClusterLayout } from "../../../../provision/index.ts";
 import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+import { platform, type Runtime } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { getCommandTranslator, printResult } from "../texts.ts";
@@ -28,12 +28,17 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
   if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
 }
 
+const browserCommands: Partial<Record<NodeJS.Platform, readonly string[]>> = {
+  darwin: ["open"],
+  win32: ["rundll32", "url.dll,FileProtocolHandler"],
+};
+
 /** Returns what went wrong. Null: nothing did. */
 async function openBrowser(runtime: Runtime, url: string): Promise<string | null> {
   const { BROWSER: own = "" } = process.env;
-  const program = own !== "" ? own : process.platform === "darwin" ? "open" : "xdg-open";
+  const [program = "", ...args] = own !== "" ? [own] : (browserCommands[platform] ?? ["xdg-open"]);
   try {
-    const child = await runtime.processes.spawn({ program, args: [url], detached: true, output: "pipe" });
+    const child = await runtime.processes.spawn({ program, args: [...args, url], detached: true, output: "pipe" });
     const { code } = await child.exited;
     return code === 0 ? null : `${program} ended with ${code}`;
   } catch (error) {

@@ -1,10 +1,10 @@
 /** Finds the cluster that a command means, and its folder. */
 
 import { existsSync } from "node:fs";
-import { homedir } from "node:os";
-import { join, resolve } from "node:path";
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
+import { join, resolve } from "../../../platform/base/paths.ts";
 import {
+  getHomeFolder,
   getPackageFolder,
   getSelfCommand,
   isSingleFile,
@@ -64,7 +64,7 @@ export const portsOption = {
 /** Clusters are in `STORM_LAB_HOME`, or in `.storm-lab` in the user's home folder. */
 export function getClusterHome(): string {
   const { STORM_LAB_HOME: home = "" } = process.env;
-  return home === "" ? join(homedir(), ".storm-lab") : resolve(home);
+  return home === "" ? join(getHomeFolder(), ".storm-lab") : resolve(home);
 }
 
 /**

@@ -3,7 +3,6 @@
  * again unless a person may want to look around.
  */
 
-import { join, resolve } from "node:path";
 import {
   type ClusterLayout,
   callAnyNimbus,
@@ -19,7 +18,8 @@ import {
   readWorkerResults,
   withClusterLock,
 } from "../../../../provision/index.ts";
-import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { join, resolve } from "../../../platform/base/paths.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import { getPackageFolder } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
@@ -177,7 +177,7 @@ async function count(
   const run = `${process.pid}-${runtime.clock.nowMs()}`;
   // The topologies of a user's file have names that are known only after the submit.
   const names = input.args.file === undefined ? { name: findFreeName(others, usualTopology) } : {};
-  const source = { path: file, args: input.rest, workingDirectory: process.cwd() };
+  const source = { path: file, args: input.rest, workingDirectory: resolve() };
   // On a terminal, the cluster and the topology stay.
   exitAtHangup(process);
   try {
@@ -268,8 +268,8 @@ function notWatchableError(file: string): StormLabError {
       zh: "quickstart 显示一个 topology 的结果，直到它的 spout 没有更多数据",
     },
     hint: {
-      en: `storm-lab up   then   storm-lab submit ${quoteShellArg(file)}`,
-      zh: `先 storm-lab up   再 storm-lab submit ${quoteShellArg(file)}`,
+      en: `storm-lab up   then   storm-lab submit ${quoteTypedArg(file)}`,
+      zh: `先 storm-lab up   再 storm-lab submit ${quoteTypedArg(file)}`,
     },
     exitCode: exitCodes.usage,
   });

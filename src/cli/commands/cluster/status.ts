@@ -1,7 +1,7 @@
 /** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
 
 import type { ClusterStatus } from "../../../../provision/index.ts";
-import { escapeControls, exitCodes, quoteShellArg } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes, quoteTypedArg } from "../../../platform/base/index.ts";
 import { formatTable } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
@@ -72,7 +72,7 @@ async function show(context: CommandContext, status: ClusterStatus): Promise<voi
   stdout.write(`\n${formatTextTable([heads, ...cells])}`);
   for (const topology of status.topologies) showThreads(context, topology);
   for (const { name, errors } of status.topologies) {
-    const quotedName = quoteShellArg(name);
+    const quotedName = quoteTypedArg(name);
     if (errors.length > 0)
       stdout.write(
         `${context.formatHint(`storm-lab get-errors ${quotedName}   storm-lab logs ${quotedName} --level error`)}\n`,

@@ -3,7 +3,7 @@ import {
   exitCodes,
   getErrorMessage,
   isStormLabError,
-  quoteShellArg,
+  quoteTypedArg,
   StormLabError,
 } from "../../../platform/base/index.ts";
 import type { Handshake } from "../../../platform/wire/multilang/index.ts";
@@ -49,7 +49,7 @@ export async function runComponent(context: CommandContext, { file, id, args }: 
     const handshake = await parent.readHandshake();
     if (handshake !== null) await parent.sendPid(handshake);
     if (loaded instanceof LoadFailure) throw loadError(loaded.thrown, id, handshake);
-    if (handshake === null) throw noParentProcessError(quoteShellArg(file));
+    if (handshake === null) throw noParentProcessError(quoteTypedArg(file));
     const { component, mapUserPaths, ...directories } = loaded;
     const errors = createErrorFormatter(mapUserPaths);
     userCodeGuard.run = new ComponentProcess({ runtime, parent, handshake, component, directories, errors });

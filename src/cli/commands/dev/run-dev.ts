@@ -1,6 +1,7 @@
 /** Runs `storm-lab dev`: it prints a line before and after each run. The runs print everything else themselves. */
-import { relative, resolve } from "node:path";
+
 import { escapeControls, getErrorMessage } from "../../../platform/base/index.ts";
+import { relative, resolve } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
 import { type DevEvent, killSessionTopologies, listScripts, runDevLoop } from "../../../storm/dev/index.ts";

@@ -1,6 +1,7 @@
 /** One run of `storm-lab dev --cluster`: it replaces the topology, and shows its results until the next save. */
-import { resolve } from "node:path";
+
 import { isStormLabError, StormLabError, toErrorData } from "../../../platform/base/index.ts";
+import { resolve } from "../../../platform/base/paths.ts";
 import { NimbusClient } from "../../../storm/client/index.ts";
 import { devSessionKey, parseOverrides } from "../../../storm/conf/index.ts";
 import { createSessionFilter, killSessionTopologies } from "../../../storm/dev/index.ts";
@@ -61,7 +62,7 @@ async function submit(
   return submitFile(
     { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, cluster, event) },
     {
-      ...{ path: resolve(file), args, workingDirectory: process.cwd(), executable: findOwnExecutable() },
+      ...{ path: resolve(file), args, workingDirectory: resolve(), executable: findOwnExecutable() },
       ...{ conf: parseOverrides(overrides), replace, fresh: true },
     },
   );

@@ -1,11 +1,11 @@
 /** Runs the doctor: it collects facts, checks them, shows the findings, and applies safe fixes if told to. */
 
-import { homedir } from "node:os";
-import { resolve } from "node:path";
 import * as doctor from "../../../../provision/doctor/index.ts";
 import type * as provision from "../../../../provision/index.ts";
 import { exitCodes } from "../../../platform/base/index.ts";
+import { resolve } from "../../../platform/base/paths.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
+import { getHomeFolder, platform } from "../../../runtime/index.ts";
 import { thisMachine } from "../../../runtime/real/machine.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
@@ -72,9 +72,17 @@ async function report(
   file: string,
   t: DoctorTranslator,
 ): Promise<void> {
-  const { platform, arch } = process;
-  const summary = { storm_lab: version, node: process.version, platform, arch, facts, findings };
-  const homes = [provisionContext.home, homedir()];
+  const trials = platform === "linux" ? {} : { trials: await doctor.runSystemTrials(provisionContext.runtime) };
+  const summary = {
+    storm_lab: version,
+    node: process.version,
+    platform,
+    arch: process.arch,
+    facts,
+    findings,
+    ...trials,
+  };
+  const homes = [provisionContext.home, getHomeFolder()];
   const files = await doctor.reportFiles(provisionContext, layouts, { summary, files: configurations, masked, homes });
   const { zipFiles } = await import("../../../storm/user-code/index.ts");
   await provisionContext.runtime.fs.writeFile(file, await zipFiles(files));

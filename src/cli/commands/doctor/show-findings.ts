@@ -2,6 +2,7 @@
 
 import type { LocalizedFinding } from "../../../../provision/doctor/index.ts";
 import { escapeControls } from "../../../platform/base/index.ts";
+import { resolve } from "../../../platform/base/paths.ts";
 import type { CommandContext } from "../../command.ts";
 import type { DoctorTranslator } from "./doctor-texts.ts";
 
@@ -14,7 +15,7 @@ export function showFindings(
     stdout.write(`${stdout.style("green", globals.ascii ? "ok" : "✓")} ${t("well")}\n`);
     return;
   }
-  const here = `${process.cwd()}/`;
+  const here = `${resolve()}/`;
   const formatText = (text: string) => escapeControls(here === "//" ? text : text.replaceAll(here, ""));
   const explained = new Set<string>();
   for (const { code, severity, what, why, where, fix } of localized) {

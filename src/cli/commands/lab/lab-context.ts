@@ -1,9 +1,9 @@
 /** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
 
-import { join } from "node:path";
 import { labTable } from "../../../../labs/lab-table.ts";
 import { listClusterNames, loadCluster, type ProvisionContext, requireProgram } from "../../../../provision/index.ts";
-import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, formatCdCommand, formatSetCommand, StormLabError } from "../../../platform/base/index.ts";
+import { join, resolve } from "../../../platform/base/paths.ts";
 import { createTranslator, type Translate } from "../../../platform/i18n/index.ts";
 import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
 import {
@@ -74,7 +74,7 @@ export function parseLabLanguage(value: string): LabLanguage {
 
 /** Returns the session of the lab that the student means in the working directory. Throws SL-LAB-NONE. */
 export function getCurrentSession(labContext: LabContext): LabSession {
-  const current = findLabAt(labContext.file.progress, process.cwd());
+  const current = findLabAt(labContext.file.progress, resolve());
   const lab = labTable.find(({ id }) => id === current);
   if (lab !== undefined) return createSession(labContext, lab);
   throw new StormLabError({
@@ -125,12 +125,12 @@ export async function buildShellSetup(
   const alias = buildAlias(getProgramFile());
   const isOneOfSeveral = cluster !== null && (await listClusterNames(provisionContext)).length > 1;
   return [
-    `cd ${quoteShellArg(folder)}`,
+    formatCdCommand(folder),
     ...(alias === null ? [] : [alias]),
     ...(lab.machines === undefined
       ? []
-      : [`export STORM_LAB_EXECUTABLE=${quoteShellArg(await requireProgram(provisionContext))}`]),
-    ...(isOneOfSeveral ? [`export STORM_LAB_CLUSTER=${cluster}`] : []),
+      : [formatSetCommand("STORM_LAB_EXECUTABLE", await requireProgram(provisionContext), process.env)]),
+    ...(isOneOfSeveral ? [formatSetCommand("STORM_LAB_CLUSTER", cluster, process.env)] : []),
   ];
 }
 

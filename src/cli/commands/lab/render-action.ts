@@ -1,6 +1,6 @@
 /** Shows the actions of a lab's proof to a student who wants to see the solution. */
 
-import { quoteShellArg } from "../../../platform/base/index.ts";
+import { quoteTypedArg } from "../../../platform/base/index.ts";
 import type { Language, Translate } from "../../../platform/i18n/index.ts";
 import type { Action, EditAction } from "../../../teaching/lab-engine/index.ts";
 import type { LabMessageKey } from "./texts.ts";
@@ -26,7 +26,7 @@ function renderChange({ from, to }: EditAction): string[] {
 }
 
 function formatCommand(commandArgs: readonly string[]): string {
-  return `storm-lab ${commandArgs.map(quoteShellArg).join(" ")}`;
+  return `storm-lab ${commandArgs.map(quoteTypedArg).join(" ")}`;
 }
 
 function indent(line: string): string {

@@ -1,7 +1,8 @@
 /** `storm-lab lab start` writes the files, starts or borrows a cluster, and shows the first step. On a terminal it stays and watches. */
-import { resolve } from "node:path";
+
 import { labTable } from "../../../../labs/lab-table.ts";
 import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../../provision/index.ts";
+import { resolve } from "../../../platform/base/paths.ts";
 import { type Lab, LabCluster, LabSession, requireCapacity, startLab } from "../../../teaching/lab-engine/index.ts";
 import { resolveCluster } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
@@ -39,7 +40,7 @@ export async function runStart(
   const { resumed: goesOn } = await startLab(labContext.provisionContext, session, {
     root: labContext.root,
     folder: folder === undefined ? undefined : resolve(folder),
-    workingDirectory: process.cwd(),
+    workingDirectory: resolve(),
     prepareCluster: () => prepareCluster(labContext, lab),
   });
   const page = await loadPage(labContext, lab);

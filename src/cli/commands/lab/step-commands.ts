@@ -1,7 +1,7 @@
 /** `storm-lab lab show|check|next|predict|hint` leads through a lab, one command at a time. */
 
-import { basename, join } from "node:path";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { basename, join } from "../../../platform/base/paths.ts";
 import { type Evidence, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
 import { getCommandTranslator, warn } from "../texts.ts";
 import {

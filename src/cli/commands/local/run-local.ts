@@ -1,5 +1,5 @@
 /** Runs a topology and shows it: as a live table on a terminal, else as plain lines. With JSON output it prints one object at the end. */
-import { escapeControls, isStormLabError, quoteShellArg } from "../../../platform/base/index.ts";
+import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "../../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
 import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../storm/local/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
@@ -172,14 +172,14 @@ function nextCommands(
   t: CommandTranslator,
 ): Array<readonly [string, string]> {
   const program = getShellCommand();
-  const line = [file, ...args].map(quoteShellArg).join(" ");
-  if (isJava) return [[t("onCluster"), `${program} up && ${program} submit ${line}`]];
+  const line = [file, ...args].map(quoteTypedArg).join(" ");
+  if (isJava) return [[t("onCluster"), joinCommands([`${program} up`, `${program} submit ${line}`], process.env)]];
   const again = `${program} local ${line}`;
   const next: Array<readonly [string, string]> = [];
   if (workers === 1) next.push([t("inWorkers"), `${again} --workers 2`]);
   next.push([t("asJson"), `${again} --output json`]);
   const starter = file.replace(/(?<=^|\/)solution(?=\/topology\.ts$)/, "starter");
   // The tutorial's version runs with its own short text, since it prints too much for a long one.
-  if (starter !== file) next.push([t("tutorials"), `${program} local ${quoteShellArg(starter)}`]);
+  if (starter !== file) next.push([t("tutorials"), `${program} local ${quoteTypedArg(starter)}`]);
   return next;
 }

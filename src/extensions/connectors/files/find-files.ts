@@ -1,5 +1,5 @@
 /** Finds files by a pattern: a folder, a path, or a path with `*` and `?`. */
-import { posix } from "node:path";
+import { dirname, getRoot, join, toSlashes } from "../../../platform/base/paths.ts";
 import type { FileHandle, FileSystem } from "../../../runtime/index.ts";
 
 export interface FoundFile {
@@ -23,7 +23,7 @@ const compressed = /\.(gz|bz2|xz|zst|zip)$/;
  */
 export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundFile[]> {
   const isFolder = (await fs.stat(pattern))?.kind === "directory";
-  const paths = await expand(fs, isFolder ? posix.join(pattern, "*") : pattern);
+  const paths = await expand(fs, isFolder ? join(pattern, "*") : pattern);
   const found = new Map<string, FoundFile>();
   for (const path of paths) {
     const stat = await fs.stat(path);
@@ -36,7 +36,7 @@ export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundF
 
 /** Finds a renamed file, which is most likely still in its folder. */
 export async function findRenamed(fs: FileSystem, path: string, inode: string): Promise<FoundFile | undefined> {
-  const others = await findFiles(fs, posix.dirname(path));
+  const others = await findFiles(fs, dirname(path));
   return others.find((other) => other.inode === inode);
 }
 
@@ -52,16 +52,20 @@ export async function openFound(
 }
 
 async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
-  let paths = ["/"];
-  for (const part of pattern.split("/").filter((each) => each !== "")) {
+  const root = getRoot(pattern);
+  let paths = [root || "/"];
+  for (const part of toSlashes(pattern)
+    .slice(root.length)
+    .split("/")
+    .filter((each) => each !== "")) {
     if (!/[*?]/.test(part)) {
-      paths = paths.map((path) => posix.join(path, part));
+      paths = paths.map((path) => join(path, part));
       continue;
     }
     const names = await Promise.all(paths.map(async (path) => ({ path, names: await listNames(fs, path) })));
     const matches = (name: string): boolean =>
       globToRegex(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !compressed.test(name);
-    paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => posix.join(path, name)));
+    paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => join(path, name)));
   }
   return paths;
 }

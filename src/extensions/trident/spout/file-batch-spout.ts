@@ -1,5 +1,5 @@
 /** Emits the lines of files in batches. A replayed batch has the same lines, so each line counts once. */
-import { resolve } from "node:path";
+import { resolve } from "../../../platform/base/paths.ts";
 import {
   type Conf,
   type FieldList,

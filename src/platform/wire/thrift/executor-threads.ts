@@ -1,5 +1,5 @@
 /** Reads from the executors' statistics which threads a topology has, and which of its bolts one core holds back. This code is pure. */
-import { quoteShellArg } from "../../base/index.ts";
+import { quoteTypedArg } from "../../base/index.ts";
 import type { ExecutorSummary, TopologyInfo } from "./storm/topology-info.ts";
 
 export interface WorkerThreadInfo {
@@ -58,9 +58,9 @@ export function findBottlenecks(info: TopologyInfo): Bottleneck[] {
     if (busy < fullPercent || used >= cores || component === undefined) continue;
     const all = info.executors.filter(({ component_id }) => component_id === component);
     const tasks = all.reduce((sum, { executor_info: { task_start, task_end } }) => sum + task_end - task_start + 1, 0);
-    const rebalance = `storm-lab rebalance ${quoteShellArg(info.name)} -w 0`;
+    const rebalance = `storm-lab rebalance ${quoteTypedArg(info.name)} -w 0`;
     const moreThreads = `${rebalance} -t '{"storm-lab.worker.threads":${cores}}'`;
-    const moreExecutors = `${rebalance} -e ${quoteShellArg(`${component}=${Math.min(tasks, all.length * cores)}`)}`;
+    const moreExecutors = `${rebalance} -e ${quoteTypedArg(`${component}=${Math.min(tasks, all.length * cores)}`)}`;
     found.set(component, {
       component,
       command: computing.length > 1 ? moreThreads : tasks > all.length ? moreExecutors : null,

@@ -1,6 +1,7 @@
 /** Makes the command that runs one of Apache's own daemons with this machine's Java. */
-import { join } from "node:path";
+
 import { buildZooKeeperProcess, describeStormProcess, readLocalJavaFacts } from "../../../../provision/index.ts";
+import { join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { readStormConf } from "../../conf/index.ts";
 import { parseJavaOptions, requireJava } from "../jvm.ts";

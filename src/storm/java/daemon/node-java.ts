@@ -1,20 +1,25 @@
 /** Finds Java on a node of storm-lab's own engine, and gets Apache Storm for its Java topologies. */
+
 import {
   addStormLabToPath,
   apacheStormVersion,
   findLocalJava,
+  formatLoggingFile,
   getSoftware,
   getStormBlobKey,
   install,
   isSoftwareInstalled,
   type Java,
+  listUtf8Options,
   resolveSoftware,
   runTool,
   unpackSoftware,
+  workerLibrary,
 } from "../../../../provision/index.ts";
+import { isWindows } from "../../../platform/base/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import { writeWorkerLogging } from "../jar-launcher/shared-files.ts";
+import { launcherClass, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { createClassArchive } from "./class-archive.ts";
 
 /** Writes a blob of the cluster into a file. */
@@ -52,9 +57,19 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
       coming = null;
     });
     await coming;
-    const logging = await writeWorkerLogging(runtime, storm.home);
-    const quickStart = java === null ? [] : await archiveOptions(java.home);
-    return { java: java === null ? "java" : `${java.home}/bin/java`, storm: storm.home, logging, quickStart };
+    const logging = formatLoggingFile(await writeWorkerLogging(runtime, storm.home));
+    const options = [...listUtf8Options(), ...(java === null ? [] : await archiveOptions(java.home))];
+    const launcher = isWindows
+      ? { launcher: { folder: await writeLauncher(runtime, base), className: launcherClass } }
+      : {};
+    return {
+      java: java === null ? "java" : `${java.home}/bin/java`,
+      storm: storm.home,
+      library: workerLibrary,
+      logging,
+      options,
+      ...launcher,
+    };
   };
   const untar = async (file: string, directory: string): Promise<void> => {
     const run = await runTool(runtime, "tar", ["-xof", file, "-C", directory]);

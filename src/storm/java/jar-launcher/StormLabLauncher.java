@@ -3,6 +3,7 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,11 +17,14 @@ import org.apache.storm.utils.Time;
  * Without arguments, it waits for the file in the property storm-lab.program.file, which names the jars, the class and its arguments.
  * If main throws, Java ends with exit code 1. By itself it would wait for ever for the threads of a LocalCluster.
  * When the file in the property storm-lab.stop.file appears, the workers of all LocalClusters close their spouts and bolts, and Java ends.
+ * Windows has no SIGTERM. There, Java makes the file that STORM_LAB_STOP_FILE begins to name, and exits in order when it is removed.
  */
 public final class StormLabLauncher implements Runnable {
     private static final long POLL_MS = 50;
     /** The time for the program's shutdown hooks. */
     private static final long EXIT_MS = 3000;
+    /** Java's exit code after SIGTERM. */
+    private static final int TERMINATED = 143;
 
     /** The threads of a supervisor's timers. Their first event must not come before LocalCluster has given the supervisor its nimbus. */
     private static final List<String> SUPERVISOR_TIMERS = Arrays.asList("HBTimer", "WorkerHBTimer", "EventTimer");
@@ -32,7 +36,16 @@ public final class StormLabLauncher implements Runnable {
     /** True: this thread watches for the end of storm-lab, not for the stop file. */
     private boolean watchesParent;
 
-    public static void main(String[] args) {
+    /** Null: this system has signals. */
+    private static File signalFile;
+
+    public static void main(String[] args) throws IOException {
+        String signalPrefix = System.getenv("STORM_LAB_STOP_FILE");
+        if (signalPrefix != null) {
+            signalFile = new File(signalPrefix + ManagementFactory.getRuntimeMXBean().getName().split("@")[0]);
+            signalFile.createNewFile();
+            signalFile.deleteOnExit();
+        }
         if (System.getProperty("storm-lab.stop.file") != null) {
             ignoreInterrupt();
             startWatcher(true);
@@ -115,7 +128,10 @@ public final class StormLabLauncher implements Runnable {
         }
         String stopFile = System.getProperty("storm-lab.stop.file");
         try {
-            while (!exiting && (stopFile == null || !new File(stopFile).exists())) Thread.sleep(POLL_MS);
+            while (!exiting && (stopFile == null || !new File(stopFile).exists())) {
+                if (signalFile != null && !signalFile.exists()) System.exit(TERMINATED);
+                Thread.sleep(POLL_MS);
+            }
             if (exiting) Thread.sleep(EXIT_MS);
             else Class.forName("org.apache.storm.ProcessSimulator").getMethod("killAllProcesses").invoke(null);
         } catch (ReflectiveOperationException | InterruptedException thrown) {

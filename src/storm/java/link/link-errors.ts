@@ -1,6 +1,7 @@
 /** Says what of a jar does not link, which Storm the jar was built for, and what to write. This code is pure. */
-import { basename } from "node:path";
+
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { basename } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Reference } from "./class-file.ts";
 import type { LinkProblem } from "./link-problems.ts";

@@ -2,7 +2,7 @@
  * Makes a program's jars fit the Storm that will run them, or says why they cannot. A jar that needs a change gets a temporary copy, which
  * the program runs and uploads. So workers need nothing further, on either engine. See docs/decisions/075-old-jars-are-bridged.md.
  */
-import { basename } from "node:path";
+import { basename } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import type { JarWarningEvent, JavaContext } from "../context.ts";
 import { findStormJars } from "../storm-home.ts";

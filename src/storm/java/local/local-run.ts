@@ -4,7 +4,7 @@
  */
 
 import { gunzipSync } from "node:zlib";
-import { addStormLabToPath } from "../../../../provision/index.ts";
+import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../../provision/index.ts";
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { type Child, pause, type Runtime, withTimeout } from "../../../runtime/index.ts";
@@ -138,8 +138,10 @@ export class JavaProgram {
     const port = await this.#serveZooKeeper();
     this.#states.set(port, this.#open(port));
     const flags = [
-      `-Djava.io.tmpdir=${folder}/tmp`,
-      `-Dlog4j.configurationFile=${folder}/log4j2.xml`,
+      ...listUtf8Options(),
+      // On Windows, Storm puts the names of its folders right behind this path.
+      `-Djava.io.tmpdir=${folder}/tmp/`,
+      `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
       `-Dstorm.local.sleeptime=${ttlSecs}`,
       `-Dstorm-lab.stop.file=${folder}/stop`,
       `-Dstorm-lab.program.file=${folder}/program`,

@@ -3,7 +3,7 @@
  * 100 ms. This makes a jar with copies of those four classes, in which only these times are shorter. Decision 076 says why.
  */
 import { createHash } from "node:crypto";
-import { dirname } from "node:path";
+import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
 import { launcherClass } from "../jar-launcher/shared-files.ts";
 import { replaceMethod } from "../link/bridge.ts";

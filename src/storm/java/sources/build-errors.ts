@@ -1,7 +1,8 @@
 /** The errors of a build from Java sources. This code is pure. */
-import { basename, relative } from "node:path";
+
 import { describeMavenFailure, type ToolRun } from "../../../../provision/index.ts";
-import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { basename, relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { CompileError } from "./javac.ts";
 
@@ -92,7 +93,7 @@ function advise(errors: readonly CompileError[]): Text {
 
 /** `firstError`: Maven's first line with `[ERROR]` that names a cause. */
 export function mavenBuildError(folder: string, run: ToolRun | null, firstError: string | undefined): StormLabError {
-  const command = `mvn -f ${quoteShellArg(folder)} package`;
+  const command = `mvn -f ${quoteTypedArg(folder)} package`;
   return new StormLabError({
     code: "SL-JAVA-COMPILE",
     what: { en: `Maven has built no jar in ${folder}`, zh: `Maven 没有在 ${folder} 里构建出 jar` },

@@ -1,6 +1,5 @@
 /** Compiles Java sources into a jar. The jar is kept under a checksum of all that it was made from. */
 import { createHash } from "node:crypto";
-import { basename, dirname } from "node:path";
 import {
   type Artifact,
   type ArtifactRepository,
@@ -9,6 +8,7 @@ import {
   javaMin,
   readLocalJavaFacts,
 } from "../../../../provision/index.ts";
+import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists, replaceFile } from "../../../runtime/index.ts";
 import { zipFiles } from "../../user-code/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";

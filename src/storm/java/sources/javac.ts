@@ -1,6 +1,8 @@
 /** Runs the compiler of a JDK, and reads its errors. */
-import { dirname, join } from "node:path";
+
 import { type Java, runTool } from "../../../../provision/index.ts";
+import { isWindows } from "../../../platform/base/index.ts";
+import { delimiter, dirname, join } from "../../../platform/base/paths.ts";
 import { createTemporaryFolder, listFiles, type Runtime } from "../../../runtime/index.ts";
 import { identifyJava } from "../class-sharing.ts";
 import type { JavaContext } from "../context.ts";
@@ -55,7 +57,7 @@ export async function compile(
     ...[...quickStart, ...archive.flags, ...plainOutput, "-m", "jdk.compiler/com.sun.tools.javac.Main"],
     ...["-encoding", "UTF-8", "-g", "-proc:none", "-nowarn", "-Xlint:none", "-Xmaxerrs", "1000"],
     ...(release < java.version ? ["--release", `${release}`] : []),
-    ...["-cp", classPath.join(":"), "-sourcepath", "", "-d", out, ...copies],
+    ...["-cp", classPath.join(delimiter), "-sourcepath", "", "-d", out, ...copies],
   ];
   const lines: string[] = [];
   const run = await runTool(runtime, `${java.home}/bin/java`, args, (line) => lines.push(line));
@@ -81,8 +83,8 @@ async function chooseArchive({ fs, processes, random }: Runtime, labHome: string
   await fs.makeDirectory(dirname(archive));
   const keep = async (isComplete: boolean) => {
     if (!isComplete || (await fs.stat(work)) === null) return fs.remove(work);
-    // Java trusts the archive's content, so a power failure must not leave half of it.
-    const file = await fs.open(work, "read");
+    // Java trusts the archive's content, so a power failure must not leave half of it. Windows syncs only what is open for writing.
+    const file = await fs.open(work, isWindows ? "read-write" : "read");
     await file.sync().finally(() => file.close());
     await fs.rename(work, archive);
   };

@@ -1,5 +1,5 @@
 /** Decides which class of some sources runs. This code is pure. */
-import { join, relative, resolve } from "node:path";
+import { join, relative, resolve } from "../../../platform/base/paths.ts";
 import { formatCommand, type JarCommand } from "../jar-errors.ts";
 import { mainClassError } from "./build-errors.ts";
 import type { Project } from "./project.ts";

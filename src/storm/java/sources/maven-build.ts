@@ -1,6 +1,5 @@
 /** Uses Maven where a pom needs it: for its libraries, or for the whole build. */
 import { createHash } from "node:crypto";
-import { dirname, join } from "node:path";
 import {
   type Artifact,
   type ArtifactRepository,
@@ -8,6 +7,7 @@ import {
   type Java,
   runTool,
 } from "../../../../provision/index.ts";
+import { dirname, join } from "../../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists, readTextIfExists, replaceFile } from "../../../runtime/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";

@@ -1,5 +1,5 @@
 /** Finds the files that belong to a Java source file or folder. */
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative, resolve } from "../../../platform/base/paths.ts";
 import { type FileSystem, listFiles, readTextIfExists } from "../../../runtime/index.ts";
 import { type Pom, parsePom } from "./pom.ts";
 import { listIdentifiers, listPackages, parseSourceFile, type SourceFile } from "./source-file.ts";

@@ -1,5 +1,5 @@
 /** Reads what a build must know of a Java source file, without a compiler. This code is pure. */
-import { basename } from "node:path";
+import { basename } from "../../../platform/base/paths.ts";
 
 export interface SourceFile {
   /** An absolute path. */

@@ -1,5 +1,5 @@
 /** Finds out whether a jar is older than the sources of its Maven project. */
-import { basename, dirname, resolve } from "node:path";
+import { basename, dirname, resolve } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import { listJavaSources } from "./project.ts";
 

@@ -2,8 +2,9 @@
  * Ends a program of `submit` that starts a LocalCluster. That would open ports to other machines, and keep Java alive for ever. Apache's
  * `storm jar` has no LocalCluster on its class path, so such a program fails there, too.
  */
-import { basename } from "node:path";
+
 import { localClusterMark } from "../../../../provision/index.ts";
+import { basename } from "../../../platform/base/paths.ts";
 import type { Child, FileSystem } from "../../../runtime/index.ts";
 
 /** Storm 2.8 logs this as soon as a LocalCluster has made its first two folders: its `storm.home`, and that of its ZooKeeper server. */

@@ -4,8 +4,11 @@ import {
   type ArtifactRepository,
   apacheStormVersion,
   buildJarProcess,
+  formatLoggingFile,
   getArtifacts,
+  listUtf8Options,
   type Site,
+  workerLibrary,
 } from "../../../../provision/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
 import { findIgnoredKeys } from "../../conf/index.ts";
@@ -84,14 +87,14 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   if (engine === "storm-lab" && site?.sharesDownloads !== true) await uploadStorm(context, client, storm.home, version);
   const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
   const run = `run-${runtime.random.uint32()}`;
-  const logging = `-Dlog4j.configurationFile=${await writeSubmitterLogging(runtime, labHome)}`;
+  const logging = `-Dlog4j.configurationFile=${formatLoggingFile(await writeSubmitterLogging(runtime, labHome))}`;
   // The proxy writes into `labHome`, which the line above has made.
   await using proxy = await openNimbusProxy(context, options);
   const { args } = buildJarProcess({
-    ...{ home: storm.home, library: "lib-worker", jar: linkedJar, jars: linkedJars, artifacts, config: proxy.config },
+    ...{ home: storm.home, library: workerLibrary, jar: linkedJar, jars: linkedJars, artifacts, config: proxy.config },
     ...{ launcher: await writeLauncher(runtime, labHome), mainClass: launcherClass, args: argv },
     overrides: [...proxy.overrides, `${runKey}=${run}`],
-    flags: [quickStart, logging, ...(options.jvmOptions ?? [])],
+    flags: [quickStart, logging, ...listUtf8Options(options.inheritStdout), ...(options.jvmOptions ?? [])],
   });
   const output = options.inheritStdout === true ? "terminal" : "pipe";
   const { code, errors, hasOwnCluster } = await runJava(context, java, args, output);

@@ -1,5 +1,6 @@
 /** Makes the command that starts Apache Storm's own worker, for Java topologies. Source: BasicContainer.mkLaunchCommand of Storm 2.8. */
 
+import { delimiter } from "../../../platform/base/paths.ts";
 import {
   gzipThrift,
   isJavaTopology,
@@ -28,12 +29,16 @@ export interface NodeJava {
 /** The programs that run a Java topology, as absolute paths. */
 export interface JavaPrograms {
   readonly java: string;
-  /** The folder of Apache Storm, with `lib-worker`. */
+  /** The folder of Apache Storm. */
   readonly storm: string;
-  /** Log4j's configuration for workers. */
+  /** The folder in `storm` with the jars of workers. */
+  readonly library: string;
+  /** Log4j's configuration for workers, as `formatLoggingFile` writes it. */
   readonly logging: string;
-  /** Options that let Java start sooner. */
-  readonly quickStart: readonly string[];
+  /** Options of Java that this node needs, or that let it start sooner. */
+  readonly options: readonly string[];
+  /** It gives a worker an orderly end where there are no signals. */
+  readonly launcher?: { readonly folder: string; readonly className: string };
 }
 
 export interface JavaWorker extends JavaPrograms {
@@ -109,24 +114,26 @@ export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "progra
     "storm.conf.file": `${home}/storm.yaml`,
     "storm.options": "",
     "java.io.tmpdir": `${home}/tmp`,
-    "java.library.path": `${codeDirectory}/resources:${merged["java.library.path"]}`,
+    "java.library.path": `${codeDirectory}/resources${delimiter}${merged["java.library.path"]}`,
     "log4j.configurationFile": worker.logging,
     Log4jContextSelector: "org.apache.logging.log4j.core.selector.BasicContextSelector",
   };
   const classPath = [
-    `${storm}/lib-worker/*`,
+    `${storm}/${worker.library}/*`,
     `${codeDirectory}/stormjar.jar`,
     `${codeDirectory}/${dependenciesFolder}/*`,
     ...splitArgs(merged["topology.classpath"]),
+    ...(worker.launcher === undefined ? [] : [worker.launcher.folder]),
   ];
   const args = [
     "-server",
-    ...worker.quickStart,
+    ...worker.options,
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
     ...expandOptions(conf.get("worker.childopts")),
     ...expandOptions(merged["topology.worker.childopts"]),
     ...expandOptions(merged["topology.worker.gc.childopts"] ?? conf.get("worker.gc.childopts")),
-    ...["-cp", classPath.join(":")],
+    ...["-cp", classPath.join(delimiter)],
+    ...(worker.launcher === undefined ? [] : [worker.launcher.className]),
     "org.apache.storm.daemon.worker.Worker",
     ...[assignment.topology_id, worker.supervisorId, `${worker.thriftPort}`, `${port}`, workerId],
   ];

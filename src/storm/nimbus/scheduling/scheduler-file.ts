@@ -2,8 +2,9 @@
  * Runs the scheduler in the file that nimbus's own `storm.scheduler` names. Each call has a thread of its own. So the code cannot block or
  * end nimbus, and a changed file counts from the next round on.
  */
-import { basename, dirname } from "node:path";
+
 import { getErrorMessage } from "../../../platform/base/index.ts";
+import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists, withTimeout } from "../../../runtime/index.ts";
 import { schedulerFailed } from "../../conf/index.ts";
 import {

@@ -2,8 +2,9 @@
  * Collects every file that an author's module needs elsewhere: its imports, files that they name for later, the package.json files that
  * Node reads, and the npm packages that it uses.
  */
-import { basename, dirname, join, relative } from "node:path";
+
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { basename, dirname, join, relative, toSlashes } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { codeTooLargeError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
@@ -138,7 +139,7 @@ class FileCollector {
 /** Finds data files beside the code, however they are written. Web addresses and absolute paths do not count. */
 function findDataFile(from: string, specifier: string): string[] {
   if (specifier.startsWith("/") || specifier.includes(":")) return [];
-  return [fileURLToPath(new URL(specifier, pathToFileURL(from)))];
+  return [toSlashes(fileURLToPath(new URL(specifier, pathToFileURL(from))))];
 }
 
 function isFoundByNode({ from, to, specifier }: RecordedImport): boolean {
@@ -155,7 +156,8 @@ function findCommonFolder(paths: readonly string[]): string {
   const [first = "/", ...others] = paths.map(dirname);
   return others.reduce((common, folder) => {
     let above = common;
-    while (above !== folder && !folder.startsWith(above === "/" ? above : `${above}/`)) above = dirname(above);
+    // Files on two drives of Windows have no common folder.
+    while (above !== dirname(above) && !`${folder}/`.startsWith(`${above}/`)) above = dirname(above);
     return above;
   }, first);
 }

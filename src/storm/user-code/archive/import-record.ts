@@ -2,8 +2,10 @@
  * Records the files that an author's module imports, as Node itself resolves them, without storm-lab's own. It sees only what is resolved
  * after it began, so it must begin before the module is imported.
  */
+
 import { createRequire, isBuiltin, registerHooks } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { toSlashes } from "../../../platform/base/paths.ts";
 import { isOwnPackage } from "../load/program-package.ts";
 
 export interface RecordedImport {
@@ -107,5 +109,5 @@ function toKey(from: string, specifier: string, require: boolean): string {
 }
 
 function toFilePath(url: string): string | undefined {
-  return url.startsWith("file:") ? fileURLToPath(url) : undefined;
+  return url.startsWith("file:") ? toSlashes(fileURLToPath(url)) : undefined;
 }

@@ -2,7 +2,7 @@
  * Finds the npm packages that a topology uses, with all their files. A package reads dictionaries, WebAssembly, libraries and further
  * modules by paths that it puts together while it runs, so no scan of its sources can tell which files it needs.
  */
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join } from "../../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
 import { codeFilesMax } from "./code-limits.ts";
 

@@ -1,5 +1,5 @@
 /** Packs an author's module into the archive that is submitted with the topology. */
-import { dirname, join } from "node:path";
+import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { reservedFileError } from "../errors/code-errors.ts";
 import type { SubmissionArguments } from "../load/submission-arguments.ts";

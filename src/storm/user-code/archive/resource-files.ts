@@ -1,5 +1,5 @@
 /** Collects the folder `resources` beside a topology's file. It holds what the topology's processes need, as in Storm's jar. */
-import { dirname, join } from "node:path";
+import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { codeTooLargeError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";

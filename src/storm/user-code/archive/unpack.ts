@@ -1,6 +1,7 @@
 /** Unpacks `resources/` of an archive on a node. Everything is checked before anything is written. */
-import { dirname, join } from "node:path";
+
 import { settleAll } from "../../../platform/base/index.ts";
+import { dirname, join } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
 import { invalidArchiveError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";

@@ -1,4 +1,5 @@
 /** Finds the lines of a stack that an author can use: those in the author's own files. */
+import { fileURLToPath } from "node:url";
 import { isStormLabError } from "../../../platform/base/index.ts";
 
 /** Returns the lines that belong neither to storm-lab nor to Node. */
@@ -13,7 +14,7 @@ export function listUserFrames(thrown: unknown): string[] {
  */
 export function findErrorOrigin(thrown: unknown): "author" | "storm-lab" | null {
   const frames = listFrames(thrown).filter(
-    (frame) => isOurs(frame) || !(isBuiltIn(frame) || frame.includes("/node_modules/")),
+    (frame) => isOurs(frame) || !(isBuiltIn(frame) || /[/\\]node_modules[/\\]/.test(frame)),
   );
   const isMade = isStormLabError(thrown) && frames.some((frame) => !isOurs(frame));
   const frame = isMade ? frames.find((each) => !isOurs(each)) : frames[0];
@@ -43,5 +44,5 @@ const program = import.meta.url.endsWith(".ts")
   : new URL("./", import.meta.url);
 
 function isOurs(frame: string): boolean {
-  return frame.includes(program.href) || frame.includes(decodeURI(program.pathname));
+  return frame.includes(program.href) || frame.includes(fileURLToPath(program));
 }

@@ -1,10 +1,12 @@
 /** Errors on a worker name files where they were unpacked. This replaces the names by those on the author's machine. */
+
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { toSlashes } from "../../../platform/base/paths.ts";
 
 /** `entry`: a file below `resources`; both are paths on this machine. `root`: the author's folder that became `resources`. */
 export function createUserPathMapper(entry: string, resources: string, root: string): (text: string) => string {
   // Node resolves links before it names a file.
-  const realPath = fileURLToPath(import.meta.resolve(pathToFileURL(entry).href));
+  const realPath = toSlashes(fileURLToPath(import.meta.resolve(pathToFileURL(entry).href)));
   const inside = entry.slice(resources.length);
   const folders = realPath.endsWith(inside) ? [realPath.slice(0, -inside.length), resources] : [resources];
   const home = withTrailingSlash(root);

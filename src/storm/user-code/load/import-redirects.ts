@@ -3,8 +3,8 @@
  * here.
  */
 import { registerHooks } from "node:module";
-import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { join } from "../../../platform/base/paths.ts";
 import type { RecordedImport } from "../archive/import-record.ts";
 
 /** `imports`: with paths from `resources`. It lasts as long as the process. */

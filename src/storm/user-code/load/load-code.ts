@@ -1,6 +1,7 @@
 /** Loads a submitted topology on a worker: the unpacked code of the author makes its components. */
-import { dirname, join, resolve } from "node:path";
+
 import { type ErrorData, fromErrorData, isStormLabError, must, toErrorData } from "../../../platform/base/index.ts";
+import { dirname, join, resolve } from "../../../platform/base/paths.ts";
 import type { StormTopology as ThriftTopology } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { ShellBolt, ShellSpout } from "../../multilang/index.ts";

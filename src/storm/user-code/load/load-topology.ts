@@ -1,6 +1,7 @@
 /** Loads a topology from a file of any form. Each task gets newly made components. */
-import { dirname, resolve } from "node:path";
+
 import { must } from "../../../platform/base/index.ts";
+import { dirname, resolve } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import {
   type StormTopology,
@@ -25,7 +26,7 @@ export type LoadedTopology = Awaited<ReturnType<typeof loadTopology>>;
 export async function loadTopology(runtime: Runtime, file: string, args: readonly string[]) {
   const path = resolve(file);
   await checkModuleFile(runtime, path);
-  const given = { path, args, workingDirectory: process.cwd() };
+  const given = { path, args, workingDirectory: resolve() };
   const { name, conf, topology, files } = await createTopology(runtime, given);
   const plain = toConf(conf);
   validateTopologyName(name);

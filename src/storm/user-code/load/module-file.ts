@@ -1,15 +1,15 @@
 /** Checks and imports an author's module, and explains in words what is wrong with it. */
 import { stripTypeScriptTypes } from "node:module";
-import { extname } from "node:path";
 import { pathToFileURL } from "node:url";
 import {
   type ErrorParts,
   exitCodes,
   getErrorMessage,
   isStormLabError,
-  quoteShellArg,
+  quoteTypedArg,
   StormLabError,
 } from "../../../platform/base/index.ts";
+import { extname } from "../../../platform/base/paths.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
 import { findMistakeHint } from "../errors/mistake-hints.ts";
 import { listUserFrames } from "../errors/user-frames.ts";
@@ -59,8 +59,8 @@ function otherLanguageError(path: string, language: string): StormLabError {
   const hint =
     language === "Java"
       ? {
-          en: `storm-lab local ${quoteShellArg(path)}   compiles and runs it; storm-lab submit takes it, too`,
-          zh: `storm-lab local ${quoteShellArg(path)}   会编译并运行它；storm-lab submit 也接受它`,
+          en: `storm-lab local ${quoteTypedArg(path)}   compiles and runs it; storm-lab submit takes it, too`,
+          zh: `storm-lab local ${quoteTypedArg(path)}   会编译并运行它；storm-lab submit 也接受它`,
         }
       : {
           en: "write the topology in TypeScript or YAML; its components may be programs in Python (docs/multilang.md)",

@@ -3,9 +3,9 @@
  * node_modules, which Node alone refuses: a topology may be installed as part of a package.
  */
 import { registerHooks, stripTypeScriptTypes } from "node:module";
-import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { must } from "../../../platform/base/index.ts";
+import { join } from "../../../platform/base/paths.ts";
 import { getPackageFolder } from "../../../runtime/index.ts";
 
 const bundled = !import.meta.url.endsWith(".ts");

@@ -1,5 +1,5 @@
 /** Finds the topology file of a project's folder. */
-import { join } from "node:path";
+import { join } from "../../../platform/base/paths.ts";
 import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
 
 /** `storm-lab new` and the labs use this name. */

@@ -1,6 +1,8 @@
 /** Reports the user's own source files as they are read, also when loading fails. `storm-lab dev` watches them. */
+
 import { registerHooks } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { toSlashes } from "../../../platform/base/paths.ts";
 import { isOwnPackage } from "./program-package.ts";
 
 let listener: ((path: string) => void) | null = null;
@@ -36,5 +38,5 @@ export function reportSource(path: string): void {
 }
 
 function reportUrl(url: string): void {
-  if (url.startsWith("file:") && !url.includes("/node_modules/")) reportSource(fileURLToPath(url));
+  if (url.startsWith("file:") && !url.includes("/node_modules/")) reportSource(toSlashes(fileURLToPath(url)));
 }

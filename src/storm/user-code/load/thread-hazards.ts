@@ -3,7 +3,7 @@
  * one static field for each worker. Some calls work only in the first thread. This reads lines, not syntax: it finds the usual forms, and
  * cannot find all.
  */
-import { basename } from "node:path";
+import { basename } from "../../../platform/base/paths.ts";
 import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
 
 /** A constant counts when it begins as an empty collection, or as an object with a zero or an empty collection in it. */

@@ -2,7 +2,7 @@
  * A program that was started by itself, with `node driver.ts`, submits through `storm-lab submit`. That command runs the program once more,
  * packs the code that it loads, and stops it at the same submission.
  */
-import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
 import { createRealRuntime, getSelfCommand } from "../../../runtime/index.ts";
 
 /** Tells `storm-lab submit` which of the program's submissions to make; the earlier ones are done. */
@@ -41,7 +41,7 @@ function submitFailedError(name: string, file: string, code: number | null): Sto
     what: `"${name}" is not submitted`,
     why:
       code === null ? `a signal ended storm-lab submit ${file}` : `storm-lab submit ${file} failed; its error is above`,
-    hint: `correct what the message names; to run without a cluster: storm-lab local ${quoteShellArg(file)}`,
+    hint: `correct what the message names; to run without a cluster: storm-lab local ${quoteTypedArg(file)}`,
     exitCode: exitCodes.refused,
   });
 }

@@ -1,5 +1,8 @@
 /** What a server knows about itself, as data. The four-letter words and the admin commands print it in their own ways. */
+
+import { resolve } from "../../../platform/base/paths.ts";
 import type { SessionId } from "../../../platform/wire/zookeeper/index.ts";
+import { platform } from "../../../runtime/index.ts";
 import { versionFolder } from "../disk/file-database.ts";
 import type { ZooKeeperServer } from "../server.ts";
 import { versionText } from "./version.ts";
@@ -97,8 +100,8 @@ export function listEnvironmentValues(): (readonly [string, string])[] {
     ["zookeeper.version", versionText],
     ["host.name", "localhost"],
     ["node.version", process.version],
-    ["os.name", process.platform],
+    ["os.name", platform],
     ["os.arch", process.arch],
-    ["user.dir", process.cwd()],
+    ["user.dir", resolve()],
   ];
 }

@@ -10,7 +10,15 @@ const conf = new StormConf({
   "worker.childopts": "-Xmx%HEAP-MEM%m -Xloggc:artifacts/gc.log",
 });
 const worker: JavaWorker = {
-  ...{ java: "/jdk/bin/java", storm: "/storm", logging: "/storm/worker.xml", quickStart: [], conf, topologyConf: {} },
+  ...{
+    java: "/jdk/bin/java",
+    storm: "/storm",
+    logging: "/storm/worker.xml",
+    library: "lib-worker",
+    options: [],
+    conf,
+    topologyConf: {},
+  },
   assignment: { topology_id: "words-1-2", executors: [] },
   ...{ supervisorId: "s1", thriftPort: 6628, port: 6701, workerId: "w1" },
   ...{

@@ -1,0 +1,90 @@
+/** Writes commands for shells: POSIX's `sh`, and cmd and PowerShell on Windows. */
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** True when this process runs on Windows. A browser has no `process`. */
+export const isWindows = globalThis.process?.platform === "win32";
+
+/** Writes an argument for a POSIX shell: unquoted where that is safe, otherwise in quotes. Scripts for hosts use it on every system. */
+export function quoteShellArg(arg: string): string {
+  return /^[\w./:=@%+,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
+}
+
+/**
+ * Writes an argument of a command that the user is told to type on this machine. On Windows, cmd and PowerShell both read it: they share
+ * double quotes, and PowerShell would split an argument at a comma.
+ */
+export function quoteTypedArg(arg: string): string {
+  if (!isWindows) return quoteShellArg(arg);
+  return /^[\w./\\:=+-]+$/.test(arg) ? arg : `"${arg.replaceAll('"', '\\"')}"`;
+}
+
+/** Returns the command that ends a process, as the user types it on this machine. */
+export function formatKillCommand(pid: number): string {
+  return isWindows ? `taskkill /F /PID ${pid}` : `kill ${pid}`;
+}
+
+/** Returns the command that sets an environment variable in the user's shell. */
+export function formatSetCommand(name: string, value: string, environment: Environment): string {
+  if (!isWindows) return `export ${name}=${quoteShellArg(value)}`;
+  return isPowerShell(environment) ? `$env:${name}=${quotePowerShellArg(value)}` : `set "${name}=${value}"`;
+}
+
+/** Returns the command that goes to a folder. In cmd, `cd` does not change the drive. */
+export function formatCdCommand(folder: string): string {
+  if (!isWindows) return `cd ${quoteShellArg(folder)}`;
+  return `${/^[A-Z]:/i.test(folder) ? "pushd" : "cd"} ${quoteTypedArg(toBackslashes(folder))}`;
+}
+
+/** Returns the command that makes `name` stand for `command` in this terminal. */
+export function formatAliasCommand(name: string, command: readonly string[], environment: Environment): string {
+  if (!isWindows) return `alias ${name}=${quoteShellArg(command.join(" "))}`;
+  if (isPowerShell(environment)) return `function ${name} { & ${command.map(quotePowerShellArg).join(" ")} @args }`;
+  return `doskey ${name}=${command.map(quoteTypedArg).join(" ")} $*`;
+}
+
+/** Returns a line that runs the commands one after the other. The PowerShell that comes with Windows has no `&&`. */
+export function joinCommands(commands: readonly string[], environment: Environment): string {
+  return commands.join(isWindows && isPowerShell(environment) ? "; " : " && ");
+}
+
+/** Returns the program and arguments that run `line` in a shell. Null: the user's own shell, for a person. */
+export function buildShellArgv(line: string | null, environment: Environment): [string, ...string[]] {
+  if (!isWindows) return line === null ? [environment.SHELL || "/bin/sh", "-i"] : ["sh", "-c", line];
+  const shell = isPowerShell(environment) ? "powershell" : "cmd";
+  return line === null ? [shell] : [shell, shell === "cmd" ? "/c" : "-Command", line];
+}
+
+/**
+ * Returns a `.cmd` file that runs `command` with the file's own arguments. cmd reads the file in the console's code page, so a command
+ * with other letters than ASCII is read with UTF-8 switched on.
+ */
+export function formatBatchFile(comment: string, command: readonly string[]): string {
+  const quoted = command.map((arg, index) => {
+    const text = (index === 0 ? toBackslashes(arg) : arg).replaceAll(/%(?!~dp0)/g, "%%");
+    return /^[\w-]+$/.test(text) ? text : `"${text}"`;
+  });
+  const line = quoted.join(" ");
+  const body = /^[ -~]*$/.test(line)
+    ? [`${line} %*`]
+    : [
+        "setlocal",
+        `for /f "tokens=2 delims=:." %%p in ('chcp') do set STORM_LAB_CODE_PAGE=%%p`,
+        "chcp 65001 >nul",
+        `chcp %STORM_LAB_CODE_PAGE% >nul & ${line} %*`,
+      ];
+  return ["@echo off", `rem ${comment}`, ...body, ""].join("\r\n");
+}
+
+/** PowerShell adds a folder of the user's documents to this variable, and cmd does not. Source: about_PSModulePath. */
+function isPowerShell({ PSMODULEPATH = "" }: Environment): boolean {
+  return /\\(Documents|文档)\\(Windows)?PowerShell\\Modules/i.test(PSMODULEPATH);
+}
+
+function quotePowerShellArg(arg: string): string {
+  return `'${arg.replaceAll("'", "''")}'`;
+}
+
+function toBackslashes(path: string): string {
+  return path.replaceAll("/", "\\");
+}

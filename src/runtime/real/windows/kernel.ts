@@ -1,0 +1,141 @@
+/** Calls Windows about processes, through koffi. Source: Microsoft's reference of processthreadsapi.h, psapi.h and winternl.h. */
+import { createRequire } from "node:module";
+import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
+
+export interface WindowsProcess {
+  /** The time of its creation, in units of 100 ns since 1601. No later process with the same id has it, even after a restart. */
+  readonly createdAt: bigint;
+  readonly cpuMs: number;
+  readonly residentBytes: number;
+}
+
+type Handle = number;
+
+const access = { terminate: 0x1, queryAll: 0x400, query: 0x1000, synchronize: 0x10_0000 } as const;
+/** THREAD_SUSPEND_RESUME and THREAD_QUERY_INFORMATION. */
+const threadAccess = 0x42;
+/** The member ThreadSuspendCount of THREADINFOCLASS, since Windows 8.1. */
+const threadSuspendCount = 35;
+const suspendRoundsMax = 5;
+const waitTimeout = 0x102;
+/** The size of PROCESS_MEMORY_COUNTERS, and the offset of WorkingSetSize. */
+const memoryCounters = { bytes: 72, workingSet: 16 } as const;
+const unitsPerMs = 10_000;
+
+let functions: ReturnType<typeof declareFunctions> | undefined;
+
+/** Null: no such process runs, or it belongs to another user. */
+export function readProcess(pid: number): WindowsProcess | null {
+  return withProcess(pid, access.query | access.synchronize, (handle, kernel) => {
+    // A process that has ended can be opened for as long as anybody holds a handle to it.
+    if (kernel.wait(handle, 0) !== waitTimeout) return null;
+    const [created, exited, system, user] = [0, 1, 2, 3].map(() => new BigUint64Array(1));
+    if (!kernel.getTimes(handle, created, exited, system, user)) return null;
+    const memory = Buffer.alloc(memoryCounters.bytes);
+    kernel.getMemory(handle, memory, memory.length);
+    return {
+      createdAt: created?.[0] ?? 0n,
+      cpuMs: Number((system?.[0] ?? 0n) + (user?.[0] ?? 0n)) / unitsPerMs,
+      residentBytes: Number(memory.readBigUInt64LE(memoryCounters.workingSet)),
+    };
+  });
+}
+
+/** Ends a process at once. Returns false if there is none. */
+export function terminateProcess(pid: number, exitCode: number): boolean {
+  return withProcess(pid, access.terminate, (handle, kernel) => kernel.terminate(handle, exitCode) !== 0) ?? false;
+}
+
+/** Suspends each thread once, however often it is called. A running thread may start another one meanwhile, so it looks again. */
+export function suspendProcess(pid: number): void {
+  const suspend = (thread: Handle, kernel: Kernel) =>
+    !isThreadSuspended(thread, kernel) && kernel.suspendThread(thread) === 0;
+  for (let round = 0; round < suspendRoundsMax && mapThreads(pid, suspend).includes(true); round++);
+}
+
+export function resumeProcess(pid: number): void {
+  mapThreads(pid, (thread, kernel) => isThreadSuspended(thread, kernel) && kernel.resumeThread(thread));
+}
+
+export function isSuspended(pid: number): boolean {
+  return mapThreads(pid, isThreadSuspended, 1)[0] === true;
+}
+
+function isThreadSuspended(thread: Handle, kernel: Kernel): boolean {
+  const count = new Uint32Array(1);
+  return kernel.queryThread(thread, threadSuspendCount, count, count.byteLength, null) === 0 && count[0] !== 0;
+}
+
+type Kernel = ReturnType<typeof declareFunctions>;
+
+function withProcess<T>(pid: number, rights: number, use: (handle: Handle, kernel: Kernel) => T): T | null {
+  const kernel = loadKernel();
+  const handle = kernel.openProcess(rights, 0, pid);
+  if (handle === 0) return null;
+  try {
+    return use(handle, kernel);
+  } finally {
+    kernel.close(handle);
+  }
+}
+
+/** The documented way, a snapshot of Toolhelp, reads all threads of the machine for each process. */
+function mapThreads<T>(pid: number, use: (thread: Handle, kernel: Kernel) => T, countMax = Infinity): T[] {
+  const results: T[] = [];
+  withProcess(pid, access.queryAll, (handle, kernel) => {
+    const next = new BigInt64Array(1);
+    let thread = 0;
+    while (results.length < countMax && kernel.nextThread(handle, thread, threadAccess, 0, 0, next) === 0) {
+      if (thread !== 0) kernel.close(thread);
+      thread = Number(next[0]);
+      results.push(use(thread, kernel));
+    }
+    if (thread !== 0) kernel.close(thread);
+  });
+  return results;
+}
+
+function loadKernel(): Kernel {
+  functions ??= declareFunctions();
+  return functions;
+}
+
+function declareFunctions() {
+  const koffi = loadKoffi();
+  const [kernel32, ntdll] = [koffi.load("kernel32.dll"), koffi.load("ntdll.dll")];
+  const declare = (prototype: string, library = kernel32): ((...args: unknown[]) => number) => library.func(prototype);
+  return {
+    openProcess: declare("intptr_t OpenProcess(uint32_t, int, uint32_t)"),
+    close: declare("int CloseHandle(intptr_t)"),
+    wait: declare("uint32_t WaitForSingleObject(intptr_t, uint32_t)"),
+    getTimes: declare("int GetProcessTimes(intptr_t, void *, void *, void *, void *)"),
+    getMemory: declare("int K32GetProcessMemoryInfo(intptr_t, void *, uint32_t)"),
+    terminate: declare("int TerminateProcess(intptr_t, uint32_t)"),
+    nextThread: declare("int32_t NtGetNextThread(intptr_t, intptr_t, uint32_t, uint32_t, uint32_t, void *)", ntdll),
+    queryThread: declare("int32_t NtQueryInformationThread(intptr_t, int, void *, uint32_t, void *)", ntdll),
+    suspendThread: declare("int32_t SuspendThread(intptr_t)"),
+    resumeThread: declare("int32_t ResumeThread(intptr_t)"),
+  };
+}
+
+/** `getIdentity` is synchronous, so the package cannot be imported lazily. Other systems never load it. */
+function loadKoffi(): typeof import("koffi") {
+  try {
+    return createRequire(import.meta.url)("koffi") as typeof import("koffi");
+  } catch (error) {
+    const [reason] = getErrorMessage(error).split("\n");
+    throw new StormLabError({
+      code: "SL-INSTALL-FAILED",
+      what: { en: `the package koffi cannot be loaded: ${reason}`, zh: `无法加载 koffi 包：${reason}` },
+      why: {
+        en: "on Windows, storm-lab needs it to tell its processes from others",
+        zh: "在 Windows 上，storm-lab 靠它区分自己的进程和其他进程",
+      },
+      hint: {
+        en: "in the folder of storm-lab: npm ci --ignore-scripts --include=optional",
+        zh: "在 storm-lab 的文件夹里运行：npm ci --ignore-scripts --include=optional",
+      },
+      exitCode: exitCodes.preflight,
+    });
+  }
+}

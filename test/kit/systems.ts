@@ -1,0 +1,13 @@
+/** Skips tests that another system cannot run, and says why. Each function returns a value for the option `skip`. */
+import { isWindows } from "../../src/platform/base/index.ts";
+import { platform } from "../../src/runtime/index.ts";
+
+/** `need`: what Windows lacks, such as "symbolic links". */
+export function posixOnly(need: string): string | false {
+  return isWindows && `it needs ${need}, which Windows lacks`;
+}
+
+/** `need`: what only Linux has, such as "/proc". */
+export function linuxOnly(need: string): string | false {
+  return platform !== "linux" && `it needs ${need}, which only Linux has`;
+}

@@ -1,0 +1,28 @@
+/** No Mac was at hand. These texts follow the formats in ps(1) and vm_stat(1) of macOS. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { parseVmStat } from "../../../src/runtime/real/bsd-machine.ts";
+import { parsePsRow } from "../../../src/runtime/real/bsd-process-info.ts";
+
+describe("a row of ps", () => {
+  it("gives the start time, the processor time, the memory and a pause", () => {
+    assert.deepEqual(parsePsRow("Ts    61:02.35  40960 Sun Dec  6 04:24:17 2026    \n"), {
+      identity: "Sun-Dec-6-04:24:17-2026",
+      cpuMs: 3_662_350,
+      residentBytes: 41_943_040,
+      isPaused: true,
+    });
+  });
+
+  it("stands for no process when it is missing, or a zombie's", () => {
+    assert.deepEqual(["", "Z+    0:00.00      0 Sun Dec  6 04:24:17 2026\n"].map(parsePsRow), [null, null]);
+  });
+});
+
+describe("the output of vm_stat", () => {
+  it("counts free, inactive and speculative pages as available", () => {
+    const lines = ["free: 10.", "active: 1000.", "inactive: 200.", "speculative: 3.", "wired down: 5000."];
+    const text = `Mach Virtual Memory Statistics: (page size of 16384 bytes)\n${lines.map((line) => `Pages ${line}\n`).join("")}`;
+    assert.deepEqual([parseVmStat(text), parseVmStat("")], [213 * 16_384, null]);
+  });
+});
