@@ -3,7 +3,7 @@
 /** The fastest kinds run first, so that simple faults show early. Tests of e2e wait a lot, and those behind them compute meanwhile. */
 const nodeKinds = ["tidy", "unit", "scenarios", "e2e", "contract", "sim"];
 /** These kinds need more than Node. Those with the longest files run first. */
-const furtherKinds = ["binary", "interop", "hosts", "web", "tui"];
+const furtherKinds = ["binary", "interop", "hosts", "windows", "web", "tui"];
 
 /** `npm test` leaves these out, although they need only Node. The longest come first, because they would run alone at the end. */
 const longFiles: readonly string[] = [
@@ -41,7 +41,14 @@ const longFiles: readonly string[] = [
   ...toTestPaths("sim", ["teaching/simulation/playground", "storm/drpc/calls-seeds", "zookeeper/planted-bugs"]),
   ...toTestPaths("contract", ["zookeeper/ensemble", "storm/transport/zeromq-ipc"]),
   ...toTestPaths("sim", ["extensions/connectors/file-spout", "storm/cluster-state/leader-latch"]),
-  ...toTestPaths("e2e", ["api-reference", "fresh-submit", "blobs-in-workers", "dev-cluster", "results"]),
+  ...toTestPaths("e2e", [
+    "api-reference",
+    "fresh-submit",
+    "blobs-in-workers",
+    "dev-cluster",
+    "results",
+    "without-proc",
+  ]),
   ...toTestPaths("e2e", ["zookeeper-hostile", "threads", "zookeeper-troubles", "jump-host", "doctor-multilang"]),
 ];
 
@@ -51,6 +58,7 @@ const gateFiles: Readonly<Record<string, string>> = {
   "Apache's programs": "test/interop/engines/apache-up.test.ts",
   containers: "test/hosts/containers-cluster.test.ts",
   hosts: "test/hosts/ssh-cluster.test.ts",
+  Windows: "test/windows/first-day.test.ts",
   browser: "test/web/page.test.ts",
   executable: "test/binary/single-file.test.ts",
   terminal: "test/tui/dashboard.test.ts",
@@ -115,7 +123,7 @@ export function findModuleFolder(file: string): string | undefined {
 
 /** A Java cluster's timeouts run out when three clusters start their workers on two cores. */
 export function startsJavaClusters(file: string): boolean {
-  return /^test\/interop\/(engines|kafka|labs|multilang|nimbus)\//.test(file);
+  return /^test\/(interop\/(engines|kafka|labs|multilang|nimbus)\/|windows\/word-count)/.test(file);
 }
 
 function getKind(file: string): string {

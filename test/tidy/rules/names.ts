@@ -3,7 +3,20 @@ import type { Rule } from "../rule.ts";
 
 /** Names that say nothing about the content. */
 const empty = ["util", "utils", "helper", "helpers", "manager", "common", "misc", "stuff"];
-const kinds = ["unit", "scenarios", "contract", "sim", "e2e", "tui", "web", "hosts", "binary", "interop", "tidy"];
+const kinds = [
+  "unit",
+  "scenarios",
+  "contract",
+  "sim",
+  "e2e",
+  "tui",
+  "web",
+  "hosts",
+  "windows",
+  "binary",
+  "interop",
+  "tidy",
+];
 
 export const nameRules: readonly Rule[] = [
   {

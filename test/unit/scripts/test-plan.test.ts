@@ -13,7 +13,7 @@ describe("the plan of a test run", () => {
   it("has every test file once in ci:full, with every kind enabled", () => {
     const { files, enabledKinds } = plan({ set: "all" });
     assert.deepEqual(files.toSorted(), allFiles);
-    assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "web", "tui"]);
+    assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "windows", "web", "tui"]);
   });
 
   it("has every kind in npm test or in the gate", () => {

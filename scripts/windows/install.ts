@@ -1,0 +1,78 @@
+/**
+ * Installs what the tests under Wine need, from Debian, npm, conda-forge and Maven Central. Each part stays in the system's temporary
+ * folder for later runs.
+ */
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { withLock } from "../lock.mjs";
+
+const root = join(import.meta.dirname, "..", "..");
+const jdkVersion = "17.0.18";
+const mavenVersion = "3.9.9";
+
+/** The user's name has a space and Chinese letters, and the system's language is Chinese. */
+export const windowsUser = "李 雷";
+
+/** Returns the folder with Wine's `root`, a `prefix` to be copied, and the `locales` that Wine reads. */
+export function installWine(): string {
+  const script = join(import.meta.dirname, "install-wine.sh");
+  return installOnce(`wine-${computeDigest(script)}`, (folder) => run(folder, "sh", script, folder, windowsUser));
+}
+
+/** Returns the `node_modules` that npm installs on Windows. */
+export function installWindowsPackages(): string {
+  const folder = installOnce(`windows-packages-${computeDigest(join(root, "package-lock.json"))}`, (folder) => {
+    for (const name of ["package.json", "package-lock.json"]) copyFileSync(join(root, name), join(folder, name));
+    const options = [
+      "--ignore-scripts",
+      "--include=dev",
+      "--include=optional",
+      "--no-audit",
+      "--no-fund",
+      "--no-bin-links",
+    ];
+    run(folder, "npm", "ci", ...options, "--os=win32", "--cpu=x64");
+  });
+  return join(folder, "node_modules");
+}
+
+/** Returns the folders of a JDK and of Maven for Windows. It needs micromamba and Maven. */
+export function installWindowsJava(): { readonly jdk: string; readonly maven: string } {
+  const folder = installOnce(`windows-jdk-${jdkVersion}-maven-${mavenVersion}`, (folder) => {
+    const platform = ["--platform", "win-64", "-c", "conda-forge"];
+    run(folder, "micromamba", "create", "-y", "-p", join(folder, "conda"), ...platform, `openjdk=${jdkVersion}`);
+    const artifact = `-Dartifact=org.apache.maven:apache-maven:${mavenVersion}:tar.gz:bin`;
+    run(folder, "mvn", "-B", "-q", "dependency:copy", artifact, `-DoutputDirectory=${folder}`);
+    run(folder, "tar", "-xzf", `apache-maven-${mavenVersion}-bin.tar.gz`);
+    // Wine's cmd does not expand the wildcard by which the script finds this jar.
+    const script = join(folder, `apache-maven-${mavenVersion}/bin/mvn.cmd`);
+    const setJar = 'set CLASSWORLDS_JAR="%MAVEN_HOME%\\boot\\plexus-classworlds-2.8.0.jar"';
+    writeFileSync(script, readFileSync(script, "latin1").replace(/^for .*plexus-classworlds.*$/m, setJar), "latin1");
+  });
+  return { jdk: join(folder, "conda/Library/lib/jvm"), maven: join(folder, `apache-maven-${mavenVersion}`) };
+}
+
+/** Wine's programs know their own folder, so it cannot be filled under another name first. */
+function installOnce(name: string, fill: (folder: string) => void): string {
+  const folder = join(tmpdir(), `storm-lab-${name}`);
+  const stamp = join(folder, ".installed");
+  withLock(`${folder}.lock`, () => {
+    if (existsSync(stamp)) return;
+    rmSync(folder, { recursive: true, force: true });
+    mkdirSync(folder);
+    fill(folder);
+    writeFileSync(stamp, "");
+  });
+  return folder;
+}
+
+function run(cwd: string, program: string, ...args: string[]): void {
+  execFileSync(program, args, { cwd, stdio: "pipe", encoding: "utf8" });
+}
+
+function computeDigest(file: string): string {
+  return createHash("sha256").update(readFileSync(file)).digest("hex").slice(0, 12);
+}

@@ -1,0 +1,56 @@
+/** Runs a cluster as macOS must: without /proc and 127.0.0.2. Linux's `ps` takes the same options as the one there. */
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { unzipSync } from "../../src/platform/base/zip.ts";
+import {
+  createTemporaryDirectory,
+  posixOnly,
+  startProcess,
+  startStormLab,
+  timeouts,
+  waitForOutput,
+} from "../kit/index.ts";
+
+describe("a cluster without /proc", { skip: posixOnly("ps and bash") }, () => {
+  it("is found from another time zone, can be paused, and obeys its scripts", async () => {
+    await using folder = await createTemporaryDirectory();
+    const getOptions = (TZ: string) => ({
+      cwd: folder.path,
+      env: { STORM_LAB_HOME: folder.path, STORM_LAB_PLATFORM: "darwin", TZ },
+    });
+    const run = (...args: string[]) =>
+      waitForOutput(startStormLab(args, getOptions("Asia/Shanghai")), timeouts.cluster);
+    const runScript = (name: string) =>
+      waitForOutput(startProcess("bash", [`clusters/classroom/${name}`], getOptions("Europe/Paris")), timeouts.cluster);
+    const listStates = async () =>
+      (JSON.parse(await run("ps", "-o", "json")) as { state: string }[]).map(({ state }) => state);
+    await using _cluster = { [Symbol.asyncDispose]: async () => void (await run("down", "--all", "--yes")) };
+    await run("up", "--yes", "--ports", "free");
+    assert.doesNotMatch(
+      await readFile(folder.join("clusters/classroom/node2/conf/storm.yaml"), "utf8"),
+      /127\.0\.0\.2/,
+    );
+    await run("fault", "pause", "drpc1");
+    assert.equal((await listStates()).filter((state) => state === "paused").length, 1);
+    assert.equal(await run("resume", "drpc1"), "resumed drpc1\n");
+    assert.match(await runScript("stop-all.sh"), /^nimbus1 stopped$/m);
+    assert.deepEqual(new Set(await listStates()), new Set(["stopped"]));
+    assert.match(await runScript("start-all.sh"), /^nimbus1 started$/m);
+    assert.deepEqual(new Set(await listStates()), new Set(["running"]));
+  });
+
+  it("reports what works on this system", async () => {
+    await using folder = await createTemporaryDirectory();
+    const env = { STORM_LAB_HOME: folder.path, STORM_LAB_PLATFORM: "darwin" };
+    await waitForOutput(
+      startStormLab(["doctor", "--report", "report.zip"], { cwd: folder.path, env }),
+      timeouts.cluster,
+    );
+    const { trials } = JSON.parse(
+      String(Buffer.from(unzipSync(await readFile(folder.join("report.zip")))["findings.json"] ?? [])),
+    );
+    const { "find Java": _java, ...others } = trials as Record<string, string>;
+    assert.deepEqual(Object.values(others), Array(6).fill("works"));
+  });
+});

@@ -1,0 +1,35 @@
+/** A clone on Windows builds itself, keeps the Runtime's contract, and proves its labs. */
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { startWindows, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
+
+describe("a clone on Windows", { skip: windowsSkipped }, () => {
+  let windows: Windows;
+  before(async () => {
+    windows = await startWindows({ hasJava: true });
+  });
+  after(() => windows?.[Symbol.asyncDispose]());
+  const runScript = (...args: string[]) =>
+    windows.run([windowsNode, "scripts/run.mjs", ...args], { cwd: join(windows.drive, "storm-lab") });
+
+  it("builds itself, and counts a million words on a cluster", async () => {
+    assert.match(
+      await runScript("bin/storm-lab.mjs", "quickstart", "--yes"),
+      /counts: 1,131,840 in all, 57,406 different/,
+    );
+    assert.ok(readdirSync(join(windows.drive, "storm-lab/node_modules/.bin")).includes("storm-lab.cmd"));
+    assert.deepEqual(await windows.listLeftovers(), []);
+  });
+
+  it("keeps the Runtime's contract", async () => {
+    assert.match(await runScript("scripts/test.ts", "test/contract/runtime/"), /^\d{3} passed, 0 failed/m);
+  });
+
+  for (const [lab = "", language = "typescript"] of [["1"], ["2"], ["2", "java"], ["6"], ["7"]])
+    it(`proves lab ${lab} in ${language}`, async () => {
+      await windows.stormLab("lab", "verify", lab, "--in", language);
+      assert.deepEqual(await windows.listLeftovers(), []);
+    });
+});
