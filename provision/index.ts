@@ -177,4 +177,4 @@ export async function openSshHost(options: SshHostOptions): Promise<Host> {
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   return (await import("./hosts/ssh/key-setup.ts")).setUpKeys(options);
 }
-export { isSafePath, unpackTar } from "./machine/unpack-tar.ts";
+export { isSafePath, unpackTar, writeTarFiles } from "./machine/unpack-tar.ts";

@@ -2,11 +2,10 @@
 import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
-import { dirname, join } from "../../src/platform/base/paths.ts";
 import { readTar, type TarFile } from "../../src/platform/base/tar.ts";
 import { unzipSync } from "../../src/platform/base/zip.ts";
 import type { FileSystem } from "../../src/runtime/index.ts";
-import { isSafePath, type ProvisionContext } from "../index.ts";
+import { isSafePath, type ProvisionContext, writeTarFiles } from "../index.ts";
 import { installMavenFiles } from "./bundled-maven.ts";
 import { excludeSoftware, installSoftware } from "./bundled-software.ts";
 import { bundleDamagedError, pathOccupiedError } from "./errors.ts";
@@ -50,11 +49,7 @@ export async function importBundle(
   const files = excludeSoftware(carried);
   const partial = `${folder}.${context.runtime.processes.pid}`;
   try {
-    for (const { path, isExecutable, bytes } of files) {
-      const target = join(partial, path);
-      await fs.makeDirectory(dirname(target));
-      await fs.writeFile(target, bytes, isExecutable ? 0o755 : 0o644);
-    }
+    await writeTarFiles(fs, files, partial);
     // A rename replaces an empty folder, and fails if somebody has put a file there meanwhile.
     await fs.rename(partial, folder);
   } catch (error) {
