@@ -50,6 +50,14 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     assert.match(errors, /SL-JAR-FAILED Student of app\.jar threw \w*InvalidTopologyException: .*leters/);
   });
 
+  it("shows no error for a thread that Storm has interrupted, but all other errors", async () => {
+    await using local = lab.start(["local", "app.jar", "Student", "interrupted"]);
+    await local.exit(timeouts.cluster);
+    assert.deepEqual(local.stderr.match(/(?<=\[ERROR\] ).*/g), ["no disk", "my report", "my line"]);
+    assert.match(local.stderr, /no disk\njava\.lang\.RuntimeException: full\n\tat Student\.main/);
+    assert.equal(local.stderr.match(/InterruptedException$/gm)?.length, 4);
+  });
+
   describe("on a cluster", () => {
     before(async () => {
       await writeFile(lab.directory.join("small.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n");

@@ -14,6 +14,7 @@ import org.apache.storm.topology.base.BaseRichSpout;
 import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
+import org.slf4j.LoggerFactory;
 
 /** Programs as students write them. The argument says what this one does. */
 class Student {
@@ -30,6 +31,15 @@ class Student {
                 StormSubmitter.submitTopology("letters", new Config(), build("letters", false));
                 System.out.println("pid " + ProcessHandle.current().pid());
                 Thread.sleep(Long.MAX_VALUE);
+                break;
+            case "interrupted":
+                // Storm's worker logs the first line when its end falls into a heartbeat.
+                Exception interrupted = new RuntimeException(new InterruptedException());
+                LoggerFactory.getLogger("org.apache.storm.daemon.worker.Worker").error("no heartbeat", interrupted);
+                LoggerFactory.getLogger("org.apache.storm.daemon.worker.Worker").error("no disk", new RuntimeException("full"));
+                LoggerFactory.getLogger("org.apache.storm.executor.error.ReportError").error("my report", interrupted);
+                LoggerFactory.getLogger(Student.class).error("my line", interrupted);
+                System.exit(0);
                 break;
             case "thread":
                 // Such a thread keeps Java alive, like those of a LocalCluster.

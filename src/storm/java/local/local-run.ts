@@ -52,18 +52,26 @@ const closeMs = 15_000;
 const empty = new Uint8Array();
 const mark = "storm-lab: ";
 
+const linePattern = "%d{HH:mm:ss} %c{1} [%p] %msg%n";
+/** Storm ends its threads by interrupting them. One that is at work just then logs an error, although nothing is wrong. */
+const interruptedEvent = "(?s)^.*(InterruptedException|ClosedByInterruptException|InterruptedIOException).*";
+
 /** Storm's own lines stay away, except errors. The program's lines are shown. Marked lines are for this process. */
 const logging = `<configuration>
   <appenders>
-    <Console name="SHOWN" target="SYSTEM_ERR"><PatternLayout pattern="%d{HH:mm:ss} %c{1} [%p] %msg%n"/></Console>
+    <Console name="SHOWN" target="SYSTEM_ERR"><PatternLayout pattern="${linePattern}"/></Console>
+    <Console name="APACHE" target="SYSTEM_ERR">
+      <PatternLayout alwaysWriteExceptions="false" pattern="%replace{${linePattern}%ex}{${interruptedEvent}}{}"/>
+    </Console>
     <Console name="TOLD" target="SYSTEM_ERR"><PatternLayout pattern="${mark}%replace{%msg}{\\s+}{ }%n"/></Console>
   </appenders>
   <loggers>
-    <logger name="org.apache" level="error"/>
+    <logger name="org.apache" level="error" additivity="false"><appender-ref ref="APACHE"/></logger>
+    <logger name="org.apache.storm.executor.error" additivity="false"><appender-ref ref="SHOWN"/></logger>
     <logger name="org.apache.storm.metricstore" level="off"/>
     <!-- Curator logs an error when Storm closes a client that has only just connected. -->
     <logger name="org.apache.storm.shade.org.apache.curator.framework.imps.CuratorFrameworkImpl" level="off"/>
-    <logger name="org.apache.storm.starter" level="info"/>
+    <logger name="org.apache.storm.starter" level="info" additivity="false"><appender-ref ref="SHOWN"/></logger>
     <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
     <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
     <root level="info"><appender-ref ref="SHOWN"/></root>
