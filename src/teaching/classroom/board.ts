@@ -102,7 +102,8 @@ function computeUrgency({ student, atStepMs, isFinished, concern }: BoardRow): n
 }
 
 function byName(a: BoardRow, b: BoardRow): number {
-  return a.student.name.localeCompare(b.student.name) || (a.student.id < b.student.id ? -1 : 1);
+  // Chinese names are sorted by pinyin, whatever the language of the system is.
+  return a.student.name.localeCompare(b.student.name, "zh") || (a.student.id < b.student.id ? -1 : 1);
 }
 
 function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOptions): BoardRow {
