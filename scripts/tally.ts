@@ -1,7 +1,7 @@
 /** Turns the events of Node's test runner into a summary for people, whose counts CI reads. */
-import { relative } from "node:path";
 import type { TestEvent } from "node:test/reporters";
 import { inspect, stripVTControlCharacters } from "node:util";
+import { isAbsolute, relative } from "../src/platform/base/paths.ts";
 
 export interface TallyOptions {
   readonly write: (text: string) => void;
@@ -88,7 +88,8 @@ export class Tally {
   }
 
   #onPass(data: EventOf<"test:pass">): void {
-    if (data.details.type === "suite") return;
+    // Node does not report the tests of a skipped suite.
+    if (data.details.type === "suite" && !data.skip) return;
     const path = getTestPath(data);
     const file = this.#getFile(path);
     if (isFileLevel(data)) {
@@ -172,7 +173,7 @@ export class Tally {
   }
 
   #toDisplayPath(path: string): string {
-    return path.startsWith("/") ? relative(this.#options.root, path) : path;
+    return isAbsolute(path) ? relative(this.#options.root, path) : path;
   }
 }
 

@@ -1,11 +1,11 @@
 /** Tests the runner's summary with real runs of small test files, some of which fail. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, it, run } from "node:test";
 import type { TestEvent } from "node:test/reporters";
 import { Tally } from "../../../scripts/tally.ts";
 import { runGroup } from "../../../scripts/test-group.ts";
+import { join } from "../../../src/platform/base/paths.ts";
 import {
   createTemporaryDirectory,
   repositoryRoot,
@@ -54,6 +54,13 @@ describe("the summary of a run", () => {
     const strict = await runTally(files, { forbidSkips: true });
     assert.equal(getLastLine(strict.text), "1 passed, 1 failed");
     assert.equal(strict.ok, false);
+  });
+
+  it("counts a skipped suite as one skip", async () => {
+    const suite = 'describe("far", { skip: "no Java here" }, () => { it("x", () => {}); });';
+    const { text } = await runTally({ "a.test.mjs": `test("good", () => {}); ${suite}` });
+    assert.match(text, /skipped +a\.test\.mjs › far: no Java here\n/);
+    assert.equal(getLastLine(text), "1 passed, 0 failed, 1 skipped");
   });
 
   const faults: [what: string, body: string, shown: RegExp][] = [
@@ -129,7 +136,7 @@ async function runTally(
 ): Promise<{ text: string; ok: boolean }> {
   await using dir = await createTemporaryDirectory();
   const paths = writeAll(dir, files);
-  const execArgv = ["--import", join(repositoryRoot, "test", "kit", "leaks.ts")];
+  const execArgv = ["--import", import.meta.resolve("../../kit/leaks.ts")];
   const tallyEvents = async (play: (add: (event: TestEvent) => void) => Promise<void>) => {
     let text = "";
     const write = (more: string) => (text += more);
