@@ -1,7 +1,8 @@
 /** Writes the API reference with TypeDoc: one Markdown page for each entry point. Decision 071 gives the reasons. */
-import { join } from "node:path";
+
 import { Application, Converter, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
+import { join } from "../src/platform/base/paths.ts";
 
 const root = join(import.meta.dirname, "..");
 

@@ -16,12 +16,14 @@
  *
  * The last line is `N passed, N failed`, with `, N skipped` when some were.
  */
+
 import { execFileSync } from "node:child_process";
 import { globSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "node:test";
 import { parseArgs } from "node:util";
 import { toSlashes } from "../src/platform/base/paths.ts";
+import { detectLanguage } from "../src/platform/i18n/language.ts";
 import { measureTimeoutFactor } from "./machine-speed.ts";
 import { runInParallel } from "./run-in-parallel.ts";
 import { Tally } from "./tally.ts";
@@ -52,6 +54,11 @@ const write = (text: string) => void process.stdout.write(text);
 process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules", ".cache", "compiled");
 // Maven runs for seconds, which is too short for Java's second compiler to pay.
 process.env.MAVEN_OPTS = `-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${process.env.MAVEN_OPTS ?? ""}`;
+// The tests expect English texts, also on a Chinese system.
+if (detectLanguage(undefined, process.env) !== "en") {
+  for (const name of ["STORM_LAB_LANG", "LC_ALL", "LC_MESSAGES"]) delete process.env[name];
+  process.env.LANG = "C.UTF-8";
+}
 if (values.seed !== undefined) process.env.STORM_LAB_SEED = values.seed;
 if (values.rewrite) process.env.STORM_LAB_REWRITE = "1";
 if (values.minutes !== undefined) process.env.STORM_LAB_MINUTES = values.minutes;

@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, getStormLabCommand, startProcess, startStormLab, timeouts } from "../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  getStormLabCommand,
+  posixOnly,
+  startProcess,
+  startStormLab,
+  timeouts,
+} from "../kit/index.ts";
 
 const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
 
@@ -14,7 +21,7 @@ describe("the command in a shell", () => {
     assert.equal(child.stderr, "");
   });
 
-  it("exits quietly when the reader closes the pipe early", async () => {
+  it("exits quietly when the reader closes the pipe early", { skip: posixOnly("bash") }, async () => {
     const script = `"$@" explain --output json; for i in 1 2 3; do "$@" explain || exit 9; done`;
     const args = ["-c", `(${script}) | head -c 10`, "bash", ...getStormLabCommand()];
     await using child = startProcess("bash", args, { env: plain });
@@ -38,7 +45,7 @@ describe("the command in a shell", () => {
         env: { ...plain, npm_command, PATH: "/usr/bin:/bin" },
       });
       await child.assertExit(2, timeouts.process);
-      assert.match(child.stderr, /try {2}'?\/.*\/storm-lab(\.mjs)?'? explain /);
+      assert.match(child.stderr, /try {2}['"]?([A-Z]:)?\/.*\/storm-lab(\.mjs)?['"]? explain /);
     }
   });
 
@@ -48,7 +55,7 @@ describe("the command in a shell", () => {
     assert.equal(terse.stderr.trimEnd().split("\n").length, 3);
     await using verbose = startStormLab(["explain", "SL-NONE", "--verbose"], { env: plain });
     await verbose.assertExit(2, timeouts.process);
-    assert.match(verbose.stderr, /src\/cli\/commands\/explain\.ts:\d+/);
+    assert.match(verbose.stderr, /src.cli.commands.explain\.ts:\d+/);
   });
 
   it("prints no colours into a pipe unless FORCE_COLOR is set, and honours --no-color and --ascii", async () => {

@@ -7,6 +7,7 @@ import {
   createTemporaryDirectory,
   eventually,
   getStormLabCommand,
+  posixOnly,
   startProcess,
   startStormLab,
   type TemporaryDirectory,
@@ -145,7 +146,7 @@ describe("storm-lab component", () => {
     );
     assert.match(
       component.stderr,
-      /SL-COMPONENT-UNKNOWN[\s\S]*try {2}storm-lab component 'my code\/topology.ts#count'/,
+      /SL-COMPONENT-UNKNOWN[\s\S]*try {2}storm-lab component ['"]my code\/topology.ts#count['"]/,
     );
   });
 
@@ -163,7 +164,7 @@ describe("storm-lab component", () => {
     });
   }
 
-  it("exits with SL-COMPONENT-ALONE when stdin is a terminal", async () => {
+  it("exits with SL-COMPONENT-ALONE when stdin is a terminal", { skip: posixOnly("the program script") }, async () => {
     const command = [...getStormLabCommand(), "component", "my code/topology.ts#count"]
       .map((arg) => `'${arg}'`)
       .join(" ");

@@ -4,10 +4,11 @@
  */
 import assert from "node:assert/strict";
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
-import { delimiter, join } from "node:path";
 import { describe, it } from "node:test";
+import { delimiter, join } from "../../src/platform/base/paths.ts";
 import {
   createTemporaryDirectory,
+  posixOnly,
   type RunningProcess,
   repositoryRoot,
   startProcess,
@@ -35,7 +36,7 @@ describe("the launcher", () => {
         assert.equal(child.stderr, "");
       });
 
-      it("works by a symlink, from another folder", async () => {
+      it("works by a symlink, from another folder", { skip: posixOnly("symbolic links") }, async () => {
         await using dir = await createTemporaryDirectory();
         symlinkSync(launcher, dir.join("storm-lab"));
         await using child = start(dir.join("storm-lab"), ["version"], dir.path);
@@ -51,12 +52,12 @@ describe("the launcher", () => {
     });
   }
 
-  it("can be executed directly, without naming Node", async () => {
+  it("can be executed directly, without naming Node", { skip: posixOnly("executable scripts") }, async () => {
     await using child = startProcess(launcher, ["version"]);
     await child.assertExit(0, timeouts.process);
   });
 
-  it("finds the Node that npm hoisted into a parent node_modules", async () => {
+  it("finds the Node that npm hoisted into a parent node_modules", { skip: posixOnly("symbolic links") }, async () => {
     await using dir = await createTemporaryDirectory();
     const home = installCopy(dir);
     mkdirSync(dir.join("node_modules"), { recursive: true });
@@ -93,7 +94,7 @@ describe("the launcher", () => {
   });
 });
 
-describe("a program started by the launcher", () => {
+describe("a program started by the launcher", { skip: posixOnly("POSIX signals") }, () => {
   it("receives the signals sent to the launcher, and has time to clean up", async () => {
     for (const signal of ["SIGINT", "SIGTERM"] as const) {
       await using dir = await createTemporaryDirectory();

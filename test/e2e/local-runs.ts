@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { join } from "../../src/platform/base/paths.ts";
 import { type RunningProcess, repositoryRoot, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
 /** No colours and no stacks, whatever the environment of the tests says. */

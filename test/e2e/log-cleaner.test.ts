@@ -1,8 +1,8 @@
 /** Tests `storm-lab ui` with `logviewer.cleanup.*`: which files it deletes in a real folder of logs, and which it keeps. */
 import assert from "node:assert/strict";
 import { mkdir, readdir, rename, stat, utimes, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { it } from "node:test";
+import { dirname } from "../../src/platform/base/paths.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { createTemporaryDirectory, eventually, findFreePort, startStormLab, timeouts } from "../kit/index.ts";
 

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
-import { delimiter, dirname, join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { must } from "../../src/platform/base/index.ts";
+import { isWindows, must } from "../../src/platform/base/index.ts";
+import { delimiter, dirname, join } from "../../src/platform/base/paths.ts";
 import {
   createTemporaryDirectory,
   repositoryRoot,
@@ -35,7 +35,7 @@ describe("a new TypeScript project", () => {
   let cwd: string;
   const npm = must(
     process.env.PATH?.split(delimiter)
-      .map((each) => join(each, "npm"))
+      .map((each) => join(each, isWindows ? "node_modules/npm/bin/npm-cli.js" : "npm"))
       .find(existsSync),
     "npm",
   );
@@ -48,6 +48,7 @@ describe("a new TypeScript project", () => {
   };
   const run = (program: string, ...args: string[]) =>
     waitForOutput(startProcess(program, args, { cwd, env }), timeouts.command);
+  const runNpm = (...args: string[]) => (isWindows ? run(process.execPath, npm, ...args) : run(npm, ...args));
 
   before(async () => {
     folder = await createTemporaryDirectory();
@@ -56,7 +57,7 @@ describe("a new TypeScript project", () => {
     await waitForOutput(startStormLab(args, { cwd: folder.path, env }), timeouts.process);
     await mkdir(folder.join("other"));
     await writeFile(folder.join("other/package.json"), '{ "name": "other", "version": "1.0.0" }');
-    await run(npm, "install", "--no-audit", "--install-links", "../other");
+    await runNpm("install", "--no-audit", "--install-links", "../other");
   });
   after(() => folder?.[Symbol.asyncDispose]());
 
@@ -67,7 +68,7 @@ describe("a new TypeScript project", () => {
   });
 
   it("passes npm test", async () => {
-    assert.match(await run(npm, "test"), /^. pass 1$/m);
+    assert.match(await runNpm("test"), /^. pass 1$/m);
   });
 
   it("names its topology after the project, and publishes the counts", async () => {

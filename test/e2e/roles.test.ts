@@ -1,8 +1,8 @@
 /** Checks that a command loads only the code that it needs, although one program has many roles. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, it } from "node:test";
+import { join } from "../../src/platform/base/paths.ts";
 import { repositoryRoot } from "../kit/index.ts";
 
 const dist = join(repositoryRoot, "dist");

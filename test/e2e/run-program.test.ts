@@ -1,8 +1,8 @@
 /** Tests `storm-lab run` with a program in a folder where nothing is installed. */
 import assert from "node:assert/strict";
 import { readFile, rename, writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { describe, it } from "node:test";
+import { join } from "../../src/platform/base/paths.ts";
 import { createTemporaryDirectory, startStormLab, timeouts, waitForOutput } from "../kit/index.ts";
 import { writeTopologyFile } from "./local-runs.ts";
 

@@ -3,7 +3,7 @@
  */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join } from "../../src/platform/base/paths.ts";
 import { type Engine, killHard } from "../interop/engines/engine.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";

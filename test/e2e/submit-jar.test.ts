@@ -14,6 +14,7 @@ import { zipFiles } from "../../src/storm/user-code/index.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
+  posixOnly,
   startStormLab,
   type TemporaryDirectory,
   timeouts,
@@ -94,7 +95,9 @@ describe("submit of a jar", () => {
     conf = {};
   });
 
-  it("requires a local Java, and Storm's client in the cluster's version", async () => {
+  it("requires a local Java, and Storm's client in the cluster's version", {
+    skip: posixOnly("sh and symbolic links"),
+  }, async () => {
     const args = ["app.jar", "org.example.WordCountTopology"];
     const folder = directory.join("jdk");
     assert.match(await expectRefused(args, 3, { PATH: folder }), /SL-APACHE-JAVA/);

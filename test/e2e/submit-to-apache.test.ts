@@ -8,6 +8,7 @@ import { ApacheBlobs } from "../kit/apache-blobs.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
+  posixOnly,
   type RunningProcess,
   startProcess,
   startStormLab,
@@ -117,7 +118,9 @@ describe("a submit to Apache Storm", () => {
     return startProcess(execution_command, [script], { cwd: directory.join("resources"), env });
   }
 
-  it("uploads the storm-lab executable once as a blob, which the workers then start", async () => {
+  it("uploads the storm-lab executable once as a blob, which the workers then start", {
+    skip: posixOnly("a program of Linux as storm-lab's executable"),
+  }, async () => {
     const first = await submit("/bin/echo");
     assert.match(first.stdout, /^storm-lab itself is now in the cluster's blob store, as storm-lab-[\w.-]+\.tgz: /);
     assert.match(
@@ -135,7 +138,9 @@ describe("a submit to Apache Storm", () => {
     assert.equal(new Set(payloads).size, 2, "each topology has a password of its own");
   });
 
-  it("falls back to storm-lab on the PATH of a node with another architecture, or reports it missing", async () => {
+  it("falls back to storm-lab on the PATH of a node with another architecture, or reports it missing", {
+    skip: posixOnly("a program of Linux as storm-lab's executable"),
+  }, async () => {
     const program = await readFile("/bin/echo");
     // The field e_machine of the ELF header, elf(5). It gets the number of the other supported processor.
     program.writeUInt16LE(program.readUInt16LE(18) === 62 ? 183 : 62, 18);
@@ -161,7 +166,9 @@ describe("a submit to Apache Storm", () => {
     assert.deepEqual(getBlobMap(taken[0]), {});
   });
 
-  it("passes on a metrics consumer in the conf, which a storm-lab cluster refuses", async () => {
+  it("passes on a metrics consumer in the conf, which a storm-lab cluster refuses", {
+    skip: posixOnly("a program of Linux as storm-lab's executable"),
+  }, async () => {
     const consumer = [{ class: "org.apache.storm.metric.LoggingMetricsConsumer" }];
     const key = "topology.metrics.consumer.register";
     await submit("/bin/echo", 0, "--conf", `${key}=${JSON.stringify(consumer)}`);
@@ -172,7 +179,9 @@ describe("a submit to Apache Storm", () => {
     assert.equal(taken.length, 1);
   });
 
-  it("passes on topology.worker.childopts, which is ignored only on a storm-lab cluster", async () => {
+  it("passes on topology.worker.childopts, which is ignored only on a storm-lab cluster", {
+    skip: posixOnly("a program of Linux as storm-lab's executable"),
+  }, async () => {
     const options = ["--conf", "topology.worker.childopts=-Xmx64m"];
     const warningPattern =
       /^warning -c topology\.worker\.childopts is ignored: only workers of Java topologies are Java processes$/m;

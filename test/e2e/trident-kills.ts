@@ -1,8 +1,8 @@
 /** Extends a text while every process of its cluster is killed. In the end, each word is counted as often as the text contains it. */
 import assert from "node:assert/strict";
 import { appendFile, mkdir } from "node:fs/promises";
-import { join } from "node:path";
 import type { TestContext } from "node:test";
+import { join } from "../../src/platform/base/paths.ts";
 import { type Random, SeededRandom } from "../../src/runtime/index.ts";
 import { eventually, generateSeeds, repositoryRoot, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome, type ListedProcess } from "./cluster-processes.ts";

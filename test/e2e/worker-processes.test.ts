@@ -1,8 +1,8 @@
 /** Tests the workers of a cluster as real processes. They are killed and started again, and a new supervisor finds them again. */
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
-import { resolve } from "node:path";
 import { describe, it } from "node:test";
+import { resolve } from "../../src/platform/base/paths.ts";
 import { connectThrift } from "../../src/platform/rpc/index.ts";
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";

@@ -14,7 +14,7 @@ export {
   waitForOutput,
 } from "./process.ts";
 export { generateSeeds, type SeedChoice } from "./seeds.ts";
-export { linuxOnly, posixOnly } from "./systems.ts";
+export { linuxOnly, onlyWithProgram, posixOnly } from "./systems.ts";
 export { createTemporaryDirectory, type TemporaryDirectory } from "./temporary.ts";
 export { timeoutFactor, timeouts } from "./timeouts.ts";
 export { type Counted, eventually, mustCall, withDeadline } from "./waiting.ts";

@@ -4,9 +4,9 @@
  */
 import { spawn, spawnSync } from "node:child_process";
 import { chmod, copyFile, mkdir } from "node:fs/promises";
-import { dirname, join, relative } from "node:path";
 import type { Host, RunOptions, RunResult } from "../../provision/index.ts";
 import { StormLabError } from "../../src/platform/base/index.ts";
+import { dirname, join, relative } from "../../src/platform/base/paths.ts";
 
 const namespace = ["--map-root-user", "--mount"];
 

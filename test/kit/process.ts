@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "../../src/platform/base/paths.ts";
+import { isWindows } from "../../src/platform/base/shell.ts";
+import { signalOnWindows } from "../../src/runtime/real/windows/signals.ts";
+import type { Signal } from "../../src/runtime/runtime.ts";
 import { timeouts } from "./timeouts.ts";
 import { withDeadline } from "./waiting.ts";
 
@@ -24,7 +26,7 @@ export interface Ended {
 /** The maximum output of one process. More is an error. */
 const outputLimit = 64 * 1024 * 1024;
 
-export const repositoryRoot = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
+export const repositoryRoot = join(import.meta.dirname, "..", "..");
 
 /** Use it as `await using child = startProcess(…)`. The process is killed and gone at the end, whatever happens in the test. */
 export function startProcess(program: string, args: readonly string[], options: ProcessOptions = {}): RunningProcess {
@@ -109,9 +111,11 @@ export class RunningProcess implements AsyncDisposable {
     assert.deepEqual(ended, { code, signal: null }, `${this.#title}\n${this.#formatTranscript()}`);
   }
 
-  /** Sends the signal only to this process, by its id. */
+  /** Sends the signal only to this process, by its id. On Windows it takes the way of storm-lab's own signals. */
   signal(signal: NodeJS.Signals): void {
-    this.#child.kill(signal);
+    const isRunning = this.#child.exitCode === null && this.#child.signalCode === null;
+    if (!isWindows) this.#child.kill(signal);
+    else if (isRunning) signalOnWindows(this.pid, signal as Signal);
   }
 
   async kill(): Promise<Ended> {

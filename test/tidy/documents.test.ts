@@ -1,7 +1,6 @@
 /** Checks that the documents agree with the code. */
 import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { describe, it } from "node:test";
 import ts from "typescript";
 import { renderCommandsPage } from "../../scripts/commands-page.ts";
@@ -11,6 +10,7 @@ import { renderErrorsPage } from "../../scripts/errors-page.ts";
 import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
 import { renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
 import { allErrorCodes, commandTable, getErrorExplanations, globalOptionSpecs } from "../../src/cli/index.ts";
+import { dirname, join } from "../../src/platform/base/paths.ts";
 import { knownKeys } from "../../src/storm/conf/index.ts";
 import { features } from "../../src/storm/user-code/index.ts";
 import { assertEvery, repositoryRoot } from "../kit/index.ts";

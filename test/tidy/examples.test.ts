@@ -1,8 +1,8 @@
 /** Checks the docstrings of the published packages: everything says what it is, and the examples compile. */
 import assert from "node:assert/strict";
-import { basename, join } from "node:path";
 import { it } from "node:test";
 import ts from "typescript";
+import { basename, join } from "../../src/platform/base/paths.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { listPublished } from "./published-api.ts";
 

@@ -1,6 +1,7 @@
 /** Lists the declarations that the package publishes, as the compiler sees them. */
-import { join, relative } from "node:path";
+
 import ts from "typescript";
+import { join, relative } from "../../src/platform/base/paths.ts";
 
 export interface PublishedDeclaration {
   /** For example `TopologyBuilder.setBolt`. */

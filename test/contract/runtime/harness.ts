@@ -1,6 +1,7 @@
 /** The two implementations of the Runtime, simulated and real. The contract suites run the same code on both. */
-import { join } from "node:path";
+
 import { fileURLToPath } from "node:url";
+import { join } from "../../../src/platform/base/paths.ts";
 import { createFaultyLinks, createFaultyNet } from "../../../src/runtime/faults/faulty-network.ts";
 import { Gates } from "../../../src/runtime/faults/gates.ts";
 import { createRealRuntime, type Links, type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";

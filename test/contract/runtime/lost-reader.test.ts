@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { join } from "node:path";
 import { it } from "node:test";
+import { join } from "../../../src/platform/base/paths.ts";
 import { repositoryRoot, timeouts, withDeadline } from "../../kit/index.ts";
 
 it("a process keeps running when the reader of its stderr closes the pipe", async () => {

@@ -7,10 +7,12 @@ import {
   signalProcesses,
   WorkerEndedError,
 } from "../../../bench/peer/worker-processes.ts";
-import { startProcess } from "../../kit/index.ts";
+import { posixOnly, startProcess } from "../../kit/index.ts";
 
 describe("a measured worker that has exited", () => {
-  it("is named with its role, pid and topology, and signals to it do not throw", async () => {
+  it("is named with its role, pid and topology, and signals to it do not throw", {
+    skip: posixOnly("SIGSTOP"),
+  }, async () => {
     await using child = startProcess("sleep", ["600"]);
     const workers = [{ role: "worker", pid: child.pid }];
     signalProcesses(workers, "SIGSTOP");

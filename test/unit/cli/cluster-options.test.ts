@@ -1,8 +1,10 @@
 /** Commands in a hint lead to the cluster of the command that was typed. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { resolveHintOptions, withClusterOptions } from "../../../src/cli/cluster-options.ts";
 import { commandTable } from "../../../src/cli/command-table.ts";
+import { isWindows } from "../../../src/platform/base/index.ts";
 
 describe("a command in a hint", () => {
   for (const [options, hint, expected] of [
@@ -15,7 +17,7 @@ describe("a command in a hint", () => {
     [
       { config: "my storm.yaml" },
       "storm-lab list; storm-lab status",
-      "storm-lab list --config 'my storm.yaml'; storm-lab status",
+      `storm-lab list --config ${isWindows ? '"my storm.yaml"' : "'my storm.yaml'"}; storm-lab status`,
     ],
     [
       { conf: ["topology.workers=2", "nimbus.thrift.port=7"] },

@@ -1,9 +1,8 @@
 /** Checks that an uncaught error is printed in three lines, and only once. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, startProcess, timeouts } from "../../kit/index.ts";
 
 describe("the handler of uncaught errors", () => {
   const faults: [what: string, body: string, shown: string, exitCode?: number][] = [
@@ -42,10 +41,10 @@ describe("the handler of uncaught errors", () => {
   for (const [what, body, shown, exitCode = 7] of faults) {
     it(`reports ${what}, and exits with the right code`, async () => {
       await using dir = await createTemporaryDirectory();
-      const resort = join(repositoryRoot, "src", "cli", "crash-handler.ts");
+      const handler = import.meta.resolve("../../../src/cli/crash-handler.ts");
       writeFileSync(
         dir.join("program.mjs"),
-        `import { installCrashHandler } from ${JSON.stringify(resort)};
+        `import { installCrashHandler } from ${JSON.stringify(handler)};
          let fail = false;
          const { claimErrors, claimExit, end } = installCrashHandler(process, (error) => {
            process.stdout.write(\`caught: \${error.message}\\n\`);

@@ -1,9 +1,9 @@
 /** Checks which program a project's folder stands for. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { resolveProgramPath } from "../../../src/cli/commands/program-path.ts";
+import { dirname } from "../../../src/platform/base/paths.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 
 /** Each file but `helper.ts` builds a topology. */

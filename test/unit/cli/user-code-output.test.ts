@@ -1,7 +1,7 @@
 /** Tests that printed lines are caught whole, and that the streams write again afterwards. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { startProcess, timeouts } from "../../kit/index.ts";
+import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 
 /** The program runs in a process of its own, because the output of the test runner must stay untouched. */
 const program = `
@@ -22,7 +22,7 @@ console.log(JSON.stringify(seen));
 describe("captured output of user code", () => {
   it("arrives line by line with multi-byte characters intact, and the streams are restored afterwards", async () => {
     const args = ["--conditions=storm-lab-source", "--input-type=module", "--eval", program];
-    await using child = startProcess(process.execPath, args, { cwd: new URL("../../..", import.meta.url).pathname });
+    await using child = startProcess(process.execPath, args, { cwd: repositoryRoot });
     await child.assertExit(0, timeouts.response);
     assert.deepEqual(JSON.parse(child.stdout), [
       ["stdout", "one"],

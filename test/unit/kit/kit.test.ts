@@ -76,8 +76,14 @@ describe("a test", () => {
 });
 
 describe("a process that a test starts", () => {
+  const startNode = (code: string, input = "") => startProcess(process.execPath, ["--eval", code], { input });
+  const stayAlive = "setInterval(() => {}, 1000)";
+
   it("can be awaited for an output line and for its exit code", async () => {
-    await using child = startProcess("bash", ["-c", "cat; echo port 17 >&2; exit 4"], { input: "hello\n" });
+    await using child = startNode(
+      "process.stdin.pipe(process.stdout); console.error('port 17'); process.exitCode = 4",
+      "hello\n",
+    );
     assert.equal((await child.waitForLine(/port (\d+)/, timeouts.response))[1], "17");
     await child.assertExit(4, timeouts.response);
     assert.equal(child.stdout, "hello\n");
@@ -85,12 +91,12 @@ describe("a process that a test starts", () => {
   });
 
   it("fails the wait at once when it exits without printing the expected line", async () => {
-    await using child = startProcess("bash", ["-c", "echo other"]);
+    await using child = startNode("console.log('other')");
     await assert.rejects(child.waitForLine(/never/, timeouts.test), /ended without this line: \/never\/[\s\S]*other/);
   });
 
   it("fails the wait with its earlier output when it is silent for too long", async () => {
-    await using child = startProcess("bash", ["-c", "echo other; exec tail -f /dev/null"]);
+    await using child = startNode(`console.log('other'); ${stayAlive}`);
     await child.waitForLine(/other/, timeouts.response);
     await assert.rejects(child.waitForLine(/never/, 1), /nothing came for 1 ms [\s\S]*\/never\/[\s\S]*other/);
   });
@@ -98,7 +104,7 @@ describe("a process that a test starts", () => {
   it("is killed on disposal, even if it ignores SIGTERM", async () => {
     let pid = 0;
     {
-      await using child = startProcess("bash", ["-c", "trap '' TERM; echo up; while :; do sleep 0.1; done"]);
+      await using child = startNode(`process.on('SIGTERM', () => {}); console.log('up'); ${stayAlive}`);
       await child.waitForLine(/up/, timeouts.response);
       pid = child.pid;
     }

@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { StormLabError } from "storm-lab";
 import { inputFile } from "../../../labs/02-word-count/solution/input-file.ts";
 import wordCount from "../../../labs/02-word-count/solution/topology.ts";
+import { posixOnly } from "../../kit/index.ts";
 import { bundledTextUrl } from "../../kit/word-count.ts";
 
 let folder = "";
@@ -54,13 +55,15 @@ test("a directory as input is refused with SL-FILE-DIRECTORY", () => {
   assert.equal(error.message, `${folder} is a directory`);
 });
 
-test("a pipe as input is refused with SL-FILE-PIPE, since several tasks cannot share it", () => {
+test("a pipe as input is refused with SL-FILE-PIPE, since several tasks cannot share it", {
+  skip: posixOnly("mkfifo"),
+}, () => {
   const path = join(folder, "pipe");
   execFileSync("mkfifo", [path]);
   assert.equal(catchError("--input", path).code, "SL-FILE-PIPE");
 });
 
-test("an input file without read permission is refused with SL-FILE-UNREADABLE", () => {
+test("an input file without read permission is refused with SL-FILE-UNREADABLE", { skip: posixOnly("modes") }, () => {
   if (process.getuid?.() === 0) return checkAsNobody();
   const path = join(folder, "secret.txt");
   writeFileSync(path, "a");

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { after, before, mock, test } from "node:test";
 import {
   BaseRichBolt,
@@ -22,6 +21,7 @@ import { FileSpout } from "../../../labs/02-word-count/solution/file-spout.ts";
 import { SplitBolt } from "../../../labs/02-word-count/solution/split-bolt.ts";
 import solution from "../../../labs/02-word-count/solution/topology.ts";
 import starter from "../../../labs/02-word-count/starter/topology.ts";
+import { join } from "../../../src/platform/base/paths.ts";
 import { toConf } from "../../../src/storm/topology/index.ts";
 import { bundledTextTotals, computeDigest, countWords } from "../../kit/word-count.ts";
 

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import { type Published, StormLabError } from "storm-lab";
@@ -9,6 +8,7 @@ import { CountBolt } from "../../../labs/02-word-count/solution/count-bolt.ts";
 import { FileSpout } from "../../../labs/02-word-count/solution/file-spout.ts";
 import { SplitBolt } from "../../../labs/02-word-count/solution/split-bolt.ts";
 import wordCount from "../../../labs/02-word-count/solution/topology.ts";
+import { join } from "../../../src/platform/base/paths.ts";
 import { assertEvery } from "../../kit/index.ts";
 import { countWords } from "../../kit/word-count.ts";
 import { createTuple, getPublished, openSpout, prepareBolt } from "./component-harness.ts";

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { after, before, mock, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { ReadFileSpout } from "../../../labs/02-word-count/starter/read-file-spout.ts";
 import { SplitBolt } from "../../../labs/02-word-count/starter/split-bolt.ts";
 import wordCount from "../../../labs/02-word-count/starter/topology.ts";
 import { WordCountBolt } from "../../../labs/02-word-count/starter/word-count-bolt.ts";
+import { join } from "../../../src/platform/base/paths.ts";
 import { toConf } from "../../../src/storm/topology/index.ts";
 import { bundledTextTotals, bundledTextUrl, countWords, sampleTextUrl } from "../../kit/word-count.ts";
 import { createTuple, getPublished, openSpout, prepareBolt } from "./component-harness.ts";

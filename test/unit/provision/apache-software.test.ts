@@ -1,11 +1,11 @@
 /** Tests where Apache's programs are kept, and which files of them and of Java are taken. */
 import assert from "node:assert/strict";
-import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { unpackArchive } from "../../../provision/apache/archive.ts";
 import { listArtifacts } from "../../../provision/apache/maven.ts";
 import { resolveSoftware } from "../../../provision/apache/software.ts";
 import { collectJavaFiles } from "../../../provision/hosts/containers/java-files.ts";
+import { dirname } from "../../../src/platform/base/paths.ts";
 import { SimulatedWorld } from "../../../src/runtime/index.ts";
 
 describe("an Apache distribution", () => {

@@ -5,10 +5,16 @@ import { type ClusterSpec, HostPool, openSshHost, parseClusterFile } from "../..
 import { isStormLabError, must } from "../../../src/platform/base/index.ts";
 import { createRealRuntime, type Listener, type Socket } from "../../../src/runtime/index.ts";
 import { Conversation, getErrorCode, toBytes } from "../../contract/runtime/conversation.ts";
-import { createTemporaryDirectory, type TemporaryDirectory, timeouts, withDeadline } from "../../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  posixOnly,
+  type TemporaryDirectory,
+  timeouts,
+  withDeadline,
+} from "../../kit/index.ts";
 import { type SshServer, startSshServer } from "../../kit/ssh-server.ts";
 
-describe("a daemon behind a jump host", () => {
+describe("a daemon behind a jump host", { skip: posixOnly("sh for the hosts that it plays") }, () => {
   const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let home: TemporaryDirectory;
   let jump: SshServer;

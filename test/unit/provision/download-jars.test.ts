@@ -11,7 +11,7 @@ import { stormChecksums } from "../../../provision/apache/jar-checksums.ts";
 import { readMavenSettings } from "../../../provision/apache/maven-settings.ts";
 import { apacheStormVersion } from "../../../provision/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { createTemporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, onlyWithProgram } from "../../kit/index.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] } });
 
@@ -61,7 +61,9 @@ describe("pinned jars", () => {
   const formatMirrors = (port: number) =>
     `<mirrors>${formatMirror("m", "*", `http://127.0.0.1:${port}/repo/`)}</mirrors>`;
 
-  it("come from Maven's folder if their checksum fits, else from the mirror with its password", async () => {
+  it("come from Maven's folder if their checksum fits, else from the mirror with its password", {
+    skip: onlyWithProgram("curl"),
+  }, async () => {
     const servers =
       '<servers><server><id>m</id><username>li</username><password>a"&amp;\\b</password></server></servers>';
     const { requests, progress } = await download((port) => `${formatMirrors(port)}${servers}`);
@@ -69,7 +71,7 @@ describe("pinned jars", () => {
     assert.deepEqual(progress, [12, 12]);
   });
 
-  it("come through the proxy of the settings", async () => {
+  it("come through the proxy of the settings", { skip: onlyWithProgram("curl") }, async () => {
     const { requests } = await download(
       (port) => `<mirrors>${formatMirror("m", "central", "http://mirror.invalid")}</mirrors>
         <proxies><proxy><host>127.0.0.1</host><port>${port}</port><username>u</username><password>p</password></proxy></proxies>`,
@@ -77,7 +79,7 @@ describe("pinned jars", () => {
     assert.deepEqual(requests, ["http://mirror.invalid/g/damaged.jar u:p", "http://mirror.invalid/g/fresh.jar u:p"]);
   });
 
-  it("are refused if the mirror sends other bytes", async () => {
+  it("are refused if the mirror sends other bytes", { skip: onlyWithProgram("curl") }, async () => {
     await assert.rejects(download(formatMirrors, "other"), { code: "SL-APACHE-MAVEN", why: /another SHA-256/ });
   });
 

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { chmod, mkdir, symlink, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { buildJavaProbeScript, parseJavaFacts } from "../../../provision/apache/java.ts";
 import { getSoftwareKind, resolveSoftware } from "../../../provision/apache/software.ts";
 import { checkJava } from "../../../provision/doctor/index.ts";
 import { buildJarProcess, describeStormProcess } from "../../../provision/index.ts";
-import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
+import { delimiter, dirname } from "../../../src/platform/base/paths.ts";
+import { createTemporaryDirectory, posixOnly, type TemporaryDirectory } from "../../kit/index.ts";
 
 /** Makes a machine with these tools and no other program, and returns what it says about Java. */
 async function createMachine(
@@ -46,7 +46,7 @@ async function createMachine(
 describe("the Java of a machine", () => {
   const login = `echo Welcome\nexport PATH=~/bin JAVA_HOME=~/jdk-17\n`;
 
-  it("is taken from JAVA_HOME, else from PATH, else from a login shell", async () => {
+  it("is taken from JAVA_HOME, else from PATH, else from a login shell", { skip: posixOnly("sh") }, async () => {
     const old = { home: "/opt/jdk-1.8", version: 8 };
     const modern = { home: "/opt/jdk-17", version: 17 };
     assert.deepEqual(await createMachine((at) => ({ JAVA_HOME: at("jdk-1.8") }), login), old);
@@ -54,7 +54,9 @@ describe("the Java of a machine", () => {
     assert.deepEqual(await createMachine(() => ({}), login), modern);
   });
 
-  it("is the oldest one that fits in the usual folders, if JAVA_HOME names Java 8", async () => {
+  it("is the oldest one that fits in the usual folders, if JAVA_HOME names Java 8", {
+    skip: posixOnly("sh"),
+  }, async () => {
     const findBeside8 = (installed: Record<string, string>) =>
       createMachine((at) => ({ JAVA_HOME: at("jdk-1.8") }), login, installed);
     const mac = "Library/Java/JavaVirtualMachines/temurin 21/Contents/Home";
@@ -69,14 +71,18 @@ describe("the Java of a machine", () => {
     });
   });
 
-  it("is reported as missing if none is found, and as unneeded if it was not looked for", async () => {
+  it("is reported as missing if none is found, and as unneeded if it was not looked for", {
+    skip: posixOnly("sh"),
+  }, async () => {
     assert.equal(await createMachine(() => ({}), "export PATH=~/bin\n"), "missing");
     assert.equal(parseJavaFacts("time 1767225600.250000000\n").java, "unneeded");
   });
 });
 
 describe("Apache Storm 3", () => {
-  it("is detected by a version, by the name of its archive, or by the jars in its folder", async () => {
+  it("is detected by a version, by the name of its archive, or by the jars in its folder", {
+    skip: posixOnly("sh"),
+  }, async () => {
     await using directory = await createTemporaryDirectory();
     for (const jar of ["new/lib-common/storm-client-3.2.0.jar", "old/lib/storm-client-2.8.3.jar"]) {
       await mkdir(dirname(directory.join(jar)), { recursive: true });
@@ -109,9 +115,10 @@ describe("Apache Storm 3", () => {
   it("has its shared jars on the class path of daemons and clients", () => {
     const rest = { home: "/s", config: "/c/storm.yaml", overrides: [], logFolder: "/l", childOptions: [], flags: [] };
     const jar = { library: "lib-worker", jar: "/a.jar", mainClass: "A", args: [], jars: [], artifacts: {} } as const;
-    assert.match(describeStormProcess("nimbus", rest).args.join(" "), /:\/s\/lib-common\/\*:\/s\/lib\/\*:/);
+    const format = ({ args }: { args: readonly string[] }) => args.join(" ").replaceAll(delimiter, ":");
+    assert.match(format(describeStormProcess("nimbus", rest)), /:\/s\/lib-common\/\*:\/s\/lib\/\*:/);
     assert.match(
-      buildJarProcess({ ...rest, ...jar, launcher: "/l" }).args.join(" "),
+      format(buildJarProcess({ ...rest, ...jar, launcher: "/l" })),
       /:\/s\/lib-common\/\*:\/s\/lib-worker\/\*:/,
     );
   });

@@ -3,7 +3,7 @@ import { readdir, readlink } from "node:fs/promises";
 import os from "node:os";
 import { after, afterEach, before, describe, it } from "node:test";
 import { createRealRuntime, type Pipe } from "../../../src/runtime/index.ts";
-import { createTemporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, linuxOnly, posixOnly } from "../../kit/index.ts";
 
 const { processes } = createRealRuntime({ name: "talker", self: { command: [] } });
 const repeat = {
@@ -11,8 +11,6 @@ const repeat = {
   args: ["-e", "process.stdin.pipe(process.stdout)"],
   output: "talk",
 } as const;
-
-const notLinux = process.platform === "linux" ? false : "pipes of the system are used on Linux only";
 
 function receive(pipe: Pipe): Promise<string> {
   return new Promise((resolve) => pipe.handle({ data: (bytes) => resolve(Buffer.from(bytes).toString()), close() {} }));
@@ -51,14 +49,16 @@ describe("pipes to a child process", () => {
       assert.deepEqual(await child.exited, { code: 0, signal: null });
     });
 
-  it("lead to a child that runs at a lower priority than this process", async () => {
+  it("lead to a child that runs at a lower priority than this process", {
+    skip: posixOnly("small steps of priority"),
+  }, async () => {
     const child = await processes.spawn(repeat);
     assert.equal(os.getPriority(child.pid), os.getPriority() + 2);
     child.signal("SIGKILL");
     assert.deepEqual(await child.exited, { code: null, signal: "SIGKILL" });
   });
 
-  it("are closed and leave no file when the program does not exist", { skip: notLinux }, async () => {
+  it("are closed and leave no file when the program does not exist", { skip: linuxOnly("/proc") }, async () => {
     await assert.rejects(processes.spawn({ ...repeat, program: "/no/such/program" }), { code: "SL-PROCESS-SPAWN" });
     const open = await readdir("/proc/self/fd");
     const files = await Promise.all(open.map((name) => readlink(`/proc/self/fd/${name}`).catch(() => "closed since")));

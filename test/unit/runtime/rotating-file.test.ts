@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
 import { describe, it } from "node:test";
+import { join } from "../../../src/platform/base/paths.ts";
 import { openRotatingFile } from "../../../src/runtime/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 

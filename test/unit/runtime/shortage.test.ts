@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { it } from "node:test";
-import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import { join } from "../../../src/platform/base/paths.ts";
+import { linuxOnly, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 
 const entryPoint = join(repositoryRoot, "src", "runtime", "index.ts");
 const program = `
@@ -17,7 +17,7 @@ const program = `
   console.log(JSON.stringify({ messages, codes, is: processes.getIdentity(process.pid) !== null }));`;
 
 it("a process that is out of file descriptors reports it once, and does not take a live process for dead", {
-  skip: process.platform !== "linux",
+  skip: linuxOnly("/proc"),
 }, async () => {
   const args = ["--conditions=storm-lab-source", "--input-type=module", "--eval", program];
   await using child = startProcess("sh", ["-c", 'ulimit -n 100 && exec "$0" "$@"', process.execPath, ...args]);

@@ -1,17 +1,17 @@
 /** Tests how the steps of the gate count failures, and how `npm run ci:full` goes on after a stop. */
 import assert from "node:assert/strict";
 import { appendFileSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, it } from "node:test";
 import { FullRun, recordResult } from "../../../scripts/ci/full-run.ts";
 import { runStep } from "../../../scripts/ci/steps.ts";
 import { appendResults, readResults } from "../../../scripts/test-results.ts";
-import { createTemporaryDirectory, repositoryRoot } from "../../kit/index.ts";
+import { join } from "../../../src/platform/base/paths.ts";
+import { createTemporaryDirectory, posixOnly, repositoryRoot } from "../../kit/index.ts";
 
 const passedFile = { name: "a.test.ts", passed: 3, failed: 0 };
 const failedFile = { name: "b.test.ts", passed: 1, failed: 2 };
 
-describe("a step of the gate", () => {
+describe("a step of the gate", { skip: posixOnly("sh") }, () => {
   const addFailedFile = `echo '${JSON.stringify(failedFile)}' >> "$2"`;
   const cases: [title: string, script: string, runsTestFiles: boolean, expected: object[]][] = [
     [

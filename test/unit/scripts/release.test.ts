@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { findReleaseProblems, findSystem, formatChecksums } from "../../../scripts/release/manifest.ts";
+import { posixOnly } from "../../kit/index.ts";
 
 describe("a release", () => {
   const sources = {
@@ -27,7 +28,7 @@ describe("a release", () => {
     assert.equal(formatChecksums([["a.txt", Buffer.from("abc")]]), line);
   });
 
-  it("reads the system of a program from its header", () => {
+  it("reads the system of a program from its header", { skip: posixOnly("a Node for Linux or macOS") }, () => {
     assert.equal(findSystem(readFileSync(process.execPath)), `${process.platform}-${process.arch}`);
     assert.equal(findSystem(Buffer.from("#!/bin/sh\nexec node program.js\n")), undefined);
   });

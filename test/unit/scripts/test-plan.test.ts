@@ -1,11 +1,13 @@
 /** Tests which of the repository's test files each command runs. */
+
 import assert from "node:assert/strict";
 import { globSync } from "node:fs";
 import { describe, it } from "node:test";
 import { planTests, type Selection } from "../../../scripts/test-plan.ts";
+import { toSlashes } from "../../../src/platform/base/paths.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 
-const allFiles = globSync("test/**/*.test.ts", { cwd: repositoryRoot }).sort();
+const allFiles = globSync("test/**/*.test.ts", { cwd: repositoryRoot }).map(toSlashes).sort();
 const plan = (selection: Partial<Selection>) => planTests(allFiles, { set: "quick", filters: [], ...selection });
 const listKinds = (files: readonly string[]) => [...new Set(files.map((file) => file.split("/")[1]))].sort();
 

@@ -1,7 +1,9 @@
 /** Tests bolts that are real processes. They are written in Node without an adapter, and they split, get killed or leak. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Conf, LocalCluster, ShellBolt, StormLabError, TopologyBuilder } from "../../../../src/index.ts";
+import { posixOnly } from "../../../kit/index.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { basicBolt } from "../../../kit/scripted-components.ts";
 
@@ -69,7 +71,9 @@ describe("a bolt that is a real process", () => {
     assert.deepEqual(Object.fromEntries(words), { the: 1000, cow: 500, über: 500, moon: 500 });
   });
 
-  it("is reported with its command, pid and signal when it is killed", async () => {
+  it("is reported with its command, pid and signal when it is killed", {
+    skip: posixOnly("POSIX signals"),
+  }, async () => {
     const killed = isError(
       "SL-MULTILANG-ENDED",
       /^component "split" \(task \d+\): .*node.* \(pid \d+\) ended: SIGKILL$/s,

@@ -1,7 +1,7 @@
 /** Sends tuples between real processes over ZeroMQ, and tests what happens when one ends, is killed or is paused. */
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { test } from "node:test";
+import { join } from "../../../../src/platform/base/paths.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import {
   createFrameTransport,
@@ -14,6 +14,7 @@ import {
   assertEvery,
   eventually,
   findFreePort,
+  posixOnly,
   type RunningProcess,
   startProcess,
   timeouts,
@@ -128,7 +129,9 @@ test("a receiver that is killed and started again receives again, in order, and 
   await endpoint.close(0);
 });
 
-test("a paused receiver applies backpressure to its sender, and nothing is lost", async () => {
+test("a paused receiver applies backpressure to its sender, and nothing is lost", {
+  skip: posixOnly("SIGSTOP"),
+}, async () => {
   const address = `tcp://127.0.0.1:${await findFreePort()}`;
   const { endpoint, seen } = await openSender(address);
   await using receiver = startWorker("receive", address);

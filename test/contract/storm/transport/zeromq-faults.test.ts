@@ -1,12 +1,14 @@
 /** Tests addresses that ZeroMQ cannot use. */
+
 import assert from "node:assert/strict";
 import { link } from "node:fs/promises";
 import { createServer } from "node:net";
 import { test } from "node:test";
+import { isWindows } from "../../../../src/platform/base/index.ts";
 import { createRealRuntime, NetError } from "../../../../src/runtime/index.ts";
 import { createFrameTransport, createZeromqLinks } from "../../../../src/storm/transport/index.ts";
 import { createAddressedTuple } from "../../../kit/addressed-tuple.ts";
-import { createTemporaryDirectory, eventually, timeouts } from "../../../kit/index.ts";
+import { createTemporaryDirectory, eventually, posixOnly, timeouts } from "../../../kit/index.ts";
 import { Recorder } from "./harness.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] }, links: createZeromqLinks() });
@@ -44,12 +46,13 @@ test("listening on an unusable address rejects with the matching error code", as
       );
   assert.equal(await getErrorCode("tcp://192.0.2.1:0"), "EADDRNOTAVAIL");
   assert.equal(await getErrorCode("tcp://127.0.0.1:nonsense"), "EINVAL");
+  if (isWindows) return;
   await using directory = await createTemporaryDirectory();
   assert.equal(await getErrorCode(`ipc://${directory.join("x".repeat(200))}`), "ENAMETOOLONG");
   assert.equal(await getErrorCode(`ipc://${directory.join("no-such-folder", "socket")}`), "ENOENT");
 });
 
-test("a stale IPC socket file of a dead process is reused", async () => {
+test("a stale IPC socket file of a dead process is reused", { skip: posixOnly("socket files of ZeroMQ") }, async () => {
   await using directory = await createTemporaryDirectory();
   const address = `ipc://${directory.join("socket")}`;
   const server = createServer().listen(directory.join("other"));

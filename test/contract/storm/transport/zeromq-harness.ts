@@ -1,5 +1,5 @@
 /** Runs the contract in the real world: with ZeroMQ between endpoints of one process, over tcp or ipc. */
-import { join } from "node:path";
+import { join } from "../../../../src/platform/base/paths.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { createFrameTransport, createZeromqLinks } from "../../../../src/storm/transport/index.ts";
 import { createTemporaryDirectory, eventually, findFreePorts, timeouts, withDeadline } from "../../../kit/index.ts";

@@ -1,10 +1,9 @@
 /** Checks that ZeroMQ's native code is loaded only when a link is made, and that a missing one gives a clear error. */
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { test } from "node:test";
-import { repositoryRoot, startProcess, timeouts } from "../../../kit/index.ts";
+import { startProcess, timeouts } from "../../../kit/index.ts";
 
-const transport = join(repositoryRoot, "src", "storm", "transport", "index.ts");
+const transport = import.meta.resolve("../../../../src/storm/transport/index.ts");
 
 /** Starts a process that cannot load the package. */
 function startWithout(code: string) {

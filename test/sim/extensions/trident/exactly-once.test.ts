@@ -70,7 +70,7 @@ function plantAmnesia(what: "last" | "before"): () => void {
 
 describe("the simulation detects a planted bug in Trident:", () => {
   for (const [name, { isOpaque, plant }] of Object.entries(plantedBugs)) {
-    it(name, { skip: process.env.STORM_LAB_SEED !== undefined }, async (context) => {
+    it(name, { skip: process.env.STORM_LAB_SEED !== undefined && "it needs many seeds" }, async (context) => {
       context.after(plant());
       for (let seed = 1; seed <= bugSeedsMax; seed++)
         if ((await runSeed(seed, { isOpaque })).violations.length > 0) return;

@@ -33,7 +33,7 @@ it("each DRPC call completes once, correctly and in time, while processes are ki
 describe("the simulation detects a planted bug in the DRPC server:", () => {
   for (const kind of Object.keys(serverKinds) as ServerKind[]) {
     if (kind === "whole") continue;
-    it(kind, { skip: process.env.STORM_LAB_SEED !== undefined }, async () => {
+    it(kind, { skip: process.env.STORM_LAB_SEED !== undefined && "it needs many seeds" }, async () => {
       for (let seed = 1; seed <= bugSeedsMax; seed++) {
         const { faults } = await observeSeed(seed, kind);
         if (faults.length > 0) return;

@@ -90,7 +90,7 @@ const plantedBugs: Readonly<Record<string, () => () => void>> = {
 
 describe("the simulation detects a planted bug in a DRPC topology:", () => {
   for (const [name, plant] of Object.entries(plantedBugs)) {
-    it(name, { skip: process.env.STORM_LAB_SEED !== undefined }, async (context) => {
+    it(name, { skip: process.env.STORM_LAB_SEED !== undefined && "it needs many seeds" }, async (context) => {
       context.after(plant());
       for (let seed = 1; seed <= bugSeedsMax; seed++) {
         const faults = await observeSeed(seed).then(

@@ -4,8 +4,8 @@
  */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { test } from "node:test";
+import { join } from "../../../../src/platform/base/paths.ts";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
 import * as ringLinks from "../../../../src/storm/transport/rings/links.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";

@@ -1,9 +1,9 @@
 /** Compares our archives with those of real programs. Seen with GNU tar 1.34. */
 import assert from "node:assert/strict";
 import { chmod, mkdir, readFile, readlink, stat, symlink, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { gunzipSync } from "node:zlib";
+import { dirname } from "../../../../src/platform/base/paths.ts";
 import {
   encodeTarEntry,
   readTar,
@@ -12,13 +12,15 @@ import {
   toTarContent,
   writeTar,
 } from "../../../../src/platform/base/tar.ts";
-import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../../kit/index.ts";
+import { createTemporaryDirectory, posixOnly, startProcess, timeouts, waitForOutput } from "../../../kit/index.ts";
 
 const paths = ["bin/run", `a/${"文".repeat(40)}/c`, `${"a".repeat(150)}/${"b".repeat(100)}`, `c/${"d".repeat(98)}`];
 const files = paths.map((path, index) => ({ path, isExecutable: index === 0, bytes: Buffer.alloc(256 * index, "x") }));
 
 describe("a tar archive", () => {
-  it("is unpacked by tar with its long names, modes, folders and links", async () => {
+  it("is unpacked by tar with its long names, modes, folders and links", {
+    skip: posixOnly("links and modes"),
+  }, async () => {
     await using folder = await createTemporaryDirectory();
     const entries: TarEntry[] = [
       { path: "tmp", mode: 0o700, content: { kind: "folder" } },
@@ -33,7 +35,7 @@ describe("a tar archive", () => {
     assert.equal((await stat(folder.join("bin/run"))).mode, 0o100755);
   });
 
-  it("is read when tar has written it, unless it holds a link", async () => {
+  it("is read when tar has written it, unless it holds a link", { skip: posixOnly("links and modes") }, async () => {
     await using folder = await createTemporaryDirectory();
     await writeFiles(folder.path, files);
     await symlink("bin/run", folder.join("link"));
@@ -43,7 +45,7 @@ describe("a tar archive", () => {
     assert.equal(readTar(await readFile(folder.join("b.tar"))), null);
   });
 
-  it("is read when npm has written it", async () => {
+  it("is read when npm has written it", { skip: posixOnly("modes") }, async () => {
     await using folder = await createTemporaryDirectory();
     const manifest = {
       path: "package.json",

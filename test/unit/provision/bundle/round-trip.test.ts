@@ -1,10 +1,12 @@
 /** Exports a small installation and imports it again. No process is started: Maven and the other tools count as missing. */
+
 import assert from "node:assert/strict";
 import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { exportBundle, type Installation, importBundle } from "../../../../provision/bundle/index.ts";
 import type { ProvisionContext } from "../../../../provision/index.ts";
+import { isWindows } from "../../../../src/platform/base/index.ts";
+import { dirname } from "../../../../src/platform/base/paths.ts";
 import { listFiles, realFileSystem, SeededRandom } from "../../../../src/runtime/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
@@ -64,7 +66,7 @@ describe("bundle export and import", () => {
     assert.deepEqual((await listFiles(realFileSystem, folder)).sort(), expected.sort());
     for (const [path, text] of Object.entries(installed)) {
       assert.equal(await readFile(`${folder}/${path}`, "utf8"), text);
-      assert.equal(((await stat(`${folder}/${path}`)).mode & 0o100) !== 0, path.startsWith("bin/"), path);
+      assert.equal(((await stat(`${folder}/${path}`)).mode & 0o100) !== 0, !isWindows && path.startsWith("bin/"), path);
     }
   });
 

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { it } from "node:test";
+import { join } from "../../../../src/platform/base/paths.ts";
 import { repositoryRoot } from "../../../kit/index.ts";
 
 const compiled = {

@@ -1,6 +1,8 @@
 /** Tests the errors of programs in jars. The exceptions have the form that Java 17 prints with Apache Storm 2.8.3. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { isWindows } from "../../../../src/platform/base/index.ts";
 import { requireClass } from "../../../../src/storm/java/jar-errors.ts";
 import { parseJavaOptions } from "../../../../src/storm/java/jvm.ts";
 import { ErrorOutput, type ProgramRun, programFailedError } from "../../../../src/storm/java/program-failure.ts";
@@ -47,7 +49,7 @@ describe("the error of a program that has failed", () => {
     [
       "a LocalCluster",
       "java.lang.NoClassDefFoundError: org/apache/storm/LocalCluster",
-      /^storm-lab local \/p\/app\.jar a\.Main 'x y'$/m,
+      /^storm-lab local \/p\/app\.jar a\.Main (['"])x y\1$/m,
     ],
     ["a missing library", "java.lang.NoClassDefFoundError: com/google/gson/Gson", /gson\/Gson\n.*\n.*--jars/],
     [
@@ -112,7 +114,7 @@ describe("the error of a program that has failed", () => {
 
 it("the corrected command for a wrong class keeps the program's arguments", () => {
   assert.throws(() => requireClass("local", "app.jar", ["Main", "my words", "-n"], new Set(["a.Main"])), {
-    hint: "storm-lab local app.jar a.Main -- 'my words' -n",
+    hint: `storm-lab local app.jar a.Main -- ${isWindows ? '"my words"' : "'my words'"} -n`,
   });
 });
 

@@ -1,8 +1,8 @@
 /** Checks which files a build from Java sources takes, which class runs, and when a pom needs Maven. */
 import assert from "node:assert/strict";
 import { mkdir, readFile, utimes, writeFile } from "node:fs/promises";
-import { dirname, relative } from "node:path";
 import { describe, it } from "node:test";
+import { dirname, relative } from "../../../../src/platform/base/paths.ts";
 import { realFileSystem as fs } from "../../../../src/runtime/index.ts";
 import { findStaleJar, isJavaSource, listJavaSources } from "../../../../src/storm/java/sources/index.ts";
 import { chooseMainClass } from "../../../../src/storm/java/sources/main-class.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, it } from "node:test";
+import { join } from "../../../../src/platform/base/paths.ts";
 import { createScheduler } from "../../../../src/storm/scheduler/index.ts";
 import { repositoryRoot } from "../../../kit/index.ts";
 import {

@@ -5,9 +5,11 @@ import { it } from "node:test";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { createNodeJava } from "../../../../src/storm/java/daemon/index.ts";
 import { localizeBlob } from "../../../../src/storm/supervisor/topology-blobs.ts";
-import { createTemporaryDirectory } from "../../../kit/index.ts";
+import { createTemporaryDirectory, posixOnly } from "../../../kit/index.ts";
 
-it("a node replaces a blob atomically, and keeps the old one when the new one is broken", async () => {
+it("a node replaces a blob atomically, and keeps the old one when the new one is broken", {
+  skip: posixOnly("symbolic links"),
+}, async () => {
   await using node = await createTemporaryDirectory();
   const runtime = createRealRuntime({ name: "test", self: { command: [] } });
   const tools = { ...createNodeJava(runtime, node.path), unzip: () => assert.fail("no zip") };

@@ -4,7 +4,7 @@ import { describe, it } from "node:test";
 import { codeBytesMax } from "../../../../src/storm/user-code/archive/code-limits.ts";
 import { unzip } from "../../../../src/storm/user-code/archive/zip.ts";
 import { findForeignAddons, openModule, packCode, unpackCode } from "../../../../src/storm/user-code/index.ts";
-import { createTemporaryDirectory, type TemporaryDirectory } from "../../../kit/index.ts";
+import { createTemporaryDirectory, posixOnly, type TemporaryDirectory } from "../../../kit/index.ts";
 import { buildSpoutSource, buildTopologySource, runtime, writeFiles } from "./user-code.ts";
 
 /** It is laid out like @node-rs/jieba 2.0.3: a dictionary, and one optional package with an addon for each system. */
@@ -40,7 +40,9 @@ async function packProject(directory: TemporaryDirectory, entry = "topology.mjs"
 }
 
 describe("the npm packages of a topology", () => {
-  it("go whole and with their dependencies, but without types, documents, hidden files and links that lead out", async () => {
+  it("go whole and with their dependencies, but without types, documents, hidden files and links that lead out", {
+    skip: posixOnly("links and modes"),
+  }, async () => {
     await using directory = await createTemporaryDirectory();
     await writeFiles(directory, project);
     await symlink(directory.join("topology.mjs"), directory.join("node_modules/@rs/cut/outside"));

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { mkdir, open, rename, rm, symlink, utimes, writeFile } from "node:fs/promises";
-import { relative } from "node:path";
 import { describe, it } from "node:test";
+import { pathToFileURL } from "node:url";
+import { relative, toSlashes } from "../../../../src/platform/base/paths.ts";
 import { unzip } from "../../../../src/storm/user-code/archive/zip.ts";
 import { loadCode, unpackCode } from "../../../../src/storm/user-code/index.ts";
 import { getSubmissionReceiver } from "../../../../src/storm/user-code/submit/submission-receiver.ts";
-import { createTemporaryDirectory, type TemporaryDirectory } from "../../../kit/index.ts";
+import { createTemporaryDirectory, posixOnly, type TemporaryDirectory } from "../../../kit/index.ts";
 import {
   buildSpoutSource,
   buildTopologySource,
@@ -108,7 +109,7 @@ describe("the archive of a topology", () => {
     assert.equal(spout?.says(), "1,2,a b c");
     assert.deepEqual(spout.args, ["x"]);
     assert.ok(other !== undefined && other !== spout);
-    const late = (await import(worker.join("resources/storm-lab/labs/shared/spout.ts"))) as {
+    const late = (await import(pathToFileURL(worker.join("resources/storm-lab/labs/shared/spout.ts")).href)) as {
       late(): Promise<{ x: number }>;
     };
     assert.equal((await late.late()).x, 7);
@@ -125,7 +126,7 @@ describe("the archive of a topology", () => {
     assert.notDeepEqual((await packOne(path, ["x"])).archive, first.archive);
   });
 
-  it("includes symlinked packages", async () => {
+  it("includes symlinked packages", { skip: posixOnly("symbolic links") }, async () => {
     await using userDir = await createTemporaryDirectory();
     await using worker = await createTemporaryDirectory();
     await writeFiles(userDir, {
@@ -163,7 +164,7 @@ ${buildSpoutSource("linked + again")}`),
     });
     const packed = await packOne(userDir.join("topology.ts"), ["--input"], "/some/folder");
     const [spout] = await onAWorker(userDir, worker, packed);
-    assert.equal(spout?.made, "/some/folder/x,--input");
+    assert.equal(toSlashes(String(spout?.made)), "/some/folder/x,--input");
     assert.notEqual(process.argv[2], "--input", "only while the topology is made");
     assert.notEqual(process.cwd(), "/some/folder");
   });
@@ -253,7 +254,7 @@ globalThis.went.push("end");
 });
 
 describe("user code on a worker", () => {
-  it("has stack traces with the user's original paths and lines", async () => {
+  it("has stack traces with the user's original paths and lines", { skip: posixOnly("symbolic links") }, async () => {
     await using userDir = await createTemporaryDirectory();
     await using worker = await createTemporaryDirectory();
     await writeFiles(userDir, {
@@ -298,7 +299,7 @@ describe("user code on a worker", () => {
     await assert.rejects(onAWorker(userDir, worker, packed), {
       code: "SL-TOPOLOGY-LOAD",
       message: `${userDir.path}/topology.ts failed while it was loaded: not on workers`,
-      why: new RegExp(`file://${userDir.path}/topology\\.ts:1:`),
+      why: new RegExp(`${pathToFileURL(userDir.path)}/topology\\.ts:1:`),
     });
     flags.throws = false;
   });

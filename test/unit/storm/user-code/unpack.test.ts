@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { deflateRawSync } from "node:zlib";
+import { toSlashes } from "../../../../src/platform/base/paths.ts";
 import { unzip, zip } from "../../../../src/storm/user-code/archive/zip.ts";
 import { unpackCode, unpackZip } from "../../../../src/storm/user-code/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
@@ -13,7 +14,7 @@ const toBytes = (text: string) => new TextEncoder().encode(text);
 async function listUnpacked(archive: Uint8Array): Promise<string[]> {
   await using worker = await createTemporaryDirectory();
   await unpackCode(runtime.fs, archive, worker.join("new"));
-  return (await readdir(worker.path, { recursive: true })).sort();
+  return (await readdir(worker.path, { recursive: true })).map(toSlashes).sort();
 }
 
 async function assertRefused(archive: Uint8Array, expected: RegExp): Promise<void> {

@@ -1,6 +1,6 @@
 /** Writes an author's files into a folder of the test, and takes them to a worker and back. */
 import { mkdir, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
+import { dirname } from "../../../../src/platform/base/paths.ts";
 import type { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";
 import { createRealRuntime, type Runtime } from "../../../../src/runtime/index.ts";
 import { defineTopology, openModule, packCode, topologyToThrift } from "../../../../src/storm/user-code/index.ts";

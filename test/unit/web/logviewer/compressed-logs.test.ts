@@ -1,10 +1,10 @@
 /** Tests compressed logs. They are shown and searched as text, which need not fit into memory. */
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
+import { dirname } from "../../../../src/platform/base/paths.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { LogViewer } from "../../../../src/web/logviewer/index.ts";
 import { openLog } from "../../../../src/web/logviewer/log-bytes.ts";

@@ -1,9 +1,9 @@
 /** Tests the log cleaner on virtual time: which folders and files it deletes, when, and which it never deletes. */
 import assert from "node:assert/strict";
 import { mkdir, readFile, symlink, utimes, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import fc from "fast-check";
+import { dirname } from "../../../../src/platform/base/paths.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { LogCleaner } from "../../../../src/web/logviewer/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";

@@ -1,9 +1,9 @@
 /** Tests the paths for logs with real folders: their answers, and that no file name leads out of the folders. */
 import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import fc from "fast-check";
+import { dirname } from "../../../../src/platform/base/paths.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { LogViewer } from "../../../../src/web/logviewer/index.ts";
 import { openLog } from "../../../../src/web/logviewer/log-bytes.ts";
