@@ -35,15 +35,16 @@ export function formatFaultFile(layout: ClusterLayout, faults: readonly NetworkF
   return `${JSON.stringify(plan)}\n`;
 }
 
-/** Writes this machine's file. */
+/** Writes this machine's file. Another command may write it at the same time. */
 export async function writeFaults(
   context: ProvisionContext,
   layout: ClusterLayout,
   faults: readonly NetworkFault[],
 ): Promise<void> {
   const path = getFaultFilePath(getClusterFolder(context, layout.spec.name));
-  await context.runtime.fs.makeDirectory(dirname(path));
-  await replaceFile(context.runtime.fs, path, Buffer.from(formatFaultFile(layout, faults)));
+  const { fs, processes } = context.runtime;
+  await fs.makeDirectory(dirname(path));
+  await replaceFile(fs, path, Buffer.from(formatFaultFile(layout, faults)), `.${processes.pid}`);
 }
 
 /** ZooKeeper's servers share an address, so their ports identify them. A node with its own address is identified by that. */

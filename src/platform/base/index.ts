@@ -26,6 +26,7 @@ export { BoundedQueue } from "./queue.ts";
 export { RotatingMap } from "./rotating-map.ts";
 export { isSameSecret } from "./same-secret.ts";
 export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
+export { SerialQueue } from "./serial-queue.ts";
 export { settleAll } from "./settle.ts";
 export {
   buildShellArgv,

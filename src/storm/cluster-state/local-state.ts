@@ -2,7 +2,7 @@
  * Keeps a daemon's own data on disk, in the files of Storm's LocalState. Each version is a file named by its number. An empty file
  * `<number>.version` beside it says that it is complete. Storm's daemons can read these files, and storm-lab can read Storm's.
  */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import { LocalStateData, type StructType, type ThriftSerializedObject } from "../../platform/wire/thrift/index.ts";
 import { listFolderIfExists, makeDurableDirectory, type Runtime, toShortageError } from "../../runtime/index.ts";
 
@@ -26,7 +26,8 @@ export class LocalState {
   #made = false;
   /** The result of the last successful `put`. Only this process writes, so it need not read its own files again. */
   #written: StoredState | null = null;
-  #queueTail: Promise<unknown> = Promise.resolve();
+  /** A version holds all keys, so changes run one after the other. */
+  readonly #queue = new SerialQueue();
 
   /**
    * The first `put` makes the directory. `synced: false` is for data that is worthless after a power failure, such as a heartbeat; it still
@@ -39,7 +40,7 @@ export class LocalState {
   }
 
   get<T>(key: string, type: StructType<T>): Promise<T | null> {
-    return this.#runSerially(async () => {
+    return this.#queue.run(async () => {
       const part = (await this.#read()).get(key);
       return part === undefined ? null : type.decode(part.bits);
     });
@@ -47,18 +48,11 @@ export class LocalState {
 
   /** Writes one key and keeps the others. The data is on stable storage when it resolves, if `synced` is true. */
   put<T>(key: string, type: StructType<T>, value: T): Promise<void> {
-    return this.#runSerially(async () => {
+    return this.#queue.run(async () => {
       const parts = new Map(this.#written?.parts ?? (await this.#read()));
       parts.set(key, { name: `${javaPackage}.${type.name}`, bits: type.encode(value) });
       await this.#write(parts);
     });
-  }
-
-  /** A version holds all keys, so changes run one after the other. */
-  #runSerially<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#queueTail.then(work);
-    this.#queueTail = done.catch(() => undefined);
-    return done;
   }
 
   /** Reads the newest readable version. */

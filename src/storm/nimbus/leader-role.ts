@@ -2,7 +2,7 @@
  * Decides whether this nimbus leads. The latch says who is first in line. The first one leads only if it has the code of every topology;
  * otherwise it steps back and lets another one try. Source: LeaderListenerCallback and LeaderElectorImp of Storm 2.8.
  */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import { applicationError } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import {
@@ -14,7 +14,6 @@ import {
   type NimbusInfo,
   parseNimbusInfo,
 } from "../cluster-state/index.ts";
-import { SerialQueue } from "./serial-queue.ts";
 
 /** The time from the moment this nimbus leads until it no longer does. */
 export interface Term {

@@ -2,10 +2,9 @@
  * Clients upload, download and list over several calls. A session keeps their state between the calls. A session that is silent too long is
  * dropped, as in Storm's TimeCacheMap, and their number is limited.
  */
-import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, getErrorMessage, SerialQueue, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import { createUuid } from "../cluster-state/index.ts";
-import { SerialQueue } from "./serial-queue.ts";
 
 export interface SessionsOptions<T> {
   /** The name in messages, such as `upload`. */

@@ -2,7 +2,7 @@
  * Carries out the transitions of `topology-states.ts`. Changes happen one at a time: each reads the topology, decides, and writes over
  * exactly the version that it has read, while this nimbus leads. An event with a delay is repeated until it succeeds or the term is over.
  */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import {
   type Assignment,
   applicationError,
@@ -14,7 +14,6 @@ import type { Runtime } from "../../runtime/index.ts";
 import type { ClusterState, Versioned } from "../cluster-state/index.ts";
 import { createEventDelay, type Delay } from "./delayed-events.ts";
 import type { Term } from "./leader-role.ts";
-import { SerialQueue } from "./serial-queue.ts";
 import { type TopologyEvent, type Transition, transitions } from "./topology-states.ts";
 
 export interface TopologyActionsOptions {

@@ -33,13 +33,11 @@ export async function publishComponentResults(
     report: () => createWorkerReport(child.results(), child.metrics()),
   };
   const file = new ResultsFile(runtime, `${artifacts}/results-${context.taskid}.json`, workerPid, source);
-  let written = Promise.resolve();
-  const write = () => (written = written.then(() => file.write()));
-  const timer = runtime.timers.every(resultsMs, () => void write());
+  const timer = runtime.timers.every(resultsMs, () => void file.write());
   return {
     [Symbol.asyncDispose]: () => {
       timer.cancel();
-      return write();
+      return file.write();
     },
   };
 }

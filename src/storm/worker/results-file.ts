@@ -2,7 +2,7 @@
  * Writes what components publish and what their tasks have counted into a file beside the worker's log. Programs on the same machine read
  * from it how far a topology is. The file is replaced when something has changed, and at the end.
  */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { WorkerReport } from "./results.ts";
 import type { Worker, WorkerProgress } from "./worker.ts";
@@ -26,6 +26,7 @@ export class ResultsFile {
   readonly #path: string;
   readonly #pid: number;
   readonly #source: Source;
+  readonly #writes = new SerialQueue();
   #written = "";
   #inTrouble = false;
 
@@ -37,8 +38,12 @@ export class ResultsFile {
     this.#source = source;
   }
 
-  /** Never rejects, since a failed write must not end the worker. Writes nothing while the author's components are being opened. */
-  async write(): Promise<void> {
+  /** Waits for earlier writes. Never rejects, since a failed write must not end the worker. */
+  write(): Promise<void> {
+    return this.#writes.run(() => this.#writeIfChanged());
+  }
+
+  async #writeIfChanged(): Promise<void> {
     try {
       const tasks = this.#source.metrics();
       const { progress } = this.#source;

@@ -2,6 +2,7 @@
  * Notices students whose machines fall silent, and writes that into the class's book. A machine asks every second while `lab start` runs.
  * So silence means that it sleeps, is frozen, has left the network, or that the student has closed the lab.
  */
+import { SerialQueue } from "../../platform/base/index.ts";
 import { FsError, pause, type Runtime } from "../../runtime/index.ts";
 import type { ClassStore } from "./class-store.ts";
 import type { Reply } from "./messages.ts";
@@ -15,7 +16,7 @@ export class Attendance {
   /** The monotonic time at which each student was last heard. That clock stands still while the teacher's machine sleeps. */
   readonly #lastSeenMs = new Map<string, number>();
   /** The book takes one writer at a time. */
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #writes = new SerialQueue();
 
   constructor(runtime: Runtime, store: ClassStore) {
     this.#runtime = runtime;
@@ -25,7 +26,7 @@ export class Attendance {
   /** Returns the reply of `answer`. The student counts as heard unless the question is refused. */
   track(id: string, answer: () => Promise<Reply>): Promise<Reply> {
     const { clock } = this.#runtime;
-    return this.#enqueueWrite(async () => {
+    return this.#writes.run(async () => {
       const reply = await answer();
       const student = this.#store.findStudent(id);
       if (student === null) this.#lastSeenMs.delete(id);
@@ -41,10 +42,12 @@ export class Attendance {
     const { clock, timers, log } = this.#runtime;
     const startMs = clock.monotonicMs();
     for (; !signal.aborted; await pause(timers, pollIntervalMs, signal))
-      await this.#enqueueWrite(() => this.#poll(startMs)).catch((error: unknown) => {
-        if (!(error instanceof FsError)) throw error;
-        log.error(`the class could not save which students are offline: ${error.message}`);
-      });
+      await this.#writes
+        .run(() => this.#poll(startMs))
+        .catch((error: unknown) => {
+          if (!(error instanceof FsError)) throw error;
+          log.error(`the class could not save which students are offline: ${error.message}`);
+        });
   }
 
   async #poll(startMs: number): Promise<void> {
@@ -56,11 +59,5 @@ export class Attendance {
       if (hasLeft || silentSinceMs !== null || forMs < silentAfterMs || this.#store.isRemoved(id)) continue;
       await this.#store.add(id, [{ v: 1, line: "silent", atMs: clock.nowMs() - forMs }]);
     }
-  }
-
-  #enqueueWrite<T>(write: () => Promise<T>): Promise<T> {
-    const written = this.#writing.then(write);
-    this.#writing = written.catch(() => {});
-    return written;
   }
 }

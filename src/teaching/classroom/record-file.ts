@@ -10,7 +10,14 @@ export async function readRecord({ fs }: Runtime, path: string): Promise<Readonl
   return isRecord(value) && value.v === 1 ? value : null;
 }
 
-export async function writeRecord({ fs }: Runtime, folder: string, name: string, record: object): Promise<void> {
+/** Several commands of a student may write the same record at the same time. */
+export async function writeRecord(
+  { fs, processes }: Runtime,
+  folder: string,
+  name: string,
+  record: object,
+): Promise<void> {
   await makeDurableDirectory(fs, folder);
-  await replaceFile(fs, `${folder}/${name}`, new TextEncoder().encode(`${JSON.stringify({ v: 1, ...record })}\n`));
+  const bytes = new TextEncoder().encode(`${JSON.stringify({ v: 1, ...record })}\n`);
+  await replaceFile(fs, `${folder}/${name}`, bytes, `.${processes.pid}`);
 }

@@ -3,14 +3,13 @@
  * supervisors. Rounds run after every change and every nimbus.monitor.freq.secs. A round that finds everything right writes nothing.
  * Source: Nimbus.mkAssignments.
  */
-import { getErrorMessage, type MaybeAsync } from "../../../platform/base/index.ts";
+import { getErrorMessage, type MaybeAsync, SerialQueue } from "../../../platform/base/index.ts";
 import { type Assignment, applicationError } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
 import type { AssignmentChange } from "../../cluster-state/index.ts";
 import type { AssignedWorker, Schedule, Scheduler } from "../../scheduler/index.ts";
 import type { HeartbeatCache } from "../heartbeats.ts";
 import type { Term } from "../leader-role.ts";
-import { SerialQueue } from "../serial-queue.ts";
 import type { NimbusSettings } from "../settings.ts";
 import { type AssignmentPush, groupAssignmentsByNode, pushTo } from "./assignment-push.ts";
 import { buildAssignment, describeAssignment, findChangedNodes, isSameAssignment } from "./assignments.ts";
