@@ -1,9 +1,14 @@
 /** Runs the compiler of a JDK, and reads its errors. */
 
 import { type Java, runTool } from "../../../../provision/index.ts";
-import { isWindows } from "../../../platform/base/index.ts";
 import { delimiter, dirname, join } from "../../../platform/base/paths.ts";
-import { createTemporaryFolder, listFiles, type Runtime } from "../../../runtime/index.ts";
+import {
+  createTemporaryFolder,
+  listFiles,
+  type Runtime,
+  readBytesIfExists,
+  replaceFile,
+} from "../../../runtime/index.ts";
 import { identifyJava } from "../class-sharing.ts";
 import type { JavaContext } from "../context.ts";
 import { noCompilerError } from "../jvm.ts";
@@ -79,14 +84,14 @@ async function chooseArchive({ fs, processes, random }: Runtime, labHome: string
   if (key === null) return { flags: [], keep: keepNothing };
   if ((await fs.stat(archive)) !== null)
     return { flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:disable"], keep: keepNothing };
-  const work = `${archive}.${random.uint32()}`;
+  const suffix = `.${random.uint32()}`;
+  const work = archive + suffix;
   await fs.makeDirectory(dirname(archive));
   const keep = async (isComplete: boolean) => {
-    if (!isComplete || (await fs.stat(work)) === null) return fs.remove(work);
-    // Java trusts the archive's content, so a power failure must not leave half of it. Windows syncs only what is open for writing.
-    const file = await fs.open(work, isWindows ? "read-write" : "read");
-    await file.sync().finally(() => file.close());
-    await fs.rename(work, archive);
+    const bytes = isComplete ? await readBytesIfExists(fs, work) : null;
+    await fs.remove(work);
+    // Java trusts the archive's content, so a power failure must not leave half of it. Its own file is read-only, which Windows cannot sync.
+    if (bytes !== null) await replaceFile(fs, archive, bytes, suffix);
   };
   return { flags: [`-XX:ArchiveClassesAtExit=${work}`, "-Xlog:disable"], keep };
 }
