@@ -4,7 +4,6 @@
  */
 import { gunzipSync } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
-import { must } from "../../src/platform/base/index.ts";
 import { join } from "../../src/platform/base/paths.ts";
 import { createTemporaryFolder, type Runtime } from "../../src/runtime/index.ts";
 import { runTool, unpackTar } from "../index.ts";
@@ -18,11 +17,12 @@ export interface FetchedPackages extends AsyncDisposable {
 
 const versions: Readonly<Record<string, string>> = packageFile.optionalDependencies;
 
-/** Returns the versions by name. `system` is Node's name for a platform and a processor, such as `darwin-arm64`. */
+/** Returns the versions by name, and none for a system whose Node is not carried. `system` is Node's name, such as `darwin-arm64`. */
 export function listSystemPackages(system: string): Map<string, string> {
   const { koffi } = packageFile.optionalDependencies;
   const isNode = ([name]: [string, string]) => name.endsWith(`-${system.replace("win32", "win")}`);
-  const node = must(Object.entries(versions).find(isNode), `a Node for ${system}`);
+  const node = Object.entries(versions).find(isNode);
+  if (node === undefined) return new Map();
   if (!system.startsWith("win32")) return new Map([node]);
   return new Map([node, ["koffi", koffi], [`@koromix/koffi-${system}`, koffi]]);
 }

@@ -1,4 +1,5 @@
 /** Checks that an archive is unpacked completely and unchanged, or not at all. */
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { describe, it } from "node:test";
@@ -6,6 +7,7 @@ import { gzipSync } from "node:zlib";
 import { readVerifiedFiles } from "../../../../provision/bundle/import.ts";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
 import { encodeTarEntry, readTar, tarEnd } from "../../../../src/platform/base/tar.ts";
+import { zip } from "../../../../src/platform/base/zip.ts";
 
 const long = `node_modules/${"a".repeat(80)}/${"b".repeat(90)}`;
 const contents: readonly (readonly [string, string])[] = [
@@ -50,6 +52,14 @@ describe("a bundle", () => {
   it("is refused when a path leaves the folder", () => {
     for (const path of ["../evil", "/evil", "a/../../evil", "a//b", "./a", "a\\..\\b"])
       assertRejected(createBundle([[path, "x"]]), /outside the folder/);
+  });
+
+  it("gets the same checks when it is a zip", () => {
+    const toZip = (tar: Buffer) => zip(new Map(readTar(tar)?.map(({ path, bytes }) => [path, bytes])));
+    assert.equal(readVerifiedFiles("b.zip", toZip(createTar(contents, contents))).length, contents.length + 1);
+    assertRejected(toZip(createTar([...contents, ["new", ""]], contents)), /new is not what was exported/);
+    assertRejected(toZip(createTar(contents.slice(1), contents)), /bin\/storm-lab\.mjs is missing/);
+    assertRejected(toZip(createTar([["../up", ""]], [["../up", ""]])), /outside the folder/);
   });
 
   it("is refused when it holds a link", () => {

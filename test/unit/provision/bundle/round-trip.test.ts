@@ -68,6 +68,28 @@ describe("bundle export and import", () => {
     }
   });
 
+  it("carry no Node from a system that has none in npm, since the starter then takes the machine's own", async () => {
+    await using test = await setUp();
+    const exported = await exportBundle(test.context, { ...test.installation, system: "linux-riscv64" }, test.options);
+    assert.equal(exported.files, Object.keys(installed).length);
+  });
+
+  it("carry the same files in a zip for Windows, with a starter for cmd, and refuse a truncated zip", async () => {
+    await using test = await setUp();
+    const { directory, context } = test;
+    const installation = { ...test.installation, system: "win32-x64" };
+    const [file, folder] = [directory.join("lab.zip"), directory.join("unpacked")];
+    await exportBundle(context, installation, { ...test.options, file });
+    await importBundle(context, installation, { file, folder });
+    const expected = [...Object.keys(installed), "SHA256SUMS", "storm-lab.cmd"];
+    assert.deepEqual((await listFiles(realFileSystem, folder)).sort(), expected.sort());
+    for (const [path, text] of Object.entries(installed))
+      assert.equal(await readFile(`${folder}/${path}`, "utf8"), text);
+    await writeFile(file, (await readFile(file)).subarray(0, -30));
+    const again = importBundle(context, installation, { file, folder: directory.join("again") });
+    await assert.rejects(again, { code: "SL-BUNDLE-DAMAGED" });
+  });
+
   it("overwrite neither an archive nor a folder with files", async () => {
     await using test = await setUp();
     const { context, installation, options } = test;
