@@ -55,9 +55,9 @@ async function unpackFiles({ fs }: Runtime, home: string): Promise<void> {
   await fs.remove(`${home}.tar`);
 }
 
-/** $1: the new folder, which appears whole or not at all. The archive lies beside it. One that was packed on Windows lacks the link. */
+/** $1: the new folder, which appears whole or not at all. The archive lies beside it. A Storm from Windows lacks its link. */
 export const unpackScript = `rm -rf "$1.new" "$1" && mkdir "$1.new" && tar -xof "$1.tar" -C "$1.new" &&
-{ [ -e "$1.new/lib-worker" ] || ln -s lib "$1.new/lib-worker"; } &&
+{ [ -e "$1.new/lib-worker" ] || ! ls "$1.new"/lib/storm-client-*.jar >/dev/null 2>&1 || ln -s lib "$1.new/lib-worker"; } &&
 mv "$1.new" "$1" && rm "$1.tar"`;
 
 /** `on`: the name of a host; absent: this machine. */
