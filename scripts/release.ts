@@ -1,7 +1,7 @@
 /**
  * `npm run release` builds everything that a release consists of into `release/VERSION`, and checks each file as a user would use it. It
- * builds in a fresh clone, so that no old chunk and no file that git ignores gets in. It publishes nothing. It needs Linux, git, tar, and
- * the package registry for the Node of other systems.
+ * builds in a fresh clone, so that no old chunk and no file that git ignores gets in. It publishes nothing. It needs Linux, git, tar,
+ * unzip, and the package registry for the Node of other systems.
  */
 import {
   copyFileSync,
@@ -20,7 +20,7 @@ import { describeCommit } from "./commit.ts";
 import { checkBundle, checkExecutable, checkPlayground, checkTarball } from "./release/checks.ts";
 import { findReleaseProblems, formatChecksums } from "./release/manifest.ts";
 
-const bundleSystems = ["linux-x64", "linux-arm64", "darwin-arm64", "darwin-x64"];
+const bundleSystems = ["linux-x64", "linux-arm64", "darwin-arm64", "darwin-x64", "win32-x64"];
 
 const root = join(import.meta.dirname, "..");
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
@@ -66,7 +66,7 @@ async function buildAll(clone: string): Promise<void> {
     });
   }
   for (const system of bundleSystems) {
-    await addFile(`storm-lab-${version}-${system}.tar.gz`, (file, folder) => {
+    await addFile(`storm-lab-${version}-${system}.${system.startsWith("win32") ? "zip" : "tar.gz"}`, (file, folder) => {
       runNode("bin/storm-lab.mjs", "bundle", "export", file, "--for", system);
       return checkBundle(file, folder, version, system);
     });

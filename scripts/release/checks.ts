@@ -21,10 +21,11 @@ export function checkExecutable(file: string, folder: string, version: string, a
   return arch === process.arch ? checkCommand(file, folder, version) : `it is for ${arch}, and was not run`;
 }
 
-/** Unpacks a bundle with the system's tar. A bundle for another system cannot run here, so only its Node is looked at. */
+/** Unpacks a bundle with the system's tar or unzip. A bundle for another system cannot run here, so only its Node is looked at. */
 export function checkBundle(file: string, folder: string, version: string, system: string): string {
-  runTool("tar", ["xzf", file], folder);
-  const nodes = globSync("**/bin/node", { cwd: folder }).filter((path) => statSync(join(folder, path)).isFile());
+  if (file.endsWith(".zip")) runTool("unzip", ["-q", file], folder);
+  else runTool("tar", ["xzf", file], folder);
+  const nodes = globSync("**/bin/node{,.exe}", { cwd: folder }).filter((path) => statSync(join(folder, path)).isFile());
   assert.deepEqual([...new Set(nodes.map((path) => findSystem(readFileSync(join(folder, path)))))], [system]);
   if (system !== thisSystem) return `its Node is for ${system}, and it was not run`;
   return checkCommand(join(folder, "storm-lab"), folder, version);

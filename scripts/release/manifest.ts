@@ -27,7 +27,7 @@ export function formatChecksums(files: readonly (readonly [name: string, bytes: 
   return files.map(([name, bytes]) => `${createHash("sha256").update(bytes).digest("hex")}  ${name}\n`).join("");
 }
 
-/** The processor's number in the header: `e_machine` of ELF, and `cputype` of Mach-O. */
+/** The processor's number in the header: `e_machine` of ELF, `cputype` of Mach-O, and `Machine` of PE. */
 const elfMachines = new Map([
   [0x3e, "linux-x64"],
   [0xb7, "linux-arm64"],
@@ -36,10 +36,13 @@ const machOProcessors = new Map([
   [0x01000007, "darwin-x64"],
   [0x0100000c, "darwin-arm64"],
 ]);
+const peMachines = new Map([[0x8664, "win32-x64"]]);
 
 /** Returns the system that a program is for, such as `linux-arm64`; undefined for any other file. */
 export function findSystem(program: Buffer): string | undefined {
-  if (program.length < 20) return undefined;
+  if (program.length < 64) return undefined;
   if (program.toString("latin1", 0, 4) === "\x7fELF") return elfMachines.get(program.readUInt16LE(18));
+  if (program.toString("latin1", 0, 2) === "MZ")
+    return peMachines.get(program.readUInt16LE(program.readUInt32LE(60) + 4));
   return program.readUInt32LE(0) === 0xfeedfacf ? machOProcessors.get(program.readUInt32LE(4)) : undefined;
 }
