@@ -1,6 +1,5 @@
 /** Finds the workers of Apache Storm on this machine by their command lines. */
-import { platform, type Runtime } from "../../src/runtime/index.ts";
-import { runTool } from "../machine/tool.ts";
+import { listBsdProcesses, platform, type Runtime } from "../../src/runtime/index.ts";
 
 export interface ApacheWorker {
   readonly workerId: string;
@@ -20,7 +19,7 @@ const logWriter = "org.apache.storm.LogWriter";
 export async function findApacheWorkers(runtime: Runtime, localDir: string): Promise<ApacheWorker[]> {
   const { processes } = runtime;
   const found = new Map<string, ApacheWorker>();
-  for (const [pid, argv] of await (platform === "darwin" ? askPs(runtime) : readProc(runtime))) {
+  for (const [pid, argv] of platform === "darwin" ? splitBsdCommands() : await readProc(runtime)) {
     if (!argv.includes(`-D${workerFolderProperty}=${localDir}`)) continue;
     const getProperty = (key: string) => argv.find((arg) => arg.startsWith(`-D${key}=`))?.slice(key.length + 3) ?? "";
     const [workerId, identity] = [getProperty("worker.id"), processes.getIdentity(pid)];
@@ -46,11 +45,8 @@ async function readProc({ fs }: Runtime): Promise<Map<number, string[]>> {
 }
 
 /** `ps` joins the arguments with spaces, and a path may have spaces. So this cuts only before an option or a class of Storm. */
-async function askPs(runtime: Runtime): Promise<Map<number, string[]>> {
-  const commands = new Map<number, string[]>();
-  await runTool(runtime, "ps", ["-axww", "-o", "pid=", "-o", "command="], (line) => {
-    const [, pid, command = ""] = /^\s*(\d+) (.*)$/.exec(line) ?? [];
-    if (pid !== undefined) commands.set(Number(pid), command.split(/ (?=-|org\.apache\.)|(?<=LogWriter) /));
-  });
-  return commands;
+function splitBsdCommands(): Map<number, string[]> {
+  return new Map(
+    listBsdProcesses().map(({ pid, command }) => [pid, command.split(/ (?=-|org\.apache\.)|(?<=LogWriter) /)]),
+  );
 }

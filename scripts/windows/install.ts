@@ -2,11 +2,12 @@
  * Installs what the tests under Wine need, from Debian, npm, conda-forge and Maven Central. Each part stays in the system's temporary
  * folder for later runs.
  */
-import { execFileSync } from "node:child_process";
+
 import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { runTool } from "../binary/tools.ts";
 import { withLock } from "../lock.mjs";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -19,7 +20,7 @@ export const windowsUser = "李 雷";
 /** Returns the folder with Wine's `root`, a `prefix` to be copied, and the `locales` that Wine reads. */
 export function installWine(): string {
   const script = join(import.meta.dirname, "install-wine.sh");
-  return installOnce(`wine-${computeDigest(script)}`, (folder) => run(folder, "sh", script, folder, windowsUser));
+  return installOnce(`wine-${computeDigest(script)}`, (folder) => runTool("sh", [script, folder, windowsUser], folder));
 }
 
 /** Returns the `node_modules` that npm installs on Windows. */
@@ -34,7 +35,7 @@ export function installWindowsPackages(): string {
       "--no-fund",
       "--no-bin-links",
     ];
-    run(folder, "npm", "ci", ...options, "--os=win32", "--cpu=x64");
+    runTool("npm", ["ci", ...options, "--os=win32", "--cpu=x64"], folder);
   });
   return join(folder, "node_modules");
 }
@@ -43,10 +44,10 @@ export function installWindowsPackages(): string {
 export function installWindowsJava(): { readonly jdk: string; readonly maven: string } {
   const folder = installOnce(`windows-jdk-${jdkVersion}-maven-${mavenVersion}`, (folder) => {
     const platform = ["--platform", "win-64", "-c", "conda-forge"];
-    run(folder, "micromamba", "create", "-y", "-p", join(folder, "conda"), ...platform, `openjdk=${jdkVersion}`);
+    runTool("micromamba", ["create", "-y", "-p", join(folder, "conda"), ...platform, `openjdk=${jdkVersion}`], folder);
     const artifact = `-Dartifact=org.apache.maven:apache-maven:${mavenVersion}:tar.gz:bin`;
-    run(folder, "mvn", "-B", "-q", "dependency:copy", artifact, `-DoutputDirectory=${folder}`);
-    run(folder, "tar", "-xzf", `apache-maven-${mavenVersion}-bin.tar.gz`);
+    runTool("mvn", ["-B", "-q", "dependency:copy", artifact, `-DoutputDirectory=${folder}`], folder);
+    runTool("tar", ["-xzf", `apache-maven-${mavenVersion}-bin.tar.gz`], folder);
     // Wine's cmd does not expand the wildcard by which the script finds this jar.
     const script = join(folder, `apache-maven-${mavenVersion}/bin/mvn.cmd`);
     const setJar = 'set CLASSWORLDS_JAR="%MAVEN_HOME%\\boot\\plexus-classworlds-2.8.0.jar"';
@@ -67,10 +68,6 @@ function installOnce(name: string, fill: (folder: string) => void): string {
     writeFileSync(stamp, "");
   });
   return folder;
-}
-
-function run(cwd: string, program: string, ...args: string[]): void {
-  execFileSync(program, args, { cwd, stdio: "pipe", encoding: "utf8" });
 }
 
 function computeDigest(file: string): string {

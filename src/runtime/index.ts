@@ -21,6 +21,7 @@ export type { LogLine, LogSink } from "./log.ts";
 export { listFolderIfExists, readBytesIfExists, readTextIfExists } from "./optional-files.ts";
 export { pause, waitForAbort, withTimeout } from "./pause.ts";
 export { SeededRandom } from "./random.ts";
+export { listBsdProcesses } from "./real/bsd-machine.ts";
 export { joinFiles, readEmbeddedFiles } from "./real/embedded-files.ts";
 export { asNodeVariable } from "./real/environment.ts";
 export { realFileSystem } from "./real/file-system.ts";

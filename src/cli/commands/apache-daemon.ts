@@ -4,6 +4,7 @@
  */
 
 import { join, resolve } from "../../platform/base/paths.ts";
+import { replaceProcess } from "../../runtime/index.ts";
 import type { CommandContext, OptionSpec } from "../command.ts";
 import type { PidFileInput } from "./pid-file.ts";
 import type { ConfInput } from "./storm-conf.ts";
@@ -46,7 +47,6 @@ export async function execApacheDaemon(
         },
   );
   if (options.pidFile !== undefined) await writePidFile(runtime, resolve(options.pidFile));
-  // Node replaces its own process here, and the call does not return.
-  process.execve?.(program, [program, ...args], env);
-  throw new Error("this Node cannot become another program");
+  // Only on Windows does the call return.
+  process.exit(await replaceProcess(program, args, env));
 }
