@@ -1,5 +1,6 @@
 /** Collects the facts about a cluster of this machine from its files, its processes, its daemons and its logs. */
 
+import { splitLines } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import {
   type ClusterLayout,
@@ -108,7 +109,7 @@ async function readWorkerExits(
   return Promise.all(
     [...bySlot].map(async ([slot, exits]) => {
       const logFile = `${folder}/logs/workers-artifacts/${slot}/worker.log`;
-      const lines = ((await readTail(runtime, logFile)) ?? "").split("\n");
+      const lines = splitLines((await readTail(runtime, logFile)) ?? "");
       const lastError =
         lines.findLast((line) => line.includes("Halting process: Worker died: ")) ??
         lines.findLast((line) => line.includes("[ERROR]")) ??

@@ -2,6 +2,7 @@
  * Finds in the logs of daemons why they ended, and which workers have exited. It knows the lines of storm-lab and of Apache. This code is
  * pure.
  */
+import { splitLines } from "../../src/platform/base/index.ts";
 import { readJavaException } from "../../src/storm/java/java-exception.ts";
 
 /** An error that has ended the process is in the last lines of the log. Java's stack frames do not count. */
@@ -12,8 +13,7 @@ const errorLine = /(?:^[✗x] |\[ERROR\] | - ERROR +\[[^\]]*\] - |^Error: |^# (?
 
 /** Returns the error at the end of the log. Null: there is none. */
 export function findFinalError(log: string): string | null {
-  const lines = log
-    .split("\n")
+  const lines = splitLines(log)
     .filter((line) => !javaFrame.test(line) && line !== "")
     .slice(-lastLines);
   // The last exception is the original cause.

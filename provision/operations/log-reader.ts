@@ -1,6 +1,7 @@
 /**
  * Reads one log together with its rotated files (`worker.log.1` is the previous one): the last entries, and those that are appended later.
  */
+import { splitLines } from "../../src/platform/base/index.ts";
 import { type FileHandle, type FileSystem, FsError } from "../../src/runtime/index.ts";
 
 /** A line with a time, and the lines without a time that follow it. */
@@ -42,7 +43,7 @@ export class LogReader {
       if (number === 0) this.#begin(inode, size);
       const text = (await readRange(file.handle, Math.max(0, size - left), size)).toString("utf8");
       left -= size;
-      found = [...parseLogEntries(text.split(/\r?\n/)).filter(admits), ...found];
+      found = [...parseLogEntries(splitLines(text)).filter(admits), ...found];
     }
     return found.slice(Math.max(0, found.length - count));
   }
@@ -64,7 +65,7 @@ export class LogReader {
     const bytes = Buffer.concat(parts);
     const end = bytes.lastIndexOf("\n") + 1;
     this.#begun = bytes.subarray(end);
-    return parseLogEntries(bytes.subarray(0, end).toString("utf8").split(/\r?\n/));
+    return parseLogEntries(splitLines(bytes.toString("utf8", 0, end)));
   }
 
   #begin(inode: string, position: number): void {

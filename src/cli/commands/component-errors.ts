@@ -1,5 +1,5 @@
 /** Shows the errors of a topology's components to a person. `get-errors` and `dev` share it. */
-import { escapeControls } from "../../platform/base/index.ts";
+import { escapeControls, splitLines } from "../../platform/base/index.ts";
 import { createTranslator } from "../../platform/i18n/index.ts";
 import type { ErrorInfo } from "../../platform/wire/thrift/index.ts";
 import type { CommandContext } from "../command.ts";
@@ -37,7 +37,7 @@ export function formatComponentErrors(
       const age = formatAge(Math.floor(nowMs / 1000) - error_time_secs);
       const origin = host && port ? t("worker", { age, address: `${host}:${port}` }) : age;
       // Java indents the lines of a stack with tabs.
-      const [message = "", ...rest] = error.trimEnd().replaceAll("\t", "    ").split(/\r?\n/).map(escapeControls);
+      const [message = "", ...rest] = splitLines(error.trimEnd().replaceAll("\t", "    ")).map(escapeControls);
       const heading = `${stdout.style("bold", escapeControls(id))}  ${stdout.style("dim", escapeControls(origin))}`;
       return `${[heading, stdout.style("red", message), ...rest].join("\n  ")}\n`;
     })

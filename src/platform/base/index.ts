@@ -18,6 +18,7 @@ export {
 export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "./escape-text.ts";
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
+export { splitLines } from "./lines.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";

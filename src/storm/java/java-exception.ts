@@ -1,4 +1,5 @@
 /** Reads the stack traces that Java prints. Source: the documentation of Throwable.printStackTrace. */
+import { splitLines } from "../../platform/base/index.ts";
 
 export interface JavaException {
   /** The class without its package, such as `NoClassDefFoundError`. */
@@ -21,7 +22,7 @@ const frameLine = /^\s+at (?:[\w.]+\/)?(\S+\(.*?\))/;
  */
 export function readJavaException(text: string): JavaException[] {
   const chain: { type: string; message: string; frames: string[] }[] = [];
-  for (const line of text.split("\n")) {
+  for (const line of splitLines(text)) {
     const head = headLine.exec(line.trimEnd());
     if (head !== null && chain.length > 0 && !line.startsWith("Caused by: ")) break;
     if (head !== null) chain.push({ type: head[1] ?? head[3] ?? "", message: head[2] ?? head[4] ?? "", frames: [] });

@@ -1,4 +1,5 @@
 /** Reads the results of the workers on this machine: it asks each one for its values, and follows its log. */
+import { splitLines } from "../../platform/base/index.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import { PrintedLines } from "./printed-lines.ts";
 import { throttle } from "./throttle.ts";
@@ -95,7 +96,7 @@ function followLog({ fs }: Runtime, path: string): () => Promise<TaskOutput[]> {
     const file = await fs.open(path, "read");
     const count = await file.read(buffer, from).finally(() => file.close());
     const end = buffer.subarray(0, count).lastIndexOf("\n") + 1;
-    for (const line of buffer.toString("utf8", 0, end).split(/\r?\n/)) printed.add(line);
+    for (const line of splitLines(buffer.toString("utf8", 0, end))) printed.add(line);
     position = from + end;
     return printed.list();
   };

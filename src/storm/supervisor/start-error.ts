@@ -1,4 +1,5 @@
 /** Finds out why a Java worker has ended before its components started. Storm's worker writes that only into its log. */
+import { splitLines } from "../../platform/base/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import { formatJavaException, readJavaException } from "../java/java-exception.ts";
 
@@ -30,7 +31,7 @@ function findStartError(log: string, printed: string): string | null {
   const [, message, details = ""] = /\[ERROR\] (.*)\n((?:(?!\d{4}-\d\d-\d\d ).*\n)*)/.exec(log) ?? [];
   const cause = readJavaException(message === undefined ? printed : details).at(-1);
   if (cause !== undefined) return [formatJavaException(cause), ...cause.frames.slice(0, framesMax)].join("\n\tat ");
-  const lines = printed.split(/\r?\n/).filter((line) => line !== "" && !line.startsWith("Picked up "));
+  const lines = splitLines(printed).filter((line) => line !== "" && !line.startsWith("Picked up "));
   return message ?? (log === "" && lines.length > 0 ? lines.slice(0, 2).join("; ") : null);
 }
 

@@ -1,5 +1,5 @@
 /** Updates the model: it always reads the event stream, and once a second it sends the requests of the current view. */
-import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import {
   applyClusterEvent,
@@ -156,7 +156,7 @@ export class ClusterFeed {
         if (log === null) return { topologies, logs: (await client.get("storm-lab/logs")).logs };
         const query = { file: log.name, host: log.host, length: String(logBytes) };
         const { text } = await client.log(log.isDaemon ? "daemonlog" : "log", { query });
-        return { topologies, logLines: text.replace(/\n$/, "").split("\n") };
+        return { topologies, logLines: splitLines(text.replace(/\r?\n$/, "")) };
       }
       default:
         return { topologies };

@@ -1,5 +1,5 @@
 /** The views of one topology: the graph as text, with the tuples in a second on each stream, and one component. This code is pure. */
-import { escapeControls } from "../../platform/base/index.ts";
+import { escapeControls, splitLines } from "../../platform/base/index.ts";
 import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
 import { isSystemId } from "../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../cells.ts";
@@ -173,7 +173,7 @@ export function buildComponentView(model: ClusterModel, t: DashboardTranslator):
   );
   const errors = component.componentErrors.slice(0, errorsShown).map((each): Line => {
     const where = formatAddress(model, each.errorHost, each.errorPort);
-    const [error = ""] = each.error.split("\n");
+    const [error = ""] = splitLines(each.error);
     return [span(`✗ ${t("errorAgo", { seconds: each.errorLapsedSecs, where, error: escapeControls(error) })}`, "bad")];
   });
   const sizes = (["executors", "tasks"] as const).map((noun) => formatCountWithNoun(component[noun], noun, t));

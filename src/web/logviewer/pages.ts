@@ -1,4 +1,5 @@
 /** Cuts a page out of a log: a number of bytes, or whole lines when lines are requested. */
+import { splitLines } from "../../platform/base/index.ts";
 import type { LogBytes } from "./log-bytes.ts";
 
 /** The size of Storm's pages. */
@@ -19,6 +20,6 @@ export async function readPage(log: LogBytes, start: number | null, length: numb
 
 /** Keeps only lines that contain `searchString`. */
 export function grep(text: string, searchString: string): string {
-  const lines = text.split("\n").filter((line) => line.includes(searchString));
+  const lines = splitLines(text).filter((line) => line.includes(searchString));
   return lines.length === 0 ? "" : `${lines.join("\n")}\n`;
 }
