@@ -57,7 +57,9 @@ function findExistingAncestor(path: string): string {
   return existsSync(path) || path === dirname(path) ? path : findExistingAncestor(dirname(path));
 }
 
+/** Only Linux is asked. Under Wine, Node's report blocks the process for seconds. */
 function getGlibcVersion(): string | null {
+  if (platform !== "linux") return null;
   const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };
   return header.glibcVersionRuntime ?? null;
 }
