@@ -1,6 +1,6 @@
-/** Windows loses no tracked tuple, in TypeScript and in Java, and Java's components are closed although it has no signals. */
+/** Windows loses no tracked tuple, in TypeScript and in Java, and workers end in order although it has no signals. */
 import assert from "node:assert/strict";
-import { copyFileSync } from "node:fs";
+import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
@@ -8,9 +8,25 @@ import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { startWindows, type Windows, windowsSkipped } from "./windows.ts";
 
-/** The topology opens a file for each word, which is slow under Wine. So the text is short, and has a pace. */
-const sentences = 4000;
-const perSecond = 100;
+/** A sentence has 5.5 words on average. */
+const sentences = 185_000;
+/** The time limit is for each step, since Java is slow under Wine. */
+const step = 5000;
+
+const programs = [
+  {
+    language: "TypeScript",
+    wordCount: "D:\\storm-lab\\test\\kit\\recorded-word-count\\topology.ts",
+    orderlyEnd: "D:\\storm-lab\\test\\windows\\orderly-end\\topology.ts",
+    events: ["cleanup", "close"],
+  },
+  {
+    language: "Java",
+    wordCount: "RecordedWordCount.java",
+    orderlyEnd: "OrderlyEnd.java",
+    events: ["cleanup", "close", "hook"],
+  },
+];
 
 describe("a cluster on Windows", { skip: windowsSkipped }, () => {
   let windows: Windows;
@@ -21,31 +37,44 @@ describe("a cluster on Windows", { skip: windowsSkipped }, () => {
       join(repositoryRoot, "test/kit/recorded-word-count/topology.java"),
       join(windows.home, "RecordedWordCount.java"),
     );
+    copyFileSync(join(import.meta.dirname, "orderly-end/topology.java"), join(windows.home, "OrderlyEnd.java"));
   });
   after(() => windows?.[Symbol.asyncDispose]());
 
-  const programs = {
-    TypeScript: "D:\\storm-lab\\test\\kit\\recorded-word-count\\topology.ts",
-    Java: "RecordedWordCount.java",
+  const listWorkers = async () => (await windows.stormLab("ps")).match(/^worker \S+/gm) ?? [];
+  const kill = async (name: string) => {
+    await windows.stormLab("kill", name, "-w", "0");
+    await eventually(
+      async () => (await listWorkers()).length === 0 || undefined,
+      timeouts.cluster,
+      "the end of the workers",
+    );
   };
-  for (const [language, program] of Object.entries(programs))
-    it(`counts every word in ${language}, with a worker killed on the way`, async () => {
-      const args = ["--folder", `D:/${language}`, "--sentences", `${sentences}`, "--rate", `${perSecond}`];
-      await windows.stormLab("submit", program, "--", ...args);
+
+  for (const { language, wordCount, orderlyEnd, events } of programs) {
+    it(`counts a million words in ${language}, with a worker killed on the way`, async () => {
+      const args = ["--folder", `D:/${language}`, "--sentences", `${sentences}`, "--rate", `${sentences}`];
+      await windows.stormLab("submit", wordCount, "--", ...args);
       const acked = new Acked(join(windows.drive, language));
       await acked.reach(1, "the first sentence");
-      await windows.stormLab("fault", "kill", "worker");
-      await acked.reach(sentences, "the whole text");
-      await windows.stormLab("kill", "recorded-word-count", "-w", "0");
-      const hasEnded = async () => !(await windows.stormLab("ps")).includes("worker") || undefined;
-      await eventually(hasEnded, timeouts.cluster, "the end of the workers");
-      const { replays } = await readAccount(join(windows.drive, language), sentences);
+      const [worker = ""] = await listWorkers();
+      await windows.stormLab("fault", "kill", worker);
+      for (let count = step; count <= sentences; count += step) await acked.reach(count, `${count} sentences`);
+      await kill("recorded-word-count");
+      const { words, replays } = await readAccount(join(windows.drive, language), sentences);
+      assert.ok(words >= 1_000_000, `the text has ${words} words`);
       assert.ok(replays > 0, "the kill has cost tuples");
     });
 
-  it("has closed the executors of its Java workers", async () => {
-    assert.match(await windows.stormLab("logs", "recorded-word-count", "--grep", "Shut down executors"), /\(Java\)/);
-  });
+    it(`runs the user's code at the end of a worker in ${language}: ${events.join(", ")}`, async () => {
+      const file = join(windows.drive, `${language}.events`);
+      const readEvents = () => [...new Set(existsSync(file) ? readFileSync(file, "utf8").match(/.+/g) : [])].sort();
+      await windows.stormLab("submit", orderlyEnd, "--", `D:/${language}.events`);
+      await eventually(() => readEvents().includes("ack") || undefined, timeouts.largeCluster, "the first ack");
+      await kill("orderly-end");
+      assert.deepEqual(readEvents(), ["ack", ...events]);
+    });
+  }
 
   it("leaves no process and no file after down", async () => {
     await windows.stormLab("down", "--yes");

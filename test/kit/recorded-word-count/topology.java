@@ -1,9 +1,8 @@
 /* The word count of topology.ts in Java, with the same arguments, the same text and the same records. */
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -43,9 +42,10 @@ class RecordedWordCount {
     }
 }
 
-/** A file of lines. Each line is one write, so kill -9 leaves no half line. */
+/** A file of lines. Each line is one write, so kill -9 leaves no half line. It stays open until the worker ends. */
 class Records {
     private final Path path;
+    private FileOutputStream output;
 
     Records(Map<String, Object> conf, String name) {
         path = Path.of((String) conf.get("text.folder"), name);
@@ -53,7 +53,8 @@ class Records {
 
     void add(String line) {
         try {
-            Files.writeString(path, line + "\n", CREATE, APPEND);
+            if (output == null) output = new FileOutputStream(path.toFile(), true);
+            output.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

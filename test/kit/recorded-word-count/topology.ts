@@ -2,7 +2,7 @@
  * A tracked word count that survives everything but the loss of its disk. It records what was emitted, acked, failed and counted. Each line
  * is written before the step itself is acknowledged.
  */
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
@@ -58,7 +58,7 @@ export class RecordingSpout extends BaseRichSpout {
     this.startMs = readStartIndex(join(folder, "start"));
     this.life = readLines(this.files.emits).filter((line) => line.startsWith("open")).length;
     this.acked = new Set(readLines(this.files.acks).map((line) => Number(line.split(" ")[0])));
-    appendFileSync(this.files.emits, `open ${this.life} ${process.pid}\n`);
+    addRecord(this.files.emits, `open ${this.life} ${process.pid}`);
   }
 
   override nextTuple(): void {
@@ -76,11 +76,11 @@ export class RecordingSpout extends BaseRichSpout {
   }
 
   override ack(messageId: string): void {
-    appendFileSync(this.files.acks, `${messageId}\n`);
+    addRecord(this.files.acks, `${messageId}`);
   }
 
   override fail(messageId: string): void {
-    appendFileSync(this.files.emits, `fail ${messageId}\n`);
+    addRecord(this.files.emits, `fail ${messageId}`);
     this.failed.push(Number(messageId.split(" ")[0]));
   }
 
@@ -90,7 +90,7 @@ export class RecordingSpout extends BaseRichSpout {
 
   private emit(index: number): void {
     const attempt = `${this.life}.${this.attempts++}`;
-    appendFileSync(this.files.emits, `emit ${index} ${attempt}\n`);
+    addRecord(this.files.emits, `emit ${index} ${attempt}`);
     this.collector.emit([generateSentence(index).join(" "), index, attempt], `${index} ${attempt}`);
   }
 }
@@ -134,9 +134,19 @@ export class RecordingCountBolt extends BaseRichBolt {
 
   override execute(tuple: Tuple): void {
     const [word, index, attempt, position] = tuple.getValues();
-    appendFileSync(this.file, `${index} ${attempt} ${position} ${word}\n`);
+    addRecord(this.file, `${index} ${attempt} ${position} ${word}`);
     this.collector.ack(tuple);
   }
+}
+
+/** The files stay open until the worker ends. Under Wine, opening one takes as long as 15 writes. */
+const descriptors = new Map<string, number>();
+
+/** Each line is one write, so kill -9 leaves no half line. */
+function addRecord(file: string, line: string): void {
+  const descriptor = descriptors.get(file) ?? openSync(file, "a");
+  descriptors.set(file, descriptor);
+  writeSync(descriptor, `${line}\n`);
 }
 
 /** Returns when the first task started for the first time. The text keeps its pace after restarts. */
