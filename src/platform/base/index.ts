@@ -40,5 +40,6 @@ export {
   joinCommands,
   quoteShellArg,
   quoteTypedArg,
+  scriptExtension,
 } from "./shell.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";

@@ -5,6 +5,9 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** True when this process runs on Windows. A browser has no `process`. */
 export const isWindows = globalThis.process?.platform === "win32";
 
+/** The ending of the scripts that the user runs on this machine. */
+export const scriptExtension = isWindows ? ".cmd" : ".sh";
+
 /** Writes an argument for a POSIX shell: unquoted where that is safe, otherwise in quotes. Scripts for hosts use it on every system. */
 export function quoteShellArg(arg: string): string {
   return /^[\w./:=@%+,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;

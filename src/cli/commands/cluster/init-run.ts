@@ -16,7 +16,7 @@ import {
   saveAndStartCluster,
   saveCluster,
 } from "../../../../provision/index.ts";
-import { exitCodes, isStormLabError, quoteTypedArg } from "../../../platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg, scriptExtension } from "../../../platform/base/index.ts";
 import { dirname, resolve } from "../../../platform/base/paths.ts";
 import { localize } from "../../../platform/i18n/index.ts";
 import {
@@ -174,11 +174,13 @@ function printSaved(
   isThere: boolean,
 ): void {
   const folder = dirname(getClusterFilePath(provisionContext, name));
-  const [startAll, stopAll] = [`${folder}/start-all.sh`, `${folder}/stop-all.sh`];
+  const { sharesMachine } = getTraits({ target });
+  const extension = sharesMachine ? scriptExtension : ".sh";
+  const [startAll, stopAll] = [`${folder}/start-all${extension}`, `${folder}/stop-all${extension}`];
   const t = getWizardTranslator(context.globals.language, context.globals.ascii);
   const written = (isThere ? [file] : [file, startAll, stopAll]).map((path) => `${t("wrote", { file: path })}\n`);
   // Hosts need `up` first, since it brings them the program and their own scripts.
-  const other = getTraits({ target }).sharesMachine ? `   ${t("or")}   ${startAll}` : "";
+  const other = sharesMachine ? `   ${t("or")}   ${startAll}` : "";
   const next = isThere ? `storm-lab up --file ${quoteTypedArg(file)}` : `storm-lab up --cluster ${name}${other}`;
   printResult(context, { file, name, folder, startAll, stopAll }, `${written.join("")}\n${t("next")}  ${next}\n`);
 }
