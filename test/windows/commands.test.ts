@@ -1,0 +1,141 @@
+/** The commands that a student's first day leaves out. Those that run until Ctrl-C run in Wine's console. */
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { appendFile, copyFile, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { eventually, findFreePort, timeouts } from "../kit/index.ts";
+import type { TestTerminal } from "../tui/terminal.ts";
+import { startWindows, stormLabCommand, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
+
+const [enter, ctrlC, down] = ["\r", "\u0003", "\u001b[B"];
+
+let windows: Windows;
+
+describe("the commands on Windows", { skip: windowsSkipped }, () => {
+  before(async () => {
+    windows = await startWindows({ hasJava: true });
+  });
+  after(() => windows?.[Symbol.asyncDispose]());
+
+  describe("without a cluster", testWithoutCluster);
+  describe("with a cluster", testWithCluster);
+  it("leave no process and no file", async () => assert.deepEqual(await windows.listLeftovers(), []));
+});
+
+function testWithoutCluster(): void {
+  it("local counts the words of Notepad's text in two workers", async () => {
+    await writeFile(join(windows.drive, "text.txt"), "a b a\r\nb a\r\n");
+    const args = [
+      "D:\\storm-lab\\labs\\02-word-count\\solution\\topology.ts",
+      "--workers",
+      "2",
+      "--input",
+      "D:\\text.txt",
+    ];
+    assert.match(await windows.stormLab("local", ...args), /counts: 5 in all, 2 different/);
+  });
+
+  it("dev runs a topology again after a save", async () => {
+    await windows.stormLab("new", "typescript", "words");
+    await using dev = windows.openTerminal("dev", "words\\topology.ts");
+    await dev.waitFor(/in all/);
+    await appendFile(join(windows.home, "words/topology.ts"), 'console.log("the second version");\n');
+    await eventually(
+      () => /the second version[\s\S]*in all/.test(dev.raw) || undefined,
+      timeouts.command,
+      "the second run",
+    );
+    await interrupt(dev);
+  });
+
+  it("local runs a topology in Java, and closes its components", async () => {
+    await copyFile(join(import.meta.dirname, "orderly-end/topology.java"), join(windows.home, "OrderlyEnd.java"));
+    await windows.stormLab("local", "OrderlyEnd.java", "--", "D:/events");
+    const events = await readFile(join(windows.drive, "events"), "utf8");
+    for (const event of ["ack", "close", "cleanup"]) assert.match(events, new RegExp(`^${event}$`, "m"));
+  });
+
+  it("zookeeper reads Notepad's zoo.cfg, and finds the same data by backslashes and by slashes", async () => {
+    const port = await findFreePort();
+    const zk = (...args: string[]) => windows.stormLab("zk", ...args, "--server", `127.0.0.1:${port}`);
+    for (const dataDir of ["D:\\\\zk\\\\data", "D:/zk/data"]) {
+      const lines = ["tickTime=2000", `dataDir=${dataDir}`, `clientPort=${port}`, "admin.enableServer=false", ""];
+      await writeFile(join(windows.drive, "zoo.cfg"), lines.join("\r\n"));
+      await using server = windows.openTerminal("zookeeper", "--config", "D:\\zoo.cfg");
+      await server.waitFor(/serves clients/);
+      if (dataDir.includes("\\")) await zk("create", "/greeting", "你好");
+      assert.match(await zk("get", "/greeting"), /^你好$/m);
+      await interrupt(server);
+    }
+    assert.equal(existsSync(join(windows.drive, "zk/data/version-2/log.1")), true);
+  });
+
+  it("class serve takes a student who joins", async () => {
+    const port = `${await findFreePort()}`;
+    await using serve = windows.openTerminal("class", "serve", "--address", "127.0.0.1", "--port", port);
+    await serve.waitFor(/class join/);
+    await windows.stormLab("class", "join", `127.0.0.1:${port}`, "--name", "韩梅梅");
+    assert.match(await windows.stormLab("class", "board", "-o", "json"), /"name": ?"韩梅梅"/);
+    await windows.stormLab("class", "leave");
+    await interrupt(serve);
+  });
+}
+
+function testWithCluster(): void {
+  it("init asks its questions, and names the .cmd file that starts the cluster", async () => {
+    await using wizard = windows.openTerminal("init", "--ports", "free");
+    for (const question of [/Where does it run/, /called/, /How large/, /How soon/, /What else/]) {
+      await wizard.waitFor(question);
+      wizard.type(enter);
+    }
+    await wizard.waitFor(/This is the plan/);
+    wizard.type(down + enter);
+    assert.equal(await wizard.exit(), 0);
+    assert.match(wizard.text, /or +.*classroom\/start-all\.cmd/);
+    await windows.stormLab("up", "--yes", "--cluster", "classroom");
+  });
+
+  it("DRPC answers, and status, logs, the page and the dashboard show its topology", async () => {
+    await windows.stormLab("submit", "D:\\storm-lab\\labs\\06-drpc\\solution\\exclamation.ts", "exclaim");
+    assert.match(await windows.stormLab("drpc", "call", "exclamation", "你好"), /^你好!$/m);
+    assert.match(await windows.stormLab("status"), /3 of 3 serve[\s\S]*exclaim +ACTIVE/);
+    assert.match(await windows.stormLab("logs", "nimbus", "--grep", "Activating"), /Activating exclaim/);
+    const url = (await windows.stormLab("open")).trim();
+    assert.match(await (await fetch(url)).text(), /<script/);
+    assert.match(await (await fetch(`${url}api/v1/topology/summary`)).text(), /"name":"exclaim"/);
+    await using dashboard = windows.openTerminal("dashboard");
+    await dashboard.waitFor(/exclaim/);
+    dashboard.type("q");
+    assert.equal(await dashboard.exit(), 0);
+  });
+
+  it("doctor finds a stopped daemon", async () => {
+    await windows.stormLab("stop", "drpc1");
+    await using doctor = windows.start([...stormLabCommand, "doctor"]);
+    await doctor.exit(timeouts.command);
+    assert.match(doctor.stdout, /drpc1/);
+    assert.doesNotMatch(doctor.stdout, /SL-DOCTOR-UNCHECKED/);
+  });
+
+  it("down spares a stranger who has the id of a daemon from before a reboot", async () => {
+    const script = 'require("fs").writeFileSync("D:/stranger", process.pid + "\\n"); setInterval(() => {}, 1000)';
+    await using _stranger = windows.start([windowsNode, "-e", script]);
+    const readPid = async () =>
+      /^(\d+)\n/.exec(await readFile(join(windows.drive, "stranger"), "utf8").catch(() => ""))?.[1];
+    const pid = await eventually(readPid, timeouts.process, "the stranger");
+    const run = join(windows.home, ".storm-lab/clusters/classroom/run");
+    const [, identity] = (await readFile(join(run, "ui1.pid.identity"), "utf8")).split(" ");
+    await writeFile(join(run, "drpc1.pid"), `${pid}\n`);
+    await writeFile(join(run, "drpc1.pid.identity"), `${pid} ${identity}`);
+    assert.match(await windows.stormLab("ps"), /^drpc1 +node1 +stopped/m);
+    await windows.stormLab("down", "--yes");
+    assert.match(await windows.run(["tasklist"]), new RegExp(`^node\\.exe +${pid} `, "m"));
+    await windows.run(["taskkill", "/F", "/PID", pid]);
+  });
+}
+
+async function interrupt(terminal: TestTerminal): Promise<void> {
+  terminal.type(ctrlC);
+  assert.ok([0, 130].includes(await terminal.exit()), terminal.text);
+}
