@@ -13,6 +13,8 @@ export type ShellEnvironment = Readonly<Record<string, string | undefined>> & { 
 
 /** What `addUserCommand` will write. */
 export interface UserCommandPlan {
+  /** The user's home folder. */
+  readonly home: string | undefined;
   /** The script `storm-lab`. */
   readonly file: string;
   /** The line that puts the script's folder on the PATH, and the file that gets it. Null: the folder is on the PATH already. */
@@ -37,7 +39,11 @@ export async function planUserCommand(
   const file = reachable ?? usual;
   if (isWindows && reachable === undefined) throw noFolderError(dirname(usual));
   if ((await exists(fs, file)) && !(await isOwnScript(fs, file))) throw takenError(file);
-  return { file, startup: reachable === undefined ? await planStartup(fs, environment, platform) : null };
+  return {
+    file,
+    home: environment.HOME,
+    startup: reachable === undefined ? await planStartup(fs, environment, platform) : null,
+  };
 }
 
 /**
@@ -47,7 +53,7 @@ export async function planUserCommand(
 export async function addUserCommand(fs: FileSystem, plan: UserCommandPlan, command: readonly string[]): Promise<void> {
   const { file, startup } = plan;
   await fs.makeDirectory(dirname(file));
-  await writeAtomically(fs, file, Buffer.from(formatScript(command)), scriptMode);
+  await writeAtomically(fs, file, Buffer.from(formatScript(command, plan.home)), scriptMode);
   if (startup === null) return;
   const before = await readBytesAsText(fs, startup.file);
   if (before.split("\n").includes(startup.line + lineMark)) return;
@@ -112,8 +118,8 @@ async function planStartup(fs: FileSystem, environment: ShellEnvironment, platfo
   return { file: shell === "bash" && (await exists(fs, files.bashLogin)) ? files.bashLogin : files.other, line };
 }
 
-function formatScript(command: readonly string[]): string {
-  if (isWindows) return formatBatchFile(scriptNote, command);
+function formatScript(command: readonly string[], home: string | undefined): string {
+  if (isWindows) return formatBatchFile(scriptNote, command, home);
   const quoted = command.map(quoteShellArg);
   return `#!/bin/sh
 ${scriptMark}

@@ -60,11 +60,14 @@ export function buildShellArgv(line: string | null, environment: Environment): [
 
 /**
  * Returns a `.cmd` file that runs `command` with the file's own arguments. cmd reads the file in the console's code page, so a command
- * with other letters than ASCII is read with UTF-8 switched on.
+ * with other letters than ASCII is read with UTF-8 switched on. That needs a console, so a path below `home`, the user's folder,
+ * begins with %USERPROFILE%.
  */
-export function formatBatchFile(comment: string, command: readonly string[]): string {
+export function formatBatchFile(comment: string, command: readonly string[], home?: string): string {
   const quoted = command.map((arg, index) => {
-    const text = (index === 0 ? toBackslashes(arg) : arg).replaceAll(/%(?!~dp0)/g, "%%");
+    const isBelowHome = home !== undefined && toBackslashes(arg).startsWith(toBackslashes(`${home}/`));
+    const [start, rest] = isBelowHome ? ["%USERPROFILE%", arg.slice(home.length)] : ["", arg];
+    const text = start + (index === 0 ? toBackslashes(rest) : rest).replaceAll(/%(?!~dp0)/g, "%%");
     return /^[\w-]+$/.test(text) ? text : `"${text}"`;
   });
   const line = quoted.join(" ");
