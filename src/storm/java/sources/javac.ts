@@ -90,7 +90,7 @@ async function chooseArchive({ fs, processes, random }: Runtime, labHome: string
   const keep = async (isComplete: boolean) => {
     const bytes = isComplete ? await readBytesIfExists(fs, work) : null;
     await fs.remove(work);
-    // Java trusts the archive's content, so a power failure must not leave half of it. Its own file is read-only, which Windows cannot sync.
+    // Java trusts the archive's content, so a power failure must not leave half of it. Windows cannot sync Java's read-only file.
     if (bytes !== null) await replaceFile(fs, archive, bytes, suffix);
   };
   return { flags: [`-XX:ArchiveClassesAtExit=${work}`, "-Xlog:disable"], keep };
