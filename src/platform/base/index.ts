@@ -18,6 +18,7 @@ export {
 export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "./escape-text.ts";
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
+export { splitLines } from "./lines.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";
@@ -26,6 +27,7 @@ export { BoundedQueue } from "./queue.ts";
 export { RotatingMap } from "./rotating-map.ts";
 export { isSameSecret } from "./same-secret.ts";
 export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
+export { SerialQueue } from "./serial-queue.ts";
 export { settleAll } from "./settle.ts";
 export {
   buildShellArgv,
@@ -38,5 +40,6 @@ export {
   joinCommands,
   quoteShellArg,
   quoteTypedArg,
+  scriptExtension,
 } from "./shell.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";
