@@ -19,10 +19,10 @@ export const bundleErrorCodes: ErrorCodes = {
   "SL-BUNDLE-INCOMPLETE": {
     meaning:
       "A package or a built file that the program needs is not installed here, so a bundle of it would not work.",
-    hint: "npm ci && npm run build",
+    hint: "Run npm ci, then npm run build.",
     zh: {
       meaning: "本机缺少程序依赖的包或构建产物，这样生成的离线包无法使用。",
-      hint: "npm ci && npm run build",
+      hint: "先运行 npm ci，再运行 npm run build。",
     },
   },
   "SL-BUNDLE-NEEDLESS": {

@@ -36,7 +36,7 @@ export function bundleIncompleteError(name: string): StormLabError {
       en: "packages were removed or left out, or this checkout was not built",
       zh: "有包被删除或跳过，或这份源码还没有构建",
     },
-    hint: "npm ci && npm run build",
+    hint: { en: "npm ci   then: npm run build", zh: "npm ci   然后运行：npm run build" },
     exitCode: exitCodes.preflight,
   });
 }

@@ -47,8 +47,8 @@ async function refuseOlderStorm(
     },
     { en: "Storm 2 cannot read what Storm 3 has stored", zh: "Storm 2 读不了 Storm 3 存的数据" },
     {
-      en: "storm-lab migrate storm-lab   then change apache: in cluster.yaml, and: storm-lab up && storm-lab migrate apache-storm",
-      zh: "storm-lab migrate storm-lab   然后修改 cluster.yaml 的 apache:，再运行：storm-lab up && storm-lab migrate apache-storm",
+      en: "storm-lab migrate storm-lab   then change apache: in cluster.yaml, and: storm-lab up   then: storm-lab migrate apache-storm",
+      zh: "storm-lab migrate storm-lab   然后修改 cluster.yaml 的 apache:，再运行：storm-lab up   最后运行：storm-lab migrate apache-storm",
     },
   );
 }

@@ -71,8 +71,8 @@ export function noQuorumError(states: readonly ServerStatus[], timeoutMs: number
     },
     why: { en: "the servers run but do not agree on a leader", zh: "服务器在运行，但没有选出同一个 leader" },
     hint: {
-      en: "tail zk-cluster/*/logs/zookeeper.out   in the ensemble's folder shows the logs",
-      zh: "tail zk-cluster/*/logs/zookeeper.out   在 ZooKeeper 集群的文件夹里运行，查看日志",
+      en: "read the end of each log in the ensemble's folder: zk-cluster/*/logs/zookeeper.out",
+      zh: "查看 ZooKeeper 集群文件夹里每份日志的末尾：zk-cluster/*/logs/zookeeper.out",
     },
     exitCode: exitCodes.deadline,
   });

@@ -1,6 +1,7 @@
 /** Reads the command line with the table of commands. Only this file uses commander. */
 
 import { Argument, Command, CommanderError, Help as CommanderHelp, Option } from "commander";
+import { quoteTypedArg } from "../platform/base/index.ts";
 import {
   createTranslator,
   detectLanguage,
@@ -170,10 +171,10 @@ function buildCommand(spec: CommandSpec, chosen: SelectHandler, help: HelpContex
 
 function formatExamples(examples: readonly ExampleSpec[], { language, t }: HelpContext): string {
   if (examples.length === 0) return "";
-  const width = Math.max(...examples.map(([commandLine]) => commandLine.length));
-  const lines = examples.map(
-    ([commandLine, meaning]) => `  storm-lab ${commandLine.padEnd(width)}  ${meaning[language]}`,
-  );
+  const quoteList = (word: string) => (/^[\w.:]+(,[\w.:]+)+$/.test(word) ? quoteTypedArg(word) : word);
+  const typed = examples.map(([line, meaning]) => [line.replaceAll(/"[^"]*"|\S+/g, quoteList), meaning] as const);
+  const width = Math.max(...typed.map(([commandLine]) => commandLine.length));
+  const lines = typed.map(([commandLine, meaning]) => `  storm-lab ${commandLine.padEnd(width)}  ${meaning[language]}`);
   return `\n${t("examples")}\n${lines.join("\n")}`;
 }
 

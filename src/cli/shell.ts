@@ -1,6 +1,6 @@
 /** Finds out how the person's shell can call `storm-lab`. */
 import { existsSync } from "node:fs";
-import { formatAliasCommand, isWindows, must, quoteTypedArg } from "../platform/base/index.ts";
+import { formatAliasCommand, formatTypedCommand, isWindows, must } from "../platform/base/index.ts";
 import { join } from "../platform/base/paths.ts";
 import { getSelfCommand, listPathFolders, listProgramFiles } from "../runtime/index.ts";
 
@@ -22,7 +22,7 @@ export function isUserCommand(path = process.env.PATH ?? ""): boolean {
 
 /** Returns what starts storm-lab in the user's shell, in any folder. It is never npx, which would ask the npm registry for the name. */
 export function getShellCommand(): string {
-  return isUserCommand() ? "storm-lab" : listTypedCommand(getProgramFile()).map(quoteTypedArg).join(" ");
+  return isUserCommand() ? "storm-lab" : formatTypedCommand(listTypedCommand(getProgramFile()), process.env);
 }
 
 /** Returns an alias that makes `storm-lab` a command in every folder. Null: it already is one. */

@@ -1,5 +1,5 @@
 /** A machine or a process can run out of disk or of open files. The code that meets the shortage is not at fault. */
-import { exitCodes, StormLabError } from "../platform/base/index.ts";
+import { exitCodes, isWindows, StormLabError } from "../platform/base/index.ts";
 
 /** A path follows these words. Supervisors report the English ones to nimbus, and `status` recognizes them. */
 export const diskFullPrefix = { en: "the disk is full: ", zh: "磁盘已满：" } as const;
@@ -24,7 +24,12 @@ function diskFullError(path: string, cause: Error): StormLabError {
     code: "SL-DISK-FULL",
     what: { en: `${diskFullPrefix.en}${path}`, zh: `${diskFullPrefix.zh}${path}` },
     why: { en: "there is no space left, or your quota is used up", zh: "没有剩余空间，或你的配额已用完" },
-    hint: { en: "delete what you do not need; df -h shows the disks", zh: "删除不需要的文件；df -h 会列出各个磁盘" },
+    hint: isWindows
+      ? {
+          en: "delete what you do not need; Explorer shows the disks under This PC",
+          zh: "删除不需要的文件；资源管理器的“此电脑”里会列出各个磁盘",
+        }
+      : { en: "delete what you do not need; df -h shows the disks", zh: "删除不需要的文件；df -h 会列出各个磁盘" },
     exitCode: exitCodes.preflight,
     cause,
   });

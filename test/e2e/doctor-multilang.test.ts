@@ -48,6 +48,7 @@ describe("storm-lab doctor multilang", () => {
     [["good", "--", "no-such-program"], 3, /SL-DOCTOR-SHELL-PROGRAM no-such-program cannot be started/],
     [["nothing.txt"], 2, /SL-DOCTOR-NO-PROGRAM/],
     [["none.py"], 2, /SL-FILE-MISSING/],
+    [["good", "--tuple", "[abc, 1]", "--", process.execPath], 0, /Tuples emitted: 1, \[3\]/],
     [["good", "--tuple", "a"], 2, /SL-COMMAND-VALUE --tuple is "a"/],
   ] as const) {
     it(`exits with ${exitCode} for ${args.map((word) => word.split("/").at(-1)).join(" ")}`, async () => {

@@ -84,6 +84,9 @@ describe("storm-lab zookeeper refuses to start", () => {
     await writeFile(directory.join("data", "myid"), "3\n");
     await using wrong = zookeeper.start();
     assert.match(await readRefusal(wrong, preflight), /SL-ZK-MYID .*holds "3", which no server line has/);
+    await writeFile(directory.join("data", "myid"), "\ufeff1\r\n", "utf16le");
+    await using byPowerShell = zookeeper.start();
+    assert.match(await readRefusal(byPowerShell, preflight), /SL-ZK-MYID .*myid is written in UTF-16/);
   });
 
   it("as a member whose election port is in use, or whose server line names another machine", async () => {

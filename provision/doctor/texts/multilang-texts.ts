@@ -113,8 +113,8 @@ export const multilangTexts = {
       "没有捕获的错误：worker 会随进程一起退出，supervisor 再启动它",
     ],
     [
-      "correct the script; if it needs another tuple, give one: --tuple '[\"a\", 1]'",
-      "改好脚本；如果它需要别的 tuple，用 --tuple '[\"a\", 1]' 给出",
+      'correct the script; if it needs another tuple, give one: --tuple "[a, 1]"',
+      '改好脚本；如果它需要别的 tuple，用 --tuple "[a, 1]" 给出',
     ],
   ),
   "SL-DOCTOR-SHELL-ERROR": text(
@@ -124,8 +124,8 @@ export const multilangTexts = {
       "组件处理这个 tuple 时遇到的；它会继续运行，tuple 会失败",
     ],
     [
-      "correct the script; if it needs another tuple, give one: --tuple '[\"a\", 1]'",
-      "改好脚本；如果它需要别的 tuple，用 --tuple '[\"a\", 1]' 给出",
+      'correct the script; if it needs another tuple, give one: --tuple "[a, 1]"',
+      '改好脚本；如果它需要别的 tuple，用 --tuple "[a, 1]" 给出',
     ],
   ),
   "SL-DOCTOR-SHELL-MESSAGE": text(

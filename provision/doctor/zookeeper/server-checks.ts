@@ -1,4 +1,5 @@
 /** Finds out what is wrong with ZooKeeper servers, from facts about them. This code is pure. */
+import { formatCopyCommand, formatWriteCommand } from "../../../src/platform/base/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import { findOutliers } from "../outliers.ts";
 import type { ServerFacts } from "./server-facts.ts";
@@ -26,7 +27,7 @@ function checkConfig({ configFile, problem }: ServerFacts): Finding[] {
   const { what, hint, sample } = problem;
   if (sample === null) return [error("SL-DOCTOR-ZOO-CFG-BROKEN", { problem: what }, configFile, hint)];
   const copy = { kind: "copy-file", from: sample, path: configFile } as const;
-  return [error("SL-DOCTOR-ZOO-SAMPLE", { file: configFile }, sample, `cp ${sample} ${configFile}`, copy)];
+  return [error("SL-DOCTOR-ZOO-SAMPLE", { file: configFile }, sample, formatCopyCommand(sample, configFile), copy)];
 }
 
 /** In an ensemble, each server needs a number of its own in myid, and a line `server.N` with this number. */
@@ -52,7 +53,7 @@ function reportWrongId(
   const [id] = candidateIds;
   const file = `${config.dataDir}/myid`;
   const isSure = id !== undefined && candidateIds.length === 1;
-  const write = isSure ? `echo ${id} > ${file}` : null;
+  const write = isSure ? formatWriteCommand(id, file) : null;
   const values = { file, id: candidateIds.join(" / "), found: myid ?? "" };
   if (myid === null) {
     const safe = isSure ? ({ kind: "write-file", path: file, text: `${id}\n` } as const) : null;

@@ -4,7 +4,7 @@
  */
 
 import type { Artifact, ArtifactRepository } from "../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import { badOptionError } from "./option-values.ts";
 
@@ -49,8 +49,8 @@ export function notForJarsError(option: string): StormLabError {
       zh: "jar 里的 Java 程序自己给 topology 取名并提交",
     },
     hint: {
-      en: `leave it out; if it is an option of your program, write it at the end, after two dashes: -- ${flag}`,
-      zh: `去掉它；如果它是你的程序自己的选项，把它写在最后、两个短横线之后：-- ${flag}`,
+      en: `leave it out; if it is an option of your program, write it at the end, after two dashes: ${quoteTypedArg("--")} ${flag}`,
+      zh: `去掉它；如果它是你的程序自己的选项，把它写在最后、两个短横线之后：${quoteTypedArg("--")} ${flag}`,
     },
     exitCode: exitCodes.usage,
   });

@@ -36,7 +36,10 @@ function notInstalledError(): StormLabError {
     code: "SL-PROMETHEUS-MISSING",
     what: { en: "the program prometheus is not on the PATH", zh: "PATH 里没有 prometheus 这个程序" },
     why: { en: "cluster.yaml says prometheus: server", zh: "cluster.yaml 里写着 prometheus: server" },
-    hint: "sudo apt-get install prometheus",
+    hint: {
+      en: "install Prometheus, and add it to the PATH; on Debian and Ubuntu: sudo apt-get install prometheus",
+      zh: "安装 Prometheus 并加入 PATH；在 Debian 和 Ubuntu 上：sudo apt-get install prometheus",
+    },
     exitCode: exitCodes.usage,
   });
 }

@@ -5,6 +5,12 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** True when this process runs on Windows. A browser has no `process`. */
 export const isWindows = globalThis.process?.platform === "win32";
 
+/** The usual name of Python 3 on this machine. The installer of python.org makes no `python3` on Windows. */
+export const pythonProgram = isWindows ? "python" : "python3";
+
+/** The command that lists the listening ports of this machine with their processes. */
+export const listPortsCommand = isWindows ? "netstat -ano" : "ss -ltnp";
+
 /** Writes an argument for a POSIX shell: unquoted where that is safe, otherwise in quotes. Scripts for hosts use it on every system. */
 export function quoteShellArg(arg: string): string {
   return /^[\w./:=@%+,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`;
@@ -12,16 +18,41 @@ export function quoteShellArg(arg: string): string {
 
 /**
  * Writes an argument of a command that the user is told to type on this machine. On Windows, cmd and PowerShell both read it: they share
- * double quotes, and PowerShell would split an argument at a comma.
+ * double quotes, and a function of PowerShell would split an argument at a comma, and drop `--`.
  */
 export function quoteTypedArg(arg: string): string {
   if (!isWindows) return quoteShellArg(arg);
-  return /^[\w./\\:=+-]+$/.test(arg) ? arg : `"${arg.replaceAll('"', '\\"')}"`;
+  return /^[\w./\\:=+-]+$/.test(arg) && arg !== "--" ? arg : `"${arg.replaceAll('"', '\\"')}"`;
 }
 
-/** Returns the command that ends a process, as the user types it on this machine. */
-export function formatKillCommand(pid: number): string {
-  return isWindows ? `taskkill /F /PID ${pid}` : `kill ${pid}`;
+/** Returns a program with its arguments as the user types it. PowerShell needs `&` before a program in quotes. */
+export function formatTypedCommand(command: readonly string[], environment: Environment): string {
+  const line = command.map(quoteTypedArg).join(" ");
+  return isWindows && isPowerShell(environment) && line.startsWith('"') ? `& ${line}` : line;
+}
+
+/** Returns the command that ends a process, as the user types it on this machine. `pid` may be a placeholder. Windows always forces it. */
+export function formatKillCommand(pid: number | string, { force = false } = {}): string {
+  return isWindows ? `taskkill /F /PID ${pid}` : `kill ${force ? "-9 " : ""}${pid}`;
+}
+
+export function formatCopyCommand(from: string, to: string): string {
+  return `${isWindows ? "copy" : "cp"} ${quoteTypedPath(from)} ${quoteTypedPath(to)}`;
+}
+
+export function formatMoveCommand(from: string, to: string): string {
+  return `${isWindows ? "move" : "mv"} ${quoteTypedPath(from)} ${quoteTypedPath(to)}`;
+}
+
+/** Returns the command that writes one word into a file. In the PowerShell that comes with Windows, `>` would write UTF-16. */
+export function formatWriteCommand(word: string, file: string): string {
+  if (!isWindows) return `echo ${word} > ${quoteShellArg(file)}`;
+  return `powershell -Command "Set-Content ${quotePowerShellArg(toBackslashes(file))} ${word}"`;
+}
+
+/** Returns the command that shows who may read a file. */
+export function formatPermissionsCommand(file: string): string {
+  return `${isWindows ? "icacls" : "ls -l"} ${quoteTypedPath(file)}`;
 }
 
 /** Returns the command that sets an environment variable in the user's shell. */
@@ -30,16 +61,24 @@ export function formatSetCommand(name: string, value: string, environment: Envir
   return isPowerShell(environment) ? `$env:${name}=${quotePowerShellArg(value)}` : `set "${name}=${value}"`;
 }
 
+/** Returns the command that removes an environment variable in the user's shell. */
+export function formatUnsetCommand(name: string, environment: Environment): string {
+  if (!isWindows) return `unset ${name}`;
+  return isPowerShell(environment) ? `$env:${name}=$null` : `set "${name}="`;
+}
+
 /** Returns the command that goes to a folder. In cmd, `cd` does not change the drive. */
 export function formatCdCommand(folder: string): string {
   if (!isWindows) return `cd ${quoteShellArg(folder)}`;
-  return `${/^[A-Z]:/i.test(folder) ? "pushd" : "cd"} ${quoteTypedArg(toBackslashes(folder))}`;
+  return `${/^[A-Z]:/i.test(folder) ? "pushd" : "cd"} ${quoteTypedPath(folder)}`;
 }
 
 /** Returns the command that makes `name` stand for `command` in this terminal. */
 export function formatAliasCommand(name: string, command: readonly string[], environment: Environment): string {
   if (!isWindows) return `alias ${name}=${quoteShellArg(command.join(" "))}`;
-  if (isPowerShell(environment)) return `function ${name} { & ${command.map(quotePowerShellArg).join(" ")} @args }`;
+  // A function gets `a,b` as an array.
+  if (isPowerShell(environment))
+    return `function ${name} { & ${command.map(quotePowerShellArg).join(" ")} @($args | % { $_ -join ',' }) }`;
   return `doskey ${name}=${command.map(quoteTypedArg).join(" ")} $*`;
 }
 
@@ -79,6 +118,11 @@ export function formatBatchFile(comment: string, command: readonly string[]): st
 /** PowerShell adds a folder of the user's documents to this variable, and cmd does not. Source: about_PSModulePath. */
 function isPowerShell({ PSMODULEPATH = "" }: Environment): boolean {
   return /\\(Documents|文档)\\(Windows)?PowerShell\\Modules/i.test(PSMODULEPATH);
+}
+
+/** cmd's own commands take a slash for the beginning of an option. */
+function quoteTypedPath(path: string): string {
+  return quoteTypedArg(isWindows ? toBackslashes(path) : path);
 }
 
 function quotePowerShellArg(arg: string): string {

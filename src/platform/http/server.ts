@@ -1,7 +1,7 @@
 /** Serves HTTP, and closes connections whose clients do nothing. */
 
 import { ConnectionTable, isLoopback, type Runtime, type Socket } from "../../runtime/index.ts";
-import { exitCodes, getErrorMessage, StormLabError } from "../base/index.ts";
+import { exitCodes, getErrorMessage, listPortsCommand, StormLabError } from "../base/index.ts";
 import type { HttpRequest } from "../wire/http/index.ts";
 import { HttpConnection, type HttpHandler, type HttpResponse, timeoutTicks } from "./connection.ts";
 import { checkRequest, type HttpGuard } from "./guard.ts";
@@ -93,7 +93,7 @@ function listenFault({ name, portKey }: HttpServerOptions, where: string, cause:
     code: "SL-HTTP-LISTEN",
     what: `${name} cannot listen on ${where}: ${getErrorMessage(cause)}`,
     why: "another process uses the port, this user may not use it, or the address is not one of this machine",
-    hint: `end the process that has the port (ss -ltnp names it), or set another ${portKey}; or correct the address`,
+    hint: `end the process that has the port (${listPortsCommand} names it), or set another ${portKey}; or correct the address`,
     exitCode: exitCodes.preflight,
     cause,
   });

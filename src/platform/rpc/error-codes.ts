@@ -4,10 +4,10 @@ import type { ErrorCodes } from "../base/index.ts";
 export const rpcErrorCodes = {
   "SL-RPC-LISTEN": {
     meaning: "A daemon could not listen on the port of its Thrift service.",
-    hint: "End the process that has the port (`ss -ltnp` names it), or set another port in storm.yaml.",
+    hint: "End the process that has the port (`ss -ltnp` names it, or `netstat -ano` on Windows), or set another port in storm.yaml.",
     zh: {
       meaning: "守护进程无法在它的 Thrift 端口上监听。",
-      hint: "结束占用端口的进程（ss -ltnp 会列出它），或在 storm.yaml 里换一个端口。",
+      hint: "结束占用端口的进程（ss -ltnp 会列出它，Windows 上用 netstat -ano），或在 storm.yaml 里换一个端口。",
     },
   },
   "SL-RPC-UNREACHABLE": {

@@ -1,6 +1,6 @@
 /** The errors of a jar and of the program in it. */
 
-import { exitCodes, findNearest, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, findNearest, formatUnsetCommand, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 
 export type JarCommand = "submit" | "local";
@@ -112,7 +112,12 @@ export function formatCommand(command: JarCommand, program: readonly string[], a
 }
 
 /** `home`: the folder that STORM_HOME or --storm-home names. */
-export function stormTooOldError(home: string, version: string): StormLabError {
+export function stormTooOldError(
+  home: string,
+  version: string,
+  environment: Readonly<Record<string, string | undefined>>,
+): StormLabError {
+  const unset = formatUnsetCommand("STORM_HOME", environment);
   return new StormLabError({
     code: "SL-APACHE-HOME",
     what: {
@@ -124,8 +129,8 @@ export function stormTooOldError(home: string, version: string): StormLabError {
       zh: `STORM_HOME 或 --storm-home 指向 ${home}，而 storm-lab 需要 Storm 2 或更新的版本`,
     },
     hint: {
-      en: "unset STORM_HOME   and leave out --storm-home; then storm-lab gets the right Storm itself",
-      zh: "unset STORM_HOME   并去掉 --storm-home；storm-lab 会自己获取合适的 Storm",
+      en: `${unset}   and leave out --storm-home; then storm-lab gets the right Storm itself`,
+      zh: `${unset}   并去掉 --storm-home；storm-lab 会自己获取合适的 Storm`,
     },
     exitCode: exitCodes.preflight,
   });

@@ -40,7 +40,8 @@ export async function installStorm(
   const { home } = software;
   const version = await readStormVersion(runtime, home);
   const named = version ?? (getSoftwareKind(software.source) === "version" ? software.source : null);
-  if (named !== null && (parseStormMajorFromName(named) ?? 2) < 2) throw stormTooOldError(home, named);
+  if (named !== null && (parseStormMajorFromName(named) ?? 2) < 2)
+    throw stormTooOldError(home, named, runtime.processes.environment);
   await installIfMissing(context, software);
   return { home, version: version ?? (await readStormVersion(runtime, home)) };
 }

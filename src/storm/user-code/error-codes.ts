@@ -14,8 +14,8 @@ export const codeErrorCodes: ErrorCodes = {
   },
   "SL-FILE-UNREADABLE": {
     meaning: "The file is there but cannot be read.",
-    hint: "Check its permissions with ls -l.",
-    zh: { meaning: "文件存在，但读不了。", hint: "用 ls -l 检查它的权限。" },
+    hint: "Check its permissions with ls -l, or with icacls on Windows.",
+    zh: { meaning: "文件存在，但读不了。", hint: "用 ls -l 检查它的权限；Windows 上用 icacls。" },
   },
   "SL-TOPOLOGY-PARSE": {
     meaning:

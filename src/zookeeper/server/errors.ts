@@ -1,5 +1,11 @@
 /** The errors of a server that cannot go on: at its start, in its configuration, or on its disk. */
-import { type ExitCode, exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import {
+  type ExitCode,
+  exitCodes,
+  getErrorMessage,
+  listPortsCommand,
+  StormLabError,
+} from "../../platform/base/index.ts";
 import { FsError, NetError, toShortageError } from "../../runtime/index.ts";
 
 export function configError(code: string, what: string, why: string, hint: string): StormLabError {
@@ -125,7 +131,7 @@ export function portError(error: unknown, port: number, use: string, exitCode: E
       code: "SL-ZK-PORT-BUSY",
       what: `port ${port} (${use}) is in use: Address already in use`,
       why: "another server, perhaps an earlier ZooKeeper, listens there",
-      hint: `stop it, or set another ${use} in zoo.cfg; \`ss -ltnp\` names the process`,
+      hint: `stop it, or set another ${use} in zoo.cfg; \`${listPortsCommand}\` names the process`,
       exitCode,
       cause: error,
     });

@@ -2,7 +2,7 @@
  * Runs one server from its configuration to its end: database, client port, role, purge, admin port. The quorum's code is loaded only when
  * zoo.cfg describes an ensemble.
  */
-import { getErrorMessage, isStormLabError, isWindows } from "../../platform/base/index.ts";
+import { formatCopyCommand, getErrorMessage, isStormLabError, isWindows } from "../../platform/base/index.ts";
 import { servePages } from "../../platform/http/index.ts";
 import { createMetricsPage } from "../../platform/metrics/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -70,7 +70,7 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
       ? "the folder has only zoo_sample.cfg, but ZooKeeper reads zoo.cfg. So no server starts, and clients are refused"
       : "the server needs a configuration file",
     hasSample
-      ? `cp ${sample} ${path}`
+      ? formatCopyCommand(sample, path)
       : "name yours with --config; or: storm-lab zookeeper ensemble --servers 1   writes one and starts the server",
   );
 }

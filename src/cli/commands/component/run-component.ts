@@ -125,8 +125,8 @@ function noParentProcessError(file: string): StormLabError {
       zh: "这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动，并从标准输入接收指令",
     },
     hint: {
-      en: `to run the whole topology: storm-lab local ${file}`,
-      zh: `运行整个 topology：storm-lab local ${file}`,
+      en: `to run the whole topology: storm-lab local ${quoteTypedArg(file)}`,
+      zh: `运行整个 topology：storm-lab local ${quoteTypedArg(file)}`,
     },
     exitCode: exitCodes.usage,
   });

@@ -1,9 +1,9 @@
 /** Tries out a component and prints the result. */
 
 import { examineComponent, localizeFinding, resolveCommand } from "../../../../provision/doctor/index.ts";
-import { escapeControls, exitCodes, getErrorMessage } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
-import { parseOverrides } from "../../../storm/conf/index.ts";
+import { parseOverrides, parseYaml } from "../../../storm/conf/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { badOptionError } from "../option-values.ts";
@@ -40,16 +40,13 @@ export async function runDoctorMultilang(
   return findings.some(({ severity }) => severity === "error") ? exitCodes.preflight : exitCodes.done;
 }
 
+/** YAML includes JSON, and needs no inner quotes, which each shell passes on in another way. */
 function parseTuple(text: string): readonly unknown[] {
-  let reason = "it is not a list";
-  try {
-    const value: unknown = JSON.parse(text);
-    if (Array.isArray(value)) return value;
-  } catch (error) {
-    reason = getErrorMessage(error);
-  }
+  const { value, faults } = parseYaml(text);
+  if (faults.length === 0 && Array.isArray(value)) return value;
+  const reason = faults[0]?.message ?? "it is not a list";
   throw badOptionError("--tuple", text, {
-    en: `a JSON list, such as '["storm", 1]' (${reason})`,
-    zh: `JSON 列表，例如 '["storm", 1]'（${reason}）`,
+    en: `a list, such as "[storm, 1]" (${reason})`,
+    zh: `列表，例如 "[storm, 1]"（${reason}）`,
   });
 }

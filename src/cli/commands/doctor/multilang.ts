@@ -23,7 +23,7 @@ export const doctorMultilangCommand = defineCommand({
   examples: [
     ["doctor multilang resources/split.py", { en: "a bolt in Python", zh: "用 Python 写的 bolt" }],
     [
-      "doctor multilang resources/count.rb --tuple '[\"storm\"]'",
+      'doctor multilang resources/count.rb --tuple "[storm]"',
       { en: "with the kind of tuple that it expects", zh: "给它一个符合预期的 tuple" },
     ],
     [
@@ -41,7 +41,10 @@ export const doctorMultilangCommand = defineCommand({
   options: [
     {
       flags: "--tuple <json>",
-      summary: { en: "the values that a bolt is given, as a list", zh: "交给 bolt 的值，写成列表" },
+      summary: {
+        en: "the values that a bolt is given, as a list in JSON or YAML",
+        zh: "交给 bolt 的值，写成 JSON 或 YAML 列表",
+      },
       default: '["the cow jumped over the moon"]',
     },
     {

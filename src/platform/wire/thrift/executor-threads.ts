@@ -59,7 +59,7 @@ export function findBottlenecks(info: TopologyInfo): Bottleneck[] {
     const all = info.executors.filter(({ component_id }) => component_id === component);
     const tasks = all.reduce((sum, { executor_info: { task_start, task_end } }) => sum + task_end - task_start + 1, 0);
     const rebalance = `storm-lab rebalance ${quoteTypedArg(info.name)} -w 0`;
-    const moreThreads = `${rebalance} -t '{"storm-lab.worker.threads":${cores}}'`;
+    const moreThreads = `${rebalance} -c storm-lab.worker.threads=${cores}`;
     const moreExecutors = `${rebalance} -e ${quoteTypedArg(`${component}=${Math.min(tasks, all.length * cores)}`)}`;
     found.set(component, {
       component,

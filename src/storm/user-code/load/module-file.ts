@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import {
   type ErrorParts,
   exitCodes,
+  formatPermissionsCommand,
   getErrorMessage,
   isStormLabError,
   quoteTypedArg,
@@ -119,7 +120,12 @@ export function loadError(path: string, thrown: unknown, what: string): StormLab
 
 function unreadableModuleError(path: string, error: unknown): StormLabError {
   const why = error instanceof FsError ? `the system says ${error.code}` : getErrorMessage(error);
-  return usageError("SL-FILE-UNREADABLE", `${path} cannot be read`, why, `check its permissions: ls -l ${path}`);
+  return usageError(
+    "SL-FILE-UNREADABLE",
+    `${path} cannot be read`,
+    why,
+    `check its permissions: ${formatPermissionsCommand(path)}`,
+  );
 }
 
 function isSyntaxError(thrown: unknown): thrown is Error {

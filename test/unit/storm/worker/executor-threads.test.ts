@@ -52,7 +52,7 @@ test("a bolt that is limited by one core is reported, with the command that help
     { component: "b", command: `${rebalance} -e b=4` },
   ]);
   assert.deepEqual(findBottlenecks(createInfo(99, 4, ["a", 1, 1, 0, 1], ["b", 2, 2, 0, 2])), [
-    { component: "b", command: `${rebalance} -t '{"storm-lab.worker.threads":4}'` },
+    { component: "b", command: `${rebalance} -c storm-lab.worker.threads=4` },
   ]);
   assert.deepEqual(findBottlenecks(createInfo(99, 4, ["b", 2, 2, 0, 2])), [{ component: "b", command: null }]);
 });
