@@ -26,6 +26,10 @@ const askers: Readonly<Record<string, string>> = {
     eval "$(storm-lab completion zsh)"
     words=("\${(@s: :)LINE}"); CURRENT=\${#words}; _storm_lab`,
   fish: `storm-lab completion fish | source; complete -C "$LINE" | string split -f 1 \\t; true`,
+  // Legacy: arguments are passed as by Windows PowerShell 5.1.
+  pwsh: `$PSNativeCommandArgumentPassing = 'Legacy'
+    storm-lab completion powershell | Out-String | Invoke-Expression
+    (TabExpansion2 $env:LINE $env:LINE.Length).CompletionMatches.ListItemText`,
 };
 
 const shells = Object.keys(askers);
@@ -49,7 +53,8 @@ for (const shell of shells) {
       assert.deepEqual((await complete("storm-lab stop n")).sort(), ["nimbus", "nimbus1", "node2"]);
       assert.deepEqual(await complete("storm-lab explain SL-US"), ["SL-USAGE"]);
       assert.deepEqual(await complete("storm-lab submit topo"), ["topology.ts"]);
-      assert.deepEqual(await complete("storm-lab kill "), [], "its nimbus does not run");
+      // PowerShell offers files when there is nothing else.
+      assert.deepEqual(await complete("storm-lab kill "), shell === "pwsh" ? ["topology.ts"] : [], "its nimbus does not run");
     });
   });
 }

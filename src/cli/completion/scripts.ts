@@ -1,6 +1,6 @@
 /** The script with which each shell asks the program. `complete` prints a word, a tab and its meaning in each line, or `:files`. */
 
-export const completionScripts: Readonly<Record<"bash" | "zsh" | "fish", string>> = {
+export const completionScripts: Readonly<Record<"bash" | "zsh" | "fish" | "powershell", string>> = {
   // bash 3 of macOS has no compopt.
   bash: `# storm-lab: completion for bash. In ~/.bashrc:  eval "$(storm-lab completion bash)"
 _storm_lab() {
@@ -46,5 +46,18 @@ function __storm_lab_complete
   end
 end
 complete -c storm-lab -f -a '(__storm_lab_complete)'
+`,
+  // Without a result, PowerShell offers files. Version 5.1 passes on no empty argument, and a function drops a bare `--`.
+  powershell: `# storm-lab: completion for PowerShell. In $PROFILE:  storm-lab completion powershell | Out-String | Invoke-Expression
+Register-ArgumentCompleter -Native -CommandName storm-lab -ScriptBlock {
+  param($typed, $command, $cursor)
+  $words = @($command.CommandElements | Where-Object { $_.Extent.EndOffset -lt $cursor } | ForEach-Object { $_.Extent.Text })
+  $program, $before = $words
+  $last = if ($typed) { $typed } else { ' ' }
+  & $program complete '--' $before $last 2>$null | Where-Object { $_ -ne ':files' } | ForEach-Object {
+    $word = ($_ -split '\\t')[0]
+    [System.Management.Automation.CompletionResult]::new($word)
+  }
+}
 `,
 };
