@@ -1,4 +1,5 @@
 /** The checks of the lab's second half: three servers with a zoo.cfg in three folders. */
+import { quoteTypedArg } from "../../src/platform/base/index.ts";
 import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
 import { expectedServers, findMistake, readServerConfigs, readValidConfigs } from "./server-configs.ts";
 import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerStatus } from "./servers.ts";
@@ -160,7 +161,7 @@ async function observeEnsemble(
       en: `server ${statuses.map(({ id, mode }) => `${id} ${modes[mode].en}`).join(", ")}`,
       zh: `服务器 ${statuses.map(({ id, mode }) => `${id} ${modes[mode].zh}`).join("，")}`,
     },
-    where: `storm-lab zk four-letter srvr --server ${hosts}`,
+    where: `storm-lab zk four-letter srvr --server ${quoteTypedArg(hosts)}`,
   };
 }
 

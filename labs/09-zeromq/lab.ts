@@ -1,8 +1,9 @@
 /** Lab 9: ZeroMQ's patterns, with a small program for each, and what Storm has used of them. */
 import type { Action, FolderLab } from "../../src/teaching/lab-engine/index.ts";
 import { mistakes } from "./mistakes.ts";
-import { checkPubSub, checkRequestReply, checkWordRouting, usesIpc } from "./other-checks.ts";
+import { checkPubSub, checkRequestReply, checkWordRouting, usesOtherTransport } from "./other-checks.ts";
 import { pushWaits, sharesTasks, standsStill } from "./pipeline-checks.ts";
+import { otherTransport } from "./transport.ts";
 
 const push = startProgram("push.ts", "push");
 const workers = [startProgram("worker.ts", "worker 1", "1"), startProgram("worker.ts", "worker 2", "2")];
@@ -14,7 +15,7 @@ export const zeromqPatterns: FolderLab = {
   minutes: 25,
   needs: null,
   edits: [
-    { edit: "places.ts", from: 'tasks = "tcp://127.0.0.1:5557"', to: 'tasks = "ipc://tasks.ipc"' },
+    { edit: "places.ts", from: 'tasks = "tcp://127.0.0.1:5557"', to: `tasks = "${otherTransport.address}"` },
     { edit: "worker.ts", from: "= count % workers", to: "= word.length % workers" },
   ],
   mistakes,
@@ -67,7 +68,7 @@ export const zeromqPatterns: FolderLab = {
     {
       id: "ways",
       kind: "do",
-      check: usesIpc,
+      check: usesOtherTransport,
       reveals: "guess-ways",
       proof: { fails: /^places\.ts has tasks at tcp:/, solution: [{ stop: "push" }, "solution", push] },
     },

@@ -1,5 +1,6 @@
 /** The half-right answers that students give in lab 9. `lab verify` proves that each one fails. */
 import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import { otherTransport } from "./transport.ts";
 
 const run = (file: string, name: string, ...args: readonly string[]): Action => ({
   start: ["run", file, ...args],
@@ -24,7 +25,11 @@ export const mistakes: Mistakes = {
   late: [startOnly("subscribe.ts", /^nothing came from/)],
   ask: [startOnly("ask.ts", /^no answer came from/)],
   ways: [
-    { name: "does not restart push.ts", actions: [moveTasks("ipc://tasks.ipc")], fails: /^nothing came from ipc:/ },
+    {
+      name: "does not restart push.ts",
+      actions: [moveTasks(otherTransport.address)],
+      fails: new RegExp(`^nothing came from ${otherTransport.name}:`),
+    },
     {
       name: "takes inproc",
       actions: [moveTasks("inproc://tasks")],

@@ -3,6 +3,7 @@
 import { pause } from "../../src/teaching/lab-engine/index.ts";
 import { parseNumbers, pullTasks } from "./pipeline-checks.ts";
 import { createSocketCheck, describeSilence, next, type Observation, withSocket } from "./socket-check.ts";
+import { otherTransport } from "./transport.ts";
 
 /** How long to wait for something that comes at once, or never. */
 const timeoutMs = 700;
@@ -61,12 +62,12 @@ export const checkRequestReply = createSocketCheck({
     }),
 });
 
-export const usesIpc = createSocketCheck({
+export const usesOtherTransport = createSocketCheck({
   addressName: "tasks",
-  expected: { en: "a task that comes by ipc", zh: "通过 ipc 收到任务" },
+  expected: { en: `a task that comes by ${otherTransport.name}`, zh: `通过 ${otherTransport.name} 收到任务` },
   where: "places.ts   storm-lab run push.ts",
   see: async (zeromq, address) => {
-    if (!address.startsWith("ipc:")) {
+    if (!address.startsWith(`${otherTransport.name}:`)) {
       const seen = { en: `places.ts has tasks at ${address}`, zh: `places.ts 里 tasks 的地址是 ${address}` };
       return { met: false, seen };
     }
@@ -75,8 +76,8 @@ export const usesIpc = createSocketCheck({
     const { capability, version } = zeromq;
     const hasMulticast = capability.pgm === true || capability.norm === true;
     const seen = {
-      en: `task ${task} came by ipc. ZeroMQ ${version} says that it was built ${hasMulticast ? "with" : "without"} multicast`,
-      zh: `通过 ipc 收到了 task ${task}。ZeroMQ ${version} 说自己编译时${hasMulticast ? "带有" : "不带"}多播`,
+      en: `task ${task} came by ${otherTransport.name}. ZeroMQ ${version} says that it was built ${hasMulticast ? "with" : "without"} multicast`,
+      zh: `通过 ${otherTransport.name} 收到了 task ${task}。ZeroMQ ${version} 说自己编译时${hasMulticast ? "带有" : "不带"}多播`,
     };
     return { met: true, seen, reality: hasMulticast ? "3" : "2" };
   },

@@ -1,4 +1,5 @@
 /** The half-right answers that students give in lab 10. `lab verify` proves that each one fails. */
+import { formatCopyCommand } from "../../src/platform/base/index.ts";
 import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
 
 const save = (file: string, ...args: readonly string[]): Action => ["simulate", ...args, "--save", file];
@@ -18,7 +19,7 @@ export const mistakes: Mistakes = {
     },
     {
       name: "lets another one win",
-      actions: ["solution", { shell: "cp election.steps upset.steps" }],
+      actions: ["solution", { shell: formatCopyCommand("election.steps", "upset.steps") }],
       fails: /^zk1 FOLLOWING/,
       holdMs: 0,
     },
@@ -57,7 +58,7 @@ export const mistakes: Mistakes = {
   search: [
     {
       name: "adds the line by hand",
-      actions: [{ shell: "echo 'nimbus2 gained leadership' >>found.txt" }],
+      actions: [{ shell: "echo nimbus2 gained leadership >>found.txt" }],
       fails: /^found.txt is not what/,
       holdMs: 0,
     },

@@ -1,4 +1,5 @@
 /** Checks that saved runs are what their seeds give, and what happened in them. */
+import { isWindows } from "../../src/platform/base/index.ts";
 import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
 import { createMissingFileEvidence, memoize, readText } from "./replay.ts";
 
@@ -10,7 +11,7 @@ async function replayRun(name: string, text: string) {
 }
 
 export async function isReplayed(context: FolderCheckContext): Promise<Evidence> {
-  const where = "cmp one.txt two.txt";
+  const where = `${isWindows ? "fc.exe" : "cmp"} one.txt two.txt`;
   const expected = {
     en: "one.txt and two.txt are the same, and what their seed gives",
     zh: "one.txt 和 two.txt 完全相同，而且正是这个种子的结果",
@@ -33,7 +34,7 @@ export async function isReplayed(context: FolderCheckContext): Promise<Evidence>
 }
 
 export async function isFound(context: FolderCheckContext): Promise<Evidence> {
-  const where = "grep leader found.txt";
+  const where = `${isWindows ? "findstr" : "grep"} leader found.txt`;
   const expected = { en: "two nimbuses gain leadership, one after the other", zh: "先后有两个 nimbus 成为 leader" };
   const text = await readText(context, "found.txt");
   if (text === null) return createMissingFileEvidence("found.txt", expected, where);

@@ -30,6 +30,10 @@ export const threeHosts: FolderLab = {
   minutes: 45,
   needs: null,
   machines,
+  posixOnly: {
+    en: "its steps need bash and ssh-copy-id on your own machine",
+    zh: "它的步骤需要你自己的机器上有 bash 和 ssh-copy-id",
+  },
   files: [
     "02-word-count/starter/driver.ts",
     "02-word-count/starter/topology.ts",

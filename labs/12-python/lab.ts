@@ -1,4 +1,5 @@
 /** Lab 12: a bolt in Python. It is a process beside the worker: what it says, and what happens to its tuples when it dies. */
+import { pythonProgram } from "../../src/platform/base/index.ts";
 import {
   type Action,
   type CheckContext,
@@ -24,7 +25,8 @@ export const boltInPython: ClusterLab = {
   number: 12,
   minutes: 15,
   needs: { cluster: true, supervisors: 1, freeSlots: 1 },
-  programs: ["python3"],
+  programs: [pythonProgram],
+  starterEdits: [{ edit: "topology.ts", from: '"python3"', to: `"${pythonProgram}"` }],
   topologies: [topology],
   mistakes,
   steps: [
@@ -51,9 +53,7 @@ export const boltInPython: ClusterLab = {
       reveals: "guess-death",
       proof: {
         fails: /^process \d+ still splits/,
-        solution: [
-          { shell: `kill -9 $(grep -rhE "${ofSplitter}" "$STORM_LAB_HOME" | sort | tail -n 1 | grep -oE "[0-9]+$")` },
-        ],
+        solution: [{ kill: async (cluster) => (await findSplitter(cluster))?.pid }],
       },
     },
   ],

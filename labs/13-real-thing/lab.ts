@@ -24,6 +24,10 @@ export const realThing: ClusterLab = {
   minutes: 20,
   needs: { cluster: true, supervisors: 1, freeSlots: 3 },
   programs: ["java", "mvn"],
+  posixOnly: {
+    en: "it runs Apache Storm's daemons. They need symbolic links, which only an administrator can make there",
+    zh: "它要运行 Apache Storm 的守护进程。这些进程需要符号链接，而在 Windows 上只有管理员能创建",
+  },
   fetches: "Apache Storm",
   topologies: [wordsTopology, shouting],
   starter: "01-five-minutes/starter",

@@ -12,6 +12,8 @@ import { withLock } from "../lock.mjs";
 const root = join(import.meta.dirname, "..", "..");
 const jdkVersion = "17.0.18";
 const mavenVersion = "3.9.9";
+const pythonVersion = "3.12";
+const condaOptions = ["--platform", "win-64", "-c", "conda-forge"];
 
 /** The user's name has a space and Chinese letters, and the system's language is Chinese. */
 export const windowsUser = "李 雷";
@@ -42,8 +44,7 @@ export function installWindowsPackages(): string {
 /** Returns the folders of a JDK and of Maven for Windows. It needs micromamba and Maven. */
 export function installWindowsJava(): { readonly jdk: string; readonly maven: string } {
   const folder = installOnce(`windows-jdk-${jdkVersion}-maven-${mavenVersion}`, (folder) => {
-    const platform = ["--platform", "win-64", "-c", "conda-forge"];
-    run(folder, "micromamba", "create", "-y", "-p", join(folder, "conda"), ...platform, `openjdk=${jdkVersion}`);
+    run(folder, "micromamba", "create", "-y", "-p", join(folder, "conda"), ...condaOptions, `openjdk=${jdkVersion}`);
     const artifact = `-Dartifact=org.apache.maven:apache-maven:${mavenVersion}:tar.gz:bin`;
     run(folder, "mvn", "-B", "-q", "dependency:copy", artifact, `-DoutputDirectory=${folder}`);
     run(folder, "tar", "-xzf", `apache-maven-${mavenVersion}-bin.tar.gz`);
@@ -53,6 +54,14 @@ export function installWindowsJava(): { readonly jdk: string; readonly maven: st
     writeFileSync(script, readFileSync(script, "latin1").replace(/^for .*plexus-classworlds.*$/m, setJar), "latin1");
   });
   return { jdk: join(folder, "conda/Library/lib/jvm"), maven: join(folder, `apache-maven-${mavenVersion}`) };
+}
+
+/** Returns the folder with `python.exe`. Like that of python.org, it has no `python3`. It needs micromamba. */
+export function installWindowsPython(): string {
+  const folder = installOnce(`windows-python-${pythonVersion}`, (folder) =>
+    run(folder, "micromamba", "create", "-y", "-p", join(folder, "conda"), ...condaOptions, `python=${pythonVersion}`),
+  );
+  return join(folder, "conda");
 }
 
 /** Wine's programs know their own folder, so it cannot be filled under another name first. */

@@ -1,10 +1,11 @@
 /** Does what a student would do, to prove a lab: types commands, keeps some of them running, and writes files. */
 
-import { buildShellArgv, isWindows } from "../../platform/base/index.ts";
+import { buildShellArgv, formatKillCommand, isWindows } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Child, pause, type Runtime } from "../../runtime/index.ts";
 import { actionFailedError, applyEdit } from "./apply-edit.ts";
-import type { Action, EditAction, Lab, StartAction } from "./lab.ts";
+import type { OpenCluster } from "./check-context.ts";
+import type { Action, EditAction, KillAction, Lab, StartAction } from "./lab.ts";
 import { installFiles, readLabFiles } from "./lab-files.ts";
 import { movePorts } from "./lab-ports.ts";
 
@@ -19,6 +20,7 @@ export interface ActionContext {
   readonly env: Readonly<Record<string, string>>;
   /** How far the lab's ports have moved. */
   readonly move: number;
+  readonly open: OpenCluster;
   /** Called when a person must do something. */
   readonly onHands: (what: Text) => void;
 }
@@ -43,8 +45,8 @@ export class ActionRunner implements AsyncDisposable {
     else if ("stop" in action) await this.#stop(action.stop);
     else if ("write" in action) await this.#write(action.write, action.text);
     else if ("edit" in action) await this.#edit(action);
-    else if ("shell" in action)
-      await this.#finish(isWindows ? buildShellArgv(action.shell, {}) : ["bash", "-c", action.shell]);
+    else if ("shell" in action) await this.#runInShell(action.shell);
+    else if ("kill" in action) await this.#kill(action);
     else if ("hands" in action) this.#context.onHands(action.hands);
     else await this.#finish(["storm-lab", ...action]);
   }
@@ -89,6 +91,16 @@ export class ActionRunner implements AsyncDisposable {
     const { runtime, folder } = this.#context;
     const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/${this.#movePorts(action.edit)}`));
     await this.#write(action.edit, applyEdit(text, { ...action, from: this.#movePorts(action.from) }));
+  }
+
+  async #kill({ kill: findPid }: KillAction): Promise<void> {
+    const pid = await findPid(await this.#context.open());
+    if (pid === undefined) throw actionFailedError(["kill"], ["there is no such process"]);
+    await this.#runInShell(formatKillCommand(pid, { force: true }));
+  }
+
+  #runInShell(line: string): Promise<void> {
+    return this.#finish(isWindows ? buildShellArgv(line, {}) : ["bash", "-c", line]);
   }
 
   async #finish(command: readonly string[]): Promise<void> {

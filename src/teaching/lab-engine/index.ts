@@ -30,6 +30,7 @@ export {
 export { movePorts } from "./lab-ports.ts";
 export { type LabText, setText } from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
+export { isLabSupported } from "./programs.ts";
 export { applyEvent, findLabAt, type LabEvent, type LabProgress, noProgress, type Progress } from "./progress.ts";
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
 export { buildLabReport, reportHtml, reportMarkdown } from "./report.ts";

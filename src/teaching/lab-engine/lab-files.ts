@@ -1,7 +1,7 @@
 /** Reads a lab's texts, and writes its files into the student's folder. */
 
 import { createHash } from "node:crypto";
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, isWindows, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { type Language, languages } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -9,7 +9,7 @@ import { applyEdit } from "./apply-edit.ts";
 import type { Lab } from "./lab.ts";
 import { getLabFolderName } from "./lab.ts";
 import { movePorts } from "./lab-ports.ts";
-import { type LabText, parseLabText } from "./lab-text.ts";
+import { type LabText, parseLabText, selectShellLines } from "./lab-text.ts";
 
 /** A reset moves the student's own files there. A later reset uses `before-reset-2`, and so on. */
 const keptFolder = "before-reset";
@@ -26,7 +26,8 @@ export function textFileName(lab: Lab, language: Language): string {
 export async function readLabTexts(runtime: Runtime, root: string, lab: Lab, move = 0): Promise<LabTexts> {
   const read = async (language: Language) => {
     const bytes = await runtime.fs.readFile(`${root}/${getLabFolderName(lab)}/${textFileName(lab, language)}`);
-    return [language, parseLabText(new TextDecoder().decode(withMovedPorts(bytes, lab, move)))] as const;
+    const markdown = new TextDecoder().decode(withMovedPorts(bytes, lab, move));
+    return [language, parseLabText(selectShellLines(markdown, isWindows ? "windows" : "posix"))] as const;
   };
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
 }

@@ -19,6 +19,16 @@ export interface StepText {
   readonly why: string;
 }
 
+/** `windows` stands for both cmd and PowerShell. */
+export type ShellFamily = "posix" | "windows";
+
+/** A line that ends with `<!-- posix -->` or `<!-- windows -->` is only for these shells. Returns the text for one of them. */
+export function selectShellLines(markdown: string, family: ShellFamily): string {
+  return markdown.replaceAll(/^(.*?) *<!-- (posix|windows) -->(\n|$)/gm, (_line, text, only, end) =>
+    only === family ? `${text}${end}` : "",
+  );
+}
+
 export function parseLabText(markdown: string): LabText {
   const [head = "", ...parts] = markdown.split(/^## /m);
   const title = /^# (.*)$/m.exec(head)?.[1]?.trim() ?? "";

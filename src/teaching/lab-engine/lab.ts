@@ -41,13 +41,15 @@ interface LabParts<Given extends FolderCheckContext> {
   readonly machines?: readonly string[];
   /** Programs that must be on the PATH, such as `python3`. Without them the lab does not begin, and is not proven. */
   readonly programs?: readonly string[];
+  /** Why the lab cannot be done on Windows. There it does not begin, and is not proven. */
+  readonly posixOnly?: Text;
   /** What the lab downloads from the internet. `lab verify` proves such a lab only when it is named. */
   readonly fetches?: string;
   /** The same lab with programs in Java. `withJava` makes it. */
   readonly java?: Lab;
   /** Absent: the student's programs are in TypeScript. */
   readonly in?: "java";
-  /** Changes that fit the shared `files` to this lab's starter. */
+  /** Changes that fit the shared `files` to this lab's starter, or the starter to this system. */
   readonly starterEdits?: readonly EditAction[];
   readonly steps: readonly LabStep<Given>[];
   readonly mistakes: Mistakes;
@@ -154,6 +156,7 @@ export type Action =
   | WriteAction
   | EditAction
   | ShellAction
+  | KillAction
   | ManualAction;
 
 /** Starts a command that keeps running, as in a terminal of its own, until it is stopped or the proof ends. */
@@ -186,9 +189,15 @@ export interface EditAction {
   readonly to: string;
 }
 
-/** Runs a shell command in the student's folder to its end, when storm-lab has no command for it. */
+/** Runs a shell command in the student's folder to its end, when storm-lab has no command for it. On Windows, cmd runs it. */
 export interface ShellAction {
   readonly shell: string;
+}
+
+/** Kills a process of this machine with the shell's own command, such as `kill -9`. */
+export interface KillAction {
+  /** Finds the process's id. Undefined: there is no such process, and the proof fails. */
+  readonly kill: (cluster: LabCluster) => Promise<number | undefined>;
 }
 
 /** Asks a person to do what no command can, such as pressing a switch. The check waits for it. */

@@ -1,22 +1,41 @@
 /** Checks that this machine has the tools that a lab needs. */
-import { describeJdkInstall, javaMin, readLocalJavaFacts } from "../../../provision/index.ts";
-import { exitCodes, formatSetCommand, isWindows, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { describeJdkInstall, javaMin, readLocalJavaFacts, runTool } from "../../../provision/index.ts";
+import {
+  exitCodes,
+  formatSetCommand,
+  isWindows,
+  pythonProgram,
+  quoteTypedArg,
+  StormLabError,
+} from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isOnPath, platform, type Runtime } from "../../runtime/index.ts";
 import type { Lab } from "./lab.ts";
 
+/** False: the lab needs another system than this one. */
+export function isLabSupported(lab: Lab): boolean {
+  return !isWindows || lab.posixOnly === undefined;
+}
+
 /** Returns the missing programs that the lab needs besides storm-lab. */
 export async function findMissingPrograms(runtime: Runtime, lab: Lab): Promise<string[]> {
   const absent: string[] = [];
-  for (const program of lab.programs ?? []) if (!(await isOnPath(runtime, program))) absent.push(program);
+  for (const program of lab.programs ?? []) if (!(await isInstalled(runtime, program))) absent.push(program);
   if (absent.length > 0 || lab.in !== "java") return absent;
   // Maven takes the Java of JAVA_HOME or PATH.
   const { java, isHidden } = await readLocalJavaFacts(runtime, []);
   return typeof java === "string" || isHidden === true || java.version < javaMin ? [`Java ${javaMin}`] : [];
 }
 
+/** Windows has a `python.exe` without Python, too. It only points to the Microsoft Store, and fails. */
+async function isInstalled(runtime: Runtime, program: string): Promise<boolean> {
+  if (!isWindows || program !== pythonProgram) return isOnPath(runtime, program);
+  return (await runTool(runtime, program, ["--version"]))?.code === 0;
+}
+
 /** Throws SL-LAB-NEEDS. */
 export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void> {
+  if (isWindows && lab.posixOnly !== undefined) throw posixOnlyError(lab.number, lab.posixOnly);
   const absent = await findMissingPrograms(runtime, lab);
   if (absent.length === 0) return;
   const packages = lab.programs?.includes("mvn") ? `openjdk-${javaMin}-jdk-headless maven` : absent.join(" ");
@@ -27,6 +46,19 @@ export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void>
     hint:
       (lab.in === "java" && !absent.includes("mvn") ? await adviseJdk(runtime) : null) ??
       describeInstall(absent, packages),
+    exitCode: exitCodes.preflight,
+  });
+}
+
+function posixOnlyError(number: number, why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-LAB-NEEDS",
+    what: { en: `lab ${number} does not work on Windows`, zh: `实验 ${number} 不能在 Windows 上做` },
+    why,
+    hint: {
+      en: "do this lab in WSL 2, or choose another one: storm-lab lab list",
+      zh: "在 WSL 2 里做这个实验，或者换一个实验：storm-lab lab list",
+    },
     exitCode: exitCodes.preflight,
   });
 }

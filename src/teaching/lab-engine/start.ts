@@ -31,8 +31,8 @@ export async function startLab(
   const { root, workingDirectory } = options;
   const { lab } = session;
   const resumed = options.folder === undefined && (await isInProgress(runtime, session));
-  if (lab.machines !== undefined) await requireProgram(context);
   await requirePrograms(runtime, lab);
+  if (lab.machines !== undefined) await requireProgram(context);
   const folder = resumed
     ? (session.progress?.folder ?? "")
     : resolve(workingDirectory, options.folder ?? `lab-${lab.number}-${lab.id}${lab.in === "java" ? "-java" : ""}`);

@@ -7,7 +7,7 @@ import type { Lab } from "./lab.ts";
 import { LabCluster } from "./lab-cluster.ts";
 import { readLabFiles, readLabTexts } from "./lab-files.ts";
 import { findRandomPortOffset } from "./lab-ports.ts";
-import { findMissingPrograms, requirePrograms } from "./programs.ts";
+import { findMissingPrograms, isLabSupported, requirePrograms } from "./programs.ts";
 import { killTopologies } from "./reset.ts";
 import { listForeignImports, proveLab, type StageReport, validateLabs } from "./verify.ts";
 
@@ -104,7 +104,7 @@ async function selectLabs(
     if (language === "java" || (areNamed && lab.in === undefined)) await requirePrograms(runtime, lab);
     const fetched = lab.fetches === undefined ? [] : [lab.fetches];
     const unasked = areNamed || language === "java" ? [] : [...(lab.machines ?? []), ...fetched];
-    const needs = [...(await findMissingPrograms(runtime, lab)), ...unasked];
+    const needs = isLabSupported(lab) ? [...(await findMissingPrograms(runtime, lab)), ...unasked] : ["WSL 2"];
     if (needs.length === 0) selected.push(lab);
     else callbacks.onSkipped(lab, needs);
   }

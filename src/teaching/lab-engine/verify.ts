@@ -6,7 +6,7 @@ import { getErrorMessage } from "../../platform/base/index.ts";
 import { languages } from "../../platform/i18n/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { type ActionContext, ActionRunner } from "./action-runner.ts";
-import { createCheckContext, type OpenCluster } from "./check-context.ts";
+import { createCheckContext } from "./check-context.ts";
 import type { Action, CheckContext, Evidence, Lab, LabStep, Mistake } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import { type LabTexts, textFileName } from "./lab-files.ts";
@@ -22,7 +22,6 @@ export interface StageReport {
 }
 
 export interface ProofContext extends ActionContext {
-  readonly open: OpenCluster;
   readonly interrupted: AbortSignal;
   readonly onStage: (report: StageReport) => void;
 }
@@ -163,7 +162,8 @@ async function proveMistake(
     const nowMs = clock.monotonicMs();
     sinceMs = !met && fails.test(seen.en) ? (sinceMs ?? nowMs) : null;
     const ok = sinceMs !== null && nowMs - sinceMs >= holdMs;
-    if (ok || met || interrupted.aborted || nowMs >= deadlineMs) {
+    // A report that comes just in time may still be held.
+    if (ok || met || interrupted.aborted || (sinceMs === null && nowMs >= deadlineMs)) {
       onStage({ lab: lab.id, step: step.id, stage: `mistake "${name}"`, ok, seen: seen.en });
       return ok && !interrupted.aborted;
     }

@@ -10,6 +10,7 @@ import {
   findJavaLab,
   findLab,
   findLabAt,
+  isLabSupported,
   type Lab,
   LabCluster,
   type LabLanguage,
@@ -88,7 +89,9 @@ export function getCurrentSession(labContext: LabContext): LabSession {
 
 /** Returns the first lab with a higher number that the student has not finished. */
 export function findNextUnfinishedLab({ file }: LabContext, after: number): Lab | undefined {
-  return labTable.find(({ id, number }) => number > after && file.progress.labs.get(id)?.finishedMs == null);
+  return labTable
+    .filter(isLabSupported)
+    .find(({ id, number }) => number > after && file.progress.labs.get(id)?.finishedMs == null);
 }
 
 /** The session has the lab in the language that the student chose last. */

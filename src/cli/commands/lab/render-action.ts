@@ -1,6 +1,6 @@
 /** Shows the actions of a lab's proof to a student who wants to see the solution. */
 
-import { quoteTypedArg } from "../../../platform/base/index.ts";
+import { formatKillCommand, quoteTypedArg } from "../../../platform/base/index.ts";
 import type { Language, Translate } from "../../../platform/i18n/index.ts";
 import type { Action, EditAction } from "../../../teaching/lab-engine/index.ts";
 import type { LabMessageKey } from "./texts.ts";
@@ -13,6 +13,7 @@ export function renderAction(action: Action, t: Translate<LabMessageKey>, langua
   if ("write" in action) return [t("writes", { file: action.write }), ...action.text.trimEnd().split("\n").map(indent)];
   if ("edit" in action) return [t("edits", { file: action.edit }), ...renderChange(action).map(indent)];
   if ("shell" in action) return [action.shell];
+  if ("kill" in action) return [formatKillCommand("PID", { force: true })];
   if ("hands" in action) return [t("byHand", { what: action.hands[language] })];
   return [formatCommand(action)];
 }

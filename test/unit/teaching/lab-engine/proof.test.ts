@@ -117,6 +117,11 @@ describe("the verification of a lab without a cluster", () => {
     );
   });
 
+  it("lets the expected message hold beyond the time limit of its stage", async () => {
+    const slow = { name: "it", actions: [], fails: /^dark/, holdMs: 130_000 };
+    assert.ok((await prove({ fails: /^dark/, solution: [lamp] }, [slow])).isProven);
+  });
+
   it("rejects when a command fails, exits before it is ready, or is stopped without being started", async () => {
     const failed = { code: "SL-LAB-VERIFY" };
     await assert.rejects(prove({ starter: [["fail"]], fails: /^dark/, solution: [] }), failed);

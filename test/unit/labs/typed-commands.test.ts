@@ -1,0 +1,65 @@
+/** Tests that the commands in the labs' texts can be typed as printed: on Windows in cmd and in Windows PowerShell 5.1. */
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, it } from "node:test";
+import { labTable } from "../../../labs/lab-table.ts";
+import { getLabFolderName } from "../../../src/teaching/lab-engine/lab.ts";
+import { parseLabText, type ShellFamily, selectShellLines } from "../../../src/teaching/lab-engine/lab-text.ts";
+import { repositoryRoot } from "../../kit/index.ts";
+
+const texts = labTable
+  .filter(({ posixOnly }) => posixOnly === undefined)
+  .map((lab) => `${repositoryRoot}/labs/${getLabFolderName(lab)}`)
+  .flatMap((folder) => readdirSync(folder).flatMap((name) => (name.endsWith(".md") ? [`${folder}/${name}`] : [])))
+  .map((path) => readFileSync(path, "utf8"));
+
+/** cmd lacks these, or PowerShell means something else by them: `curl` and `fc` are its own commands, and its `echo >` writes UTF-16. */
+const posixPrograms =
+  /(^|[|;] |\$\()(bash|cat|chmod|cmp|cp|curl|diff|echo|fc|grep|head|kill|less|ls|mkdir|mv|nano|pgrep|python3|rm|sh|sudo|tail|touch|wc)( |$)/;
+/** Words in the texts that look like commands, but that nobody types. */
+const terms = ["kill", "kill -9"];
+
+/** Returns each line of a block, and each text in backticks. */
+function listCode(family: ShellFamily): string[] {
+  return texts
+    .map((text) => selectShellLines(text, family))
+    .flatMap((text) => [...text.matchAll(/^ {4,}(.+)$|`([^`]+)`/gm)])
+    .map(([, line, inline = ""]) => line ?? inline.replaceAll("\n", " "))
+    .filter((code) => !terms.includes(code));
+}
+
+describe("the texts of the labs", () => {
+  it("name no program of POSIX on Windows", () => {
+    const findPosix = (family: ShellFamily) => listCode(family).filter((code) => posixPrograms.test(code));
+    assert.deepEqual(findPosix("windows"), []);
+    assert.ok(findPosix("posix").includes("cp zoo_sample.cfg zoo.cfg"));
+  });
+
+  it("name no program of Windows elsewhere", () => {
+    assert.deepEqual(
+      listCode("posix").filter((code) => /^(cmd|copy|dir|findstr|taskkill|\w+\.exe)( |$)/.test(code)),
+      [],
+    );
+  });
+
+  it("give storm-lab and Maven only arguments that sh, cmd and PowerShell read alike", () => {
+    const commands = listCode("windows").filter((code) => /^(storm-lab|mvn) /.test(code));
+    // PowerShell splits an option such as -Da.b at its dot.
+    const isPlain = (word: string) => /^("[^"$`%\\!]+"|--?\w[\w-]*|[\p{L}\d./][\p{L}\w./:=+-]*)$/u.test(word);
+    assert.deepEqual(
+      commands.filter((command) => !command.match(/"[^"]*"(?= |$)|\S+/g)?.every(isPlain)),
+      [],
+    );
+    assert.ok(commands.length > 500);
+  });
+
+  it("have the same steps and as many hints on each system, and show no marker", () => {
+    const outline = (text: string) =>
+      [...parseLabText(text).steps].map(([id, { hints }]) => `${id} ${hints.filter((hint) => hint !== "").length}`);
+    for (const text of texts) {
+      const [posix, windows] = [selectShellLines(text, "posix"), selectShellLines(text, "windows")];
+      assert.deepEqual(outline(windows), outline(posix));
+      assert.doesNotMatch(posix + windows, /<!--/);
+    }
+  });
+});

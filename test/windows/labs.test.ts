@@ -1,0 +1,41 @@
+/** The labs whose commands differ on Windows. */
+import assert from "node:assert/strict";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { parseLabText, selectShellLines } from "../../src/teaching/lab-engine/lab-text.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { startWindows, stormLabCommand, type Windows, windowsSkipped } from "./windows.ts";
+
+describe("the labs on Windows", { skip: windowsSkipped }, () => {
+  let windows: Windows;
+  before(async () => {
+    windows = await startWindows({ hasPython: true });
+  });
+  after(() => windows?.[Symbol.asyncDispose]());
+
+  for (const lab of ["9", "10", "12"])
+    it(`proves lab ${lab}`, async () => {
+      await windows.stormLab("lab", "verify", lab);
+      assert.deepEqual(await windows.listLeftovers(), []);
+    });
+
+  it("makes the files of lab 7 with the commands of its text", async () => {
+    await windows.stormLab("lab", "start", "7");
+    const cwd = join(windows.home, "lab-7-zookeeper");
+    const text = readFileSync(join(repositoryRoot, "labs/07-zookeeper/en.md"), "utf8");
+    const { steps } = parseLabText(selectShellLines(text, "windows"));
+    const typed = [steps.get("one")?.body, ...(steps.get("files")?.hints ?? [])].join("\n");
+    writeFileSync(join(cwd, "typed.cmd"), typed.match(/^ {4}(?!storm-lab).+/gm)?.join("\r\n") ?? "");
+    await windows.run(["cmd", "/c", "typed.cmd"], { cwd });
+    assert.ok(existsSync(join(cwd, "zoo.cfg")));
+    assert.equal(readFileSync(join(cwd, "zk-data/8001/data/myid"), "utf8").trim(), "1");
+  });
+
+  for (const lab of ["11", "13"])
+    it(`refuses lab ${lab}, and names WSL 2`, async () => {
+      await using started = windows.start([...stormLabCommand, "lab", "start", lab]);
+      await started.assertExit(3, timeouts.command);
+      assert.match(started.stdout, new RegExp(`lab ${lab} does not work on Windows\n.*\n.*WSL 2`));
+    });
+});
