@@ -120,6 +120,16 @@ public final class StormLabLauncher implements Runnable {
         }
     }
 
+    /** At its own end, Java removes the signal's file, too. That must not change the exit code. */
+    private static boolean isShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException shuttingDown) {
+            return true;
+        }
+    }
+
     @Override
     public void run() {
         if (watchesParent) {
@@ -129,7 +139,7 @@ public final class StormLabLauncher implements Runnable {
         String stopFile = System.getProperty("storm-lab.stop.file");
         try {
             while (!exiting && (stopFile == null || !new File(stopFile).exists())) {
-                if (signalFile != null && !signalFile.exists()) System.exit(TERMINATED);
+                if (signalFile != null && !signalFile.exists() && !isShuttingDown()) System.exit(TERMINATED);
                 Thread.sleep(POLL_MS);
             }
             if (exiting) Thread.sleep(EXIT_MS);

@@ -1,0 +1,28 @@
+/** Runs the launcher of Java programs as on Windows, where the removal of a file stands for SIGTERM. */
+import { writeFile } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+
+/** Java 17 removes the files of `deleteOnExit` in reverse order. So the launcher's file is gone long before Java has ended. */
+const program = `public class SlowExit {
+    public static void main(String[] args) throws Exception {
+        if (args.length > 0) return;
+        for (int i = 0; i < 200000; i++) new java.io.File("none" + i).deleteOnExit();
+        StormLabLauncher.main(new String[] {"SlowExit", "return"});
+    }
+}`;
+
+describe("the launcher with a stop file", { skip: interopSkipped }, () => {
+  it("exits with 0 when main returns, although Java then removes that file", async () => {
+    await using folder = await createTemporaryDirectory();
+    await writeFile(folder.join("SlowExit.java"), program);
+    const options = { cwd: folder.path, env: { STORM_LAB_STOP_FILE: folder.join("stop-") } };
+    const run = (tool: string, ...args: string[]) => waitForOutput(startProcess(tool, args, options), timeouts.command);
+    const launcher = `${repositoryRoot}/src/storm/java/jar-launcher/StormLabLauncher.java`;
+    await run("javac", "-proc:none", "-cp", `${await fetchStormJars()}/*`, "-d", ".", "SlowExit.java", launcher);
+    // The launcher must win a race to fail, which it did in three of four runs.
+    for (let round = 0; round < 4; round++) await run("java", "-cp", ".", "SlowExit");
+  });
+});
