@@ -12,7 +12,7 @@ const texts = {
   title: { en: "Commands", zh: "命令" },
   about: {
     en: `Made by \`npm run docs\` from the table of commands; [中文](commands.zh.md). \`storm-lab help NAME\` prints one command's help;
-\`storm-lab completion bash\` (zsh, fish, powershell) prints a completion script for your shell. A command's exit codes are in [errors.md](errors.md).`,
+\`storm-lab completion bash\` (zsh, fish, powershell) prints a completion script. A command's exit codes are in [errors.md](errors.md).`,
     zh: `由 \`npm run docs\` 从命令表生成；[English](commands.md)。\`storm-lab help 命令名 --lang zh\` 打印同样的内容；
 \`storm-lab completion bash\`（zsh、fish、powershell）打印让 shell 补全命令的脚本。退出码见 [errors.zh.md](errors.zh.md)。`,
   },

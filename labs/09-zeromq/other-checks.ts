@@ -62,12 +62,14 @@ export const checkRequestReply = createSocketCheck({
     }),
 });
 
+const transport = otherTransport.name;
+
 export const usesOtherTransport = createSocketCheck({
   addressName: "tasks",
-  expected: { en: `a task that comes by ${otherTransport.name}`, zh: `通过 ${otherTransport.name} 收到任务` },
+  expected: { en: `a task that comes by ${transport}`, zh: `通过 ${transport} 收到任务` },
   where: "places.ts   storm-lab run push.ts",
   see: async (zeromq, address) => {
-    if (!address.startsWith(`${otherTransport.name}:`)) {
+    if (!address.startsWith(`${transport}:`)) {
       const seen = { en: `places.ts has tasks at ${address}`, zh: `places.ts 里 tasks 的地址是 ${address}` };
       return { met: false, seen };
     }
@@ -76,8 +78,8 @@ export const usesOtherTransport = createSocketCheck({
     const { capability, version } = zeromq;
     const hasMulticast = capability.pgm === true || capability.norm === true;
     const seen = {
-      en: `task ${task} came by ${otherTransport.name}. ZeroMQ ${version} says that it was built ${hasMulticast ? "with" : "without"} multicast`,
-      zh: `通过 ${otherTransport.name} 收到了 task ${task}。ZeroMQ ${version} 说自己编译时${hasMulticast ? "带有" : "不带"}多播`,
+      en: `task ${task} came by ${transport}. ZeroMQ ${version} says that it was built ${hasMulticast ? "with" : "without"} multicast`,
+      zh: `通过 ${transport} 收到了 task ${task}。ZeroMQ ${version} 说自己编译时${hasMulticast ? "带有" : "不带"}多播`,
     };
     return { met: true, seen, reality: hasMulticast ? "3" : "2" };
   },

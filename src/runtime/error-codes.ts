@@ -12,7 +12,7 @@ export const runtimeErrorCodes: ErrorCodes = {
   },
   "SL-DISK-FULL": {
     meaning: "A disk has no space left, or your quota on it is used up.",
-    hint: "Delete what you do not need. On Linux and macOS, df -h shows the disks, and du -sh ~/.storm-lab shows the space that storm-lab uses.",
+    hint: "Delete what you do not need. On Linux and macOS, df -h shows the disks, and du -sh ~/.storm-lab shows storm-lab's share.",
     zh: {
       meaning: "磁盘没有空间了，或你的配额已用完。",
       hint: "删除不需要的文件。在 Linux 和 macOS 上，df -h 会列出各个磁盘，du -sh ~/.storm-lab 会显示 storm-lab 占用的空间。",

@@ -54,7 +54,11 @@ for (const shell of shells) {
       assert.deepEqual(await complete("storm-lab explain SL-US"), ["SL-USAGE"]);
       assert.deepEqual(await complete("storm-lab submit topo"), ["topology.ts"]);
       // PowerShell offers files when there is nothing else.
-      assert.deepEqual(await complete("storm-lab kill "), shell === "pwsh" ? ["topology.ts"] : [], "its nimbus does not run");
+      assert.deepEqual(
+        await complete("storm-lab kill "),
+        shell === "pwsh" ? ["topology.ts"] : [],
+        "its nimbus does not run",
+      );
     });
   });
 }

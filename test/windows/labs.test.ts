@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { parseLabText, selectShellLines } from "../../src/teaching/lab-engine/lab-text.ts";
+import { parseLabText, selectShellLines } from "../../src/teaching/lab-engine/index.ts";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { startWindows, stormLabCommand, type Windows, windowsSkipped } from "./windows.ts";
 

@@ -4,11 +4,10 @@ import type { ErrorCodes } from "../../platform/base/index.ts";
 export const labErrorCodes: ErrorCodes = {
   "SL-LAB-NEEDS": {
     meaning:
-      "The cluster lacks what a lab needs: supervisors, free slots, or a UI that answers checks. Or this machine lacks a program, or has the wrong system.",
+      "A lab lacks what it needs: supervisors, free slots, a UI that answers checks, a program, or another operating system.",
     hint: "Free some slots with `storm-lab kill TOPOLOGY`, or start the lab with --cluster NAME on another cluster.",
     zh: {
-      meaning:
-        "集群缺少实验需要的东西：supervisor、空闲的 slot，或能回答检查的 UI。也可能是本机缺少某个程序，或操作系统不合适。",
+      meaning: "缺少实验需要的东西：supervisor、空闲的 slot、能回答检查的 UI、某个程序，或合适的操作系统。",
       hint: "用 storm-lab kill TOPOLOGY 腾出 slot，或用 --cluster 名字 在另一个集群上开始实验。",
     },
   },

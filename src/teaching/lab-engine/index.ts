@@ -19,6 +19,7 @@ export type {
   Mistake,
   Mistakes,
 } from "./lab.ts";
+export { getLabFolderName } from "./lab.ts";
 export { getSpoutError, LabCluster } from "./lab-cluster.ts";
 export {
   findLastChangeMs,
@@ -28,7 +29,7 @@ export {
   readLabTexts,
 } from "./lab-files.ts";
 export { movePorts } from "./lab-ports.ts";
-export { type LabText, setText } from "./lab-text.ts";
+export { type LabText, parseLabText, type ShellFamily, selectShellLines, setText } from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
 export { isLabSupported } from "./programs.ts";
 export { applyEvent, findLabAt, type LabEvent, type LabProgress, noProgress, type Progress } from "./progress.ts";

@@ -3,8 +3,12 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { labTable } from "../../../labs/lab-table.ts";
-import { getLabFolderName } from "../../../src/teaching/lab-engine/lab.ts";
-import { parseLabText, type ShellFamily, selectShellLines } from "../../../src/teaching/lab-engine/lab-text.ts";
+import {
+  getLabFolderName,
+  parseLabText,
+  type ShellFamily,
+  selectShellLines,
+} from "../../../src/teaching/lab-engine/index.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 
 const texts = labTable
@@ -13,7 +17,7 @@ const texts = labTable
   .flatMap((folder) => readdirSync(folder).flatMap((name) => (name.endsWith(".md") ? [`${folder}/${name}`] : [])))
   .map((path) => readFileSync(path, "utf8"));
 
-/** cmd lacks these, or PowerShell means something else by them: `curl` and `fc` are its own commands, and its `echo >` writes UTF-16. */
+/** cmd lacks these, or they differ in PowerShell: `curl` and `fc` are its own commands, and its `echo >` writes UTF-16. */
 const posixPrograms =
   /(^|[|;] |\$\()(bash|cat|chmod|cmp|cp|curl|diff|echo|fc|grep|head|kill|less|ls|mkdir|mv|nano|pgrep|python3|rm|sh|sudo|tail|touch|wc)( |$)/;
 /** Words in the texts that look like commands, but that nobody types. */
