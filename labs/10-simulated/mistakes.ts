@@ -1,6 +1,7 @@
 /** The half-right answers that students give in lab 10. `lab verify` proves that each one fails. */
-import { formatCopyCommand } from "../../src/platform/base/index.ts";
+
 import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import { formatCopyCommand } from "../../src/teaching/lab-engine/index.ts";
 
 const save = (file: string, ...args: readonly string[]): Action => ["simulate", ...args, "--save", file];
 

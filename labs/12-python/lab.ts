@@ -1,5 +1,4 @@
 /** Lab 12: a bolt in Python. It is a process beside the worker: what it says, and what happens to its tuples when it dies. */
-import { pythonProgram } from "../../src/platform/base/index.ts";
 import {
   type Action,
   type CheckContext,
@@ -7,6 +6,7 @@ import {
   describeResubmit,
   type Evidence,
   type LabCluster,
+  pythonProgram,
 } from "../../src/teaching/lab-engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 

@@ -31,7 +31,7 @@ export function formatTypedCommand(command: readonly string[], environment: Envi
   return isWindows && isPowerShell(environment) && line.startsWith('"') ? `& ${line}` : line;
 }
 
-/** Returns the command that ends a process, as the user types it on this machine. `pid` may be a word such as PID. Windows always forces it. */
+/** Returns the command that ends a process, as the user types it on this machine. `pid` may be a word. Windows always forces it. */
 export function formatKillCommand(pid: number | string, { force = false } = {}): string {
   return isWindows ? `taskkill /F /PID ${pid}` : `kill ${force ? "-9 " : ""}${pid}`;
 }

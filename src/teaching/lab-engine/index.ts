@@ -1,5 +1,6 @@
 /** Runs labs for students: describes them, keeps each student's progress, and checks the live cluster. */
 
+export { formatCopyCommand, isWindows, pythonProgram, quoteTypedArg } from "../../platform/base/index.ts";
 export { translateScheduling } from "../../platform/i18n/index.ts";
 export { pause } from "../../runtime/index.ts";
 export { findJavaLab, findLab, type LabLanguage } from "./catalog.ts";

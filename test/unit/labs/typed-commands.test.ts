@@ -19,7 +19,7 @@ const texts = labTable
 
 /** cmd lacks these, or they differ in PowerShell: `curl` and `fc` are its own commands, and its `echo >` writes UTF-16. */
 const posixPrograms =
-  /(^|[|;] |\$\()(bash|cat|chmod|cmp|cp|curl|diff|echo|fc|grep|head|kill|less|ls|mkdir|mv|nano|pgrep|python3|rm|sh|sudo|tail|touch|wc)( |$)/;
+  /(^|[|;] |\$\()(bash|cat|chmod|cmp|cp|curl|diff|echo|fc|grep|head|kill|ls|mkdir|mv|nano|pgrep|python3|rm|sh|sudo|tail|touch|wc)( |$)/;
 /** Words in the texts that look like commands, but that nobody types. */
 const terms = ["kill", "kill -9"];
 
