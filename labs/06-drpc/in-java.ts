@@ -58,7 +58,7 @@ export const functionCallsInJava: JavaParts = {
       check: createLocalRunCheck(...exclamation),
       proof: { starter: [mavenBuild], fails: /^Results for 'hello': hello$/, solution: [mark, mavenBuild] },
     },
-    response: {
+    answer: {
       proof: {
         fails: /^no topology exclamation-drpc runs/,
         solution: [["submit", ...exclamation, "exclamation-drpc"]],
