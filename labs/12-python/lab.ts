@@ -6,6 +6,7 @@ import {
   describeResubmit,
   type Evidence,
   type LabCluster,
+  pythonProgram,
 } from "../../src/teaching/lab-engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 
@@ -24,7 +25,8 @@ export const boltInPython: ClusterLab = {
   number: 12,
   minutes: 15,
   needs: { cluster: true, supervisors: 1, freeSlots: 1 },
-  programs: ["python3"],
+  programs: [pythonProgram],
+  starterEdits: [{ edit: "topology.ts", from: '"python3"', to: `"${pythonProgram}"` }],
   topologies: [topology],
   mistakes,
   steps: [
@@ -51,9 +53,7 @@ export const boltInPython: ClusterLab = {
       reveals: "guess-death",
       proof: {
         fails: /^process \d+ still splits/,
-        solution: [
-          { shell: `kill -9 $(grep -rhE "${ofSplitter}" "$STORM_LAB_HOME" | sort | tail -n 1 | grep -oE "[0-9]+$")` },
-        ],
+        solution: [{ kill: async (cluster) => (await findSplitter(cluster))?.pid }],
       },
     },
   ],

@@ -1,5 +1,6 @@
 /** Runs labs for students: describes them, keeps each student's progress, and checks the live cluster. */
 
+export { formatCopyCommand, isWindows, pythonProgram, quoteTypedArg } from "../../platform/base/index.ts";
 export { translateScheduling } from "../../platform/i18n/index.ts";
 export { pause } from "../../runtime/index.ts";
 export { findJavaLab, findLab, type LabLanguage } from "./catalog.ts";
@@ -19,6 +20,7 @@ export type {
   Mistake,
   Mistakes,
 } from "./lab.ts";
+export { getLabFolderName } from "./lab.ts";
 export { getSpoutError, LabCluster } from "./lab-cluster.ts";
 export {
   findLastChangeMs,
@@ -28,8 +30,9 @@ export {
   readLabTexts,
 } from "./lab-files.ts";
 export { movePorts } from "./lab-ports.ts";
-export { type LabText, setText } from "./lab-text.ts";
+export { type LabText, parseLabText, type ShellFamily, selectShellLines, setText } from "./lab-text.ts";
 export { LineFile } from "./line-file.ts";
+export { isLabSupported } from "./programs.ts";
 export { applyEvent, findLabAt, type LabEvent, type LabProgress, noProgress, type Progress } from "./progress.ts";
 export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
 export { buildLabReport, reportHtml, reportMarkdown } from "./report.ts";
