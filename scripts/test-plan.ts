@@ -123,7 +123,7 @@ export function findModuleFolder(file: string): string | undefined {
 
 /** A Java cluster's timeouts run out when three clusters start their workers on two cores. */
 export function startsJavaClusters(file: string): boolean {
-  return /^test\/(interop\/(engines|kafka|labs|multilang|nimbus)\/|windows\/word-count)/.test(file);
+  return /^test\/(interop\/(engines|kafka|labs|multilang|nimbus)\/|windows\/(word-count|npm-test))/.test(file);
 }
 
 function getKind(file: string): string {

@@ -1,4 +1,4 @@
-/** A clone on Windows builds itself, keeps the Runtime's contract, and proves its labs. */
+/** A clone on Windows builds itself, and proves its labs. */
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -23,11 +23,7 @@ describe("a clone on Windows", { skip: windowsSkipped }, () => {
     assert.deepEqual(await windows.listLeftovers(), []);
   });
 
-  it("keeps the Runtime's contract", async () => {
-    assert.match(await runScript("scripts/test.ts", "test/contract/runtime/"), /^\d{3} passed, 0 failed/m);
-  });
-
-  for (const [lab = "", language = "typescript"] of [["1"], ["2"], ["2", "java"], ["6"], ["7"]])
+  for (const [lab = "", language = "typescript"] of [["1"], ["2"], ["2", "java"], ["6"], ["6", "java"], ["7"]])
     it(`proves lab ${lab} in ${language}`, async () => {
       await windows.stormLab("lab", "verify", lab, "--in", language);
       assert.deepEqual(await windows.listLeftovers(), []);

@@ -1,4 +1,5 @@
 /** All texts of the wizard. */
+import { scriptExtension } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator, type Language, type Translate } from "../../platform/i18n/index.ts";
 
 export type WizardTranslator = Translate<keyof typeof texts>;
@@ -265,14 +266,14 @@ const texts = {
   endingSaveOnlyNote: { en: "It writes only the file. The cluster does not change.", zh: "只写文件，集群保持原样。" },
   endingSave: { en: "save it", zh: "只保存" },
   endingSaveNote: {
-    en: "It writes cluster.yaml, start-all.sh and stop-all.sh, and starts nothing.",
-    zh: "写出 cluster.yaml、start-all.sh 和 stop-all.sh，不启动任何进程。",
+    en: `It writes cluster.yaml, start-all${scriptExtension} and stop-all${scriptExtension}, and starts nothing.`,
+    zh: `写出 cluster.yaml、start-all${scriptExtension} 和 stop-all${scriptExtension}，不启动任何进程。`,
   },
   endingPrint: { en: "only print cluster.yaml", zh: "只打印 cluster.yaml" },
   endingPrintNote: { en: "Nothing is written.", zh: "不写任何文件。" },
   endingHelp: {
-    en: "start-all.sh starts the same daemons without storm-lab up. stop-all.sh stops them.",
-    zh: "start-all.sh 不经 storm-lab up，直接启动同样的守护进程；stop-all.sh 停止它们。",
+    en: `start-all${scriptExtension} starts the same daemons without storm-lab up. stop-all${scriptExtension} stops them.`,
+    zh: `start-all${scriptExtension} 不经 storm-lab up，直接启动同样的守护进程；stop-all${scriptExtension} 停止它们。`,
   },
   choiceFault: { en: "{text} is not one of the choices", zh: "{text} 不在可选项中" },
 

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { findReleaseProblems, findSystem, formatChecksums } from "../../../scripts/release/manifest.ts";
-import { posixOnly } from "../../kit/index.ts";
 
 describe("a release", () => {
   const sources = {
@@ -28,7 +27,7 @@ describe("a release", () => {
     assert.equal(formatChecksums([["a.txt", Buffer.from("abc")]]), line);
   });
 
-  it("reads the system of a program from its header", { skip: posixOnly("a Node for Linux or macOS") }, () => {
+  it("reads the system of a program from its header", () => {
     assert.equal(findSystem(readFileSync(process.execPath)), `${process.platform}-${process.arch}`);
     assert.equal(findSystem(Buffer.from("#!/bin/sh\nexec node program.js\n")), undefined);
   });

@@ -1,0 +1,21 @@
+/** `npm test` passes on a Chinese Windows. It includes the Runtime's contract. */
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { cpSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+import { it } from "node:test";
+import { timeouts, waitForOutput } from "../kit/index.ts";
+import { startWindows, windowsNode, windowsSkipped } from "./windows.ts";
+
+const timeout = 3 * timeouts.test;
+
+it("npm test passes on Windows, and skips few tests", { skip: windowsSkipped, timeout }, async () => {
+  await using windows = await startWindows();
+  // npm is the same on every system. On Windows it lies beside Node, which is on the PATH.
+  const npm = realpathSync(execFileSync("sh", ["-c", "command -v npm"], { encoding: "utf8" }).trim());
+  const cwd = join(windows.drive, "storm-lab");
+  cpSync(join(npm, "../.."), join(cwd, "node_modules/node-win-x64/bin/node_modules/npm"), { recursive: true });
+  const argv = [windowsNode, "scripts/run.mjs", "scripts/test.ts"];
+  const output = await waitForOutput(windows.start(argv, { cwd, env: { STORM_LAB_LANG: undefined } }), timeout);
+  assert.match(output, /^\d{4} passed, 0 failed, \d\d skipped/m);
+});
