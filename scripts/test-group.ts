@@ -2,8 +2,10 @@
  * Runs several test files in one process, since most small files take less time than the start of a process. The events are those of a
  * run in which each file has its own process.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { normalize } from "node:path";
 import type { TestEvent } from "node:test/reporters";
 
 export interface GroupOptions {
@@ -23,9 +25,11 @@ interface TestData {
 }
 
 export async function runGroup(
-  { files, cwd, timeoutMs, execArgv }: GroupOptions,
+  { files: given, cwd, timeoutMs, execArgv }: GroupOptions,
   onEvent: (event: TestEvent) => void,
 ): Promise<void> {
+  // Node reports paths in the system's own form.
+  const files = given.map((file) => normalize(file));
   const reporter = `--test-reporter=${import.meta.resolve("./event-reporter.ts")}`;
   const flags = ["--test", "--test-isolation=none", `--test-timeout=${timeoutMs}`, reporter];
   const child = spawn(process.execPath, [...execArgv, ...flags, ...files], {

@@ -23,7 +23,7 @@ import { join } from "node:path";
 import { run } from "node:test";
 import { parseArgs } from "node:util";
 import { toSlashes } from "../src/platform/base/paths.ts";
-import { detectLanguage } from "../src/platform/i18n/language.ts";
+import { detectLanguage } from "../src/platform/i18n/index.ts";
 import { measureTimeoutFactor } from "./machine-speed.ts";
 import { runInParallel } from "./run-in-parallel.ts";
 import { Tally } from "./tally.ts";

@@ -125,9 +125,9 @@ describe("storm-lab component", () => {
     // Errors name the file in the author's own folder.
     assert.match(
       String(component.received.at(-1)?.msg),
-      new RegExp(`at Count.execute .*${folder.path}/my%20code/topology.ts`),
+      new RegExp(`at Count.execute .*${encodeURI(folder.path)}/my%20code/topology.ts`),
     );
-    assert.match(component.stderr, new RegExp(`${folder.path}/my%20code/topology.ts:25`));
+    assert.match(component.stderr, new RegExp(`${encodeURI(folder.path)}/my%20code/topology.ts:25`));
   });
 
   it("hands its stdin and stdout over to a component that is an external program", async () => {

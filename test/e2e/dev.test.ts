@@ -1,7 +1,9 @@
 /** Runs `storm-lab dev` without a cluster, and saves files as a user does. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { isWindows } from "../../src/platform/base/index.ts";
 import { createTemporaryDirectory, eventually, startStormLab, timeouts } from "../kit/index.ts";
 import { writeText, writeTopology } from "./dev-project.ts";
 
@@ -36,8 +38,10 @@ describe("storm-lab dev", () => {
     await dev.waitForLine(/^The run has failed/, timeouts.command);
     await writeFile(directory.join("part.yaml"), "bolts: 1\n");
     await eventually(() => /part\.yaml.*bolts/.test(dev.stderr) || undefined, timeouts.command, "the second error");
+    // dev starts its next process just now. Under Wine, a kill during that start leaves a process that has run no code of ours.
+    dev.signal(isWindows ? "SIGINT" : "SIGKILL");
     // The output is closed only when every process that shares it has ended.
-    await dev.kill();
+    await dev.exit(timeouts.response);
   });
 
   it("refuses a missing file, and options for a cluster without one", async () => {

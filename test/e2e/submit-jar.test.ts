@@ -60,7 +60,7 @@ describe("submit of a jar", () => {
     assert.match(await expectRefused(["none.jar", "Main"], 2), /SL-JAR.*none\.jar is not a jar/);
     assert.match(await expectRefused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar[\s\S]*there is no such file/);
     const unnamed = await expectRefused(["app.jar"], 2);
-    assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar org\.example\.WordCountTopology/);
+    assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar["']? org\.example\.WordCountTopology/);
     const onlyName = await expectRefused(["app.jar", "word-count"], 2);
     assert.match(onlyName, /does not say which class[\s\S]*app\.jar org\.example\.WordCountTopology word-count$/m);
     assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);

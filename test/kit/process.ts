@@ -3,10 +3,9 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { isWindows } from "../../src/platform/base/index.ts";
 import { join } from "../../src/platform/base/paths.ts";
-import { isWindows } from "../../src/platform/base/shell.ts";
-import { signalOnWindows } from "../../src/runtime/real/windows/signals.ts";
-import type { Signal } from "../../src/runtime/runtime.ts";
+import { createRealRuntime, type Signal } from "../../src/runtime/index.ts";
 import { timeouts } from "./timeouts.ts";
 import { withDeadline } from "./waiting.ts";
 
@@ -115,7 +114,8 @@ export class RunningProcess implements AsyncDisposable {
   signal(signal: NodeJS.Signals): void {
     const isRunning = this.#child.exitCode === null && this.#child.signalCode === null;
     if (!isWindows) this.#child.kill(signal);
-    else if (isRunning) signalOnWindows(this.pid, signal as Signal);
+    else if (isRunning)
+      createRealRuntime({ name: "test", self: { command: [] } }).processes.signal(this.pid, signal as Signal);
   }
 
   async kill(): Promise<Ended> {

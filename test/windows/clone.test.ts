@@ -1,9 +1,14 @@
 /** A clone on Windows builds itself, and proves its labs. */
+
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { startWindows, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
+import { timeouts, waitForOutput } from "../kit/index.ts";
+import { startWindows, stormLabCommand, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
+
+/** A lab in Java starts Maven and Java dozens of times, which is slow under Wine. */
+const labTimeoutMs = 3 * timeouts.test;
 
 describe("a clone on Windows", { skip: windowsSkipped }, () => {
   let windows: Windows;
@@ -24,8 +29,8 @@ describe("a clone on Windows", { skip: windowsSkipped }, () => {
   });
 
   for (const [lab = "", language = "typescript"] of [["1"], ["2"], ["2", "java"], ["6"], ["6", "java"], ["7"]])
-    it(`proves lab ${lab} in ${language}`, async () => {
-      await windows.stormLab("lab", "verify", lab, "--in", language);
+    it(`proves lab ${lab} in ${language}`, { timeout: labTimeoutMs }, async () => {
+      await waitForOutput(windows.start([...stormLabCommand, "lab", "verify", lab, "--in", language]), labTimeoutMs);
       assert.deepEqual(await windows.listLeftovers(), []);
     });
 });

@@ -34,6 +34,9 @@ describe("the path of a program", () => {
   it("is refused with the names of the files if a folder has several topologies", async () => {
     await using directory = await createTemporaryDirectory();
     await writeFiles(directory, ["a.ts", "b.mjs"]);
-    await assert.rejects(resolveProgramPath(directory.path), { code: "SL-FILE-DIRECTORY", hint: /a\.ts .*b\.mjs$/ });
+    await assert.rejects(resolveProgramPath(directory.path), {
+      code: "SL-FILE-DIRECTORY",
+      hint: /a\.ts["']? .*b\.mjs["']?$/,
+    });
   });
 });

@@ -246,7 +246,7 @@ describe("the doctor", () => {
   it("infers a server's myid from its folder or by elimination", () => {
     const listSuggestedIds = (...changes: { myid: string | null; ownId: number | null }[]) =>
       checkServers(changes.map((change, index) => createServerFacts(index + 1, change))).map(
-        ({ fix }) => /echo (\d)/.exec(fix ?? "")?.[1],
+        ({ fix }) => /(?:echo|Set-Content '.*') (\d)/.exec(fix ?? "")?.[1],
       );
     const none = { myid: null, ownId: null };
     assert.deepEqual(listSuggestedIds({ myid: "1", ownId: 1 }, { myid: "1", ownId: 2 }, { myid: "3", ownId: 3 }), [

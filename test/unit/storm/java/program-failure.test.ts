@@ -114,7 +114,7 @@ describe("the error of a program that has failed", () => {
 
 it("the corrected command for a wrong class keeps the program's arguments", () => {
   assert.throws(() => requireClass("local", "app.jar", ["Main", "my words", "-n"], new Set(["a.Main"])), {
-    hint: `storm-lab local app.jar a.Main -- ${isWindows ? '"my words"' : "'my words'"} -n`,
+    hint: `storm-lab local app.jar a.Main ${isWindows ? '"--" "my words"' : "-- 'my words'"} -n`,
   });
 });
 
