@@ -1,7 +1,9 @@
 /** Tests the local mode of a jar with a simulated `java`. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { prepareLocalJar } from "../../../../src/storm/java/local/index.ts";
+import { posixOnly } from "../../../kit/index.ts";
 import { createMachine, failingJava, type Java, jarOptions, readProperty } from "./machine.ts";
 
 async function setUp(java: Java) {
@@ -15,7 +17,7 @@ async function setUp(java: Java) {
   return { ...machine, program, lines };
 }
 
-describe("a jar in local mode", () => {
+describe("a jar in local mode", { skip: posixOnly("sh to find Java") }, () => {
   it("runs in Storm's LocalCluster with a ZooKeeper on loopback, and shows only the program's own lines", async () => {
     const { world, program, started, lines } = await setUp(async ({ log }) => {
       log.info("hello");

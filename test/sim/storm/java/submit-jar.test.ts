@@ -1,4 +1,5 @@
 /** Tests `submitJar` with a simulated `java` and a nimbus that only keeps a list of topologies. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Handlers, ownNimbusKey, serveThrift } from "../../../../src/platform/rpc/index.ts";
@@ -8,6 +9,7 @@ import { NimbusClient } from "../../../../src/storm/client/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { type JavaEvent, submitJar } from "../../../../src/storm/java/index.ts";
 import type { SubmitJarContext, SubmitJarOptions } from "../../../../src/storm/java/submit/submit-jar.ts";
+import { posixOnly } from "../../../kit/index.ts";
 import { createMachine, failingJava, type Java, jarOptions, readProperty } from "./machine.ts";
 
 const port = 6627;
@@ -62,7 +64,7 @@ function readOverrides(args: readonly string[]): object {
   return Object.fromEntries(pairs.map((pair) => decodeURIComponent(pair).split("=")));
 }
 
-describe("submitJar", () => {
+describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
   it("starts the class through the launcher, with Storm's jars, the overrides and the options of Java", async () => {
     const { submit, started } = await setUp(async () => 0);
     const result = await submit({ overrides: ["topology.workers=2"], jvmOptions: ["-Xmx1g"] });

@@ -2,9 +2,11 @@
  * Lets a writer and a reader of a ring race. Before and after every atomic operation of one side, the seed may give the other side a turn.
  * Bugs that are planted in a copy of the source must be found.
  */
+
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { join } from "../../../../src/platform/base/paths.ts";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
 import * as ringLinks from "../../../../src/storm/transport/rings/links.ts";
@@ -150,6 +152,6 @@ for (const [name, fault, ...changes] of plantedBugs) {
       await writeFile(join(directory.path, `${file}.mts`), changed.replace("./ring.ts", "./ring.mts"));
     }
     assert.deepEqual([...unapplied], [], "the sources no longer have these lines");
-    assert.equal(await findFirstFault(await import(join(directory.path, "links.mts"))), fault);
+    assert.equal(await findFirstFault(await import(pathToFileURL(join(directory.path, "links.mts")).href)), fault);
   });
 }
