@@ -62,7 +62,7 @@ describe("submit of a jar", () => {
     const unnamed = await expectRefused(["app.jar"], 2);
     assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar["']? org\.example\.WordCountTopology/);
     const onlyName = await expectRefused(["app.jar", "word-count"], 2);
-    assert.match(onlyName, /does not say which class[\s\S]*app\.jar org\.example\.WordCountTopology word-count$/m);
+    assert.match(onlyName, /does not say which class[\s\S]*app\.jar["']? org\.example\.WordCountTopology word-count$/m);
     assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
     assert.match(
       await expectRefused(["topology.ts", "--jars", "a.jar"], 2),

@@ -90,7 +90,8 @@ describe("the summary of a run", () => {
     ],
     [
       "a child left alive",
-      'import { spawn } from "node:child_process"; test("x", () => { spawn("sleep", ["5"], { stdio: "ignore" }); });',
+      `import { spawn } from "node:child_process";
+       test("x", () => { spawn(process.execPath, ["--eval", "setTimeout(() => {}, 5000)"], { stdio: "ignore" }); });`,
       /left alive.*ProcessWrap/,
     ],
     ["a file that ends its process", 'test("x", () => {}); test("y", () => process.exit(0));', /FAILED/],
