@@ -12,6 +12,7 @@ import { withLock } from "../lock.mjs";
 
 const root = join(import.meta.dirname, "..", "..");
 const jdkVersion = "17.0.18";
+const powerShellVersion = "7.6.6";
 const mavenVersion = "3.9.9";
 const pythonVersion = "3.12";
 const condaOptions = ["--platform", "win-64", "-c", "conda-forge"];
@@ -71,6 +72,15 @@ export function installWindowsPython(): string {
     ),
   );
   return join(folder, "conda");
+}
+
+/** Returns the folder with PowerShell 7 for this system, since Wine has no PowerShell. It needs micromamba. */
+export function installPowerShell(): string {
+  const folder = installOnce(`powershell-${powerShellVersion}`, (folder) => {
+    const args = ["create", "-y", "-p", join(folder, "conda"), "-c", "conda-forge", `powershell=${powerShellVersion}`];
+    runTool("micromamba", args, folder);
+  });
+  return join(folder, "conda/bin");
 }
 
 /** Wine's programs know their own folder, so it cannot be filled under another name first. */

@@ -1,9 +1,11 @@
 /** Lets the real shells complete commands with the script that the program prints for them. */
+
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import { installPowerShell } from "../../scripts/windows/install.ts";
 import {
   createTemporaryDirectory,
   eventually,
@@ -34,6 +36,7 @@ const askers: Readonly<Record<string, string>> = {
 
 const shells = Object.keys(askers);
 const isInstalled = (shell: string): boolean => spawnSync(shell, ["-c", "exit 0"]).status === 0;
+if (process.env.STORM_LAB_INSTALL === "1" && !isInstalled("pwsh")) process.env.PATH += `:${installPowerShell()}`;
 
 for (const shell of shells) {
   describe(`completion in ${shell}`, { skip: isInstalled(shell) ? false : `${shell} is not installed` }, () => {
