@@ -15,7 +15,7 @@ const jdkVersion = "17.0.18";
 const powerShellVersion = "7.6.6";
 const mavenVersion = "3.9.9";
 const pythonVersion = "3.12";
-const condaOptions = ["--platform", "win-64", "-c", "conda-forge"];
+const forWindows = ["--platform", "win-64"];
 
 /** The user's name has a space and Chinese letters, and the system's language is Chinese. */
 export const windowsUser = "李 雷";
@@ -46,11 +46,7 @@ export function installWindowsPackages(): string {
 /** Returns the folders of a JDK and of Maven for Windows. It needs micromamba and Maven. */
 export function installWindowsJava(): { readonly jdk: string; readonly maven: string } {
   const folder = installOnce(`windows-jdk-${jdkVersion}-maven-${mavenVersion}`, (folder) => {
-    runTool(
-      "micromamba",
-      ["create", "-y", "-p", join(folder, "conda"), ...condaOptions, `openjdk=${jdkVersion}`],
-      folder,
-    );
+    installCondaPackage(folder, `openjdk=${jdkVersion}`, forWindows);
     const artifact = `-Dartifact=org.apache.maven:apache-maven:${mavenVersion}:tar.gz:bin`;
     runTool("mvn", ["-B", "-q", "dependency:copy", artifact, `-DoutputDirectory=${folder}`], folder);
     runTool("tar", ["-xzf", `apache-maven-${mavenVersion}-bin.tar.gz`], folder);
@@ -65,22 +61,22 @@ export function installWindowsJava(): { readonly jdk: string; readonly maven: st
 /** Returns the folder with `python.exe`. Like that of python.org, it has no `python3`. It needs micromamba. */
 export function installWindowsPython(): string {
   const folder = installOnce(`windows-python-${pythonVersion}`, (folder) =>
-    runTool(
-      "micromamba",
-      ["create", "-y", "-p", join(folder, "conda"), ...condaOptions, `python=${pythonVersion}`],
-      folder,
-    ),
+    installCondaPackage(folder, `python=${pythonVersion}`, forWindows),
   );
   return join(folder, "conda");
 }
 
 /** Returns the folder with PowerShell 7 for this system, since Wine has no PowerShell. It needs micromamba. */
 export function installPowerShell(): string {
-  const folder = installOnce(`powershell-${powerShellVersion}`, (folder) => {
-    const args = ["create", "-y", "-p", join(folder, "conda"), "-c", "conda-forge", `powershell=${powerShellVersion}`];
-    runTool("micromamba", args, folder);
-  });
+  const folder = installOnce(`powershell-${powerShellVersion}`, (folder) =>
+    installCondaPackage(folder, `powershell=${powerShellVersion}`),
+  );
   return join(folder, "conda/bin");
+}
+
+/** Installs into `conda` in the folder. `spec`: a package of conda-forge with its version. */
+function installCondaPackage(folder: string, spec: string, options: readonly string[] = []): void {
+  runTool("micromamba", ["create", "-y", "-p", join(folder, "conda"), ...options, "-c", "conda-forge", spec], folder);
 }
 
 /** Wine's programs know their own folder, so it cannot be filled under another name first. */
