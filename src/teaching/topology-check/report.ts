@@ -1,0 +1,91 @@
+/** The result of a check, as plain data. `check --output json` prints it, and `checkTopology` returns it. */
+import type { Text } from "../../platform/i18n/index.ts";
+import type { ResultValue } from "../../storm/results/values.ts";
+import type { Run } from "../checker/index.ts";
+
+/** What a topology promises for each tuple of its spouts when workers die. Source: Storm, Guaranteeing Message Processing. */
+export type Guarantee = "at-most-once" | "at-least-once" | "exactly-once";
+
+/** The properties of a report, in its order. */
+export type PropertyName = "same-in-parallel" | "acked-or-failed" | "nothing-lost" | "nothing-twice";
+
+/** The likely cause of a property that does not hold. */
+export type Cause =
+  | "input-read-twice"
+  | "key-split"
+  | "shared-variable"
+  | "no-message-id"
+  | "missing-ack"
+  | "no-replay"
+  | "unanchored-emit"
+  | "early-ack"
+  | "state-in-memory"
+  | "replay-counted"
+  | "unknown";
+
+/** What a check has found out about a topology. */
+export interface CheckReport {
+  /** The topology's name. */
+  readonly topology: string;
+  /** What ran it: the simulator, real processes of Node, or Java's workers. */
+  readonly engine: "simulator" | "processes" | "java";
+  /** The guarantee that was asked for. */
+  readonly expected: Guarantee;
+  /** `holds`: each property that the expected guarantee needs holds. `fails`: one of them fails. */
+  readonly verdict: Verdict;
+  /** The strongest guarantee whose properties all hold. Null: none does. */
+  readonly guarantee: Guarantee | null;
+  /** All four properties. */
+  readonly properties: readonly PropertyResult[];
+  /** The outcome of the run with one task for each component, and without faults. */
+  readonly outcome: Outcome;
+  /** What limits the check, such as a spout without an end. */
+  readonly notes: readonly Text[];
+  /** The number of all runs. */
+  readonly runs: number;
+}
+
+/** `unknown`: the check cannot tell. */
+export type Verdict = "holds" | "fails" | "unknown";
+
+/** One line of a report. */
+export interface PropertyResult {
+  /** Which property this is. */
+  readonly name: PropertyName;
+  /** Whether it holds. */
+  readonly verdict: Verdict;
+  /** The number of runs in which it was tried. */
+  readonly runs: number;
+  /** Why the check cannot tell. Null for the other verdicts. */
+  readonly reason: Text | null;
+  /** One entry for each mistake. Empty unless it fails. */
+  readonly findings: readonly Finding[];
+}
+
+/** A mistake, and the run that shows it. */
+export interface Finding {
+  /** The kind of the mistake. */
+  readonly cause: Cause;
+  /** The id of the component that most likely has it. */
+  readonly component: string;
+  /** What went wrong and why, with the values of this run. */
+  readonly sentence: Text;
+  /** `check --seed` repeats the run with this number. */
+  readonly seed: number;
+  /** The id of the lab that teaches it. */
+  readonly lab: string;
+  /** The shortest failing run that was found, for a diagram. */
+  readonly run: Run;
+}
+
+/** What a run has produced. */
+export interface Outcome {
+  /** The merged value of each published name, as `local --output json` prints it. */
+  readonly published: Readonly<Record<string, ResultValue>>;
+  /** The values of the tuples that have reached each last bolt, in order. A last bolt is one to which nobody subscribes. */
+  readonly tuples: Readonly<Record<string, readonly (readonly ResultValue[])[]>>;
+  /** The maps of numbers in the fields of each last bolt, by `bolt.field`. */
+  readonly fields: Readonly<Record<string, ResultValue>>;
+  /** The lines that each component has printed. */
+  readonly printed: Readonly<Record<string, readonly string[]>>;
+}

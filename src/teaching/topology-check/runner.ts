@@ -1,0 +1,130 @@
+/**
+ * What a check asks of an engine: run the user's topology in one scenario, and record what each task does. The simulator, real processes
+ * and Java's workers are such runners. All that judges a run works on these plain data.
+ */
+import type { ResultValue } from "../../storm/results/values.ts";
+import type { GroupingSpec } from "../../storm/topology/index.ts";
+
+export interface Runner extends AsyncDisposable {
+  /** `simulator`: a run takes milliseconds, and repeats from its seed. The others use real processes and real kills. */
+  readonly engine: "simulator" | "processes" | "java";
+  readonly topology: TopologyGraph;
+  /** Each run starts from nothing: new workers, no saved state. Every wait is bounded. Rejects with the user's own first error. */
+  run(scenario: Scenario, signal: AbortSignal): Promise<RunRecord>;
+}
+
+export interface TopologyGraph {
+  readonly name: string;
+  /** Without ackers and other components whose id begins with `__`. */
+  readonly components: readonly ComponentNode[];
+  /** True for Trident. Its components are the planner's, so only what they publish or store is judged. */
+  readonly isTransactional: boolean;
+  /** What the code reaches outside its process, in a few words each, such as `node:net` or `java.sql`. */
+  readonly outside: readonly string[];
+}
+
+export interface ComponentNode {
+  readonly id: string;
+  readonly kind: "spout" | "bolt";
+  /** The number of tasks that the topology asks for. */
+  readonly tasks: number;
+  readonly inputs: readonly { readonly componentId: string; readonly streamId: string; readonly grouping: GroupingSpec }[];
+}
+
+/** One run, as plain data. */
+export interface Scenario {
+  /** Decides the simulator's delays and the user's `Math.random`. */
+  readonly seed: number;
+  /** The worker of each task of each component, from 0. The length of a list is the number of tasks. The acker runs in worker 0. */
+  readonly placement: Readonly<Record<string, readonly number[]>>;
+  /**
+   * `reversed`: each of the user's spouts holds its tuples until it is silent or at its limit, and then emits them from the last to the
+   * first. `slow`: it pauses now and then, for seconds in all. Both show what depends on order or time, and come without faults.
+   */
+  readonly input: "unchanged" | "reversed" | "slow";
+  /**
+   * A spout task emits no more than this many new tuples after each of its starts; further ones are dropped, and not recorded. A tuple with
+   * the message id or the values of a failed one is a replay, and still passes.
+   */
+  readonly tuplesMax: number;
+  readonly faults: readonly Fault[];
+}
+
+/**
+ * A fault strikes once, at one task. `step` counts that task's events of the kinds in `stepKinds` from 0, and `tuple` counts the tuples
+ * that reach it from 0. Both count from the task's last start. A fault whose moment never comes does nothing.
+ */
+export type Fault = { readonly component: string; readonly taskIndex: number } & (
+  | {
+      /**
+       * The task's worker dies just before this step, and starts again. All that the worker has emitted and acked until then still arrives.
+       * `rebalance`: all workers die, and start again.
+       */
+      readonly kind: "kill" | "rebalance";
+      readonly step: number;
+    }
+  | {
+      /** `loss`: the tuple never reaches the bolt. `timeout`: it and all later tuples of this task wait until it has timed out. */
+      readonly kind: "loss" | "timeout";
+      readonly tuple: number;
+    }
+);
+
+export const stepKinds: ReadonlySet<TaskEvent["kind"]> = new Set(["execute", "emit", "ack", "fail", "print", "write"]);
+
+export interface RunRecord {
+  /** The tasks of the components in the graph. Their ids stay the same through a run. */
+  readonly tasks: readonly { readonly id: number; readonly component: string; readonly index: number; readonly worker: number }[];
+  /** In the order in which they happened. Tuples of streams whose id begins with `__` or `$` have no events. */
+  readonly events: readonly TaskEvent[];
+  /**
+   * `complete`: the spouts are silent, and each tracked tuple was acked or has failed. `unfinished`: tuples still failed or flowed when the
+   * runner gave up. It gives up once one message id has failed three times, or earlier if the run has no faults.
+   */
+  readonly ending: "complete" | "unfinished";
+  /** The spouts that had more tuples than `tuplesMax`. */
+  readonly limitedSpouts: readonly string[];
+  /** What the simulated databases and files hold at the end, by a name for people. */
+  readonly stored: Readonly<Record<string, ResultValue>>;
+}
+
+/** `input` numbers the tuples that a task has executed since its last start, from 0. `source` is a task's id. */
+export type TaskEvent = { readonly task: number } & (
+  | { readonly kind: "start" | "death" }
+  | {
+      readonly kind: "emit";
+      readonly stream: string;
+      readonly values: readonly ResultValue[];
+      /** A spout's message id, as text. Null: it has none, or the task is a bolt. */
+      readonly messageId: string | null;
+      /** The inputs that the tuple is anchored to. */
+      readonly anchors: readonly number[];
+    }
+  | {
+      readonly kind: "execute";
+      readonly input: number;
+      readonly source: number;
+      readonly stream: string;
+      readonly values: readonly ResultValue[];
+      /** True: the tuple belongs to the tree of a spout's message. */
+      readonly isTracked: boolean;
+    }
+  /** `return`: `execute` has returned, or its promise has resolved. */
+  | { readonly kind: "return" | "ack" | "fail"; readonly input: number }
+  | { readonly kind: "loss" | "timeout"; readonly source: number; readonly stream: string; readonly values: readonly ResultValue[] }
+  /** The spout's `ack` or `fail` was called. */
+  | { readonly kind: "spout-ack" | "spout-fail"; readonly messageId: string }
+  /** `print`: a line of the task's standard output. `write`: the task writes to the file, socket or database that `text` names. */
+  | { readonly kind: "print" | "write"; readonly text: string }
+  /** The user's code threw after a fault. The worker dies, and starts again. */
+  | { readonly kind: "error"; readonly text: string }
+  /**
+   * What a bolt holds: just before it executes inputs 0, 1, 2, 4, 8 and so on, and at the end of the run, before `cleanup`. `fields` has
+   * those of the object's own fields that are maps of numbers, by their name. Java's static ones count too.
+   */
+  | {
+      readonly kind: "snapshot";
+      readonly published: Readonly<Record<string, ResultValue>>;
+      readonly fields: Readonly<Record<string, Readonly<Record<string, number>>>>;
+    }
+);
