@@ -108,3 +108,16 @@ export {
   Values,
 } from "./storm/topology/index.ts";
 export { StormSubmitter } from "./storm/user-code/index.ts";
+export {
+  type Cause,
+  type CheckOptions,
+  type CheckReport,
+  type CheckTopologyOptions,
+  checkTopology,
+  type Finding,
+  type Guarantee,
+  type Outcome,
+  type PropertyName,
+  type PropertyResult,
+  type Verdict,
+} from "./teaching/topology-check/published.ts";

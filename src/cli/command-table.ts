@@ -2,6 +2,7 @@
 import type { CommandSpec } from "./command.ts";
 import { blobstoreCommand } from "./commands/blobstore.ts";
 import { bundleCommand } from "./commands/bundle.ts";
+import { checkCommand, checkWorkerCommand } from "./commands/check.ts";
 import { classCommand } from "./commands/class.ts";
 import { reloadCommand, scaleCommand, upgradeCommand } from "./commands/cluster/change.ts";
 import { dashboardCommand } from "./commands/cluster/dashboard.ts";
@@ -85,7 +86,9 @@ export const commandTable: readonly CommandSpec[] = [
   blobstoreCommand,
   newCommand,
   localCommand,
+  checkCommand,
   localWorkerCommand,
+  checkWorkerCommand,
   devCommand,
   devRunCommand,
   runCommand,

@@ -35,6 +35,7 @@ import { workerErrorCodes } from "../storm/worker/error-codes.ts";
 import { classErrorCodes } from "../teaching/classroom/error-codes.ts";
 import { labErrorCodes } from "../teaching/lab-engine/error-codes.ts";
 import { simulateErrorCodes } from "../teaching/simulation/error-codes.ts";
+import { checkErrorCodes } from "../teaching/topology-check/error-codes.ts";
 import { plotErrorCodes } from "../web/plot/error-codes.ts";
 import { uiErrorCodes } from "../web/ui/error-codes.ts";
 import { zooKeeperClientErrorCodes } from "../zookeeper/client/error-codes.ts";
@@ -80,6 +81,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     migrateErrorCodes,
     labErrorCodes,
     classErrorCodes,
+    checkErrorCodes,
     plotErrorCodes,
   ]
     .flatMap((codes) => Object.entries(codes))

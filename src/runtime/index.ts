@@ -13,7 +13,7 @@ export {
 } from "./addresses.ts";
 export { ConnectionTable, TableConnection } from "./connection-table.ts";
 export { parseDatabaseAddress } from "./databases/address.ts";
-export { findRefusedStatements } from "./databases/errors.ts";
+export { databaseRefusedError, findRefusedStatements } from "./databases/errors.ts";
 export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } from "./faults/fault-plan.ts";
 export { copyFolder, createTemporaryFolder, listFiles } from "./folders.ts";
 export { ForwardingSocket } from "./forwarding-socket.ts";

@@ -15,7 +15,11 @@ export interface Module {
 export const modules: readonly Module[] = [
   { path: "src/platform/i18n", mayImport: [], entryPoints: ["index.ts"] },
   { path: "src/platform/base", mayImport: ["i18n"], entryPoints: ["index.ts", "paths.ts", "tar.ts", "zip.ts"] },
-  { path: "src/runtime", mayImport: ["base", "i18n"], entryPoints: ["index.ts", "real/machine.ts"] },
+  {
+    path: "src/runtime",
+    mayImport: ["base", "i18n"],
+    entryPoints: ["index.ts", "real/machine.ts", "real/foreign-code.ts"],
+  },
   {
     path: "src/platform/wire",
     mayImport: ["base"],
@@ -195,6 +199,7 @@ export const modules: readonly Module[] = [
       "multilang",
       "stateful",
       "connectors",
+      "topology-check",
     ],
     entryPoints: ["index.ts"],
   },
@@ -291,6 +296,23 @@ export const modules: readonly Module[] = [
   { path: "src/teaching/classroom", mayImport: ["base", "runtime", "i18n", "lab-engine"], entryPoints: ["index.ts"] },
   { path: "src/teaching/checker", mayImport: ["base", "runtime", "i18n", "lab-engine"], entryPoints: ["index.ts"] },
   {
+    path: "src/teaching/topology-check",
+    mayImport: [
+      "base",
+      "runtime",
+      "i18n",
+      "topology",
+      "results",
+      "user-code",
+      "transport",
+      "executor",
+      "worker",
+      "local",
+      "checker",
+    ],
+    entryPoints: ["index.ts", "published.ts", "node/check-process.ts"],
+  },
+  {
     path: "labs",
     mayImport: [
       "index.ts",
@@ -353,6 +375,7 @@ export const modules: readonly Module[] = [
       "lab-engine",
       "classroom",
       "checker",
+      "topology-check",
       "labs",
     ],
     entryPoints: ["index.ts"],

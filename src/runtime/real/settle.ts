@@ -23,3 +23,21 @@ export function repeatSettled(next: () => boolean): void {
   const planStep = (): void => process.nextTick(step);
   void settled.then(planStep);
 }
+
+/**
+ * Resolves when the process has no real work left, such as a file that is being read or unpacked: Node then emits `beforeExit`. Nothing
+ * else may keep the process alive meanwhile. False: there still was work after `timeoutMs`.
+ */
+export function waitForPendingWork(timeoutMs: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const finish = (isDone: boolean): void => {
+      clearTimeout(timer);
+      process.off("beforeExit", onIdle);
+      // The immediate keeps the process alive.
+      setImmediate(resolve, isDone);
+    };
+    const onIdle = (): void => finish(true);
+    const timer = setTimeout(finish, timeoutMs, false).unref();
+    process.on("beforeExit", onIdle);
+  });
+}

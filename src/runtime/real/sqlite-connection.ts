@@ -19,7 +19,7 @@ export class SqliteConnection {
 
   /** `:memory:` opens a database that only this connection sees. */
   constructor(path: string) {
-    const { DatabaseSync } = loadQuietly();
+    const { DatabaseSync } = loadSqliteQuietly();
     const database = new DatabaseSync(path, { timeout: 0 });
     this.#database = database;
     try {
@@ -97,7 +97,7 @@ function toText(value: unknown): string | undefined {
 }
 
 /** Hides a warning: the first releases of Node 24 print that the module is experimental. */
-function loadQuietly(): typeof import("node:sqlite") {
+export function loadSqliteQuietly(): typeof import("node:sqlite") {
   const { emitWarning } = process;
   process.emitWarning = () => {};
   try {

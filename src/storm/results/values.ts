@@ -18,6 +18,23 @@ export interface PublishedValues {
 /** The values of one worker take about this many characters of JSON at most. */
 const charactersMax = 256 * 1024;
 
+/** Returns a copy that JSON can hold. */
+export function toResultValue(value: unknown): ResultValue {
+  if (value instanceof Map) {
+    const object = copyObject({});
+    for (const [key, item] of value) object[key] = toResultValue(item);
+    return object;
+  }
+  if (Array.isArray(value)) return value.map(toResultValue);
+  if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
+  if (typeof value === "number" || typeof value === "string" || typeof value === "boolean") return value;
+  // A value that JSON cannot hold becomes null, as JSON.stringify does in lists.
+  if (typeof value !== "object" || value === null) return null;
+  const object = copyObject({});
+  for (const [key, item] of Object.entries(value)) object[key] = toResultValue(item);
+  return object;
+}
+
 /** Returns one value for each name. */
 export function mergeByName(sources: readonly ValuesByTask[]): ResultObject {
   const merged = copyObject({});

@@ -14,6 +14,7 @@ export { findErrorOrigin, isCalledByStormLab, listUserFrames } from "./errors/us
 export { type LoadedCode, loadCode } from "./load/load-code.ts";
 export { type LoadedComponent, loadComponent } from "./load/load-component.ts";
 export { type LoadedTopology, loadTopology } from "./load/load-topology.ts";
+export { loadTopologyCopy } from "./load/module-copies.ts";
 export { checkModuleFile, importModule } from "./load/module-file.ts";
 export { resolvePackageToThisProgram } from "./load/program-package.ts";
 export { findTopologyFiles } from "./load/project-folder.ts";

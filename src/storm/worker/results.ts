@@ -1,6 +1,6 @@
 /** Merges what tasks publish, over all tasks and workers. */
 import { aggregateMetrics, type ComponentMetrics, type TaskMetrics } from "../executor/index.ts";
-import { copyObject, mergeByName, type ResultValue } from "../results/values.ts";
+import { mergeByName, type ResultValue, toResultValue } from "../results/values.ts";
 import type { Published } from "../topology/index.ts";
 
 /** The published values and counters of one worker, as plain data. */
@@ -21,7 +21,7 @@ export function createWorkerReport(
   results: ReadonlyMap<string, readonly Published[]>,
   tasks: readonly TaskMetrics[],
 ): WorkerReport {
-  const plain = [...results].map(([name, values]): [string, ResultValue[]] => [name, values.map(toPlain)]);
+  const plain = [...results].map(([name, values]): [string, ResultValue[]] => [name, values.map(toResultValue)]);
   return { results: Object.fromEntries(plain), tasks };
 }
 
@@ -39,20 +39,4 @@ export function mergeReports(reports: readonly WorkerReport[], uptimeMs: number)
   const results = mergeByName(reports.map((report) => report.results));
   const tasks = reports.flatMap((report) => report.tasks);
   return { results, components: aggregateMetrics(tasks, uptimeMs) };
-}
-
-function toPlain(value: unknown): ResultValue {
-  if (value instanceof Map) {
-    const object = copyObject({});
-    for (const [key, item] of value) object[key] = toPlain(item);
-    return object;
-  }
-  if (Array.isArray(value)) return value.map(toPlain);
-  if (typeof value === "bigint") return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
-  if (typeof value === "number" || typeof value === "string" || typeof value === "boolean") return value;
-  // A value that JSON cannot hold becomes null, as JSON.stringify does in lists.
-  if (typeof value !== "object" || value === null) return null;
-  const object = copyObject({});
-  for (const [key, item] of Object.entries(value)) object[key] = toPlain(item);
-  return object;
 }

@@ -7,6 +7,7 @@ export const diagramColumns = 79;
 /** The lines of all processes together take no more. */
 const lanesWidthMax = 42;
 const numberWidth = 4;
+const nameLinesMax = 3;
 
 export const diagramMessages = {
   lost: { en: "lost: ", zh: "丢失：" },
@@ -39,9 +40,26 @@ export function renderDiagram({ processes, rows, broken }: Run, promise: string,
   });
   const last = renderLanes();
   if (processes.includes(broken.at)) last[getColumn(broken.at)] = "!";
-  const names = processes.map((name) => padEnd(truncateLine(name, width - 1), width));
-  const head = `${" ".repeat(numberWidth)}${names.join("")}`.trimEnd();
-  return [[head], ...events, renderLines("!!", last, [`${diagramMessages.broken[language]}${promise}`])];
+  return [
+    renderNames(processes, width),
+    ...events,
+    renderLines("!!", last, [`${diagramMessages.broken[language]}${promise}`]),
+  ];
+}
+
+/** Long names take turns on two or three lines, so that each has the room of several lanes. */
+function renderNames(processes: readonly string[], width: number): string[] {
+  const lines = Math.min(
+    nameLinesMax,
+    processes.length,
+    Math.ceil((Math.max(...processes.map(displayWidth)) + 1) / width),
+  );
+  return Array.from({ length: Math.max(1, lines) }, (_, line) => {
+    const names = processes
+      .filter((_, at) => at % lines === line)
+      .map((name) => padEnd(truncateLine(name, lines * width - 1), lines * width));
+    return `${" ".repeat(numberWidth + line * width)}${names.join("")}`.trimEnd();
+  });
 }
 
 /** The words of a row, and what the student's code has printed. */

@@ -1,3 +1,7 @@
 /** Finds out which guarantee a user's topology really has: runs it in parallel and under faults, and names the cause of each difference. */
-export type { Cause, CheckReport, Finding, Guarantee, Outcome, PropertyName, PropertyResult, Verdict } from "./report.ts";
-export type { ComponentNode, Fault, Runner, RunRecord, Scenario, TaskEvent, TopologyGraph } from "./runner.ts";
+export { type CheckProgress, runCheck } from "./check.ts";
+export { checkFile, type FileCheckContext } from "./check-file.ts";
+export { outsideRefusedError } from "./errors.ts";
+export { propertyTitles } from "./findings.ts";
+export { writePictures } from "./pictures.ts";
+export type { CheckReport, Finding, PropertyName } from "./report.ts";

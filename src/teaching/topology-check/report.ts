@@ -19,6 +19,7 @@ export type Cause =
   | "no-replay"
   | "unanchored-emit"
   | "early-ack"
+  | "replay-ignored"
   | "state-in-memory"
   | "replay-counted"
   | "unknown";
@@ -86,6 +87,8 @@ export interface Outcome {
   readonly tuples: Readonly<Record<string, readonly (readonly ResultValue[])[]>>;
   /** The maps of numbers in the fields of each last bolt, by `bolt.field`. */
   readonly fields: Readonly<Record<string, ResultValue>>;
+  /** What storm-lab's own connectors and states have written, by the database's address or by `state of BOLT`. */
+  readonly stored: Readonly<Record<string, ResultValue>>;
   /** The lines that each component has printed. */
   readonly printed: Readonly<Record<string, readonly string[]>>;
 }

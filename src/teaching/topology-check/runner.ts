@@ -17,7 +17,7 @@ export interface TopologyGraph {
   readonly name: string;
   /** Without ackers and other components whose id begins with `__`. */
   readonly components: readonly ComponentNode[];
-  /** True for Trident. Its components are the planner's, so only what they publish or store is judged. */
+  /** True for Trident. The components are then the planner's, so only what they publish or store is judged. */
   readonly isTransactional: boolean;
   /** What the code reaches outside its process, in a few words each, such as `node:net` or `java.sql`. */
   readonly outside: readonly string[];
@@ -28,7 +28,11 @@ export interface ComponentNode {
   readonly kind: "spout" | "bolt";
   /** The number of tasks that the topology asks for. */
   readonly tasks: number;
-  readonly inputs: readonly { readonly componentId: string; readonly streamId: string; readonly grouping: GroupingSpec }[];
+  readonly inputs: readonly {
+    readonly componentId: string;
+    readonly streamId: string;
+    readonly grouping: GroupingSpec;
+  }[];
 }
 
 /** One run, as plain data. */
@@ -74,7 +78,12 @@ export const stepKinds: ReadonlySet<TaskEvent["kind"]> = new Set(["execute", "em
 
 export interface RunRecord {
   /** The tasks of the components in the graph. Their ids stay the same through a run. */
-  readonly tasks: readonly { readonly id: number; readonly component: string; readonly index: number; readonly worker: number }[];
+  readonly tasks: readonly {
+    readonly id: number;
+    readonly component: string;
+    readonly index: number;
+    readonly worker: number;
+  }[];
   /** In the order in which they happened. Tuples of streams whose id begins with `__` or `$` have no events. */
   readonly events: readonly TaskEvent[];
   /**
@@ -111,7 +120,12 @@ export type TaskEvent = { readonly task: number } & (
     }
   /** `return`: `execute` has returned, or its promise has resolved. */
   | { readonly kind: "return" | "ack" | "fail"; readonly input: number }
-  | { readonly kind: "loss" | "timeout"; readonly source: number; readonly stream: string; readonly values: readonly ResultValue[] }
+  | {
+      readonly kind: "loss" | "timeout";
+      readonly source: number;
+      readonly stream: string;
+      readonly values: readonly ResultValue[];
+    }
   /** The spout's `ack` or `fail` was called. */
   | { readonly kind: "spout-ack" | "spout-fail"; readonly messageId: string }
   /** `print`: a line of the task's standard output. `write`: the task writes to the file, socket or database that `text` names. */

@@ -8,6 +8,7 @@ const mayExportDefault = [
   /^(labs|bench)\/.*topology[^/]*\.ts$/,
   /^labs\/14-exactly-once\/(starter|solution)\/(most|least|once)\.ts$/,
   /^test\/.*topolog[^/]*\.(ts|mjs)$/,
+  /^test\/corpus\//,
   /^scripts\/event-reporter\.ts$/,
   /\.d\.ts$/,
 ];

@@ -33,6 +33,7 @@ const exemptPaths = [
   "bin/",
   "bench/",
   "test/kit/",
+  "test/corpus/",
   "labs/14-exactly-once/starter/",
   "labs/19-sink/starter/",
   "labs/09-zeromq/starter/",

@@ -65,6 +65,6 @@ function hideTypelessWarning(): void {
   };
 }
 
-function decodeSource(source: string | ArrayBuffer | NodeJS.TypedArray | undefined): string {
+export function decodeSource(source: string | ArrayBuffer | NodeJS.TypedArray | undefined): string {
   return typeof source === "string" ? source : new TextDecoder().decode(source);
 }

@@ -1,0 +1,127 @@
+/** `storm-lab check FILE` finds out which guarantee a topology really has. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { startLoopWatchdog } from "../../runtime/index.ts";
+import { defineCommand } from "../define-command.ts";
+import { captureOutput } from "../user-code-output.ts";
+import { fluxOptions } from "./flux-options.ts";
+import { integer } from "./option-values.ts";
+
+export const checkCommand = defineCommand({
+  name: "check",
+  examples: [
+    ["check topology.ts orders.csv", { en: "is anything lost when a worker dies?", zh: "worker 死掉时会丢数据吗？" }],
+    [
+      "check topology.ts --expect exactly-once",
+      { en: "fail if anything counts twice, too", zh: "有重复计算时也算不通过" },
+    ],
+    ["check topology.ts --seed 12", { en: "repeat the run that has shown a mistake", zh: "重现暴露出错误的那次运行" }],
+    [
+      "check app.jar org.example.WordCountTopology",
+      { en: "a Java program, on real workers", zh: "Java 程序，运行在真实的 worker 上" },
+    ],
+  ],
+  summary: {
+    en: "find out which guarantee a topology has: run it in parallel and with faults",
+    zh: "查明 topology 实际有哪种保证：并行运行它，并制造故障",
+  },
+  description: {
+    en:
+      "Runs the topology once with one task for each component. Then it runs it with its own parallelism, kills workers, loses tuples, " +
+      "and compares the outcomes. It names the cause of each difference, and draws the run (docs/check.md).\n" +
+      "It needs no cluster, and changes no saved state. Arguments after the file go to the topology, as with storm-lab local.\n" +
+      "The exit code is 0 if the expected guarantee holds, 8 if it does not, and 7 if check cannot tell.",
+    zh:
+      "先让每个组件只用一个 task 运行一次 topology，再按它自己的并行度运行，杀掉 worker、丢掉 tuple，然后比较结果。" +
+      "它会指出每个差别的原因，并画出那次运行（docs/check.zh.md）。\n" +
+      "它不需要集群，也不会改动已保存的状态。文件后面的参数交给 topology，和 storm-lab local 一样。\n" +
+      "期望的保证成立时退出码是 0，不成立是 8，无法判断是 7。",
+  },
+  args: [
+    {
+      name: "<file>",
+      summary: {
+        en: "whatever storm-lab local takes: a module, YAML, a jar, or a folder",
+        zh: "storm-lab local 能运行的都行：模块、YAML、jar 或文件夹",
+      },
+    },
+  ],
+  options: [
+    {
+      flags: "--expect <guarantee>",
+      choices: ["at-most-once", "at-least-once", "exactly-once"],
+      default: "at-least-once",
+      summary: { en: "the guarantee that decides the exit code", zh: "决定退出码的保证" },
+    },
+    {
+      flags: "--seeds <count>",
+      type: integer(1, 100_000),
+      summary: {
+        en: "the number of runs with faults; without it, 200 on the simulator and 8 on real workers, as far as time allows",
+        zh: "有故障的运行次数；不写时，在时间允许的范围内，模拟器上 200 次，真实 worker 上 8 次",
+      },
+    },
+    {
+      flags: "--seed <number>",
+      type: integer(0),
+      summary: { en: "repeat only this run with faults", zh: "有故障的运行只重现这一次" },
+    },
+    {
+      flags: "--tuples <count>",
+      type: integer(1, 100_000),
+      summary: {
+        en: "stop each spout after this many tuples; without it, 500",
+        zh: "每个 spout 发出这么多 tuple 后就停止；不写时是 500",
+      },
+    },
+    {
+      flags: "--svg <folder>",
+      summary: {
+        en: "write the pictures here, not into storm-lab's own folder",
+        zh: "把图片写到这里，而不是 storm-lab 自己的文件夹",
+      },
+    },
+    {
+      flags: "-y, --yes",
+      summary: {
+        en: "do not ask before code runs that writes to databases or files",
+        zh: "运行会写数据库或文件的代码之前不再询问",
+      },
+    },
+    ...fluxOptions,
+  ],
+  takesRest: true,
+  run: async (context, input): Promise<number> =>
+    (await import("./check/run-check.ts")).runCheckCommand(context, input),
+});
+
+/** A process in which `check` runs the user's code. */
+export const checkWorkerCommand = defineCommand({
+  name: "check-worker",
+  summary: { en: "a process of storm-lab check", zh: "storm-lab check 的一个进程" },
+  hidden: true,
+  run: async (context) => {
+    const [{ runCheckProcess }, { createZeromqLinks }] = await Promise.all([
+      import("../../teaching/topology-check/node/check-process.ts"),
+      import("../../storm/transport/index.ts"),
+    ]);
+    const runtime = context.openRuntime({ name: "check-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
+    const parent = runtime.processes.parentChannel();
+    if (parent === null) throw startedManuallyError();
+    await runCheckProcess(runtime, parent, {
+      capturePrints: (onLine) =>
+        captureOutput(process, (stream, line) => (stream === "stdout" ? onLine(line) : undefined)),
+      claimErrors: context.claimErrors,
+      watchLoop: startLoopWatchdog,
+    });
+  },
+});
+
+function startedManuallyError(): StormLabError {
+  return new StormLabError({
+    code: "SL-WORKER-ALONE",
+    what: { en: "check-worker was started by hand", zh: "check-worker 是手工启动的" },
+    why: { en: "only storm-lab check can start and control it", zh: "只有 storm-lab check 能启动和控制它" },
+    hint: "storm-lab check TOPOLOGY.ts",
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,111 @@
+/** Runs a check, shows its progress, and prints its report. */
+import { escapeControls, exitCodes, quoteTypedArg } from "../../../platform/base/index.ts";
+import { join, resolve } from "../../../platform/base/paths.ts";
+import { createTranslator } from "../../../platform/i18n/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import {
+  type CheckProgress,
+  type CheckReport,
+  checkFile,
+  type FileCheckContext,
+  writePictures,
+} from "../../../teaching/topology-check/index.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
+import { getShellCommand } from "../../shell.ts";
+import type { checkCommand } from "../check.ts";
+import { canPrompt, confirm } from "../cluster/confirm.ts";
+import { getClusterHome } from "../cluster/provision-context.ts";
+import { resolveProgramPath } from "../program-path.ts";
+import { renderReport } from "./report-text.ts";
+import { type CheckTranslator, checkMessages } from "./texts.ts";
+
+type Input = CommandInput<typeof checkCommand>;
+
+const codes = { holds: exitCodes.done, fails: exitCodes.labNotMet, unknown: exitCodes.partlyDone } as const;
+/** Without a terminal, the progress gets a new line this often. */
+const plainLineMs = 10_000;
+
+export async function runCheckCommand(context: CommandContext, input: Input): Promise<number> {
+  const { globals, stdout, interrupted } = context;
+  const t = createTranslator(checkMessages, globals.language);
+  const runtime = context.openRuntime({ name: "check" });
+  const startedMs = runtime.clock.monotonicMs();
+  const progress = new ProgressLine(context, runtime, t);
+  const confirmOutside = async (outside: readonly string[]): Promise<boolean> => {
+    progress.clear();
+    if (!input.options.yes && !canPrompt(context)) return false;
+    context.stderr.write(`${t("outside", { outside: escapeControls(outside.join(", ")) })}\n`);
+    return input.options.yes || confirm(context, t("goOn"));
+  };
+  let report: CheckReport;
+  try {
+    report = await check(runtime, input, {
+      signal: interrupted,
+      onProgress: (each) => progress.show(each),
+      confirmOutside,
+    });
+  } catch (error) {
+    if (interrupted.aborted) return exitCodes.interrupted;
+    throw error;
+  } finally {
+    progress.clear();
+  }
+  const isText = globals.output === "text";
+  const folder = input.options.svg ?? (isText ? join(getClusterHome(), "check") : null);
+  const pictures = folder === null ? new Map() : await writePictures(runtime.fs, resolve(folder), report, t.language);
+  const seconds = (runtime.clock.monotonicMs() - startedMs) / 1000;
+  const formatRepeat = (seed: number) => formatCommand(input, seed);
+  stdout.write(
+    `${isText ? renderReport(context, report, { t, seconds, formatRepeat, pictures }).join("\n") : JSON.stringify(report)}\n`,
+  );
+  return codes[report.verdict];
+}
+
+async function check(
+  runtime: Runtime,
+  { args, rest, options }: Input,
+  checkContext: FileCheckContext,
+): Promise<CheckReport> {
+  const { expect, seeds, seed, tuples } = options;
+  const file = await resolveProgramPath(args.file);
+  return checkFile(runtime, { file, args: rest }, { expect, seeds, seed, tuples }, checkContext);
+}
+
+function formatCommand({ args, rest, options }: Input, seed: number): string {
+  const limit = options.tuples === undefined ? [] : ["--tuples", `${options.tuples}`];
+  // The topology may have options with the same names as ours.
+  const own = rest.some((word) => word.startsWith("-")) ? ["--", ...rest] : rest;
+  return `${getShellCommand()} check ${["--seed", String(seed), ...limit, args.file, ...own].map(quoteTypedArg).join(" ")}`;
+}
+
+/** Writes to standard error, so that the report is alone on standard output. */
+class ProgressLine {
+  readonly #context: CommandContext;
+  readonly #runtime: Runtime;
+  readonly #t: CheckTranslator;
+  #shownMs: number;
+
+  constructor(context: CommandContext, runtime: Runtime, t: CheckTranslator) {
+    this.#context = context;
+    this.#runtime = runtime;
+    this.#t = t;
+    this.#shownMs = runtime.clock.monotonicMs();
+    if (context.stderr.interactive) this.show({ stage: "reference", done: 0, total: 0 });
+  }
+
+  show({ stage, done, total }: CheckProgress): void {
+    const { stderr, globals } = this.#context;
+    const nowMs = this.#runtime.clock.monotonicMs();
+    const text = this.#t(stage, { done, total });
+    if (stderr.interactive) stderr.write(`\r${text}\u001b[K`);
+    else if (globals.output === "text" && nowMs - this.#shownMs >= plainLineMs) {
+      this.#shownMs = nowMs;
+      stderr.write(`${text}\n`);
+    }
+  }
+
+  clear(): void {
+    if (this.#context.stderr.interactive) this.#context.stderr.write("\r\u001b[K");
+  }
+}

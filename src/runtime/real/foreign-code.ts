@@ -1,0 +1,10 @@
+/** What a process needs to run other people's code in a simulated world. Other processes do not load it. */
+export { type OutsideAccess, observeOutsideAccess } from "./outside-access.ts";
+export { waitForPendingWork } from "./settle.ts";
+export { SqliteConnection } from "./sqlite-connection.ts";
+export { VirtualGlobals } from "./virtual-globals.ts";
+
+/** Reads the system's monotonic clock, which all processes of this machine share. */
+export function readSharedClockMs(): number {
+  return Number(process.hrtime.bigint()) / 1e6;
+}

@@ -1,0 +1,153 @@
+/**
+ * Gives other people's code the time and the chance of a simulated process: its timers, `Date`, `performance.now`, `process.hrtime` and
+ * `Math.random`. That holds within `run`, and for all that such code leaves behind. Other code keeps Node's own.
+ */
+import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
+import { syncBuiltinESMExports } from "node:module";
+import nodeTimers from "node:timers";
+import timerPromises from "node:timers/promises";
+import { promisify } from "node:util";
+import type { Clock, Random, Timer, Timers } from "../runtime.ts";
+
+type Callback = (...args: unknown[]) => void;
+
+/** A loop that watches the clock sees one more millisecond after this many looks. So it ends soon. */
+const readsPerMs = 100;
+
+const current = new AsyncLocalStorage<VirtualGlobals>();
+let isInstalled = false;
+
+export class VirtualGlobals {
+  readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #live = new Set<VirtualTimer>();
+  #timers: Timers;
+  #reads = 0;
+
+  /** Timers run on `timers` until `moveTimers` is called. */
+  constructor(clock: Clock, random: Random, timers: Timers) {
+    this.#clock = clock;
+    this.#random = random;
+    this.#timers = timers;
+    if (!isInstalled) install();
+    isInstalled = true;
+  }
+
+  run<T>(call: () => T): T {
+    return current.run(this, call);
+  }
+
+  /** Starts all waiting timers anew on `timers`. A module is loaded in real time, and its timers then go on in the simulated world. */
+  moveTimers(timers: Timers): void {
+    this.#timers = timers;
+    for (const timer of [...this.#live]) timer.refresh();
+  }
+
+  readNowMs(): number {
+    return this.#clock.nowMs() + Math.floor(++this.#reads / readsPerMs);
+  }
+
+  readMonotonicMs(): number {
+    return this.#clock.monotonicMs() + ++this.#reads / readsPerMs;
+  }
+
+  drawFloat(): number {
+    return this.#random.float();
+  }
+
+  startTimer(callback: () => void, delayMs: number, repeats: boolean): VirtualTimer {
+    // The callback belongs to the task that has started the timer.
+    const bound = AsyncResource.bind(callback);
+    const arm = (): Timer => {
+      this.#live.add(timer);
+      const fire = (): void => {
+        if (!repeats) this.#live.delete(timer);
+        bound();
+      };
+      return current.exit(() => (repeats ? this.#timers.every(delayMs, fire) : this.#timers.after(delayMs, fire)));
+    };
+    const timer: VirtualTimer = new VirtualTimer(arm, () => this.#live.delete(timer));
+    return timer.refresh();
+  }
+}
+
+/** Has the methods of Node's `Timeout`. */
+class VirtualTimer {
+  readonly #arm: () => Timer;
+  readonly #onClose: () => void;
+  #armed: Timer | null = null;
+
+  constructor(arm: () => Timer, onClose: () => void) {
+    this.#arm = arm;
+    this.#onClose = onClose;
+  }
+
+  refresh(): this {
+    this.#armed?.cancel();
+    this.#armed = this.#arm();
+    return this;
+  }
+
+  close(): this {
+    this.#armed?.cancel();
+    this.#onClose();
+    return this;
+  }
+
+  ref(): this {
+    return this;
+  }
+
+  unref(): this {
+    return this;
+  }
+
+  hasRef(): boolean {
+    return true;
+  }
+}
+
+function install(): void {
+  const sleep = override(timerPromises, "setTimeout", (globals, delayMs, value) => {
+    return new Promise((resolve) => globals.startTimer(() => resolve(value), toDelayMs(delayMs), false));
+  });
+  for (const owner of [globalThis, nodeTimers]) {
+    for (const name of ["setTimeout", "setInterval"])
+      override(owner, name, (globals, callback, delayMs, ...args) =>
+        globals.startTimer(() => (callback as Callback)(...args), toDelayMs(delayMs), name === "setInterval"),
+      );
+    for (const name of ["clearTimeout", "clearInterval"] as const) {
+      const clear = owner[name] as Callback;
+      Reflect.set(owner, name, (timer: unknown) => (timer instanceof VirtualTimer ? void timer.close() : clear(timer)));
+    }
+    Reflect.set(owner.setTimeout, promisify.custom, sleep);
+  }
+  override(Math, "random", (globals) => globals.drawFloat());
+  override(Date, "now", (globals) => globals.readNowMs());
+  override(performance, "now", (globals) => globals.readMonotonicMs());
+  override(process.hrtime, "bigint", (globals) => BigInt(Math.floor(globals.readMonotonicMs() * 1e6)));
+  globalThis.Date = new Proxy(Date, {
+    construct: (real, args, target) => Reflect.construct(real, args.length === 0 ? [real.now()] : args, target),
+  });
+  syncBuiltinESMExports();
+}
+
+/** Replaces a method for the code within `VirtualGlobals.run`, and returns the replacement. */
+function override(
+  owner: object,
+  name: string,
+  virtual: (globals: VirtualGlobals, ...args: unknown[]) => unknown,
+): unknown {
+  const real = Reflect.get(owner, name) as Callback;
+  const replacement = (...args: unknown[]): unknown => {
+    const globals = current.getStore();
+    return globals === undefined ? real.apply(owner, args) : virtual(globals, ...args);
+  };
+  Reflect.set(owner, name, replacement);
+  return replacement;
+}
+
+/** Node waits at least a millisecond. */
+function toDelayMs(delayMs: unknown): number {
+  return Math.max(1, Number(delayMs) || 0);
+}

@@ -1,0 +1,43 @@
+/** Finds the tuples that nobody tracks, and those that a bolt neither acks nor fails. This code is pure. */
+import { listSpouts } from "../graph.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+import type { RunSummary } from "./run-summary.ts";
+import { describeMissingAck, describeUntracked } from "./sentences.ts";
+import { listPath, Trace } from "./trace.ts";
+
+const property = "acked-or-failed";
+
+/** Returns one diagnosis for each spout whose tuples have no tree. */
+export function findUntracked(run: RunSummary): Diagnosis[] {
+  const trace = new Trace(run);
+  const settling = new Set(trace.executions.filter(({ isSettled }) => isSettled).map(({ component }) => component));
+  const silent = [...new Set(trace.executions.map(({ component }) => component))].filter((id) => !settling.has(id));
+  return listSpouts(run.nodes).flatMap((component) => {
+    const witness = trace.executions.find(({ emit, event }) => emit?.component === component && !event.isTracked);
+    if (witness?.emit == null) return [];
+    const sentence = describeUntracked(witness.emit, silent);
+    return [{ property, cause: "no-message-id", component, sentence, run, trace, witnesses: [witness] }];
+  });
+}
+
+/** Returns one diagnosis for each bolt that still holds a tuple whose message has failed. */
+export function findMissingAcks(run: RunSummary): Diagnosis[] {
+  // After a fault, a bolt may rightly wait for a tuple that was lost.
+  if (run.hasFault && run.record.ending === "complete") return [];
+  if (!run.record.events.some(({ kind }) => kind === "spout-fail")) return [];
+  const trace = new Trace(run);
+  const held = trace.executions.filter(
+    ({ event, emit, hasReturned, isSettled, diedAt }) =>
+      event.isTracked &&
+      hasReturned &&
+      !isSettled &&
+      diedAt === null &&
+      emit !== null &&
+      listPath(emit)[0]?.response?.isAck === false,
+  );
+  return [...Map.groupBy(held, ({ component }) => component)].flatMap(([component, [witness]]) => {
+    if (witness === undefined) return [];
+    const sentence = describeMissingAck(witness);
+    return [{ property, cause: "missing-ack", component, sentence, run, trace, witnesses: [witness] }];
+  });
+}

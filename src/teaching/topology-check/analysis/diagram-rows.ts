@@ -1,0 +1,139 @@
+/** Chooses the events of a run that show a mistake, and makes the rows of a diagram of them. This code is pure. */
+import type { Run, RunEvent } from "../../checker/index.ts";
+import type { TaskEvent } from "../runner.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+import { formatValue } from "./entries.ts";
+import { shorten } from "./sentences.ts";
+import type { Emit, Execution } from "./trace.ts";
+
+/** A diagram shows this many printed lines and writes of one execution. */
+const outputsMax = 2;
+
+export function toRun(diagnosis: Diagnosis): Run {
+  const { run, property, component, sentence } = diagnosis;
+  const rows = new RowChooser(diagnosis).choose();
+  const used = new Set(rows.flatMap((row) => ("at" in row ? [row.at] : [row.from, row.to])));
+  const tasks = run.nodes.flatMap(({ id }) => run.record.tasks.filter((task) => task.component === id));
+  const shown = tasks.filter(({ id }) => used.has(nameTask(diagnosis, id)));
+  const blamed =
+    shown.findLast((task) => task.component === component) ?? tasks.find((task) => task.component === component);
+  const processes = tasks
+    .filter((task) => task === blamed || shown.includes(task))
+    .map(({ id }) => nameTask(diagnosis, id));
+  return { processes, rows, broken: { promise: property, sentence, at: nameTask(diagnosis, blamed?.id ?? 0) } };
+}
+
+/** Such as `count`, or `count#2` if the component has several tasks. */
+function nameTask({ run }: Diagnosis, id: number): string {
+  const { component = "", index = 0 } = run.record.tasks.find((task) => task.id === id) ?? {};
+  return run.scenario.placement[component]?.length === 1 ? component : `${component}#${index + 1}`;
+}
+
+class RowChooser {
+  readonly #diagnosis: Diagnosis;
+  /** The rows by the index of their event. `sentAt` is the index of the emit. */
+  readonly #rows = new Map<number, RunEvent & { readonly sentAt?: number }>();
+  readonly #tasks = new Set<number>();
+
+  constructor(diagnosis: Diagnosis) {
+    this.#diagnosis = diagnosis;
+  }
+
+  choose(): RunEvent[] {
+    const { witnesses, trace, run } = this.#diagnosis;
+    for (const witness of witnesses) {
+      if ("emit" in witness) this.#addExecution(witness);
+      else this.#addUnreached(witness);
+    }
+    for (const [at, emit] of trace.struck) this.#addStruck(at, emit);
+    const dead = new Set<number>();
+    for (const [at, event] of run.record.events.entries()) {
+      const isShown = this.#tasks.has(event.task) || run.getComponent(event.task) === this.#diagnosis.component;
+      if (event.kind === "death" && (isShown || witnesses.length === 0)) dead.add(event.task);
+      if (dead.has(event.task) && (event.kind === "death" || event.kind === "start")) this.#addNote(at);
+      if (event.kind === "error") this.#addNote(at);
+    }
+    const sorted = [...this.#rows].sort(([a], [b]) => a - b);
+    return sorted.map(([, { sentAt, ...row }]) =>
+      sentAt === undefined || "at" in row ? row : { ...row, sent: sorted.filter(([at]) => at < sentAt).length },
+    );
+  }
+
+  #addExecution({ at, event, emit, steps }: Execution): void {
+    const { events } = this.#diagnosis.run.record;
+    this.#addArrow(at, "message", event.source, event.task, emit);
+    const outputs = steps.filter((step) => events[step]?.kind === "print" || events[step]?.kind === "write");
+    const settled = steps.filter((step) => events[step]?.kind === "ack" || events[step]?.kind === "fail");
+    for (const step of [...outputs.slice(0, outputsMax), ...settled]) this.#addNote(step);
+  }
+
+  #addUnreached(emit: Emit): void {
+    const { trace, run } = this.#diagnosis;
+    if ([...trace.struck.values()].includes(emit)) return;
+    const targets = run.record.tasks.filter(({ component }) => emit.unreached.has(component));
+    const died = targets.find(({ id }) => run.record.events.some(({ kind, task }) => kind === "death" && task === id));
+    this.#addArrow(emit.at, "lost", emit.event.task, (died ?? targets[0])?.id ?? emit.event.task, emit);
+  }
+
+  #addStruck(at: number, emit: Emit | null): void {
+    const event = this.#diagnosis.run.record.events[at];
+    if (event?.kind === "loss") this.#addArrow(at, "lost", event.source, event.task, emit);
+    else this.#addNote(at);
+  }
+
+  /** Also adds the way of the tuple from its spout, and what the spout has heard of it. */
+  #addArrow(at: number, kind: "message" | "lost", source: number, target: number, emit: Emit | null): void {
+    if (this.#rows.has(at)) return;
+    const event = this.#diagnosis.run.record.events[at];
+    const values = event !== undefined && "values" in event ? shorten(formatValue(event.values)) : "";
+    const remark = emit === null ? { en: "", zh: "" } : this.#describeTracking(emit);
+    const text = { en: values + remark.en, zh: values + remark.zh };
+    this.#rows.set(at, {
+      kind,
+      from: this.#name(source),
+      to: this.#name(target),
+      text,
+      ...(emit === null ? {} : { sentAt: emit.at }),
+    });
+    const [parent] = emit?.parents ?? [];
+    if (parent !== undefined) this.#addExecution(parent);
+    if (emit?.response != null) this.#addNote(emit.response.at);
+  }
+
+  #describeTracking({ component, event }: Emit): { en: string; zh: string } {
+    const { run } = this.#diagnosis;
+    if (run.nodes.find(({ id }) => id === component)?.kind !== "spout")
+      return event.anchors.length > 0 ? { en: "", zh: "" } : { en: ", not anchored", zh: "，未锚定" };
+    if (event.messageId === null) return { en: ", no id", zh: "，没有 id" };
+    const id = shorten(event.messageId.split("/").at(-1));
+    return { en: `, id ${id}`, zh: `，id ${id}` };
+  }
+
+  #addNote(at: number): void {
+    const event = this.#diagnosis.run.record.events[at];
+    if (event === undefined) return;
+    const kind = event.kind === "death" || event.kind === "start" ? event.kind : "note";
+    this.#rows.set(at, { kind, at: this.#name(event.task), text: describeEvent(event) });
+  }
+
+  #name(task: number): string {
+    this.#tasks.add(task);
+    return nameTask(this.#diagnosis, task);
+  }
+}
+
+function describeEvent(event: TaskEvent): RunEvent["text"] {
+  const id = "messageId" in event ? shorten(event.messageId?.split("/").at(-1)) : "";
+  const text = "text" in event ? shorten(event.text) : "";
+  const texts: Partial<Record<TaskEvent["kind"], RunEvent["text"]>> = {
+    death: { en: "its worker dies", zh: "它的 worker 死了" },
+    start: { en: "starts again", zh: "重新启动" },
+    timeout: { en: "its tuples are late", zh: "发给它的 tuple 迟到了" },
+    "spout-ack": { en: `hears ack(${id})`, zh: `收到 ack(${id})` },
+    "spout-fail": { en: `hears fail(${id})`, zh: `收到 fail(${id})` },
+    print: { en: `prints: ${text}`, zh: `打印：${text}` },
+    write: { en: `writes to ${text}`, zh: `写入 ${text}` },
+    error: { en: `throws: ${text}`, zh: `抛出异常：${text}` },
+  };
+  return texts[event.kind] ?? event.kind;
+}

@@ -1,0 +1,246 @@
+/**
+ * Judges a run with faults. The outcome shows that something is lost or counts twice, and the trace shows why. A number that differs is no
+ * proof of a loss, since a replay lowers an average, too: then the trace must show a tuple or a memory that is gone. This code is pure.
+ */
+import { listSpouts, listUpstream } from "../graph.ts";
+import type { Cause } from "../report.ts";
+import { type Baseline, type Diagnosis, findWitnesses } from "./diagnosis.ts";
+import { countTuples, formatValue, isLower } from "./entries.ts";
+import type { RunSummary } from "./run-summary.ts";
+import { describeDifference, describeDropped, describeLoss, describeReplay } from "./sentences.ts";
+import { type Emit, type Execution, listPath, Trace } from "./trace.ts";
+import { type ComparedView, listDifferences, listTotalFields, type ViewDifference } from "./views.ts";
+
+export interface FaultVerdict {
+  readonly diagnosis: Diagnosis | null;
+  /** A view that differs, but also differs between runs without faults. */
+  readonly unstable: ComparedView | null;
+  /** A last bolt that gets a tuple twice and writes outside, where the check cannot see whether it counts twice. */
+  readonly outsideWriter: string | null;
+}
+
+interface Evidence {
+  readonly cause: Cause;
+  readonly component: string;
+  readonly witnesses: readonly (Emit | Execution)[];
+}
+
+/** `mayWriteUnseen`: the code reaches outside, and the runner does not see each write. */
+export function judgeFaultRun(baseline: Baseline, run: RunSummary, mayWriteUnseen: boolean): FaultVerdict {
+  const all = listDifferences(baseline.views, run);
+  const unstable = all.find(({ view }) => view.instability !== null)?.view ?? null;
+  const differences = all.filter(({ view }) => view.instability === null);
+  const verdict = { diagnosis: null, unstable, outsideWriter: null };
+  if (all.length === 0) return verdict;
+  const analysis = new FaultAnalysis(baseline, run);
+  const loss = analysis.findLoss(differences, unstable);
+  if (loss !== null || !analysis.hasReplays) return { ...verdict, diagnosis: loss };
+  const surplus = differences.filter(({ view }) => {
+    if (view.kind !== "tuples") return true;
+    // A bolt that gets a tuple again and leaves it out has not counted it.
+    const output = baseline.views.find(({ kind, component }) => kind === "output" && component === view.component);
+    return output === undefined || differences.some((each) => each.view === output);
+  });
+  const isOutside = ({ view }: ViewDifference) =>
+    (view.kind === "tuples" || view.kind === "output") &&
+    (mayWriteUnseen || run.get(view.component).written.length > 0);
+  const inside = surplus.filter((each) => !isOutside(each));
+  const shown = inside.find((each) => !isLower(each)) ?? inside[0];
+  if (shown === undefined) return { ...verdict, outsideWriter: surplus[0]?.view.component ?? null };
+  return { ...verdict, diagnosis: analysis.describeReplay(shown) };
+}
+
+class FaultAnalysis {
+  /** True: a spout has emitted a tuple more often than in the reference. */
+  readonly hasReplays: boolean;
+  readonly #baseline: Baseline;
+  readonly #run: RunSummary;
+  readonly #replayed = new Set<string>();
+  #cachedTrace: Trace | null = null;
+
+  constructor(baseline: Baseline, run: RunSummary) {
+    this.#baseline = baseline;
+    this.#run = run;
+    for (const spout of listSpouts(run.nodes)) {
+      const expected = countTuples(baseline.reference.get(spout).emitted);
+      for (const [key, count] of countTuples(run.get(spout).emitted))
+        if (Number(count) > Number(expected.get(key) ?? 1)) this.#replayed.add(`${spout} ${key}`);
+    }
+    // The tuples of Trident have the number of their attempt in them.
+    this.hasReplays = baseline.isTransactional || this.#replayed.size > 0;
+  }
+
+  get #trace(): Trace {
+    this.#cachedTrace ??= new Trace(this.#run);
+    return this.#cachedTrace;
+  }
+
+  findLoss(differences: readonly ViewDifference[], unstable: ComparedView | null): Diagnosis | null {
+    const suspects = this.hasReplays
+      ? differences.filter(isLower)
+      : [...differences].sort((a, b) => +isLower(b) - +isLower(a));
+    for (const [view, [difference]] of Map.groupBy(suspects, (each) => each.view)) {
+      if (difference === undefined) continue;
+      const isCertain = !this.hasReplays || ["tuples", "totals", "output"].includes(view.kind);
+      const evidence =
+        this.#findDroppedTuple(view.component) ??
+        this.#findIgnoredReplay(difference) ??
+        this.#findLostMemory(difference, isCertain);
+      if (evidence === null && !isCertain) continue;
+      const unknown = {
+        cause: "unknown",
+        component: view.component,
+        witnesses: findWitnesses(this.#trace, difference),
+      } as const;
+      const { cause, component } = evidence ?? unknown;
+      return this.#diagnose(
+        "nothing-lost",
+        evidence ?? unknown,
+        describeLoss(cause, component, describeDifference(difference)),
+      );
+    }
+    // Without an outcome to compare, a spout's tuple that is gone is still a loss.
+    const dropped = unstable === null ? null : this.#findDroppedTuple(unstable.component, true);
+    const [witness] = dropped?.witnesses ?? [];
+    if (dropped === null || witness === undefined) return null;
+    return this.#diagnose(
+      "nothing-lost",
+      dropped,
+      describeLoss(dropped.cause, dropped.component, describeDropped(witness)),
+    );
+  }
+
+  describeReplay(difference: ViewDifference): Diagnosis {
+    const { view } = difference;
+    const { nodes } = this.#run;
+    // A running total comes from the bolt before the last one.
+    const isTotal = view.kind === "totals" || view.kind === "latest";
+    const component =
+      (isTotal ? (this.#listKeepers(view.component)[0] ?? listUpstream(nodes, view.component)[1]) : null) ??
+      view.component;
+    const evidence = { cause: "replay-counted", component, witnesses: findWitnesses(this.#trace, difference) } as const;
+    return this.#diagnose("nothing-twice", evidence, describeReplay(component, describeDifference(difference)));
+  }
+
+  #diagnose(property: Diagnosis["property"], evidence: Evidence, sentence: Diagnosis["sentence"]): Diagnosis {
+    return { property, ...evidence, sentence, run: this.#run, trace: this.#trace };
+  }
+
+  /** Looks for a tuple on the way to `last` that was not processed, and whose message the spout has not emitted again. */
+  #findDroppedTuple(last: string, needsRoot = false): Evidence | null {
+    if (this.#baseline.isTransactional) return null;
+    const { emits, executions } = this.#trace;
+    const upstream = listUpstream(this.#run.nodes, last);
+    const unreached = emits.filter(({ unreached }) => upstream.some((id) => unreached.has(id)));
+    const unfinished = executions.filter(
+      ({ component, diedAt, hasReturned, isSettled }) =>
+        upstream.includes(component) && diedAt !== null && !(hasReturned && isSettled),
+    );
+    const lastEmits = new Map(
+      emits.filter(({ event }) => event.messageId !== null).map((emit) => [toMessageKey(emit), emit.at]),
+    );
+    for (const victim of [...unreached, ...unfinished]) {
+      const emit = "parents" in victim ? victim : victim.emit;
+      // A bolt need not ack a tuple that has no tree.
+      if (emit === null || ("emit" in victim && victim.hasReturned && !victim.event.isTracked)) continue;
+      const path = listPath(emit);
+      const [root = emit] = path;
+      const isFromSpout = listSpouts(this.#run.nodes).includes(root.component);
+      const isReplayed =
+        (lastEmits.get(toMessageKey(root)) ?? 0) > root.at ||
+        this.#replayed.has(`${root.component} ${formatValue(root.event.values)}`);
+      const found = isReplayed || (needsRoot && !isFromSpout) ? null : this.#explainDrop(victim, path, isFromSpout);
+      if (found !== null) return { ...found, witnesses: [victim] };
+    }
+    return null;
+  }
+
+  /** Finds the first place on the path at which the tuple left its tree. */
+  #explainDrop(
+    victim: Emit | Execution,
+    path: readonly Emit[],
+    isFromSpout: boolean,
+  ): Omit<Evidence, "witnesses"> | null {
+    for (const [depth, emit] of path.entries()) {
+      const { component, event, parents, at } = emit;
+      if (depth === 0 && isFromSpout) {
+        const isTracked =
+          this.#trace.executions.find((each) => each.emit?.component === component)?.event.isTracked ?? true;
+        if (event.messageId === null || !isTracked) return { cause: "no-message-id", component };
+      } else if (parents.some(({ ackedAt }) => ackedAt !== null && ackedAt < at))
+        return { cause: "early-ack", component };
+      else if (event.anchors.length === 0) return { cause: "unanchored-emit", component };
+    }
+    if ("emit" in victim && victim.ackedAt !== null) return { cause: "early-ack", component: victim.component };
+    const [root] = path;
+    return root === undefined || root.response?.isAck === true
+      ? null
+      : { cause: "no-replay", component: root.component };
+  }
+
+  /** A bolt that removes duplicates may take a replay for one. */
+  #findIgnoredReplay({ view, key }: ViewDifference): Evidence | null {
+    if (view.kind !== "tuples") return null;
+    const { emits, executions } = this.#trace;
+    const lost = emits.findLast(
+      ({ unreached, event }) => unreached.has(view.component) && formatValue(event.values) === key,
+    );
+    const [input] = lost?.parents ?? [];
+    if (lost === undefined || input === undefined) return null;
+    const text = formatValue(input.event.values);
+    const again = executions.find(
+      ({ at, component, event }) => at > lost.at && component === lost.component && formatValue(event.values) === text,
+    );
+    return again === undefined
+      ? null
+      : { cause: "replay-ignored", component: lost.component, witnesses: [lost, again] };
+  }
+
+  /** `isCertain`: something is lost for sure, so any bolt that died may have held it. */
+  #findLostMemory(difference: ViewDifference, isCertain: boolean): Evidence | null {
+    const { view } = difference;
+    const hasDied = (id: string) => this.#run.get(id).died.size > 0;
+    const upstream = listUpstream(this.#run.nodes, view.component).filter(hasDied);
+    const keeper = this.#listKeepers(view.component).find(
+      (id) => hasDied(id) && this.#baseline.reference.get(id).written.length === 0,
+    );
+    const deferring = upstream.find(
+      (id) => this.#trace.deferring.has(id) && this.#baseline.reference.get(id).written.length === 0,
+    );
+    const others = upstream.filter((id) => id !== view.component || view.kind === "output");
+    const component = keeper ?? (isCertain ? (deferring ?? others[0]) : undefined);
+    if (component === undefined) return this.#findUnreadInput(view.component);
+    const isEarly = keeper === undefined && (deferring !== undefined || view.kind === "output");
+    const witnesses = findWitnesses(this.#trace, { key: difference.key, view: { ...view, component } });
+    return { cause: isEarly ? "early-ack" : "state-in-memory", component, witnesses };
+  }
+
+  /** A spout that died may never emit the rest of its input. */
+  #findUnreadInput(last: string): Evidence | null {
+    const upstream = listUpstream(this.#run.nodes, last);
+    const component = listSpouts(this.#run.nodes).find((id) => {
+      const actual = countTuples(this.#run.get(id).emitted);
+      return (
+        upstream.includes(id) &&
+        this.#baseline.reference.get(id).emitted.some((values) => !actual.has(formatValue(values)))
+      );
+    });
+    return component === undefined || this.#baseline.isTransactional
+      ? null
+      : { cause: "no-replay", component, witnesses: [] };
+  }
+
+  /** Returns the bolts on the way to `last` that publish values or keep totals in a field, the nearest first. */
+  #listKeepers(last: string): string[] {
+    const { reference, views } = this.#baseline;
+    return listUpstream(this.#run.nodes, last).filter(
+      (id) =>
+        views.some(({ kind, component }) => kind === "published" && component === id) ||
+        listTotalFields(reference, id).length > 0,
+    );
+  }
+}
+
+function toMessageKey({ component, event }: Emit): string {
+  return `${component} ${event.messageId} ${formatValue(event.values)}`;
+}

@@ -1,0 +1,167 @@
+/** Says in one sentence what a run shows. Each names the component and the cause, and then the effect. This code is pure. */
+import { escapeControls } from "../../../platform/base/index.ts";
+import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
+import type { Cause } from "../report.ts";
+import type { ComponentNode } from "../runner.ts";
+import { formatValue } from "./entries.ts";
+import type { Emit, Execution } from "./trace.ts";
+import type { ViewDifference } from "./views.ts";
+
+const valueWidthMax = 60;
+
+/** Makes the user's data fit into a line. */
+export function shorten(text: unknown): string {
+  return truncateLine(escapeControls(String(text)), valueWidthMax);
+}
+
+export function describeDifference({ view, key, expected, actual }: ViewDifference): Text {
+  const [bolt, name] = [`"${view.component}"`, shorten(key)];
+  const [was, is] = [shorten(expected ?? 0), shorten(actual ?? 0)];
+  const times = ({ "1": "once", "2": "twice" } as Record<string, string>)[is] ?? `${is} times`;
+  const [list = "", item] = key.split(" ∋ ").map(shorten);
+  if (view.kind === "output")
+    return view.name === "printed"
+      ? { en: `${bolt} prints ${is} lines instead of ${was}`, zh: `${bolt} 打印了 ${is} 行，而不是 ${was} 行` }
+      : { en: `${bolt} writes ${times} instead of ${was}`, zh: `${bolt} 写了 ${is} 次，而不是 ${was} 次` };
+  if (view.kind === "tuples")
+    return actual === undefined
+      ? { en: `${name} never reaches ${bolt}`, zh: `${name} 没有到达 ${bolt}` }
+      : {
+          en: `${name} reaches ${bolt} ${times} instead of ${was}`,
+          zh: `${name} 到达 ${bolt} ${is} 次，而不是 ${was} 次`,
+        };
+  if (item !== undefined)
+    return actual === undefined
+      ? { en: `${list} lacks ${item}`, zh: `${list} 里缺少 ${item}` }
+      : { en: `${list} has ${item} ${times} instead of ${was}`, zh: `${list} 里有 ${is} 个 ${item}，而不是 ${was} 个` };
+  const isTuple = view.kind === "totals" || view.kind === "latest";
+  const subject = isTuple
+    ? { en: `the number in ${name} at ${bolt}`, zh: `${bolt} 收到的 ${name} 里的数` }
+    : { en: name, zh: `${name} ` };
+  if (actual === undefined) return { en: `${subject.en} is missing`, zh: `${subject.zh}不见了` };
+  if (expected === undefined)
+    return { en: `${subject.en} is ${is}, but should not exist`, zh: `${subject.zh}是 ${is}，但它不该存在` };
+  return { en: `${subject.en} is ${is} instead of ${was}`, zh: `${subject.zh}是 ${is}，而不是 ${was}` };
+}
+
+export function describeParts(key: string, parts: readonly number[], total: unknown): Text {
+  return {
+    en: `${shorten(key)} is ${parts.join(" in one task and ")} in another, and no task knows the total ${total}`,
+    zh: `${shorten(key)} 在各个 task 里分别是 ${parts.join("、")}，没有一个 task 知道总数 ${total}`,
+  };
+}
+
+export function describeDropped({ event }: Emit | Execution): Text {
+  const tuple = shorten(formatValue(event.values));
+  return { en: `${tuple} is never processed`, zh: `${tuple} 没有得到处理` };
+}
+
+export function describeReadTwice(spout: string, tasks: number, tuple: string): Text {
+  return {
+    en: `Each of the ${tasks} tasks of "${spout}" reads the whole input: they all emit ${shorten(tuple)}.`,
+    zh: `"${spout}" 的 ${tasks} 个 task 都读了全部输入：它们都发出了 ${shorten(tuple)}。`,
+  };
+}
+
+export function describeParallelMistake(
+  cause: Cause,
+  {
+    component,
+    tasks,
+    inputs,
+    isOneWorker,
+  }: { component: string; tasks: number; inputs: ComponentNode["inputs"]; isOneWorker: boolean },
+  effect: Text,
+): Text {
+  const bolt = `"${component}"`;
+  const grouping = (inputs.find((input) => input.grouping.type !== "fields") ?? inputs[0])?.grouping;
+  const by = grouping?.type === "fields" ? ` (${grouping.fields.join(", ")})` : "";
+  if (cause === "key-split")
+    return join(
+      `The ${grouping?.type} grouping${by} spreads tuples that belong together over the ${tasks} tasks of ${bolt}`,
+      `${grouping?.type} grouping${by} 把属于一起的 tuple 分给了 ${bolt} 的 ${tasks} 个 task`,
+      effect,
+    );
+  if (cause !== "shared-variable")
+    return join(`${bolt} gives another outcome in parallel`, `${bolt} 并行运行时结果不同`, effect);
+  return isOneWorker
+    ? join(
+        `The tasks of ${bolt} in one worker publish the same variable`,
+        `${bolt} 在同一个 worker 里的 task 发布了同一个变量`,
+        effect,
+      )
+    : join(
+        `${bolt} relies on a variable that tasks share only within one worker`,
+        `${bolt} 依赖的变量只在同一个 worker 内共用`,
+        effect,
+      );
+}
+
+/** `silent`: the bolts that never ack. */
+export function describeUntracked({ component, event }: Emit, silent: readonly string[]): Text {
+  const names = silent.map((id) => `"${id}"`);
+  const also = {
+    en: silent.length === 0 ? "" : `; ${names.join(" and ")} never ${silent.length === 1 ? "acks" : "ack"}, either`,
+    zh: silent.length === 0 ? "" : `；${names.join("、")} 也从不 ack`,
+  };
+  if (event.messageId !== null)
+    return {
+      en: `topology.acker.executors is 0, so nobody tracks the tuples of "${component}"${also.en}.`,
+      zh: `topology.acker.executors 是 0，所以没有人跟踪 "${component}" 的 tuple${also.zh}。`,
+    };
+  return {
+    en: `"${component}" emits without a message id, so its tuples get no acks, and no loss is noticed${also.en}.`,
+    zh: `"${component}" 发出 tuple 时没有给 message id，所以收不到 ack，丢了也没人知道${also.zh}。`,
+  };
+}
+
+export function describeMissingAck({ component, event }: Execution): Text {
+  const tuple = shorten(formatValue(event.values));
+  return {
+    en: `"${component}" neither acks nor fails ${tuple}, so its message times out.`,
+    zh: `"${component}" 对 ${tuple} 既不 ack 也不 fail，所以它的消息超时了。`,
+  };
+}
+
+export function describeLoss(cause: Cause, component: string, effect: Text): Text {
+  const name = `"${component}"`;
+  const causes: Partial<Record<Cause, readonly [string, string]>> = {
+    "no-message-id": [
+      `The tuples of ${name} are not tracked, so it cannot replay a lost one`,
+      `${name} 的 tuple 没有被跟踪，丢了就无法重发`,
+    ],
+    "no-replay": [
+      `${name} does not emit a tuple again that has failed or was never acked`,
+      `${name} 没有重发失败的或没收到 ack 的 tuple`,
+    ],
+    "unanchored-emit": [
+      `${name} emits without an anchor, so the spout does not hear of a loss`,
+      `${name} 发出 tuple 时没有锚定，spout 不知道它丢了`,
+    ],
+    "early-ack": [
+      `${name} acks a tuple before its work is done, so nobody replays it`,
+      `${name} 还没做完就 ack 了 tuple，所以没有人重发它`,
+    ],
+    "replay-ignored": [
+      `${name} leaves out a replayed tuple, although what it emitted the first time was lost`,
+      `${name} 跳过了重发的 tuple，但它第一次发出的结果已经丢了`,
+    ],
+    "state-in-memory": [
+      `${name} keeps its totals only in memory, and they die with its worker`,
+      `${name} 的统计结果只在内存里，worker 一死就没了`,
+    ],
+  };
+  return join(...(causes[cause] ?? [`A fault changes the outcome at ${name}`, `故障改变了 ${name} 的结果`]), effect);
+}
+
+export function describeReplay(component: string, effect: Text): Text {
+  return join(
+    `"${component}" takes a replayed tuple for a new one`,
+    `"${component}" 把重发的 tuple 当成了新的`,
+    effect,
+  );
+}
+
+function join(en: string, zh: string, effect: Text): Text {
+  return { en: `${en}: ${effect.en}.`, zh: `${zh}：${effect.zh}。` };
+}

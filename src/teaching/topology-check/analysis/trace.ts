@@ -1,0 +1,146 @@
+/** Links the events of a run: which emit each executed tuple came from, and which inputs each emit came from. This code is pure. */
+import type { TaskEvent } from "../runner.ts";
+import type { RunSummary } from "./run-summary.ts";
+
+/** `at` is always the index of an event. */
+export interface Emit {
+  readonly at: number;
+  readonly event: TaskEvent & { readonly kind: "emit" };
+  readonly component: string;
+  /** The anchors, or else the input that was being executed. Empty for a spout, and for an emit in a timer or on a tick. */
+  readonly parents: readonly Execution[];
+  /** The components that subscribe to the stream, and that the tuple has not reached. */
+  readonly unreached: Set<string>;
+  /** Only for a spout's message: its ack or its failure. */
+  response: { readonly at: number; readonly isAck: boolean } | null;
+}
+
+export interface Execution {
+  readonly at: number;
+  readonly event: TaskEvent & { readonly kind: "execute" };
+  readonly component: string;
+  readonly emit: Emit | null;
+  /** The index of each event that belongs to it: emits, prints, writes, and its ack or fail. */
+  readonly steps: number[];
+  ackedAt: number | null;
+  isSettled: boolean;
+  hasReturned: boolean;
+  /** The index of the task's next death. */
+  diedAt: number | null;
+}
+
+export class Trace {
+  readonly emits: Emit[] = [];
+  readonly executions: Execution[] = [];
+  /** The emits that a fault has lost or delayed, by the index of the fault's event. */
+  readonly struck = new Map<number, Emit | null>();
+  /** The components that emit, print or write while they execute no tuple. */
+  readonly deferring = new Set<string>();
+  readonly #run: RunSummary;
+  readonly #inputs = new Map<number, Execution[]>();
+  readonly #underWay = new Map<string, Emit[]>();
+  readonly #pending = new Map<string, Emit[]>();
+
+  constructor(run: RunSummary) {
+    this.#run = run;
+    for (const [at, event] of run.record.events.entries()) this.#add(at, event);
+  }
+
+  #add(at: number, event: TaskEvent): void {
+    const component = this.#run.getComponent(event.task);
+    const inputs = this.#inputs.get(event.task) ?? [];
+    this.#inputs.set(event.task, inputs);
+    const running = inputs.at(-1)?.hasReturned === false ? inputs.at(-1) : undefined;
+    if (event.kind === "emit" || event.kind === "print" || event.kind === "write") {
+      running?.steps.push(at);
+      if (running === undefined && inputs.length > 0) this.deferring.add(component);
+    }
+    if (event.kind === "emit") {
+      const anchors = event.anchors.flatMap((input) => inputs[input] ?? []);
+      this.#addEmit(at, event, anchors.length > 0 || running === undefined ? anchors : [running]);
+    } else if (event.kind === "execute") {
+      const emit = this.#findEmit(component, event, true);
+      emit?.unreached.delete(component);
+      const execution = {
+        at,
+        event,
+        component,
+        emit,
+        steps: [],
+        ackedAt: null,
+        isSettled: false,
+        hasReturned: false,
+        diedAt: null,
+      };
+      inputs[event.input] = execution;
+      this.executions.push(execution);
+    } else if (event.kind === "loss" || event.kind === "timeout")
+      this.struck.set(at, this.#findEmit(component, event, event.kind === "loss"));
+    else if (event.kind === "return" || event.kind === "ack" || event.kind === "fail")
+      finish(inputs[event.input], at, event.kind);
+    else if (event.kind === "spout-ack" || event.kind === "spout-fail") {
+      const emit = this.#pending.get(`${event.task} ${event.messageId}`)?.shift();
+      if (emit !== undefined) emit.response = { at, isAck: event.kind === "spout-ack" };
+    } else if (event.kind === "death") this.#addDeath(at, event.task);
+  }
+
+  #addEmit(at: number, event: Emit["event"], parents: readonly Execution[]): void {
+    const component = this.#run.getComponent(event.task);
+    const readers = this.#run.nodes.filter(({ inputs }) =>
+      inputs.some(({ componentId, streamId }) => componentId === component && streamId === event.stream),
+    );
+    const emit = { at, event, component, parents, unreached: new Set(readers.map(({ id }) => id)), response: null };
+    this.emits.push(emit);
+    for (const { id } of readers) append(this.#underWay, toLinkKey(event.task, id, event), emit);
+    if (event.messageId !== null) append(this.#pending, `${event.task} ${event.messageId}`, emit);
+  }
+
+  #addDeath(at: number, task: number): void {
+    for (const execution of this.#inputs.get(task) ?? []) if (execution !== undefined) execution.diedAt = at;
+    this.#inputs.delete(task);
+    for (const key of this.#pending.keys()) if (key.startsWith(`${task} `)) this.#pending.delete(key);
+    // What waited for the component's only task is gone. Without this, an equal tuple of later would be taken for it.
+    const component = this.#run.getComponent(task);
+    if (this.#run.scenario.placement[component]?.length !== 1) return;
+    for (const key of this.#underWay.keys()) if (key.startsWith(`${component}\n`)) this.#underWay.delete(key);
+  }
+
+  /** Tuples carry no id, but those of one link keep their order. */
+  #findEmit(
+    component: string,
+    arrival: Pick<Execution["event"], "source" | "stream" | "values">,
+    takes: boolean,
+  ): Emit | null {
+    const waiting = this.#underWay.get(toLinkKey(arrival.source, component, arrival));
+    return (takes ? waiting?.shift() : waiting?.[0]) ?? null;
+  }
+}
+
+/** Returns the emits from the spout down to `emit`, along the first parent of each. */
+export function listPath(emit: Emit): Emit[] {
+  const path = [emit];
+  for (let above = emit.parents[0]?.emit; above != null; above = above.parents[0]?.emit) path.unshift(above);
+  return path;
+}
+
+function finish(execution: Execution | undefined, at: number, kind: "return" | "ack" | "fail"): void {
+  if (execution === undefined) return;
+  if (kind === "return") execution.hasReturned = true;
+  else {
+    execution.steps.push(at);
+    execution.isSettled = true;
+    if (kind === "ack") execution.ackedAt ??= at;
+  }
+}
+
+function toLinkKey(
+  source: number,
+  component: string,
+  { stream, values }: Pick<Emit["event"], "stream" | "values">,
+): string {
+  return `${component}\n${source} ${stream} ${JSON.stringify(values)}`;
+}
+
+function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
+  if (lists.get(key)?.push(item) === undefined) lists.set(key, [item]);
+}

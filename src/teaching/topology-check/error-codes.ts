@@ -1,0 +1,23 @@
+/** The codes of this module's errors. */
+import type { ErrorCodes } from "../../platform/base/index.ts";
+
+export const checkErrorCodes: ErrorCodes = {
+  "SL-CHECK-OUTSIDE": {
+    meaning:
+      "The topology uses a socket, a database or a program, or writes a file. check would repeat that in each run, so it asks first.",
+    hint: "Let the topology use a test database or file, and add --yes.",
+    zh: {
+      meaning:
+        "这个 topology 会用到 socket、数据库或其他程序，或者会写文件。check 每次运行都会重复这些操作，所以先询问你。",
+      hint: "让 topology 使用测试用的数据库或文件，再加上 --yes。",
+    },
+  },
+  "SL-CHECK-STOPPED": {
+    meaning: "The process in which check runs the topology has ended, or does not answer.",
+    hint: "See its output with: storm-lab local FILE",
+    zh: {
+      meaning: "check 用来运行 topology 的进程结束了，或者没有应答。",
+      hint: "查看它的输出：storm-lab local FILE",
+    },
+  },
+};

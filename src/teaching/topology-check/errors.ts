@@ -1,0 +1,66 @@
+/** The errors of a check. */
+import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import type { Child } from "../../runtime/index.ts";
+
+/** `status`: null if the process still runs, but does not answer. */
+export function workerEndedError(status: Awaited<Child["exited"]> | null, lastLine = ""): StormLabError {
+  const how = status?.signal ?? `exit code ${status?.code}`;
+  const said = lastLine === "" ? "" : `: ${lastLine}`;
+  return new StormLabError({
+    code: "SL-CHECK-STOPPED",
+    what:
+      status === null
+        ? { en: "the process that runs the topology does not answer", zh: "运行 topology 的进程没有应答" }
+        : {
+            en: `the process that runs the topology has ended (${how})${said}`,
+            zh: `运行 topology 的进程结束了（${how}）${said}`,
+          },
+    why: {
+      en: "the topology's code waits for ever, calls process.exit, or takes too much memory",
+      zh: "topology 的代码一直在等待、调用了 process.exit，或者占用了太多内存",
+    },
+    hint: {
+      en: "see its output with: storm-lab local FILE",
+      zh: "查看它的输出：storm-lab local FILE",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function outsideRefusedError(outside: readonly string[]): StormLabError {
+  return new StormLabError({
+    code: "SL-CHECK-OUTSIDE",
+    what: {
+      en: `the topology was not checked, because its code reaches outside: ${outside.join(", ")}`,
+      zh: `没有检查这个 topology，因为它的代码会访问外部：${outside.join("、")}`,
+    },
+    why: {
+      en: "check runs it many times, and would repeat all that it writes there",
+      zh: "check 会运行它很多次，它对外部的每次写入都会重复",
+    },
+    hint: {
+      en: "let it use a test database or file, and add --yes to the same command",
+      zh: "让它使用测试用的数据库或文件，再在同一条命令后加上 --yes",
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** An error that is no StormLabError is a mistake of storm-lab's. */
+export function toCheckError(thrown: unknown): StormLabError {
+  if (isStormLabError(thrown)) return thrown;
+  return new StormLabError({
+    code: "SL-BUG",
+    what: `the check failed: ${getErrorMessage(thrown)}`,
+    why: "this is a mistake in storm-lab",
+    hint: "run the command again with --verbose, and report what it prints",
+    trace:
+      thrown instanceof Error
+        ? (thrown.stack ?? "")
+            .split("\n")
+            .slice(1, 6)
+            .map((line) => line.trim())
+        : [],
+    cause: thrown,
+  });
+}

@@ -1,0 +1,94 @@
+/** Gathers what the runs show about each property, and gives the verdicts. This code is pure. */
+import type { Text } from "../../platform/i18n/index.ts";
+import type { Diagnosis } from "./analysis/diagnosis.ts";
+import { toRun } from "./analysis/diagram-rows.ts";
+import { reasons } from "./reasons.ts";
+import type { Cause, CheckReport, Finding, Guarantee, PropertyName, PropertyResult, Verdict } from "./report.ts";
+
+/** What each property promises. */
+export const propertyTitles: Readonly<Record<PropertyName, Text>> = {
+  "same-in-parallel": { en: "the same outcome in parallel", zh: "并行运行时结果相同" },
+  "acked-or-failed": { en: "every tuple is acked or failed", zh: "每个 tuple 都被 ack 或 fail" },
+  "nothing-lost": { en: "nothing is lost (at least once)", zh: "没有丢失（至少一次）" },
+  "nothing-twice": { en: "nothing counts twice (exactly once)", zh: "没有重复计算（恰好一次）" },
+};
+
+/** The properties that each guarantee needs, the strongest guarantee first. */
+const needs: ReadonlyMap<Guarantee, readonly PropertyName[]> = new Map([
+  ["exactly-once", ["same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice"]],
+  ["at-least-once", ["same-in-parallel", "acked-or-failed", "nothing-lost"]],
+  ["at-most-once", ["same-in-parallel", "nothing-twice"]],
+]);
+
+const labs: Partial<Record<Cause, string>> = {
+  "input-read-twice": "word-count",
+  "key-split": "groupings",
+  "shared-variable": "parallelism",
+  "state-in-memory": "exactly-once",
+  "replay-ignored": "sink",
+  "replay-counted": "exactly-once",
+};
+
+export class Findings {
+  readonly #runs = new Map<PropertyName, number>();
+  readonly #reasons = new Map<PropertyName, Text>();
+  readonly #found = new Map<string, Finding & { readonly property: PropertyName }>();
+
+  countRun(...properties: PropertyName[]): void {
+    for (const property of properties) this.#runs.set(property, (this.#runs.get(property) ?? 0) + 1);
+  }
+
+  /** Unless a mistake is found, the check cannot tell whether these properties hold. The first reason stays. */
+  doubt(reason: Text, ...properties: PropertyName[]): void {
+    for (const property of properties) if (!this.#reasons.has(property)) this.#reasons.set(property, reason);
+  }
+
+  has(diagnosis: Diagnosis): boolean {
+    return this.#found.has(toKey(diagnosis));
+  }
+
+  /** `seed`: that of the run in which the mistake showed first. */
+  add(diagnosis: Diagnosis, seed: number): void {
+    const { property, cause, component, sentence } = diagnosis;
+    const lab = labs[cause] ?? (property === "same-in-parallel" ? "parallelism" : "acking");
+    if (!this.has(diagnosis))
+      this.#found.set(toKey(diagnosis), { property, cause, component, sentence, seed, lab, run: toRun(diagnosis) });
+  }
+
+  judge(expected: Guarantee): Pick<CheckReport, "expected" | "verdict" | "guarantee" | "properties"> {
+    const properties = (Object.keys(propertyTitles) as PropertyName[]).map((name) => this.#toResult(name));
+    const judge = (guarantee: Guarantee): Verdict => {
+      const verdicts = properties
+        .filter(({ name }) => needs.get(guarantee)?.includes(name))
+        .map(({ verdict }) => verdict);
+      return verdicts.includes("fails") ? "fails" : verdicts.includes("unknown") ? "unknown" : "holds";
+    };
+    return {
+      expected,
+      verdict: judge(expected),
+      guarantee: [...needs.keys()].find((each) => judge(each) === "holds") ?? null,
+      properties,
+    };
+  }
+
+  #toResult(name: PropertyName): PropertyResult {
+    const all = [...this.#found.values()]
+      .filter(({ property }) => property === name)
+      .map(({ property: _, ...finding }) => finding);
+    const named = all.filter(({ cause }) => cause !== "unknown");
+    const findings = named.length > 0 ? named : all.slice(0, 1);
+    const runs = this.#runs.get(name) ?? 0;
+    const reason = findings.length > 0 ? null : (this.#reasons.get(name) ?? (runs === 0 ? reasons.noRuns : null));
+    return {
+      name,
+      verdict: findings.length > 0 ? "fails" : reason === null ? "holds" : "unknown",
+      runs,
+      reason,
+      findings,
+    };
+  }
+}
+
+function toKey({ property, cause, component }: Diagnosis): string {
+  return `${property} ${cause} ${component}`;
+}

@@ -1,0 +1,42 @@
+/** Answers questions about the components of a topology. This code is pure. */
+import { sortByFlow } from "../../storm/local/index.ts";
+import type { ComponentNode, TopologyGraph } from "./runner.ts";
+
+/** True for the streams and components of Storm, of checkpoints and of Trident's coordination. */
+export function isInternalId(id: string): boolean {
+  return id.startsWith("__") || id.startsWith("$");
+}
+
+/** Returns the components that carry the user's data, each after those that feed it, and with only such inputs. */
+export function listUserComponents({ components }: TopologyGraph): ComponentNode[] {
+  const nodes = components
+    .filter(({ id }) => !isInternalId(id))
+    .map((node) => {
+      const inputs = node.inputs.filter(
+        ({ componentId, streamId }) => !isInternalId(componentId) && !isInternalId(streamId),
+      );
+      // Trident runs the user's spouts as bolts.
+      return { ...node, inputs, kind: inputs.length === 0 ? ("spout" as const) : node.kind };
+    });
+  return sortByFlow(nodes).flatMap((id) => nodes.filter((node) => node.id === id));
+}
+
+/** Returns the ids of the spouts among `nodes`. */
+export function listSpouts(nodes: readonly ComponentNode[]): string[] {
+  return nodes.filter(({ kind }) => kind === "spout").map(({ id }) => id);
+}
+
+/** Returns the bolts to which nobody subscribes. */
+export function listLastBolts(nodes: readonly ComponentNode[]): ComponentNode[] {
+  const read = new Set(nodes.flatMap(({ inputs }) => inputs.map(({ componentId }) => componentId)));
+  return nodes.filter(({ id, kind }) => kind === "bolt" && !read.has(id));
+}
+
+/** Returns `id`, and then all components from which tuples reach it, the nearest first. */
+export function listUpstream(nodes: readonly ComponentNode[], id: string): string[] {
+  const found = new Set([id]);
+  // The set grows during the loop.
+  for (const each of found)
+    for (const { componentId } of nodes.find((node) => node.id === each)?.inputs ?? []) found.add(componentId);
+  return [...found];
+}

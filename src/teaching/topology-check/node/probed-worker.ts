@@ -1,0 +1,178 @@
+/** A real worker whose tasks are wrapped in probes. It runs the same in a simulated process and in a real one. */
+import { must, type StormLabError } from "../../../platform/base/index.ts";
+import { type Database, databaseRefusedError, parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
+import { getUserCodeScope } from "../../../storm/executor/index.ts";
+import type { AnyComponent, BoltComponent, TransactionalState } from "../../../storm/topology/index.ts";
+import { createFrameTransport } from "../../../storm/transport/index.ts";
+import type { LoadedTopology } from "../../../storm/user-code/index.ts";
+import { componentError, Worker } from "../../../storm/worker/index.ts";
+import { isInternalId } from "../graph.ts";
+import type { Fault, Scenario, TaskEvent } from "../runner.ts";
+import { ProbedBolt } from "./probed-bolt.ts";
+import { ProbedSpout } from "./probed-spout.ts";
+import type { ScenarioPlan } from "./scenario-plan.ts";
+import { nameWrite, type StorageRequest, type StorageResponse } from "./storage.ts";
+import { type ProbeListener, TaskProbe } from "./task-probe.ts";
+import type { Timing } from "./timing.ts";
+
+/** What a worker tells the driver of its run. */
+export interface WorkerListener extends Omit<ProbeListener, "isDying"> {
+  /** The user's code has thrown. */
+  onError(error: StormLabError): void;
+  requestStorage(request: StorageRequest): Promise<StorageResponse>;
+}
+
+export interface ProbedWorkerOptions {
+  readonly runtime: Runtime;
+  readonly loaded: LoadedTopology;
+  /** It has only the faults that have not struck yet. */
+  readonly scenario: Scenario;
+  readonly scenarioPlan: ScenarioPlan;
+  readonly worker: number;
+  /** The address at which it takes tuples. */
+  readonly listen: string;
+  readonly timing: Timing;
+  readonly listener: WorkerListener;
+}
+
+/** Windows release their tuples when nothing has happened for this long, as at the end of `storm-lab local`. */
+const releaseAfterMs = 2000;
+
+export class ProbedWorker implements ProbeListener {
+  isDying = false;
+  readonly worker: Worker;
+  readonly #options: ProbedWorkerOptions;
+  readonly #probes = new Map<number, TaskProbe>();
+  readonly #bolts: ProbedBolt[] = [];
+  /** The number of executes and emits so far. */
+  #moves = 0;
+
+  constructor(options: ProbedWorkerOptions) {
+    this.#options = options;
+    const { loaded, scenarioPlan, worker, listen } = options;
+    const runtime = { ...options.runtime, databases: { open: async (address: string) => this.#openDatabase(address) } };
+    const topologyId = `${loaded.name}-1-0`;
+    this.worker = new Worker({
+      runtime,
+      topologyId,
+      topologyName: loaded.name,
+      topology: { ...loaded.topology, makeComponent: (id) => this.#wrap(id, loaded.topology.makeComponent(id)) },
+      plan: scenarioPlan.plan,
+      assignment: scenarioPlan.assignment,
+      worker,
+      port: 0,
+      codeDirectory: loaded.codeDirectory,
+      transactional: this.#createTransactionalState(),
+      transport: createFrameTransport(runtime, { worker, topologyId, listen }),
+      listener: {
+        onFailure: (failure) => this.fail(componentError(failure)),
+        onReportedError: () => {},
+        onProblem: () => {},
+      },
+    });
+  }
+
+  /** Opens the components, and lets the spouts emit. */
+  async start(): Promise<void> {
+    if (!(await this.worker.open())) return;
+    this.worker.start(true);
+    let moves = -1;
+    this.#options.runtime.timers.every(releaseAfterMs, () => {
+      const { keptAt } = this.worker.localProgress;
+      if (moves === this.#moves && keptAt !== null) this.worker.releaseHeld(keptAt);
+      moves = this.#moves;
+    });
+  }
+
+  /** Records a step of the task whose code runs now. False: the worker dies first. */
+  recordOutput(kind: "print" | "write", text: string): boolean {
+    return this.#probes.get(getRunningTask())?.record({ kind, text }) ?? !this.isDying;
+  }
+
+  /** Records the last snapshots. Nothing is recorded afterwards. */
+  finish(): void {
+    for (const bolt of this.#bolts) bolt.takeSnapshot();
+    this.isDying = true;
+  }
+
+  fail(error: StormLabError): void {
+    if (this.isDying) return;
+    this.isDying = true;
+    this.#options.listener.onError(error);
+  }
+
+  onEvent(event: TaskEvent): void {
+    if (event.kind === "execute" || event.kind === "emit") this.#moves++;
+    this.#options.listener.onEvent(event);
+  }
+
+  onFault(fault: Fault): void {
+    if ("step" in fault) this.isDying = true;
+    this.#options.listener.onFault(fault);
+  }
+
+  onLimit(component: string): void {
+    this.#options.listener.onLimit(component);
+  }
+
+  #wrap(id: string, component: AnyComponent): AnyComponent {
+    if (isInternalId(id)) return component;
+    const { scenario, scenarioPlan, runtime } = this.#options;
+    const task = must(
+      scenarioPlan.tasks.find((each) => each.id === getRunningTask()),
+      "the task that is being made",
+    );
+    const faults = scenario.faults.filter((fault) => fault.component === id && fault.taskIndex === task.index);
+    const probe = new TaskProbe(task.id, faults, this);
+    this.#probes.set(task.id, probe);
+    if (component.componentKind === "spout") return new ProbedSpout(component, probe, this.#options);
+    const bolt = new ProbedBolt(component as BoltComponent, probe, runtime);
+    this.#bolts.push(bolt);
+    return bolt;
+  }
+
+  #openDatabase(address: string): Database {
+    const { shown } = parseDatabaseAddress(address);
+    const scope = getUserCodeScope();
+    const component = scope === null || scope === "module" ? "" : scope.componentId;
+    const probe = this.#probes.get(getRunningTask());
+    const call = async <T>(method: "get" | "scan" | "write" | "run", argument: unknown): Promise<T> => {
+      if (method === "write" || method === "run")
+        probe?.record({ kind: "write", text: nameWrite(address, method, component) });
+      const response = await this.#request({ address, method, args: [argument], component });
+      if ("error" in response) throw databaseRefusedError(shown, response.error);
+      return response.value as T;
+    };
+    return {
+      get: (keys) => call("get", keys),
+      scan: (prefix) => call("scan", prefix),
+      write: (changes) => call("write", changes),
+      run: (statements) => call("run", statements),
+      close: async () => {},
+    };
+  }
+
+  #createTransactionalState(): TransactionalState {
+    const forward =
+      <T>(method: keyof TransactionalState) =>
+      async (...args: unknown[]): Promise<T> =>
+        ((await this.#request({ address: null, method, args })) as { value: T }).value;
+    return {
+      get: forward("get"),
+      set: forward("set"),
+      replace: forward("replace"),
+      remove: forward("remove"),
+      list: forward("list"),
+    };
+  }
+
+  #request(request: StorageRequest): Promise<StorageResponse> {
+    return this.isDying ? new Promise(() => {}) : this.#options.listener.requestStorage(request);
+  }
+}
+
+/** 0: no task's code runs. */
+function getRunningTask(): number {
+  const scope = getUserCodeScope();
+  return scope === null || scope === "module" ? 0 : (scope.taskIds[0] ?? 0);
+}

@@ -1,0 +1,64 @@
+/** Turns a loaded topology into the graph that a check sees, and into the tasks and workers of one scenario. This code is pure. */
+import { ackerId, planTopology, type TopologyPlan } from "../../../storm/executor/index.ts";
+import { type Conf, mergeConf } from "../../../storm/topology/index.ts";
+import type { LoadedTopology } from "../../../storm/user-code/index.ts";
+import type { TasksByWorker } from "../../../storm/worker/index.ts";
+import { isInternalId } from "../graph.ts";
+import type { RunRecord, Scenario, TopologyGraph } from "../runner.ts";
+
+/** A loaded topology without its code. */
+export interface PlannableTopology extends Pick<LoadedTopology, "name" | "conf"> {
+  readonly topology: Pick<LoadedTopology["topology"], "description">;
+}
+
+export interface ScenarioPlan {
+  readonly plan: TopologyPlan;
+  readonly assignment: TasksByWorker;
+  readonly tasks: RunRecord["tasks"];
+}
+
+export function describeTopology(
+  { name, conf, topology }: PlannableTopology,
+  outside: readonly string[],
+): TopologyGraph {
+  const planned = planTopology(topology.description, conf).components;
+  const components = topology.description.components.map(({ id, kind, inputs }) => ({
+    id,
+    kind: kind === "spout" ? kind : ("bolt" as const),
+    tasks: planned.get(id)?.tasks.length ?? 1,
+    inputs,
+  }));
+  return { name, components, isTransactional: components.some(({ id }) => id.startsWith("$mastercoord")), outside };
+}
+
+/** Each task gets an executor of its own. `overrides` changes the topology's conf. */
+export function planScenario(
+  { conf, topology }: PlannableTopology,
+  { placement }: Scenario,
+  overrides: Conf,
+): ScenarioPlan {
+  const components = topology.description.components.map((component) => {
+    const count = placement[component.id]?.length ?? 1;
+    return { ...component, parallelismHint: count, conf: { ...component.conf, "topology.tasks": count } };
+  });
+  const forCheck = {
+    "topology.acker.executors": conf["topology.acker.executors"] === 0 ? 0 : 1,
+    "topology.eventlogger.executors": 0,
+    "topology.debug": false,
+    // A shuffle would keep to the tasks in its own worker.
+    "topology.disable.loadaware.messaging": true,
+  };
+  const plan = planTopology({ ...topology.description, components }, mergeConf(conf, { ...forCheck, ...overrides }));
+  const placed = [...plan.components.values()].flatMap(({ id: component, tasks }) =>
+    tasks.map((id, index) => ({ id, component, index, worker: placement[component]?.[index] ?? 0 })),
+  );
+  const byWorker = [...Map.groupBy(placed, ({ worker }) => worker)];
+  const assignment = new Map(byWorker.map(([worker, tasks]) => [worker, tasks.map(({ id }) => id)]));
+  return { plan, assignment, tasks: placed.filter(({ component }) => component !== ackerId) };
+}
+
+/** Returns the seconds in which tick tuples can move a tuple through all bolts. */
+export function sumTickSecs(plan: TopologyPlan): number {
+  const bolts = [...plan.components.values()].filter(({ id, kind }) => kind !== "spout" && !isInternalId(id));
+  return bolts.reduce((sum, { conf }) => sum + Number(conf["topology.tick.tuple.freq.secs"] ?? 0), 0);
+}

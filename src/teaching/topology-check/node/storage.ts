@@ -1,0 +1,156 @@
+/**
+ * Stands in for all that storm-lab's own components keep: states, ZooKeeper's positions, and tables of SQLite and Redis. It lives for one
+ * run, outside of the workers, so the user's own databases stay untouched.
+ */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { type Database, parseDatabaseAddress, type Statement } from "../../../runtime/index.ts";
+import { SqliteConnection } from "../../../runtime/real/foreign-code.ts";
+import {
+  copyObject,
+  mergeByName,
+  type ResultObject,
+  type ResultValue,
+  toResultValue,
+} from "../../../storm/results/values.ts";
+import { MemoryTransactionalState, type TransactionalState } from "../../../storm/topology/index.ts";
+
+export type StorageRequest =
+  | { readonly address: null; readonly method: keyof TransactionalState; readonly args: readonly unknown[] }
+  | {
+      readonly address: string;
+      readonly method: Exclude<keyof Database, "close">;
+      readonly args: readonly unknown[];
+      /** The component that calls. */
+      readonly component: string;
+    };
+
+export type StorageResponse = { readonly value: unknown } | { readonly error: string };
+
+/** Returns the statements that make the tables of the user's SQLite file. */
+export type SchemaReader = (path: string) => Promise<readonly string[]>;
+
+/** The keys in which checkpoints and Trident keep their progress. */
+const bookkeepingKey = /\/(prepared|step|transaction\/\d+)$|__generation$/;
+
+export class Storage {
+  readonly #readSchema: SchemaReader;
+  readonly #transactional = new MemoryTransactionalState();
+  readonly #sqlite = new Map<string, Promise<SqliteConnection>>();
+  readonly #redis = new Map<string, ResultObject>();
+  /** The values of states with the component that has written them, by address and key. */
+  readonly #entries = new Map<string, Map<string, { readonly text: string; readonly component: string }>>();
+
+  constructor(readSchema: SchemaReader) {
+    this.#readSchema = readSchema;
+  }
+
+  async handle(request: StorageRequest): Promise<StorageResponse> {
+    try {
+      const { address, method, args } = request;
+      if (address === null)
+        return { value: await Reflect.apply(this.#transactional[method], this.#transactional, args) };
+      if (method === "run") return { value: await this.#run(address, args[0] as Statement[]) };
+      return { value: this.#access(request) };
+    } catch (error) {
+      return { error: getErrorMessage(error) };
+    }
+  }
+
+  /** Returns `RunRecord.stored`, and frees the databases. */
+  async close(): Promise<ResultObject> {
+    const stored: Record<string, ResultValue[]> = {};
+    const add = (name: string, value: ResultValue): void => {
+      stored[name] = [...(stored[name] ?? []), value];
+    };
+    for (const [address, keys] of this.#redis) add(nameWrite(address, "run", ""), keys);
+    for (const [address, opened] of this.#sqlite) {
+      const connection = await opened;
+      add(nameWrite(address, "run", ""), readTables(connection));
+      connection.close();
+    }
+    for (const [address, entries] of this.#entries) {
+      const states = new Map<string, ResultObject>();
+      for (const [key, { text, component }] of entries) {
+        if (bookkeepingKey.test(key)) continue;
+        const [, task = "", name = key] = /^(.*#\d+)\/value\/(.*)$/s.exec(key) ?? [];
+        const state = states.get(`${component} ${task}`) ?? copyObject({});
+        if (!states.has(`${component} ${task}`)) add(nameWrite(address, "write", component), state);
+        states.set(`${component} ${task}`, state);
+        state[name.replace(/^"(.*)"$/s, "$1")] = JSON.parse(text) as ResultValue;
+      }
+    }
+    return mergeByName([stored]);
+  }
+
+  #access({ address, method, args: [argument], component }: StorageRequest & { address: string }): unknown {
+    const entries = this.#entries.get(address) ?? new Map<string, { text: string; component: string }>();
+    this.#entries.set(address, entries);
+    if (method === "get") return (argument as string[]).map((key) => entries.get(key)?.text);
+    if (method === "scan")
+      return new Map(
+        [...entries].filter(([key]) => key.startsWith(argument as string)).map(([key, { text }]) => [key, text]),
+      );
+    for (const [key, text] of argument as Map<string, string | undefined>) {
+      if (text === undefined) entries.delete(key);
+      else entries.set(key, { text, component });
+    }
+    return undefined;
+  }
+
+  async #run(address: string, statements: readonly Statement[]): Promise<readonly unknown[]> {
+    const parsed = parseDatabaseAddress(address);
+    if (parsed.kind === "redis") {
+      const keys = this.#redis.get(address) ?? copyObject({});
+      this.#redis.set(address, keys);
+      return statements.map((statement) => runRedisCommand(keys, statement.map(String)));
+    }
+    const opened = this.#sqlite.get(address) ?? this.#openSqlite(parsed.path);
+    this.#sqlite.set(address, opened);
+    return (await opened).run(statements);
+  }
+
+  async #openSqlite(path: string): Promise<SqliteConnection> {
+    const connection = new SqliteConnection(":memory:");
+    connection.run((await this.#readSchema(path)).map((text) => [text]));
+    return connection;
+  }
+}
+
+/** The name of what a call changes, in `RunRecord.stored` and in the `write` event. */
+export function nameWrite(address: string, method: "run" | "write", component: string): string {
+  return method === "run" ? parseDatabaseAddress(address).shown : `state of ${component}`;
+}
+
+/** Knows the commands that RedisStoreBolt sends. A member of a set has the value true. */
+function runRedisCommand(keys: ResultObject, [command, key = "", ...args]: readonly string[]): string {
+  const toValue = (text = ""): ResultValue => (text !== "" && Number.isFinite(Number(text)) ? Number(text) : text);
+  if (command === "SET") keys[key] = toValue(args[0]);
+  else if (command === "RPUSH") {
+    keys[key] ??= [];
+    (keys[key] as ResultValue[]).push(toValue(args[0]));
+  } else {
+    keys[key] ??= copyObject({});
+    const members = keys[key] as ResultObject;
+    if (command === "HSET") members[args[0] ?? ""] = toValue(args[1]);
+    else members[args.at(-1) ?? ""] = args.length === 1 || toValue(args.slice(0, -1).join(":"));
+  }
+  return "OK";
+}
+
+/** The database gives each row of a table its own number, so a column that only holds this number is left out. */
+function readTables(connection: SqliteConnection): ResultObject {
+  const query = (...statement: Statement) => connection.run([statement])[0] as Record<string, unknown>[];
+  const tables = copyObject({});
+  for (const { name, sql } of query(
+    "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite%'",
+  )) {
+    if (name === "entries") continue;
+    const isNumbered = /autoincrement/i.test(String(sql));
+    const columns = query("SELECT name, pk FROM pragma_table_info(?)", String(name)).filter(
+      ({ pk }) => !isNumbered || pk === 0,
+    );
+    const rows = query(`SELECT * FROM "${String(name).replaceAll('"', '""')}"`);
+    tables[String(name)] = rows.map((row) => columns.map((column) => toResultValue(row[String(column.name)])));
+  }
+  return tables;
+}

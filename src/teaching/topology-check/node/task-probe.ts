@@ -1,0 +1,58 @@
+/** Records the events of one task, counts its steps, and lets its faults strike. The wrappers of spouts and bolts share it. */
+import type { Fault, TaskEvent } from "../runner.ts";
+import { stepKinds } from "../runner.ts";
+
+/** A `TaskEvent` before it gets the task's id. */
+export type OwnEvent = TaskEvent extends infer Each ? (Each extends unknown ? Omit<Each, "task"> : never) : never;
+
+/** The worker of a probed task. */
+export interface ProbeListener {
+  /** True: the worker is about to be killed. Nothing that its tasks do has an effect any more. */
+  readonly isDying: boolean;
+  onEvent(event: TaskEvent): void;
+  /** After a `kill` or a `rebalance`, `isDying` is true. */
+  onFault(fault: Fault): void;
+  /** The spout has more tuples than the scenario allows. */
+  onLimit(component: string): void;
+}
+
+export class TaskProbe {
+  readonly listener: ProbeListener;
+  readonly #task: number;
+  readonly #faults: readonly Fault[];
+  #steps = 0;
+  #tuples = 0;
+
+  /** `faults`: those of this task that have not struck yet. */
+  constructor(task: number, faults: readonly Fault[], listener: ProbeListener) {
+    this.#task = task;
+    this.#faults = faults;
+    this.listener = listener;
+  }
+
+  /** Call it before the event has its effect. False: the worker dies first, so the caller must leave the effect out. */
+  record(event: OwnEvent): boolean {
+    if (this.listener.isDying) return false;
+    if (stepKinds.has(event.kind)) {
+      const step = this.#steps++;
+      const fault = this.#faults.find((each) => "step" in each && each.step === step);
+      if (fault !== undefined) {
+        this.listener.onFault(fault);
+        return false;
+      }
+    }
+    this.listener.onEvent(Object.assign(event, { task: this.#task }));
+    return true;
+  }
+
+  /** Counts a tuple that reaches the task, and returns the fault that strikes it. */
+  receive(): "loss" | "timeout" | null {
+    const tuple = this.#tuples++;
+    for (const fault of this.#faults) {
+      if (!("tuple" in fault) || fault.tuple !== tuple) continue;
+      this.listener.onFault(fault);
+      return fault.kind;
+    }
+    return null;
+  }
+}

@@ -1,0 +1,34 @@
+/** The times of a run. Virtual time costs nearly nothing, so the simulator waits much longer than real processes do. */
+
+export interface Timing {
+  /** A spout has ended when it has been silent for this long. */
+  readonly silenceMs: number;
+  /** The length of each pause of a `slow` input. It must be shorter than `silenceMs`. */
+  readonly slowPauseMs: number;
+  /** The longest pause of a spout in a run with faults. */
+  readonly faultPauseMs: number;
+  /** The time from a fault to the kill. In it, the worker sends what it has emitted and acked. */
+  readonly killDelayMs: number;
+  /** How often the driver looks whether the run has ended. */
+  readonly pollMs: number;
+  /** A run is given up after this time, in addition to the timeouts of its tuples. */
+  readonly runMsMax: number;
+}
+
+export const virtualTiming: Timing = {
+  silenceMs: 20_000,
+  slowPauseMs: 13_000,
+  faultPauseMs: 1500,
+  killDelayMs: 100,
+  pollMs: 1000,
+  runMsMax: 3_600_000,
+};
+
+export const realTiming: Timing = {
+  silenceMs: 1500,
+  slowPauseMs: 300,
+  faultPauseMs: 100,
+  killDelayMs: 200,
+  pollMs: 100,
+  runMsMax: 120_000,
+};

@@ -1,0 +1,16 @@
+/** What the command line lends to a process that runs the user's code. */
+
+export interface TopologyFile {
+  /** An absolute path. */
+  readonly file: string;
+  readonly args: readonly string[];
+}
+
+export interface UserCodeHost {
+  /** Takes each line of the standard output, while the code that prints it still runs. */
+  capturePrints(onLine: (line: string) => void): void;
+  /** Passes each error that nobody has caught to `claim`. If that returns false, the process ends. */
+  claimErrors(claim: (thrown: unknown) => boolean): void;
+  /** Gets the function for `startLoopWatchdog`. */
+  watchLoop(onBlocked: (secs: number) => void): void;
+}

@@ -1,0 +1,30 @@
+/** Writes the diagram of each finding as an SVG file. */
+import { join } from "../../platform/base/paths.ts";
+import type { Language } from "../../platform/i18n/index.ts";
+import type { FileSystem } from "../../runtime/index.ts";
+import { renderSvg } from "../checker/index.ts";
+import { propertyTitles } from "./findings.ts";
+import type { CheckReport, Finding } from "./report.ts";
+
+/** Returns the path of each file. The name has the topology, the property, the cause and the component, so a later check replaces it. */
+export async function writePictures(
+  fs: FileSystem,
+  folder: string,
+  report: CheckReport,
+  language: Language,
+): Promise<Map<Finding, string>> {
+  const paths = new Map<Finding, string>();
+  for (const { name, findings } of report.properties) {
+    for (const finding of findings) {
+      const words = [report.topology, name, finding.cause, finding.component];
+      const path = join(folder, `${words.map((word) => word.replaceAll(/[^\p{L}\p{N}-]+/gu, "_")).join(".")}.svg`);
+      await fs.makeDirectory(folder);
+      await fs.writeFile(
+        path,
+        new TextEncoder().encode(renderSvg(finding.run, propertyTitles[name][language], language)),
+      );
+      paths.set(finding, path);
+    }
+  }
+  return paths;
+}

@@ -1,0 +1,13 @@
+/** What the package `storm-lab` publishes of this module. Every worker loads it, so it imports little. */
+export type { CheckOptions } from "./check.ts";
+export { type CheckTopologyOptions, checkTopology } from "./check-topology.ts";
+export type {
+  Cause,
+  CheckReport,
+  Finding,
+  Guarantee,
+  Outcome,
+  PropertyName,
+  PropertyResult,
+  Verdict,
+} from "./report.ts";

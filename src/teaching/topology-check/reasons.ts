@@ -1,0 +1,79 @@
+/** Says why a check cannot tell, and what limits it. This code is pure. */
+import type { Text } from "../../platform/i18n/index.ts";
+import type { ComparedView, Instability } from "./analysis/views.ts";
+
+export const reasons = {
+  noTuples: { en: "No spout has emitted a tuple that reached a bolt.", zh: "没有 spout 发出的 tuple 到达 bolt。" },
+  noOutcome: {
+    en: "The topology neither publishes nor stores a result that check can see.",
+    zh: "这个 topology 没有发布或保存 check 能看到的结果。",
+  },
+  unfinished: {
+    en: "Even without faults, tuples fail or time out, and the run does not end. Mend that first.",
+    zh: "即使没有故障，tuple 也会失败或超时，运行停不下来。请先解决这个问题。",
+  },
+  workersDiffer: {
+    en: "Even without faults, the outcome differs with several workers. Mend that first.",
+    zh: "即使没有故障，多个 worker 的结果也不一样。请先解决这个问题。",
+  },
+  noRuns: { en: "No run with a fault has come to its end.", zh: "有故障的运行没有一次正常结束。" },
+} as const satisfies Record<string, Text>;
+
+export function explainInstability({ component, kind, name, instability }: ComparedView): Text {
+  const isValue = kind === "published" || kind === "stored" || kind === "fields";
+  const what = isValue
+    ? { en: `${name} of "${component}"`, zh: `"${component}" 的 ${name} ` }
+    : { en: `what reaches "${component}"`, zh: `到达 "${component}" 的 tuple ` };
+  const causes: Record<Instability, Text> = {
+    chance: { en: "chance, the clock or something outside", zh: "随机数、时钟或外部的东西" },
+    time: { en: "how fast the tuples come", zh: " tuple 到达的快慢" },
+    order: { en: "the order of the tuples", zh: " tuple 的顺序" },
+  };
+  const cause = causes[instability ?? "chance"];
+  return {
+    en: `Two runs without faults differ: ${what.en} depends on ${cause.en}.`,
+    zh: `两次没有故障的运行结果不同：${what.zh}取决于${cause.zh}。`,
+  };
+}
+
+export function explainOtherInput(spout: string): Text {
+  return {
+    en: `The tasks of "${spout}" together emit other tuples than one task does, so the outcomes cannot be compared.`,
+    zh: `"${spout}" 的多个 task 发出的 tuple 和单个 task 不同，所以结果无法比较。`,
+  };
+}
+
+export function explainOutsideWriter(bolt: string): Text {
+  return {
+    en: `A replayed tuple reaches "${bolt}" again. check cannot see whether its write outside counts twice.`,
+    zh: `重发的 tuple 会再次到达 "${bolt}"。check 看不到它对外部的写入是否重复计算。`,
+  };
+}
+
+export function explainUnfinishedRuns(runs: number, seed: number, error: string | undefined): Text {
+  return {
+    en: `${runs} runs did not recover from their faults, first with seed ${seed}${error === undefined ? "" : `: ${error}`}.`,
+    zh: `有 ${runs} 次运行没能从故障中恢复，第一次的种子是 ${seed}${error === undefined ? "" : `：${error}`}。`,
+  };
+}
+
+export function explainEndlessBatches(tuplesMax: number): Text {
+  return {
+    en: `Trident's input has more than ${tuplesMax} tuples. Give it a shorter input, or raise the limit with --tuples.`,
+    zh: `Trident 的输入超过了 ${tuplesMax} 个 tuple。请换一个短一些的输入，或用 --tuples 提高上限。`,
+  };
+}
+
+export function noteLimit(spout: string, tuplesMax: number): Text {
+  return {
+    en: `"${spout}" was stopped after ${tuplesMax} tuples, so its worker was never killed. A shorter input lets check try that, too.`,
+    zh: `"${spout}" 发出 ${tuplesMax} 个 tuple 后被停止，所以它的 worker 没有被杀掉过。输入短一些，check 就能连这个也试到。`,
+  };
+}
+
+export function noteOutside(outside: readonly string[]): Text {
+  return {
+    en: `The code reaches outside (${outside.join(", ")}), so it ran in real processes, with real kills.`,
+    zh: `代码会访问外部（${outside.join("、")}），所以它运行在真实的进程里，进程也是真的被杀掉。`,
+  };
+}

@@ -1,0 +1,70 @@
+/** Looks for a shorter run that shows the same mistake: with fewer faults, with fewer tasks, and with fewer tuples. */
+import type { Baseline, Diagnosis } from "./analysis/diagnosis.ts";
+import type { RunSummary } from "./analysis/run-summary.ts";
+import { rebaseViews } from "./analysis/views.ts";
+import type { Fault, Scenario } from "./runner.ts";
+
+export interface Shrinker {
+  readonly baseline: Baseline;
+  run(scenario: Scenario): Promise<RunSummary>;
+  diagnose(baseline: Baseline, run: RunSummary): Diagnosis[];
+}
+
+const inputSizes = [1, 2, 3, 4, 6, 10, 20];
+/** For each size of the input, a fault is tried at this many moments. */
+const momentsMax = 8;
+
+/** Another fault may hide the true cause. So the run with the fewest faults in which the property still fails names the cause. */
+export async function removeFaults(found: Diagnosis, { baseline, run, diagnose }: Shrinker): Promise<Diagnosis> {
+  const { scenario } = found.run;
+  if (scenario.faults.length < 2) return found;
+  for (const at of scenario.faults.keys()) {
+    const shorter = await run({ ...scenario, faults: scenario.faults.toSpliced(at, 1) });
+    const same = diagnose(baseline, shorter).find(({ property }) => property === found.property);
+    if (same !== undefined) return removeFaults(same, { baseline, run, diagnose });
+  }
+  return found;
+}
+
+/** Returns `found` itself if no smaller input shows it. */
+export async function shrinkInput(found: Diagnosis, { baseline, run, diagnose }: Shrinker): Promise<Diagnosis> {
+  const { scenario, nodes } = found.run;
+  // The limit holds for each task, so several tasks of a spout would emit more than the reference.
+  const isSingle = (id: string) =>
+    scenario.faults.length > 0 || nodes.some((node) => node.id === id && node.kind === "spout");
+  const [fault] = scenario.faults;
+  const keep = (id: string, workers: readonly number[]) => [
+    workers[id === fault?.component ? fault.taskIndex : 0] ?? 0,
+  ];
+  const placement = Object.fromEntries(
+    Object.entries(scenario.placement).map(([id, all]) => [id, isSingle(id) ? keep(id, all) : all]),
+  );
+  if (baseline.isTransactional || found.cause === "input-read-twice") return found;
+  for (const tuplesMax of inputSizes) {
+    const reference = await run({ ...baseline.reference.scenario, tuplesMax });
+    if (reference.record.ending !== "complete") break;
+    const small = { ...baseline, reference, views: rebaseViews(baseline.views, reference) };
+    for (const faults of listMoments(scenario.faults, reference)) {
+      const all = diagnose(small, await run({ ...scenario, placement, tuplesMax, faults }));
+      const same = all.find(
+        ({ property, cause, component }) =>
+          property === found.property && cause === found.cause && component === found.component,
+      );
+      if (same !== undefined) return same;
+    }
+    if (reference.record.limitedSpouts.length === 0) break;
+  }
+  return found;
+}
+
+function listMoments(faults: readonly Fault[], reference: RunSummary): Fault[][] {
+  const [fault] = faults;
+  if (fault === undefined) return [[]];
+  if (faults.length > 1) return [];
+  const { steps, executed } = reference.get(fault.component);
+  const count = "step" in fault ? steps : executed.length;
+  const moments = Array.from({ length: Math.min(count, momentsMax) }, (_, at) => count - 1 - at);
+  return moments.map((moment) => [
+    { ...fault, taskIndex: 0, ...("step" in fault ? { step: moment } : { tuple: moment }) },
+  ]);
+}

@@ -1,0 +1,8 @@
+/** The orders of one customer reach both tasks. */
+// check: fails key-split in totals
+import { defineTopology, OrderSpout, UniqueTotals, withCheckpoints } from "./parts.ts";
+
+export default defineTopology((builder) => {
+  builder.setSpout("orders", new OrderSpout(), 2);
+  builder.setBolt("totals", new UniqueTotals({ remembersIds: false }), 2).shuffleGrouping("orders");
+}, withCheckpoints);

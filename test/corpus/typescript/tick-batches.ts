@@ -1,0 +1,26 @@
+/** Holds tuples until a tick, and acks them only then. */
+// check: holds at-least-once
+import type { Tuple } from "storm-lab";
+import { createBolt, defineTopology, OrderSpout, print, readOrder } from "./parts.ts";
+
+const batch = () =>
+  createBolt(["id"], () => {
+    const held: Tuple[] = [];
+    return (tuple, collector) => {
+      if (tuple.getSourceStreamId() !== "__tick") {
+        held.push(tuple);
+
+        return;
+      }
+      for (const each of held.splice(0)) {
+        collector.emit(each, [readOrder(each).id]);
+        collector.ack(each);
+      }
+    };
+  });
+
+export default defineTopology((builder) => {
+  builder.setSpout("orders", new OrderSpout(), 2);
+  builder.setBolt("batch", batch(), 2).shuffleGrouping("orders").addConfiguration("topology.tick.tuple.freq.secs", 2);
+  builder.setBolt("print", print(), 2).shuffleGrouping("batch");
+});
