@@ -11,7 +11,7 @@ import { Findings } from "./findings.ts";
 import { listSpouts, listUserComponents } from "./graph.ts";
 import * as texts from "./reasons.ts";
 import type { CheckReport, Guarantee } from "./report.ts";
-import type { ComponentNode, Runner, Scenario } from "./runner.ts";
+import { type ComponentNode, type Runner, referenceSeed, type Scenario } from "./runner.ts";
 import { createSeededScenario, firstFaultSeed, listChosenScenarios, placeTasks } from "./scenarios.ts";
 import { removeFaults, shrinkInput } from "./shrink.ts";
 
@@ -78,7 +78,7 @@ class Check {
     const { engine, topology } = this.#runner;
     const tuplesMax = this.#options.tuples ?? defaultTuples;
     const placement = placeTasks(topology, () => 1);
-    const reference = await this.#run({ seed: 0, placement, input: "unchanged", tuplesMax, faults: [] });
+    const reference = await this.#run({ seed: referenceSeed, placement, input: "unchanged", tuplesMax, faults: [] });
     if (await this.#judgeReference(reference)) {
       this.#progress = { ...this.#progress, stage: "parallel" };
       if (await this.#tryParallel()) await this.#tryFaults();
@@ -101,7 +101,7 @@ class Check {
     const findings = this.#findings;
     findings.countRun("acked-or-failed");
     if (!isTransactional)
-      for (const each of [...findUntracked(reference), ...findMissingAcks(reference)]) findings.add(each, 0);
+      for (const each of [...findUntracked(reference), ...findMissingAcks(reference)]) findings.add(each, referenceSeed);
     const isEmpty = this.#nodes.every(
       ({ id }) => reference.get(id).executed.length + reference.get(id).written.length === 0,
     );

@@ -74,6 +74,9 @@ export type Fault = { readonly component: string; readonly taskIndex: number } &
     }
 );
 
+/** The seed of the run with one task for each component, and without faults. */
+export const referenceSeed = 0;
+
 export const stepKinds: ReadonlySet<TaskEvent["kind"]> = new Set(["execute", "emit", "ack", "fail", "print", "write"]);
 
 export interface RunRecord {
@@ -133,7 +136,7 @@ export type TaskEvent = { readonly task: number } & (
   /** The user's code threw after a fault. The worker dies, and starts again. */
   | { readonly kind: "error"; readonly text: string }
   /**
-   * What a bolt holds: just before it executes inputs 0, 1, 2, 4, 8 and so on, and at the end of the run, before `cleanup`. `fields` has
+   * What a bolt holds: just before it executes inputs 0, 1, 2, 4, 8 and so on of the reference, and at the end of the run, before `cleanup`. `fields` has
    * those of the object's own fields that are maps of numbers, by their name. Java's static ones count too.
    */
   | {

@@ -1,7 +1,7 @@
 /** Makes the scenarios of a check: those with chosen moments for their faults, and those from a seed. This code is pure. */
 import { SeededRandom } from "../../runtime/index.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
-import { Trace } from "./analysis/trace.ts";
+import { getTrace, type Trace } from "./analysis/trace.ts";
 import { listLastBolts } from "./graph.ts";
 import { type ComponentNode, type Fault, type Scenario, stepKinds, type TopologyGraph } from "./runner.ts";
 
@@ -40,7 +40,7 @@ export function listChosenScenarios(graph: TopologyGraph, reference: RunSummary)
   const spouts = nodes
     .filter(({ id, kind }) => kind === "spout" && !record.limitedSpouts.includes(id))
     .map(({ id }) => id);
-  const trace = new Trace(reference);
+  const trace = getTrace(reference);
   const strike =
     (kind: "loss" | "timeout", share: number) =>
     (component: string): Fault => {

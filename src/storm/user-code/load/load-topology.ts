@@ -26,6 +26,11 @@ export type LoadedTopology = Awaited<ReturnType<typeof loadTopology>>;
 export async function loadTopology(runtime: Runtime, file: string, args: readonly string[]) {
   const path = resolve(file);
   await checkModuleFile(runtime, path);
+  return loadCheckedTopology(runtime, path, args);
+}
+
+/** Works like `loadTopology`, for the absolute path of a file that is known to be a module. */
+export async function loadCheckedTopology(runtime: Runtime, path: string, args: readonly string[]) {
   const given = { path, args, workingDirectory: resolve() };
   const { name, conf, topology, files } = await createTopology(runtime, given);
   const plain = toConf(conf);

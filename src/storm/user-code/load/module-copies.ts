@@ -2,10 +2,10 @@
  * Loads a topology's own modules once more in this process, with new variables, as another worker would have them. Installed packages are
  * not copied. Node keeps one module for each URL, so a copy's URLs have its number as their query.
  */
-import { createRequire, registerHooks, stripTypeScriptTypes } from "node:module";
-import { fileURLToPath } from "node:url";
+import { createRequire, type ResolveFnOutput, registerHooks, stripTypeScriptTypes } from "node:module";
+import { resolve } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import { type LoadedTopology, loadTopology } from "./load-topology.ts";
+import { type LoadedTopology, loadCheckedTopology } from "./load-topology.ts";
 import { decodeSource } from "./program-package.ts";
 
 const copyQuery = /\?copy=\d+$/;
@@ -14,7 +14,7 @@ let copies = 0;
 let isLoading = false;
 /** Removing the types takes longer than all else, so it is done once for each file. */
 const sources = new Map<string, string>();
-const commonJsFiles = new Set<string>();
+const resolutions = new Map<string, ResolveFnOutput>();
 
 /** Works like `loadTopology`, which must have succeeded for this file. Only one call may be under way. Node never frees a copy. */
 export async function loadTopologyCopy(
@@ -25,10 +25,10 @@ export async function loadTopologyCopy(
   if (copies++ === 0) registerCopyHooks();
   const { cache } = createRequire(import.meta.url);
   for (const path of Object.keys(cache))
-    if (commonJsFiles.has(path) || !path.includes("node_modules")) delete cache[path];
+    if (!path.includes("node_modules")) delete cache[path];
   isLoading = true;
   try {
-    return await loadTopology(runtime, file, args);
+    return await loadCheckedTopology(runtime, resolve(file), args);
   } finally {
     isLoading = false;
   }
@@ -37,8 +37,10 @@ export async function loadTopologyCopy(
 function registerCopyHooks(): void {
   registerHooks({
     resolve: (specifier, context, next) => {
-      const resolved = next(specifier, context);
-      if (!/^(\.|\/|#|file:)/.test(specifier) || context.conditions?.includes("require") === true) return resolved;
+      if (!/^(\.|\/|#|file:)/.test(specifier) || context.conditions?.includes("require") === true) return next(specifier, context);
+      const key = `${context.parentURL?.replace(copyQuery, "")} ${specifier}`;
+      const resolved = resolutions.get(key) ?? { ...next(specifier, context), shortCircuit: true };
+      resolutions.set(key, resolved);
       const query =
         copyQuery.exec(context.parentURL ?? "")?.[0] ??
         (isLoading && specifier.startsWith("file:") ? `?copy=${copies}` : "");
@@ -49,7 +51,6 @@ function registerCopyHooks(): void {
       const original = url.replace(copyQuery, "");
       if (!sources.has(original)) {
         const loaded = next(original, context);
-        if (loaded.format?.startsWith("commonjs") === true) commonJsFiles.add(fileURLToPath(original));
         if (loaded.format?.startsWith("module") !== true) return loaded;
         const text = decodeSource(loaded.source);
         // With this name, a stack trace shows the file as the user knows it.

@@ -3,20 +3,20 @@ import { listSpouts } from "../graph.ts";
 import type { Diagnosis } from "./diagnosis.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { describeMissingAck, describeUntracked } from "./sentences.ts";
-import { listPath, Trace } from "./trace.ts";
+import { getTrace, listPath } from "./trace.ts";
 
 const property = "acked-or-failed";
 
 /** Returns one diagnosis for each spout whose tuples have no tree. */
 export function findUntracked(run: RunSummary): Diagnosis[] {
-  const trace = new Trace(run);
+  const trace = getTrace(run);
   const settling = new Set(trace.executions.filter(({ isSettled }) => isSettled).map(({ component }) => component));
   const silent = [...new Set(trace.executions.map(({ component }) => component))].filter((id) => !settling.has(id));
   return listSpouts(run.nodes).flatMap((component) => {
     const witness = trace.executions.find(({ emit, event }) => emit?.component === component && !event.isTracked);
     if (witness?.emit == null) return [];
     const sentence = describeUntracked(witness.emit, silent);
-    return [{ property, cause: "no-message-id", component, sentence, run, trace, witnesses: [witness] }];
+    return [{ property, cause: "no-message-id", component, sentence, run, listWitnesses: () => [witness] }];
   });
 }
 
@@ -25,7 +25,7 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
   // After a fault, a bolt may rightly wait for a tuple that was lost.
   if (run.hasFault && run.record.ending === "complete") return [];
   if (!run.record.events.some(({ kind }) => kind === "spout-fail")) return [];
-  const trace = new Trace(run);
+  const trace = getTrace(run);
   const held = trace.executions.filter(
     ({ event, emit, hasReturned, isSettled, diedAt }) =>
       event.isTracked &&
@@ -38,6 +38,6 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
   return [...Map.groupBy(held, ({ component }) => component)].flatMap(([component, [witness]]) => {
     if (witness === undefined) return [];
     const sentence = describeMissingAck(witness);
-    return [{ property, cause: "missing-ack", component, sentence, run, trace, witnesses: [witness] }];
+    return [{ property, cause: "missing-ack", component, sentence, run, listWitnesses: () => [witness] }];
   });
 }

@@ -12,9 +12,8 @@ export interface Diagnosis {
   readonly component: string;
   readonly sentence: Text;
   readonly run: RunSummary;
-  readonly trace: Trace;
   /** A diagram shows these, and the tuples from which they came. */
-  readonly witnesses: readonly (Emit | Execution)[];
+  listWitnesses(): readonly (Emit | Execution)[];
 }
 
 /** What a run is compared with. */

@@ -4,7 +4,7 @@ import type { TaskEvent } from "../runner.ts";
 import type { Diagnosis } from "./diagnosis.ts";
 import { formatValue } from "./entries.ts";
 import { shorten } from "./sentences.ts";
-import type { Emit, Execution } from "./trace.ts";
+import { type Emit, type Execution, getTrace } from "./trace.ts";
 
 /** A diagram shows this many printed lines and writes of one execution. */
 const outputsMax = 2;
@@ -40,12 +40,13 @@ class RowChooser {
   }
 
   choose(): RunEvent[] {
-    const { witnesses, trace, run } = this.#diagnosis;
+    const { run } = this.#diagnosis;
+    const witnesses = this.#diagnosis.listWitnesses();
     for (const witness of witnesses) {
       if ("emit" in witness) this.#addExecution(witness);
       else this.#addUnreached(witness);
     }
-    for (const [at, emit] of trace.struck) this.#addStruck(at, emit);
+    for (const [at, emit] of getTrace(run).struck) this.#addStruck(at, emit);
     const dead = new Set<number>();
     for (const [at, event] of run.record.events.entries()) {
       const isShown = this.#tasks.has(event.task) || run.getComponent(event.task) === this.#diagnosis.component;
@@ -68,9 +69,9 @@ class RowChooser {
   }
 
   #addUnreached(emit: Emit): void {
-    const { trace, run } = this.#diagnosis;
-    if ([...trace.struck.values()].includes(emit)) return;
-    const targets = run.record.tasks.filter(({ component }) => emit.unreached.has(component));
+    const { run } = this.#diagnosis;
+    if ([...getTrace(run).struck.values()].includes(emit)) return;
+    const targets = run.record.tasks.filter(({ component }) => emit.unreached.includes(component));
     const died = targets.find(({ id }) => run.record.events.some(({ kind, task }) => kind === "death" && task === id));
     this.#addArrow(emit.at, "lost", emit.event.task, (died ?? targets[0])?.id ?? emit.event.task, emit);
   }

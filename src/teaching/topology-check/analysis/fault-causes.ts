@@ -8,7 +8,7 @@ import { type Baseline, type Diagnosis, findWitnesses } from "./diagnosis.ts";
 import { countTuples, formatValue, isLower } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { describeDifference, describeDropped, describeLoss, describeReplay } from "./sentences.ts";
-import { type Emit, type Execution, listPath, Trace } from "./trace.ts";
+import { type Emit, type Execution, getTrace, listPath, type Trace } from "./trace.ts";
 import { type ComparedView, listDifferences, listTotalFields, type ViewDifference } from "./views.ts";
 
 export interface FaultVerdict {
@@ -19,11 +19,7 @@ export interface FaultVerdict {
   readonly outsideWriter: string | null;
 }
 
-interface Evidence {
-  readonly cause: Cause;
-  readonly component: string;
-  readonly witnesses: readonly (Emit | Execution)[];
-}
+type Evidence = Pick<Diagnosis, "cause" | "component" | "listWitnesses">;
 
 /** `mayWriteUnseen`: the code reaches outside, and the runner does not see each write. */
 export function judgeFaultRun(baseline: Baseline, run: RunSummary, mayWriteUnseen: boolean): FaultVerdict {
@@ -56,7 +52,6 @@ class FaultAnalysis {
   readonly #baseline: Baseline;
   readonly #run: RunSummary;
   readonly #replayed = new Set<string>();
-  #cachedTrace: Trace | null = null;
 
   constructor(baseline: Baseline, run: RunSummary) {
     this.#baseline = baseline;
@@ -66,13 +61,14 @@ class FaultAnalysis {
       for (const [key, count] of countTuples(run.get(spout).emitted))
         if (Number(count) > Number(expected.get(key) ?? 1)) this.#replayed.add(`${spout} ${key}`);
     }
-    // The tuples of Trident have the number of their attempt in them.
-    this.hasReplays = baseline.isTransactional || this.#replayed.size > 0;
+    // A replay may differ from the first tuple: it may have a new time, or the number of its attempt in Trident.
+    const countEmits = (each: RunSummary, spout: string) => each.get(spout).emitted.length;
+    const hasMore = listSpouts(run.nodes).some((spout) => countEmits(run, spout) > countEmits(baseline.reference, spout));
+    this.hasReplays = baseline.isTransactional || hasMore || this.#replayed.size > 0;
   }
 
   get #trace(): Trace {
-    this.#cachedTrace ??= new Trace(this.#run);
-    return this.#cachedTrace;
+    return getTrace(this.#run);
   }
 
   findLoss(differences: readonly ViewDifference[], unstable: ComparedView | null): Diagnosis | null {
@@ -90,7 +86,7 @@ class FaultAnalysis {
       const unknown = {
         cause: "unknown",
         component: view.component,
-        witnesses: findWitnesses(this.#trace, difference),
+        listWitnesses: () => findWitnesses(this.#trace, difference),
       } as const;
       const { cause, component } = evidence ?? unknown;
       return this.#diagnose(
@@ -101,7 +97,7 @@ class FaultAnalysis {
     }
     // Without an outcome to compare, a spout's tuple that is gone is still a loss.
     const dropped = unstable === null ? null : this.#findDroppedTuple(unstable.component, true);
-    const [witness] = dropped?.witnesses ?? [];
+    const [witness] = dropped?.listWitnesses() ?? [];
     if (dropped === null || witness === undefined) return null;
     return this.#diagnose(
       "nothing-lost",
@@ -118,12 +114,12 @@ class FaultAnalysis {
     const component =
       (isTotal ? (this.#listKeepers(view.component)[0] ?? listUpstream(nodes, view.component)[1]) : null) ??
       view.component;
-    const evidence = { cause: "replay-counted", component, witnesses: findWitnesses(this.#trace, difference) } as const;
+    const evidence = { cause: "replay-counted", component, listWitnesses: () => findWitnesses(this.#trace, difference) } as const;
     return this.#diagnose("nothing-twice", evidence, describeReplay(component, describeDifference(difference)));
   }
 
   #diagnose(property: Diagnosis["property"], evidence: Evidence, sentence: Diagnosis["sentence"]): Diagnosis {
-    return { property, ...evidence, sentence, run: this.#run, trace: this.#trace };
+    return { property, ...evidence, sentence, run: this.#run };
   }
 
   /** Looks for a tuple on the way to `last` that was not processed, and whose message the spout has not emitted again. */
@@ -131,7 +127,7 @@ class FaultAnalysis {
     if (this.#baseline.isTransactional) return null;
     const { emits, executions } = this.#trace;
     const upstream = listUpstream(this.#run.nodes, last);
-    const unreached = emits.filter(({ unreached }) => upstream.some((id) => unreached.has(id)));
+    const unreached = emits.filter(({ unreached }) => upstream.some((id) => unreached.includes(id)));
     const unfinished = executions.filter(
       ({ component, diedAt, hasReturned, isSettled }) =>
         upstream.includes(component) && diedAt !== null && !(hasReturned && isSettled),
@@ -150,7 +146,7 @@ class FaultAnalysis {
         (lastEmits.get(toMessageKey(root)) ?? 0) > root.at ||
         this.#replayed.has(`${root.component} ${formatValue(root.event.values)}`);
       const found = isReplayed || (needsRoot && !isFromSpout) ? null : this.#explainDrop(victim, path, isFromSpout);
-      if (found !== null) return { ...found, witnesses: [victim] };
+      if (found !== null) return { ...found, listWitnesses: () => [victim] };
     }
     return null;
   }
@@ -160,7 +156,7 @@ class FaultAnalysis {
     victim: Emit | Execution,
     path: readonly Emit[],
     isFromSpout: boolean,
-  ): Omit<Evidence, "witnesses"> | null {
+  ): Omit<Evidence, "listWitnesses"> | null {
     for (const [depth, emit] of path.entries()) {
       const { component, event, parents, at } = emit;
       if (depth === 0 && isFromSpout) {
@@ -183,7 +179,7 @@ class FaultAnalysis {
     if (view.kind !== "tuples") return null;
     const { emits, executions } = this.#trace;
     const lost = emits.findLast(
-      ({ unreached, event }) => unreached.has(view.component) && formatValue(event.values) === key,
+      ({ unreached, event }) => unreached.includes(view.component) && formatValue(event.values) === key,
     );
     const [input] = lost?.parents ?? [];
     if (lost === undefined || input === undefined) return null;
@@ -193,7 +189,7 @@ class FaultAnalysis {
     );
     return again === undefined
       ? null
-      : { cause: "replay-ignored", component: lost.component, witnesses: [lost, again] };
+      : { cause: "replay-ignored", component: lost.component, listWitnesses: () => [lost, again] };
   }
 
   /** `isCertain`: something is lost for sure, so any bolt that died may have held it. */
@@ -211,23 +207,20 @@ class FaultAnalysis {
     const component = keeper ?? (isCertain ? (deferring ?? others[0]) : undefined);
     if (component === undefined) return this.#findUnreadInput(view.component);
     const isEarly = keeper === undefined && (deferring !== undefined || view.kind === "output");
-    const witnesses = findWitnesses(this.#trace, { key: difference.key, view: { ...view, component } });
-    return { cause: isEarly ? "early-ack" : "state-in-memory", component, witnesses };
+    const listWitnesses = () => findWitnesses(this.#trace, { key: difference.key, view: { ...view, component } });
+    return { cause: isEarly ? "early-ack" : "state-in-memory", component, listWitnesses };
   }
 
   /** A spout that died may never emit the rest of its input. */
   #findUnreadInput(last: string): Evidence | null {
     const upstream = listUpstream(this.#run.nodes, last);
     const component = listSpouts(this.#run.nodes).find((id) => {
-      const actual = countTuples(this.#run.get(id).emitted);
-      return (
-        upstream.includes(id) &&
-        this.#baseline.reference.get(id).emitted.some((values) => !actual.has(formatValue(values)))
-      );
+      const countDistinct = (run: RunSummary) => countTuples(run.get(id).emitted).size;
+      return upstream.includes(id) && countDistinct(this.#run) < countDistinct(this.#baseline.reference);
     });
     return component === undefined || this.#baseline.isTransactional
       ? null
-      : { cause: "no-replay", component, witnesses: [] };
+      : { cause: "no-replay", component, listWitnesses: () => [] };
   }
 
   /** Returns the bolts on the way to `last` that publish values or keep totals in a field, the nearest first. */
@@ -242,5 +235,5 @@ class FaultAnalysis {
 }
 
 function toMessageKey({ component, event }: Emit): string {
-  return `${component} ${event.messageId} ${formatValue(event.values)}`;
+  return `${component} ${event.messageId}`;
 }

@@ -4,14 +4,14 @@ import { type Baseline, type Diagnosis, findWitnesses, mentions, takeEnds } from
 import { compareEntries, countTuples, flatten, formatValue } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { describeDifference, describeParallelMistake, describeParts, describeReadTwice } from "./sentences.ts";
-import { Trace } from "./trace.ts";
+import { getTrace } from "./trace.ts";
 import { type ComparedView, listDifferences, readSnapshot, type ViewDifference } from "./views.ts";
 
 const property = "same-in-parallel";
 
 /** Returns one diagnosis for each spout whose tasks emit the same input. */
 export function findReadTwice({ reference, views }: Baseline, run: RunSummary): Diagnosis[] {
-  const trace = new Trace(run);
+  const trace = getTrace(run);
   return listSpouts(run.nodes).flatMap((component) => {
     const expected = countTuples(reference.get(component).emitted);
     if (reference.record.limitedSpouts.includes(component)) {
@@ -27,7 +27,7 @@ export function findReadTwice({ reference, views }: Baseline, run: RunSummary): 
     if (key === undefined || firsts.length < 2) return [];
     const witnesses = takeEnds(trace.executions.filter(({ emit }) => emit !== null && firsts.includes(emit)));
     const sentence = describeReadTwice(component, firsts.length, key);
-    return [{ property, cause: "input-read-twice", component, sentence, run, trace, witnesses }];
+    return [{ property, cause: "input-read-twice", component, sentence, run, listWitnesses: () => witnesses }];
   });
 }
 
@@ -38,7 +38,6 @@ export function findParallelMistake(baseline: Baseline, run: RunSummary): Diagno
   const split = difference === undefined ? findSplitTotal(stable, run) : undefined;
   const shown = difference ?? split;
   if (shown === undefined) return null;
-  const trace = new Trace(run);
   const component =
     split === undefined ? findFirstDeviation(baseline, run, shown.view.component) : shown.view.component;
   const tasks = run.scenario.placement[component] ?? [];
@@ -56,7 +55,7 @@ export function findParallelMistake(baseline: Baseline, run: RunSummary): Diagno
     { component, tasks: tasks.length, inputs: node?.inputs ?? [], isOneWorker },
     effect,
   );
-  return { property, cause, component, sentence, run, trace, witnesses: findWitnesses(trace, shown) };
+  return { property, cause, component, sentence, run, listWitnesses: () => findWitnesses(getTrace(run), shown) };
 }
 
 /** storm-lab adds up what tasks publish, and that hides it when no task of a last bolt knows the total of a key. */

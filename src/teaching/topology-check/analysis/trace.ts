@@ -10,7 +10,7 @@ export interface Emit {
   /** The anchors, or else the input that was being executed. Empty for a spout, and for an emit in a timer or on a tick. */
   readonly parents: readonly Execution[];
   /** The components that subscribe to the stream, and that the tuple has not reached. */
-  readonly unreached: Set<string>;
+  unreached: readonly string[];
   /** Only for a spout's message: its ack or its failure. */
   response: { readonly at: number; readonly isAck: boolean } | null;
 }
@@ -37,12 +37,16 @@ export class Trace {
   /** The components that emit, print or write while they execute no tuple. */
   readonly deferring = new Set<string>();
   readonly #run: RunSummary;
+  /** The bolts that subscribe to each stream. */
+  readonly #readers = new Map<string, string[]>();
   readonly #inputs = new Map<number, Execution[]>();
   readonly #underWay = new Map<string, Emit[]>();
   readonly #pending = new Map<string, Emit[]>();
 
   constructor(run: RunSummary) {
     this.#run = run;
+    for (const { id, inputs } of run.nodes)
+      for (const { componentId, streamId } of inputs) append(this.#readers, `${componentId} ${streamId}`, id);
     for (const [at, event] of run.record.events.entries()) this.#add(at, event);
   }
 
@@ -60,7 +64,7 @@ export class Trace {
       this.#addEmit(at, event, anchors.length > 0 || running === undefined ? anchors : [running]);
     } else if (event.kind === "execute") {
       const emit = this.#findEmit(component, event, true);
-      emit?.unreached.delete(component);
+      if (emit !== null) emit.unreached = emit.unreached.filter((id) => id !== component);
       const execution = {
         at,
         event,
@@ -86,12 +90,10 @@ export class Trace {
 
   #addEmit(at: number, event: Emit["event"], parents: readonly Execution[]): void {
     const component = this.#run.getComponent(event.task);
-    const readers = this.#run.nodes.filter(({ inputs }) =>
-      inputs.some(({ componentId, streamId }) => componentId === component && streamId === event.stream),
-    );
-    const emit = { at, event, component, parents, unreached: new Set(readers.map(({ id }) => id)), response: null };
+    const readers = this.#readers.get(`${component} ${event.stream}`) ?? [];
+    const emit = { at, event, component, parents, unreached: readers, response: null };
     this.emits.push(emit);
-    for (const { id } of readers) append(this.#underWay, toLinkKey(event.task, id, event), emit);
+    for (const id of readers) append(this.#underWay, toLinkKey(event.task, id, event), emit);
     if (event.messageId !== null) append(this.#pending, `${event.task} ${event.messageId}`, emit);
   }
 
@@ -114,6 +116,15 @@ export class Trace {
     const waiting = this.#underWay.get(toLinkKey(arrival.source, component, arrival));
     return (takes ? waiting?.shift() : waiting?.[0]) ?? null;
   }
+}
+
+const traces = new WeakMap<RunSummary, Trace>();
+
+/** Most runs need no trace, so it is made when it is first asked for. */
+export function getTrace(run: RunSummary): Trace {
+  const trace = traces.get(run) ?? new Trace(run);
+  traces.set(run, trace);
+  return trace;
 }
 
 /** Returns the emits from the spout down to `emit`, along the first parent of each. */

@@ -15,12 +15,15 @@ import {
   type Tuple,
 } from "../../../storm/topology/index.ts";
 import { isInternalId } from "../graph.ts";
+import { referenceSeed, type Scenario } from "../runner.ts";
 import type { TaskProbe } from "./task-probe.ts";
 
 export class ProbedBolt extends BaseRichBolt {
   readonly #bolt: BoltComponent;
   readonly #probe: TaskProbe;
   readonly #runtime: Runtime;
+  /** Only the reference needs snapshots before its end. */
+  readonly #showsProgress: boolean;
   readonly #inputs = new Map<Tuple, number>();
   #context: TaskContext | null = null;
   #real!: OutputCollector;
@@ -28,8 +31,9 @@ export class ProbedBolt extends BaseRichBolt {
   /** Resolves when the delayed tuples have timed out. */
   #delay: Promise<void> | null = null;
 
-  constructor(bolt: BoltComponent, probe: TaskProbe, runtime: Runtime) {
+  constructor(bolt: BoltComponent, probe: TaskProbe, { runtime, scenario }: { runtime: Runtime; scenario: Scenario }) {
     super();
+    this.#showsProgress = scenario.seed === referenceSeed;
     this.#bolt = bolt;
     this.#probe = probe;
     this.#runtime = runtime;
@@ -74,7 +78,7 @@ export class ProbedBolt extends BaseRichBolt {
 
   #execute(tuple: Tuple, arrival: { source: number; stream: string; values: ResultValue[] }): MaybeAsync {
     const input = this.#inputs.size;
-    if ((input & (input - 1)) === 0) this.takeSnapshot();
+    if (this.#showsProgress && (input & (input - 1)) === 0) this.takeSnapshot();
     if (!this.#probe.record({ kind: "execute", input, ...arrival, isTracked: (tuple as TaskTuple).root !== null }))
       return;
     this.#inputs.set(tuple, input);
@@ -90,15 +94,14 @@ export class ProbedBolt extends BaseRichBolt {
   /** The executor would ack for a basic bolt. That is done here, so that a worker can die between the work and the ack. */
   #callBasic(bolt: IBasicBolt, tuple: Tuple): MaybeAsync {
     const collector = this.#collector;
-    const anchor = (args: unknown[]): unknown[] => [...args.slice(0, -1), tuple, args.at(-1)];
     const onError = (thrown: unknown): void => {
       if (!isFailedException(thrown)) throw thrown;
       collector.fail(tuple);
     };
     try {
       const promise = bolt.execute(tuple, {
-        emit: (...args: unknown[]) => this.#emit(null, anchor(args)),
-        emitDirect: (task: number, ...args: unknown[]) => void this.#emit(task, anchor(args)),
+        emit: (...args: unknown[]) => this.#emit(null, args, tuple),
+        emitDirect: (task: number, ...args: unknown[]) => void this.#emit(task, args, tuple),
         resetTimeout: () => collector.resetTimeout(tuple),
         reportError: collector.reportError,
       });
@@ -123,21 +126,17 @@ export class ProbedBolt extends BaseRichBolt {
       this.#real[kind](tuple);
   }
 
-  #emit(directTask: number | null, args: readonly unknown[]): readonly number[] {
-    const [stream, ...rest] =
-      typeof args[0] === "string" ? (args as [string, ...unknown[]]) : (["default", ...args] as const);
-    const [anchors, values] = (rest[1] === undefined ? [[], rest[0]] : rest) as [Anchors, unknown[]];
+  /** `args` are those of `emit`. A basic bolt's have no anchors, since `input` is its anchor. */
+  #emit(directTask: number | null, args: readonly unknown[], input?: Tuple): readonly number[] {
+    const first = typeof args[0] === "string" ? 1 : 0;
+    const stream = first === 1 ? (args[0] as string) : "default";
+    const hasAnchors = args[first + 1] !== undefined;
+    const anchors = hasAnchors ? (args[first] as Anchors) : (input ?? []);
+    const values = args[hasAnchors ? first + 1 : first] as unknown[];
     if (this.#probe.listener.isDying) return [];
     if (!isInternalId(stream) && Array.isArray(values)) {
-      const inputs = [anchors].flat().flatMap((tuple) => this.#inputs.get(tuple) ?? []);
-      const event = {
-        kind: "emit",
-        stream,
-        values: values.map(toResultValue),
-        messageId: null,
-        anchors: inputs,
-      } as const;
-      if (!this.#probe.record(event)) return [];
+      const inputs = (Array.isArray(anchors) ? anchors : [anchors]).map((tuple) => this.#inputs.get(tuple)).filter((each) => each !== undefined);
+      if (!this.#probe.record({ kind: "emit", stream, values: values.map(toResultValue), messageId: null, anchors: inputs })) return [];
     }
     if (directTask === null) return this.#real.emit(stream, anchors, values);
     this.#real.emitDirect(directTask, stream, anchors, values);

@@ -117,7 +117,7 @@ export class ProbedWorker implements ProbeListener {
 
   #wrap(id: string, component: AnyComponent): AnyComponent {
     if (isInternalId(id)) return component;
-    const { scenario, scenarioPlan, runtime } = this.#options;
+    const { scenario, scenarioPlan } = this.#options;
     const task = must(
       scenarioPlan.tasks.find((each) => each.id === getRunningTask()),
       "the task that is being made",
@@ -126,7 +126,7 @@ export class ProbedWorker implements ProbeListener {
     const probe = new TaskProbe(task.id, faults, this);
     this.#probes.set(task.id, probe);
     if (component.componentKind === "spout") return new ProbedSpout(component, probe, this.#options);
-    const bolt = new ProbedBolt(component as BoltComponent, probe, runtime);
+    const bolt = new ProbedBolt(component as BoltComponent, probe, this.#options);
     this.#bolts.push(bolt);
     return bolt;
   }

@@ -41,7 +41,8 @@ export class TaskProbe {
         return false;
       }
     }
-    this.listener.onEvent(Object.assign(event, { task: this.#task }));
+    (event as { task?: number }).task = this.#task;
+    this.listener.onEvent(event as TaskEvent);
     return true;
   }
 
