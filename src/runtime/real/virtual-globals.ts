@@ -22,6 +22,7 @@ export class VirtualGlobals {
   readonly #random: Random;
   readonly #live = new Set<VirtualTimer>();
   #timers: Timers;
+  #claim: (thrown: unknown) => boolean = () => false;
   #reads = 0;
 
   /** Timers run on `timers` until `moveTimers` is called. */
@@ -37,8 +38,12 @@ export class VirtualGlobals {
     return current.run(this, call);
   }
 
-  /** Starts all waiting timers anew on `timers`. A module is loaded in real time, and its timers then go on in the simulated world. */
-  moveTimers(timers: Timers): void {
+  /**
+   * Starts all waiting timers anew on `timers`. A module is loaded in real time, and its timers then go on in the simulated world. `claim`
+   * gets the error of a callback, and returns true if it has handled it.
+   */
+  moveTimers(timers: Timers, claim: (thrown: unknown) => boolean = () => false): void {
+    this.#claim = claim;
     this.#timers = timers;
     for (const timer of [...this.#live]) timer.refresh();
   }
@@ -57,7 +62,13 @@ export class VirtualGlobals {
 
   startTimer(callback: () => void, delayMs: number, repeats: boolean): VirtualTimer {
     // The callback belongs to the task that has started the timer.
-    const bound = AsyncResource.bind(callback);
+    const bound = AsyncResource.bind(() => {
+      try {
+        callback();
+      } catch (thrown) {
+        if (!this.#claim(thrown)) throw thrown;
+      }
+    });
     const arm = (): Timer => {
       this.#live.add(timer);
       const fire = (): void => {

@@ -2,11 +2,10 @@
 import type { Clock } from "../../runtime/index.ts";
 import { findMissingAcks, findUntracked } from "./analysis/ack-causes.ts";
 import type { Baseline, Diagnosis } from "./analysis/diagnosis.ts";
-import { compareEntries, countTuples } from "./analysis/entries.ts";
 import { judgeFaultRun } from "./analysis/fault-causes.ts";
 import { findParallelMistake, findReadTwice } from "./analysis/parallel-causes.ts";
 import { RunSummary } from "./analysis/run-summary.ts";
-import { chooseViews, type Instability, listDifferences } from "./analysis/views.ts";
+import { chooseViews, type Instability, listDifferences, omitBookkeeping } from "./analysis/views.ts";
 import { Findings } from "./findings.ts";
 import { listSpouts, listUserComponents } from "./graph.ts";
 import * as texts from "./reasons.ts";
@@ -84,7 +83,9 @@ class Check {
       if (await this.#tryParallel()) await this.#tryFaults();
       else this.#findings.doubt(texts.reasons.workersDiffer, "nothing-lost", "nothing-twice");
     }
+    const partial = this.#baseline?.views.filter(({ isPartial, instability }) => isPartial === true && instability === null) ?? [];
     const notes = [
+      ...partial.map(({ component }) => texts.notePartialView(component)),
       ...(topology.outside.length > 0 ? [texts.noteOutside(topology.outside)] : []),
       ...(topology.isTransactional
         ? []
@@ -163,6 +164,7 @@ class Check {
   }
 
   #judgeSpouts(run: RunSummary, spouts: readonly string[]): void {
+    this.#omitBookkeeping(run);
     const { reference, views, isTransactional } = this.#baseline;
     this.#findings.countRun("same-in-parallel");
     const found = isTransactional ? [] : findReadTwice(this.#baseline, run);
@@ -171,9 +173,7 @@ class Check {
     for (const id of spouts) {
       // Each task of a limited spout emits up to the limit.
       if (reference.record.limitedSpouts.includes(id)) continue;
-      const hasSameInput =
-        compareEntries(countTuples(reference.get(id).emitted), countTuples(run.get(id).emitted)).length === 0;
-      if (hasSameInput || !differs) this.#parallel.add(id);
+      if (!differs) this.#parallel.add(id);
       else this.#findings.doubt(texts.explainOtherInput(id), "same-in-parallel");
     }
   }
@@ -182,12 +182,21 @@ class Check {
   async #judgeParallel(run: RunSummary): Promise<boolean> {
     const findings = this.#findings;
     findings.countRun("same-in-parallel", "acked-or-failed");
+    this.#omitBookkeeping(run);
     const unstable = listDifferences(this.#baseline.views, run).find(({ view }) => view.instability !== null);
     if (unstable !== undefined) findings.doubt(texts.explainInstability(unstable.view), "same-in-parallel");
     if (run.record.ending === "unfinished") findings.doubt(texts.reasons.unfinished, "same-in-parallel");
     const found = this.#diagnose(this.#baseline, run);
     for (const each of found) await this.#add(each);
     return found.length === 0;
+  }
+
+  #omitBookkeeping(parallel: RunSummary): void {
+    const all = this.#baseline.views;
+    const views = omitBookkeeping(all, parallel);
+    this.#baseline = { ...this.#baseline, views };
+    if (all.some(({ component }) => !views.some((view) => view.component === component)))
+      this.#findings.doubt(texts.reasons.noOutcome, "same-in-parallel", "nothing-lost", "nothing-twice");
   }
 
   async #tryFaults(): Promise<void> {

@@ -5,8 +5,8 @@ import type { ComparedView, Instability } from "./analysis/views.ts";
 export const reasons = {
   noTuples: { en: "No spout has emitted a tuple that reached a bolt.", zh: "没有 spout 发出的 tuple 到达 bolt。" },
   noOutcome: {
-    en: "The topology neither publishes nor stores a result that check can see.",
-    zh: "这个 topology 没有发布或保存 check 能看到的结果。",
+    en: "The topology has no result that check can compare. Let it publish or store one.",
+    zh: "这个 topology 没有 check 能比较的结果。请让它发布或保存一个。",
   },
   unfinished: {
     en: "Even without faults, tuples fail or time out, and the run does not end. Mend that first.",
@@ -20,7 +20,7 @@ export const reasons = {
 } as const satisfies Record<string, Text>;
 
 export function explainInstability({ component, kind, name, instability }: ComparedView): Text {
-  const isValue = kind === "published" || kind === "stored" || kind === "fields";
+  const isValue = ["published", "stored", "fields"].includes(kind);
   const what = isValue
     ? { en: `${name} of "${component}"`, zh: `"${component}" 的 ${name} ` }
     : { en: `what reaches "${component}"`, zh: `到达 "${component}" 的 tuple ` };
@@ -38,8 +38,8 @@ export function explainInstability({ component, kind, name, instability }: Compa
 
 export function explainOtherInput(spout: string): Text {
   return {
-    en: `The tasks of "${spout}" together emit other tuples than one task does, so the outcomes cannot be compared.`,
-    zh: `"${spout}" 的多个 task 发出的 tuple 和单个 task 不同，所以结果无法比较。`,
+    en: `The tasks of "${spout}" together emit other tuples than one task does, or in another order, so the outcomes cannot be compared.`,
+    zh: `"${spout}" 的多个 task 发出的 tuple（或它们的顺序）和单个 task 不同，所以结果无法比较。`,
   };
 }
 
@@ -68,6 +68,13 @@ export function noteLimit(spout: string, tuplesMax: number): Text {
   return {
     en: `"${spout}" was stopped after ${tuplesMax} tuples, so its worker was never killed. A shorter input lets check try that, too.`,
     zh: `"${spout}" 发出 ${tuplesMax} 个 tuple 后被停止，所以它的 worker 没有被杀掉过。输入短一些，check 就能连这个也试到。`,
+  };
+}
+
+export function notePartialView(bolt: string): Text {
+  return {
+    en: `Some fields of the tuples that reach "${bolt}" differ from run to run. Only the others were compared.`,
+    zh: `到达 "${bolt}" 的 tuple 里，有些字段每次运行都不同。只比较了其余的字段。`,
   };
 }
 

@@ -8,8 +8,9 @@ import { type Baseline, type Diagnosis, findWitnesses } from "./diagnosis.ts";
 import { countTuples, formatValue, isLower } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { describeDifference, describeDropped, describeLoss, describeReplay } from "./sentences.ts";
+import { listFieldViews } from "./task-views.ts";
 import { type Emit, type Execution, getTrace, listPath, type Trace } from "./trace.ts";
-import { type ComparedView, listDifferences, listTotalFields, type ViewDifference } from "./views.ts";
+import { type ComparedView, listDifferences, type ViewDifference } from "./views.ts";
 
 export interface FaultVerdict {
   readonly diagnosis: Diagnosis | null;
@@ -51,6 +52,7 @@ class FaultAnalysis {
   readonly hasReplays: boolean;
   readonly #baseline: Baseline;
   readonly #run: RunSummary;
+  readonly #hasMoreEmits: boolean;
   readonly #replayed = new Set<string>();
 
   constructor(baseline: Baseline, run: RunSummary) {
@@ -63,8 +65,8 @@ class FaultAnalysis {
     }
     // A replay may differ from the first tuple: it may have a new time, or the number of its attempt in Trident.
     const countEmits = (each: RunSummary, spout: string) => each.get(spout).emitted.length;
-    const hasMore = listSpouts(run.nodes).some((spout) => countEmits(run, spout) > countEmits(baseline.reference, spout));
-    this.hasReplays = baseline.isTransactional || hasMore || this.#replayed.size > 0;
+    this.#hasMoreEmits = listSpouts(run.nodes).some((spout) => countEmits(run, spout) > countEmits(baseline.reference, spout));
+    this.hasReplays = baseline.isTransactional || this.#hasMoreEmits || this.#replayed.size > 0;
   }
 
   get #trace(): Trace {
@@ -99,6 +101,8 @@ class FaultAnalysis {
     const dropped = unstable === null ? null : this.#findDroppedTuple(unstable.component, true);
     const [witness] = dropped?.listWitnesses() ?? [];
     if (dropped === null || witness === undefined) return null;
+    // A replay with a new id and new values cannot be told from a new tuple.
+    if (dropped.cause === "no-replay" && this.#hasMoreEmits) return null;
     return this.#diagnose(
       "nothing-lost",
       dropped,
@@ -223,13 +227,13 @@ class FaultAnalysis {
       : { cause: "no-replay", component, listWitnesses: () => [] };
   }
 
-  /** Returns the bolts on the way to `last` that publish values or keep totals in a field, the nearest first. */
+  /** Returns the bolts on the way to `last` that publish values, or keep or print totals, the nearest first. */
   #listKeepers(last: string): string[] {
     const { reference, views } = this.#baseline;
     return listUpstream(this.#run.nodes, last).filter(
       (id) =>
-        views.some(({ kind, component }) => kind === "published" && component === id) ||
-        listTotalFields(reference, id).length > 0,
+        views.some(({ kind, component }) => (kind === "published" || kind === "printed") && component === id) ||
+        listFieldViews(reference, id).length > 0,
     );
   }
 }

@@ -5,7 +5,7 @@ import { compareEntries, countTuples, flatten, formatValue } from "./entries.ts"
 import type { RunSummary } from "./run-summary.ts";
 import { describeDifference, describeParallelMistake, describeParts, describeReadTwice } from "./sentences.ts";
 import { getTrace } from "./trace.ts";
-import { type ComparedView, listDifferences, readSnapshot, type ViewDifference } from "./views.ts";
+import { type ComparedView, listDifferences, type ViewDifference } from "./views.ts";
 
 const property = "same-in-parallel";
 
@@ -48,7 +48,7 @@ export function findParallelMistake(baseline: Baseline, run: RunSummary): Diagno
   const cause =
     !isOneWorker || sharesValue(shown.view, run) ? "shared-variable" : tasks.length > 1 ? "key-split" : "unknown";
   const effect =
-    split === undefined ? describeDifference(shown) : describeParts(split.key, split.parts, split.expected);
+    split === undefined ? describeDifference(shown) : describeParts(split, split.parts);
   const node = run.nodes.find(({ id }) => id === component);
   const sentence = describeParallelMistake(
     cause,
@@ -66,37 +66,25 @@ function findSplitTotal(
   const lastBolts = listLastBolts(run.nodes).map(({ id }) => id);
   for (const view of views) {
     const { finals, executed } = run.get(view.component);
-    if ((view.kind !== "published" && view.kind !== "fields") || !lastBolts.includes(view.component) || finals.size < 2)
-      continue;
-    const byTask = [...finals.values()].map((snapshot) => flatten(readSnapshot(snapshot, view) ?? null, view.name));
+    if (view.readTasks === undefined || !lastBolts.includes(view.component) || finals.size < 2) continue;
+    const byTask = [...view.readTasks(run).values()].map((value) => flatten(value, view.name));
     for (const [key, expected] of view.expected) {
       const parts = byTask
         .map((entries) => entries.get(key))
         .filter((part) => typeof part === "number" && part !== 0) as number[];
       if (parts.length < 2 || parts.includes(expected as number) || key.includes(" ∋ ")) continue;
       const path = key.slice(view.name.length);
-      if (executed.some((values) => mentions(path, values)) && !isGroupedByKey(run, view.component))
+      if (executed.some((values) => mentions(path, values)))
         return { view, key, expected, actual: parts[0], parts };
     }
   }
   return undefined;
 }
 
-/** A bolt behind a fields grouping may also keep totals by another field, which are meant to be added up. */
-function isGroupedByKey(run: RunSummary, component: string): boolean {
-  const { inputs = [] } = run.nodes.find(({ id }) => id === component) ?? {};
-  const { finals } = run.get(component);
-  const keys = [...finals.values()].map(({ published, fields }) => flatten({ ...published, ...fields }, ""));
-  const names = new Set(keys.flatMap((entries) => [...entries.keys()].map((key) => key.split(".")[1])));
-  return inputs.every(({ grouping }) => grouping.type === "fields") && names.size > 1;
-}
-
 /** True: two tasks each publish the whole value, so it is one variable. */
 function sharesValue(view: ComparedView, run: RunSummary): boolean {
   if (view.kind !== "published") return false;
-  const whole = [...run.get(view.component).finals.values()].filter(
-    (snapshot) => compareEntries(view.expected, flatten(readSnapshot(snapshot, view) ?? null, view.name)).length === 0,
-  );
+  const whole = [...(view.readTasks?.(run).values() ?? [])].filter((value) => compareEntries(view.expected, flatten(value, view.name)).length === 0);
   return whole.length > 1;
 }
 

@@ -11,7 +11,7 @@ export interface ComponentSummary {
   readonly emitted: Values[];
   /** A tuple of an all grouping counts once. */
   readonly executed: Values[];
-  /** What its tasks print and write after `prepare`. */
+  /** What its tasks print and write between `prepare` and `cleanup`. */
   readonly printed: string[];
   readonly written: string[];
   readonly snapshots: Snapshot[];
@@ -29,6 +29,7 @@ export class RunSummary {
   /** True: at least one fault has struck. */
   hasFault = false;
   readonly #components = new Map<string, ComponentSummary>();
+  readonly #lastSnapshots: ReadonlyMap<number, number>;
   readonly #tasks: ReadonlyMap<number, RunRecord["tasks"][number]>;
 
   /** `nodes`: the user's components. */
@@ -38,8 +39,12 @@ export class RunSummary {
     this.record = record;
     this.#tasks = new Map(record.tasks.map((task) => [task.id, task]));
     const [started, busy] = [new Set<number>(), new Set<number>()];
-    for (const event of record.events) {
+    const lastSnapshots = new Map<number, number>();
+    for (const [at, { task, kind }] of record.events.entries()) if (kind === "snapshot") lastSnapshots.set(task, at);
+    this.#lastSnapshots = lastSnapshots;
+    for (const [at, event] of record.events.entries()) {
       const { task, kind } = event;
+      if (this.isInCleanup(at)) continue;
       const summary = this.get(this.getComponent(task));
       if (stepKinds.has(kind)) summary.steps++;
       if (kind === "execute") {
@@ -83,6 +88,13 @@ export class RunSummary {
     return this.#tasks.get(task)?.component ?? "";
   }
 
+  /** True: `cleanup` has printed or written this, after the run had ended. */
+  isInCleanup(at: number): boolean {
+    const event = this.record.events[at];
+    if (event?.kind !== "print" && event?.kind !== "write") return false;
+    return at > (this.#lastSnapshots.get(event.task) ?? at);
+  }
+
   getWorker(task: number): number {
     return this.#tasks.get(task)?.worker ?? 0;
   }
@@ -94,12 +106,14 @@ export class RunSummary {
       ids.flatMap((id) => [...this.get(id).finals.values()].map((final) => ({ id, final })));
     const toLists = (values: Snapshot["published"], prefix = "") =>
       Object.fromEntries(Object.entries(values).map(([name, value]) => [prefix + name, [value]]));
+    const listPrinted = (id: string) =>
+      this.record.events.flatMap((event) => (event.kind === "print" && this.getComponent(event.task) === id ? [event.text] : []));
     const ids = this.nodes.map(({ id }) => id);
     return {
       published: mergeByName(finals(ids).map(({ final }) => toLists(final.published))),
       tuples: Object.fromEntries(lastBolts.map((id) => [id, this.get(id).executed])),
       fields: mergeByName(finals(lastBolts).map(({ id, final }) => toLists(final.fields, `${id}.`))),
-      printed: Object.fromEntries(ids.map((id) => [id, this.get(id).printed])),
+      printed: Object.fromEntries(ids.map((id) => [id, listPrinted(id)])),
       stored: this.record.stored,
     };
   }

@@ -17,38 +17,44 @@ export function shorten(text: unknown): string {
 export function describeDifference({ view, key, expected, actual }: ViewDifference): Text {
   const [bolt, name] = [`"${view.component}"`, shorten(key)];
   const [was, is] = [shorten(expected ?? 0), shorten(actual ?? 0)];
-  const times = ({ "1": "once", "2": "twice" } as Record<string, string>)[is] ?? `${is} times`;
+  const countTimes = (count: string) => (count === "1" ? "once" : count === "2" ? "twice" : `${count} times`);
+  const times = `${countTimes(is)} instead of ${expected === undefined ? "never" : countTimes(was)}`;
   const [list = "", item] = key.split(" ∋ ").map(shorten);
   if (view.kind === "output")
     return view.name === "printed"
       ? { en: `${bolt} prints ${is} lines instead of ${was}`, zh: `${bolt} 打印了 ${is} 行，而不是 ${was} 行` }
-      : { en: `${bolt} writes ${times} instead of ${was}`, zh: `${bolt} 写了 ${is} 次，而不是 ${was} 次` };
+      : { en: `${bolt} writes ${times}`, zh: `${bolt} 写了 ${is} 次，而不是 ${was} 次` };
   if (view.kind === "tuples")
     return actual === undefined
       ? { en: `${name} never reaches ${bolt}`, zh: `${name} 没有到达 ${bolt}` }
       : {
-          en: `${name} reaches ${bolt} ${times} instead of ${was}`,
+          en: `${name} reaches ${bolt} ${times}`,
           zh: `${name} 到达 ${bolt} ${is} 次，而不是 ${was} 次`,
         };
   if (item !== undefined)
     return actual === undefined
       ? { en: `${list} lacks ${item}`, zh: `${list} 里缺少 ${item}` }
-      : { en: `${list} has ${item} ${times} instead of ${was}`, zh: `${list} 里有 ${is} 个 ${item}，而不是 ${was} 个` };
-  const isTuple = view.kind === "totals" || view.kind === "latest";
-  const subject = isTuple
-    ? { en: `the number in ${name} at ${bolt}`, zh: `${bolt} 收到的 ${name} 里的数` }
-    : { en: name, zh: `${name} ` };
+      : { en: `${list} has ${item} ${times}`, zh: `${list} 里有 ${is} 个 ${item}，而不是 ${was} 个` };
+  const subject = nameEntry(view, key);
   if (actual === undefined) return { en: `${subject.en} is missing`, zh: `${subject.zh}不见了` };
   if (expected === undefined)
     return { en: `${subject.en} is ${is}, but should not exist`, zh: `${subject.zh}是 ${is}，但它不该存在` };
   return { en: `${subject.en} is ${is} instead of ${was}`, zh: `${subject.zh}是 ${is}，而不是 ${was}` };
 }
 
-export function describeParts(key: string, parts: readonly number[], total: unknown): Text {
+export function describeParts({ view, key, expected: total }: ViewDifference, parts: readonly number[]): Text {
+  const name = nameEntry(view, key);
   return {
-    en: `${shorten(key)} is ${parts.join(" in one task and ")} in another, and no task knows the total ${total}`,
-    zh: `${shorten(key)} 在各个 task 里分别是 ${parts.join("、")}，没有一个 task 知道总数 ${total}`,
+    en: `${name.en} is ${parts.join(" in one task and ")} in another, and no task knows the total ${total}`,
+    zh: `${name.zh}在各个 task 里分别是 ${parts.join("、")}，没有一个 task 知道总数 ${total}`,
   };
+}
+
+function nameEntry({ kind, component }: ViewDifference["view"], key: string): Text {
+  const [name, label] = [shorten(key), shorten(key.split(".").slice(1).join(" "))];
+  if (kind === "printed") return { en: `the number printed after "${label}"`, zh: `打印在 "${label}" 后面的数` };
+  if (kind !== "totals" && kind !== "latest") return { en: name, zh: `${name} ` };
+  return { en: `the number in ${name} at "${component}"`, zh: `"${component}" 收到的 ${name} 里的数` };
 }
 
 export function describeDropped({ event }: Emit | Execution): Text {

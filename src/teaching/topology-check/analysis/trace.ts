@@ -47,7 +47,7 @@ export class Trace {
     this.#run = run;
     for (const { id, inputs } of run.nodes)
       for (const { componentId, streamId } of inputs) append(this.#readers, `${componentId} ${streamId}`, id);
-    for (const [at, event] of run.record.events.entries()) this.#add(at, event);
+    for (const [at, event] of run.record.events.entries()) if (!run.isInCleanup(at)) this.#add(at, event);
   }
 
   #add(at: number, event: TaskEvent): void {

@@ -1,7 +1,7 @@
 /** Wraps a user's bolt: records what it does and holds, and loses or delays a tuple when a fault says so. */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
-import type { TaskContext, TaskTuple } from "../../../storm/executor/index.ts";
+import { openTaskScope, type TaskContext, type TaskTuple } from "../../../storm/executor/index.ts";
 import { type ResultValue, toNumberEntries, toResultValue } from "../../../storm/results/values.ts";
 import {
   type Anchors,
@@ -64,8 +64,16 @@ export class ProbedBolt extends BaseRichBolt {
     return this.#delay === null ? this.#execute(tuple, arrival) : this.#delay.then(() => this.#execute(tuple, arrival));
   }
 
-  /** Records what the bolt publishes and holds. */
-  takeSnapshot(): void {
+  /** Records the last snapshot, and what `cleanup` prints before it first waits. */
+  finish(): void {
+    if (this.#context === null) return;
+    this.#takeSnapshot();
+    const scope = { componentId: this.#context.thisComponentId, taskIds: [this.#context.thisTaskId] };
+    // A worker only logs the errors of `cleanup`.
+    openTaskScope(scope).runInAsyncScope(async () => this.#bolt.cleanup()).catch(() => {});
+  }
+
+  #takeSnapshot(): void {
     if (this.#context === null) return;
     const published = toResultValue(this.#context.results()) as Record<string, ResultValue>;
     this.#probe.record({ kind: "snapshot", published, fields: readNumberMaps(this.#bolt) });
@@ -78,7 +86,7 @@ export class ProbedBolt extends BaseRichBolt {
 
   #execute(tuple: Tuple, arrival: { source: number; stream: string; values: ResultValue[] }): MaybeAsync {
     const input = this.#inputs.size;
-    if (this.#showsProgress && (input & (input - 1)) === 0) this.takeSnapshot();
+    if (this.#showsProgress && (input & (input - 1)) === 0) this.#takeSnapshot();
     if (!this.#probe.record({ kind: "execute", input, ...arrival, isTracked: (tuple as TaskTuple).root !== null }))
       return;
     this.#inputs.set(tuple, input);
@@ -87,8 +95,17 @@ export class ProbedBolt extends BaseRichBolt {
     return promise instanceof Promise ? promise.then(onReturn) : onReturn();
   }
 
+  /** An error would halt the worker. A dying one must still send what it has acked. */
   #call(tuple: Tuple): MaybeAsync {
-    return this.#bolt.componentKind === "rich-bolt" ? this.#bolt.execute(tuple) : this.#callBasic(this.#bolt, tuple);
+    const rethrow = (thrown: unknown): void => {
+      if (!this.#probe.listener.isDying) throw thrown;
+    };
+    try {
+      const promise = this.#bolt.componentKind === "rich-bolt" ? this.#bolt.execute(tuple) : this.#callBasic(this.#bolt, tuple);
+      return promise instanceof Promise ? promise.catch(rethrow) : undefined;
+    } catch (thrown) {
+      return rethrow(thrown);
+    }
   }
 
   /** The executor would ack for a basic bolt. That is done here, so that a worker can die between the work and the ack. */

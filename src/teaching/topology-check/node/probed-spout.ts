@@ -1,4 +1,5 @@
 /** Wraps a user's spout: records what it does, ends it at the limit, and changes the order or the pace of its tuples. */
+import { inspect } from "node:util";
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { type Runtime, SeededRandom } from "../../../runtime/index.ts";
 import { toResultValue } from "../../../storm/results/values.ts";
@@ -40,12 +41,12 @@ export class ProbedSpout extends BaseRichSpout {
   readonly #valuesById = new Map<string, readonly unknown[]>();
   /** The values, as JSON, of each failed message that was not emitted again. */
   readonly #failed = new Map<string, string>();
-  #held: Emit[] | null;
+  readonly #held: Emit[] | null;
   #attempts = 0;
   #emitted = 0;
   #dropped = 0;
   #isExhausted = false;
-  #lastAttemptMs = 0;
+  #releasedMs = 0;
   #pausedUntilMs = 0;
 
   constructor(spout: IRichSpout, probe: TaskProbe, options: { scenario: Scenario; runtime: Runtime; timing: Timing }) {
@@ -74,7 +75,7 @@ export class ProbedSpout extends BaseRichSpout {
         this.#isExhausted = true;
       },
     });
-    this.#lastAttemptMs = this.#runtime.clock.monotonicMs();
+    this.#releasedMs = this.#runtime.clock.monotonicMs();
     this.#probe.record({ kind: "start" });
   }
 
@@ -93,10 +94,10 @@ export class ProbedSpout extends BaseRichSpout {
   nextTuple(): MaybeAsync {
     const nowMs = this.#runtime.clock.monotonicMs();
     if (this.#probe.listener.isDying || nowMs < this.#pausedUntilMs) return;
-    if (this.#held !== null && (this.#dropped > 0 || nowMs - this.#lastAttemptMs > this.#timing.silenceMs / 2)) {
-      const held = this.#held.reverse();
-      this.#held = null;
-      for (const emit of held) this.#send(emit);
+    // A long silence would end the run, so a slow spout's tuples are reversed in several parts.
+    if (this.#held !== null && nowMs - this.#releasedMs > this.#timing.silenceMs / 2) {
+      this.#releasedMs = nowMs;
+      for (const emit of this.#held.splice(0).reverse()) this.#send(emit);
     }
     if (this.#dropped > (this.#failed.size === 0 ? 0 : droppedMax)) return;
     const before = this.#emitted;
@@ -121,12 +122,12 @@ export class ProbedSpout extends BaseRichSpout {
 
   #admit(emit: Emit): readonly number[] {
     if (isInternalId(emit.stream)) return this.#forward(emit);
-    this.#lastAttemptMs = this.#runtime.clock.monotonicMs();
-    if (!this.#takeReplay(emit) && ++this.#attempts > this.#scenario.tuplesMax) {
+    const isReplay = this.#takeReplay(emit);
+    if (!isReplay && ++this.#attempts > this.#scenario.tuplesMax) {
       if (this.#dropped++ === 0) this.#probe.listener.onLimit(this.#component);
       return [];
     }
-    if (this.#held === null) return this.#send(emit);
+    if (this.#held === null || isReplay) return this.#send(emit);
     this.#held.push(emit);
     return [];
   }
@@ -165,7 +166,8 @@ export class ProbedSpout extends BaseRichSpout {
 
   #formatId(messageId: unknown): string {
     if (typeof messageId !== "object" || messageId === null) return String(messageId);
-    const own = (messageId as { toJSON?: () => unknown }).toJSON?.();
+    const isData = Array.isArray(messageId) || Object.getPrototypeOf(messageId) === Object.prototype;
+    const own = isData ? inspect(messageId, { depth: 1, breakLength: Number.POSITIVE_INFINITY }) : (messageId as { toJSON?: () => unknown }).toJSON?.();
     const id = this.#ids.get(messageId) ?? (typeof own === "string" ? own : `#${this.#ids.size + 1}`);
     this.#ids.set(messageId, id);
     return id;

@@ -16,7 +16,7 @@ import { type ProbeListener, TaskProbe } from "./task-probe.ts";
 import type { Timing } from "./timing.ts";
 
 /** What a worker tells the driver of its run. */
-export interface WorkerListener extends Omit<ProbeListener, "isDying"> {
+export interface WorkerListener extends Omit<ProbeListener, "isDying" | "isFinishing"> {
   /** The user's code has thrown. */
   onError(error: StormLabError): void;
   requestStorage(request: StorageRequest): Promise<StorageResponse>;
@@ -40,6 +40,7 @@ const releaseAfterMs = 2000;
 
 export class ProbedWorker implements ProbeListener {
   isDying = false;
+  isFinishing = false;
   readonly worker: Worker;
   readonly #options: ProbedWorkerOptions;
   readonly #probes = new Map<number, TaskProbe>();
@@ -89,9 +90,10 @@ export class ProbedWorker implements ProbeListener {
     return this.#probes.get(getRunningTask())?.record({ kind, text }) ?? !this.isDying;
   }
 
-  /** Records the last snapshots. Nothing is recorded afterwards. */
+  /** Records the last snapshots, and cleans the bolts up. Nothing is recorded afterwards. */
   finish(): void {
-    for (const bolt of this.#bolts) bolt.takeSnapshot();
+    this.isFinishing = true;
+    for (const bolt of this.#bolts) bolt.finish();
     this.isDying = true;
   }
 

@@ -101,7 +101,7 @@ export class RunDriver {
     };
     return {
       onEvent: (event) => {
-        if (!monitor.isHopeless) monitor.add(event);
+        if (!monitor.isHopeless || event.kind === "snapshot") monitor.add(event);
         if (monitor.isHopeless) this.#wake();
       },
       onLimit: (component) => monitor.limitedSpouts.add(component),

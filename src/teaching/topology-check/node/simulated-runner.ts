@@ -136,8 +136,7 @@ export class SimulatedRunner implements Runner {
     const store: { worker: ProbedWorker | null } = { worker: null };
     const enter = <T>(call: () => T): T => current.run(store, () => globals.run(call));
     const loaded = await enter(() => runInModuleScope(() => loadTopologyCopy(this.#real, file, args)));
-    const timers = catchErrors(simulated.timers, (thrown) => enter(() => this.#handleUncaught(thrown)));
-    globals.moveTimers(timers);
+    globals.moveTimers(simulated.timers, (thrown) => this.#handleUncaught(thrown));
     return { loaded, store, enter, runtime: { ...simulated, fs: this.#real.fs } };
   }
 
@@ -244,20 +243,4 @@ class SimulatedWorkers implements WorkerProcesses {
 
 function toAddress(worker: number): string {
   return `tcp://node${worker}:6700`;
-}
-
-/** An error in a timer of the user's ends the worker, not the world. */
-function catchErrors(timers: Runtime["timers"], onError: (thrown: unknown) => boolean): Runtime["timers"] {
-  const guard = (callback: () => void) => (): void => {
-    try {
-      callback();
-    } catch (thrown) {
-      if (!onError(thrown)) throw thrown;
-    }
-  };
-  return {
-    after: (delayMs, callback) => timers.after(delayMs, guard(callback)),
-    every: (periodMs, callback) => timers.every(periodMs, guard(callback)),
-    soon: (callback) => timers.soon(guard(callback)),
-  };
 }

@@ -9,6 +9,8 @@ export type OwnEvent = TaskEvent extends infer Each ? (Each extends unknown ? Om
 export interface ProbeListener {
   /** True: the worker is about to be killed. Nothing that its tasks do has an effect any more. */
   readonly isDying: boolean;
+  /** True: the run has ended, so no fault strikes any more. */
+  readonly isFinishing: boolean;
   onEvent(event: TaskEvent): void;
   /** After a `kill` or a `rebalance`, `isDying` is true. */
   onFault(fault: Fault): void;
@@ -33,7 +35,7 @@ export class TaskProbe {
   /** Call it before the event has its effect. False: the worker dies first, so the caller must leave the effect out. */
   record(event: OwnEvent): boolean {
     if (this.listener.isDying) return false;
-    if (stepKinds.has(event.kind)) {
+    if (stepKinds.has(event.kind) && !this.listener.isFinishing) {
       const step = this.#steps++;
       const fault = this.#faults.find((each) => "step" in each && each.step === step);
       if (fault !== undefined) {
