@@ -1,6 +1,9 @@
 /** Reads the logs of a cluster, merged by time. Where the nodes have machines of their own, each host reads its own logs. */
+import { isStormLabError } from "../../src/platform/base/index.ts";
 import { pause } from "../../src/runtime/index.ts";
+import { getNodePartPath } from "../cluster/files.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { fetchClusterSummary } from "../processes/call-nimbus.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { Site } from "../site/site.ts";
 import { createSite } from "./create-site.ts";
@@ -10,6 +13,8 @@ import { logSources } from "./log-sources.ts";
 const pollMs = 200;
 /** How often it looks for new logs while it follows them. */
 const newSourcesMs = 1000;
+/** A worker has opened its log this long after the submit at the latest. */
+const firstLogSecs = 60;
 const levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
 
 export interface LogQuery {
@@ -42,16 +47,34 @@ export interface LogsResult {
   readonly hostError: string | null;
 }
 
-/** Calls `onEntry` for each entry, oldest first. Rejects with SL-CLUSTER-TARGET, and with a host's error if the logs may be there. */
+/**
+ * Calls `onEntry` for each entry, oldest first. For a topology that was just submitted, it waits for the first log. Rejects with
+ * SL-CLUSTER-TARGET, and with a host's error if the logs may be there.
+ */
 export async function readLogs(
   context: ProvisionContext,
   layout: ClusterLayout,
   query: LogQuery,
   onEntry: OnLogEntry,
 ): Promise<LogsResult> {
-  const result = await readOnHosts(createSite(context, layout), query, onEntry);
-  if (result === null) await readLocally(context, layout, query, onEntry);
-  return result ?? { lostNodes: [], hostError: null };
+  for (let tries = 1; ; tries++) {
+    const mayWait = async () => tries * pollMs < firstLogSecs * 1000 && (await isStarting(context, layout, query));
+    try {
+      const result = await readOnHosts(createSite(context, layout), query, onEntry);
+      if (result === null) await readLocally(context, layout, query, onEntry);
+      if (result?.hostError == null || !(await mayWait())) return result ?? { lostNodes: [], hostError: null };
+    } catch (error) {
+      if (!isStormLabError(error, "SL-CLUSTER-TARGET") || !(await mayWait())) throw error;
+    }
+    await pause(context.runtime.timers, pollMs, query.signal);
+  }
+}
+
+/** True: the query names a young topology that has workers. A single host does not wait, since they may all be elsewhere. */
+async function isStarting({ runtime }: ProvisionContext, layout: ClusterLayout, { source, signal }: LogQuery): Promise<boolean> {
+  if (signal.aborted || (await runtime.fs.stat(getNodePartPath(layout.folder))) !== null) return false;
+  const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
+  return topologies.some(({ name, id, uptime_secs, num_workers }) => [name, id].includes(source ?? "") && uptime_secs < firstLogSecs && num_workers > 0);
 }
 
 /** A line of `logs -o ndjson`. */

@@ -29,7 +29,12 @@ describe("storm-lab logs", () => {
     await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     await writeFile(lab.directory.join("printer.mjs"), printer);
+    // While the supervisor is paused, no worker starts. `logs` waits for the first one.
+    await lab.run(["fault", "pause", "supervisor1"]);
     await lab.run(["submit", "printer.mjs"]);
+    await using early = lab.start(["logs", "printer"]);
+    await lab.run(["fault", "heal"]);
+    await early.assertExit(0, timeouts.cluster);
     const checkSeen = async () =>
       (await lab.run(["logs", "printer", "--grep", "tick 3"])).includes("tick 3") ? true : undefined;
     await eventually(checkSeen, timeouts.cluster, "what the bolt prints");
