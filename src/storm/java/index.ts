@@ -1,9 +1,10 @@
 /**
- * Runs topologies that are written in Java, with Apache Storm's own jars. There are six entry points, so that each process loads only its
+ * Runs topologies that are written in Java, with Apache Storm's own jars. There are seven entry points, so that each process loads only its
  * part:
  *
  * - `index.ts` submits a jar, and gets Apache Storm for this machine and for a cluster.
  * - `local/index.ts` runs a jar in Storm's local mode.
+ * - `program/index.ts` prepares and inspects a program, for a module that starts Java by itself.
  * - `sources/index.ts` compiles a source file or a folder into a jar.
  * - `worker/index.ts` makes the command and the storm.yaml of a Java worker, for the supervisor.
  * - `daemon/index.ts` finds Java and Storm for a supervisor's node, and makes the commands of Apache's own daemons.

@@ -3,7 +3,7 @@
 import { exitCodes, findNearest, formatUnsetCommand, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 
-export type JarCommand = "submit" | "local";
+export type JarCommand = "submit" | "local" | "check";
 
 /** Returns the class that the user names. `rest`: the command's arguments after the jar. Throws SL-JAR-CLASS if there is none. */
 export function requireClass(

@@ -16,7 +16,7 @@ export interface ProgramRun {
 }
 
 /** Java prints this before the exception that ends `main`. */
-const mainFailed = 'Exception in thread "main" ';
+export const mainFailed = 'Exception in thread "main" ';
 /** Storm 2.8 logs this before the exception of a spout or bolt. */
 const taskFailed = "[ERROR] Async loop died!\n";
 /** A deep stack trace with several causes fits into this. */
@@ -27,8 +27,8 @@ const refusedNames = [
   /^Topology with name `(.+)` already exists/,
   /^(\S+) is already (?:active|alive)/,
 ];
-/** Frames of Java itself, of Storm, of the launcher and of the bridge. */
-const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|StormLabLauncher|StormLabBridge\$[\w$]+)\./;
+/** Frames of Java itself, of Storm, of the launcher, of the bridge and of a check. */
+const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|stormlab|StormLabLauncher|StormLabBridge\$[\w$]+)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {
@@ -119,7 +119,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
   if (isLinkError && /org[./]apache[./]storm[./]LocalCluster$/.test(message)) return adviseLocal(run);
   if (isLinkError && !isMissingClass && /org[./]apache[./]storm/.test(message)) return adviseVersion(run.stormVersion);
-  if (isMissingClass && !message.startsWith("Could not initialize")) return missingClass[run.command];
+  if (isMissingClass && !message.startsWith("Could not initialize")) return missingClass[run.command === "submit" ? "submit" : "local"];
   if (run.command === "submit" && frames.some((frame) => frame.startsWith("org.apache.storm.LocalCluster.")))
     return adviseLocal(run);
   const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;
@@ -218,7 +218,7 @@ const invalidTopology: Advice = {
 };
 
 const notInJar = { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" };
-const missingClass: Readonly<Record<JarCommand, Advice>> = {
+const missingClass: Readonly<Record<"submit" | "local", Advice>> = {
   submit: {
     why: notInJar,
     hint: {

@@ -42,7 +42,7 @@ const bundledWithStorm = [
   /^META-INF\/services\/(org\.apache\.logging|org\.slf4j)\./,
 ];
 /** A signature does not hold for a changed jar. */
-const signature = /^META-INF\/[^/]+\.(SF|RSA|DSA|EC)$/;
+export const signature = /^META-INF\/[^/]+\.(SF|RSA|DSA|EC)$/;
 /** Storm's jar of shaded libraries has 40 MB, and few programs need it. It has Thrift, too, whose classes the generated ones extend. */
 const shadedUse = /storm\/(shade|thrift|generated\/(?!StormTopology|\w+Exception))/;
 /** These classes never call Storm. */
@@ -87,7 +87,7 @@ export async function linkJars(context: JavaContext<JarWarningEvent>, options: L
 }
 
 /** A program for the cluster often has a branch with a LocalCluster, so the jars of the daemons always count. */
-async function openStormJars(fs: FileSystem, home: string, names: RegExp): Promise<JarFile[]> {
+export async function openStormJars(fs: FileSystem, home: string, names: RegExp): Promise<JarFile[]> {
   const paths = (await findStormJars(fs, home)).filter((path) => names.test(basename(path)));
   const jars = paths.map((path) => JarFile.open(fs, path).catch(() => null));
   return (await Promise.all(jars)).filter((jar) => jar !== null);
@@ -131,11 +131,14 @@ function adaptJar(jar: JarFile, classes: readonly ClassFile[], classPath: ClassP
 /** Libraries have many branches that a program never takes, and Storm calls many methods of its interfaces only in special cases. */
 function isCertain(problem: LinkProblem, mainClass: string): boolean {
   const { className, kind } = problem;
+  return !isLibrary(className, mainClass) && (kind !== "unimplemented" || findChange(problem) !== undefined);
+}
+
+/** A library is a package such as `org/example` that the main class is not in. Both names have slashes. */
+export function isLibrary(className: string, mainClass: string): boolean {
   const getGroup = (name: string) =>
     /^(org\/apache\/storm\/\w+|org\/apache\/\w+|(com|org|net|io|storm)\/\w+)\//.exec(name)?.[1];
-  const isLibrary =
-    className.startsWith("StormLabBridge") || ![undefined, getGroup(mainClass)].includes(getGroup(className));
-  return !isLibrary && (kind !== "unimplemented" || findChange(problem) !== undefined);
+  return className.startsWith("StormLabBridge") || ![undefined, getGroup(mainClass)].includes(getGroup(className));
 }
 
 async function writeCopies(

@@ -1,12 +1,7 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
-import { apacheStormVersion } from "../../../../provision/index.ts";
-import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JarWarningEvent, JavaContext, StormInstallEvent } from "../context.ts";
-import { listJarClasses } from "../jar-classes.ts";
-import { requireClass } from "../jar-errors.ts";
-import { linkJars } from "../link/link-jars.ts";
+import { prepareProgram } from "../program/prepare-program.ts";
 import { programFailedError } from "../program-failure.ts";
-import { installStorm, resolveStorm } from "../storm-home.ts";
 import { prepareLocalCommand } from "./local-command.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 import type { LocalStandby } from "./standby.ts";
@@ -30,15 +25,9 @@ export async function prepareLocalJar(
   context: JavaContext<StormInstallEvent | JarWarningEvent>,
   options: LocalJarOptions,
 ): Promise<LocalJar> {
-  const { runtime, labHome } = context;
-  const { jar, argv, jars = [], jvmOptions = [], onOutput, onOpenPort } = options;
-  const classes = await listJarClasses(runtime.fs, jar);
-  const [mainClass, args] = [requireClass("local", jar, argv, new Set(classes.keys())), argv.slice(1)];
-  const software = resolveStorm(labHome, options.stormHome || apacheStormVersion);
-  const java = await findCompatibleJava(runtime, new Map([[jar, classes]]), mainClass, null, software);
-  const { home, version } = await installStorm(context, software);
-  const stormVersion = version ?? apacheStormVersion;
-  const linked = await linkJars(context, { jars: [jar, ...jars], mainClass, stormHome: home, stormVersion });
+  const { runtime } = context;
+  const { argv, jvmOptions = [], onOutput, onOpenPort } = options;
+  const { java, home, linked, run } = await prepareProgram(context, "local", options);
   const command = await prepareLocalCommand(context, java, home);
   const program = { jars: linked.paths, argv };
   const runOptions: JavaRunOptions = {
@@ -49,7 +38,7 @@ export async function prepareLocalJar(
     onOpenPort,
     onStopped: () => command.finish().then(() => linked[Symbol.asyncDispose]()),
     failed: (code, errors) =>
-      programFailedError({ command: "local", jar, mainClass, args, stormVersion }, code, errors),
+programFailedError(run, code, errors),
   };
-  return { mainClass, program: (await options.standby?.take(program, runOptions)) ?? new JavaProgram(runOptions) };
+  return { mainClass: run.mainClass, program: (await options.standby?.take(program, runOptions)) ?? new JavaProgram(runOptions) };
 }
