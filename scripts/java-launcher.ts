@@ -1,43 +1,71 @@
 /**
  * `node scripts/run.mjs scripts/java-launcher.ts` compiles StormLabLauncher.java and StormLabBridge.java of src/storm/java, and writes
- * their classes into the TypeScript files beside them. It needs a JDK and Maven. Those files are committed, so that neither the build nor a
- * user needs one.
+ * their classes into the TypeScript files beside them. It does the same for the folder src/teaching/topology-check/java/agent. It needs a
+ * JDK and Maven. Those files are committed, so that neither the build nor a user needs one.
  */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { basename, join } from "node:path";
+import { brotliCompressSync } from "node:zlib";
+import { accessFlags, ClassFile } from "../src/storm/java/program/index.ts";
 import { fetchStormJars } from "./interop/apache-storm-jars.ts";
 
-const folder = join(import.meta.dirname, "..", "src", "storm", "java");
+const sourceRoot = join(import.meta.dirname, "..", "src");
 const classPath = join(await fetchStormJars(), "*");
 
-compile("jar-launcher/StormLabLauncher.java", "launcher-class.ts", ([text]) => `launcherClassBase64 = ${text}`);
 compile(
-  "link/StormLabBridge.java",
+  "storm/java/jar-launcher/StormLabLauncher.java",
+  "launcher-class.ts",
+  (classes) => `launcherClassBase64 = ${classes.map(formatLiteral)}`,
+);
+compile(
+  "storm/java/link/StormLabBridge.java",
   "bridge-classes.ts",
-  (texts) => `bridgeClassesBase64 = [\n  ${texts.join(",\n  ")},\n]`,
+  (classes) => `bridgeClassesBase64 = [\n  ${classes.map(formatLiteral).join(",\n  ")},\n]`,
+);
+compile(
+  "teaching/topology-check/java/agent",
+  "agent-classes.ts",
+  (classes) => `agentClassesBase64 = ${formatLiteral(brotliCompressSync(Buffer.concat(classes.flatMap(packAgentClass))))}`,
 );
 
-/** `declare` gets each class as a string literal. */
-function compile(path: string, output: string, declare: (literals: readonly string[]) => string): void {
-  const source = join(folder, path);
+/** `path`: a source file, or a folder of them. */
+function compile(path: string, output: string, declare: (classes: readonly Buffer[]) => string): void {
+  const source = join(sourceRoot, path);
+  const sources = path.endsWith(".java") ? [source] : listFiles(source, ".java");
   const classes = mkdtempSync(join(tmpdir(), "storm-lab-launcher-"));
   try {
     const options = ["--release", "8", "-nowarn", "-proc:none", "-cp", classPath];
-    execFileSync("javac", [...options, "-d", classes, source], { stdio: "inherit" });
-    const literals = readdirSync(classes)
-      .sort()
-      .map((name) => `\`\n${readFileSync(join(classes, name), "base64").replaceAll(/.{1,120}/g, "$&\n")}\``);
+    execFileSync("javac", [...options, "-d", classes, ...sources], { stdio: "inherit" });
+    const text = Buffer.concat(sources.map((file) => readFileSync(file)));
     const lines = [
       `/** The compiled ${basename(source)}. scripts/java-launcher.ts writes this file. */`,
       "",
-      `// The source's SHA-256: ${createHash("sha256").update(readFileSync(source)).digest("hex")}`,
-      `export const ${declare(literals)};`,
+      `// The source's SHA-256: ${createHash("sha256").update(text).digest("hex")}`,
+      `export const ${declare(listFiles(classes, ".class").map((file) => readFileSync(file)))};`,
     ];
-    writeFileSync(join(dirname(source), output), `${lines.join("\n")}\n`);
+    writeFileSync(join(source, "..", output), `${lines.join("\n")}\n`);
   } finally {
     rmSync(classes, { recursive: true });
   }
+}
+
+function listFiles(folder: string, ending: string): string[] {
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(ending));
+  return names.sort().map((name) => join(folder, name));
+}
+
+function formatLiteral(bytes: Buffer): string {
+  return `\`\n${bytes.toString("base64").replaceAll(/.{1,120}/g, "$&\n")}\``;
+}
+
+/** Returns the class behind its length. LocalCluster.java says why its class is not abstract. */
+function packAgentClass(bytes: Buffer): Buffer[] {
+  const { name, flags, constantsEnd } = new ClassFile(bytes);
+  if (name === "org/apache/storm/LocalCluster") bytes.writeUInt16BE(flags & ~accessFlags.abstract, constantsEnd);
+  const length = Buffer.alloc(4);
+  length.writeUInt32BE(bytes.length);
+  return [length, bytes];
 }

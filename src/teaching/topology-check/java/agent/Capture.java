@@ -1,0 +1,110 @@
+package stormlab.check;
+
+import java.io.File;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.storm.Config;
+import org.apache.storm.daemon.StormCommon;
+import org.apache.storm.generated.ClusterSummary;
+import org.apache.storm.generated.ComponentCommon;
+import org.apache.storm.generated.GlobalStreamId;
+import org.apache.storm.generated.Grouping;
+import org.apache.storm.generated.Nimbus;
+import org.apache.storm.generated.NotAliveException;
+import org.apache.storm.generated.StormTopology;
+import org.apache.storm.grouping.PartialKeyGrouping;
+import org.apache.storm.tuple.Fields;
+import org.apache.storm.utils.NimbusClient;
+import org.apache.storm.utils.ObjectReader;
+import org.apache.storm.utils.Utils;
+
+/** Runs the user's main until it submits a topology, and stores that in a folder. Arguments: the folder, the class, its arguments. */
+public final class Capture {
+    static final String TOPOLOGY_FILE = "topology.ser";
+    static final String CONF_FILE = "conf.ser";
+
+    private static File folder;
+
+    public static void main(String[] args) {
+        Channel.open();
+        folder = new File(args[0]);
+        // Each client of nimbus in this process gets this object, so the program cannot reach a cluster.
+        Class<?>[] types = {Nimbus.Iface.class};
+        new NimbusClient.LocalOverride((Nimbus.Iface) Proxy.newProxyInstance(Capture.class.getClassLoader(), types, Capture::answer));
+        try {
+            Method main = Class.forName(args[1]).getMethod("main", String[].class);
+            main.setAccessible(true);
+            MethodHandles.lookup().unreflect(main).asFixedArity().invoke(Arrays.copyOfRange(args, 2, args.length));
+        } catch (Throwable thrown) {
+            Channel.exitWith(thrown);
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    /** Never returns: what main does after its submission, such as a sleep or a kill, is no part of the topology. */
+    public static void submit(String name, Map<String, Object> conf, StormTopology topology) {
+        try {
+            StormCommon.validateBasic(topology);
+            StormCommon.validateStructure(topology);
+            Files.write(new File(folder, TOPOLOGY_FILE).toPath(), Utils.serialize(topology));
+            Files.write(new File(folder, CONF_FILE).toPath(), Utils.toCompressedJsonConf(conf));
+            List<Object> components = new ArrayList<>();
+            for (Map.Entry<String, Object> entry : new TreeMap<>(StormCommon.allComponents(topology)).entrySet())
+                components.add(describe(entry.getKey(), entry.getValue(), topology, conf));
+            Channel.send("topology", "name", name, "components", components, "conf", conf);
+            for (;;) Channel.receive();
+        } catch (Throwable thrown) {
+            Channel.exitWith(thrown);
+        }
+    }
+
+    /** Answers as the nimbus of an empty cluster. */
+    private static Object answer(Object nimbus, Method method, Object[] args) throws NotAliveException {
+        Class<?> type = method.getReturnType();
+        if (method.getName().startsWith("submitTopology"))
+            submit((String) args[0], Utils.parseJson((String) args[2]), (StormTopology) args[3]);
+        if (Arrays.asList(method.getExceptionTypes()).contains(NotAliveException.class))
+            throw new NotAliveException(args[0] + " is not alive");
+        if (type == ClusterSummary.class) return new ClusterSummary(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        return type == boolean.class ? (Object) true : type == String.class ? "" : type == List.class ? new ArrayList<>() : null;
+    }
+
+    private static Object describe(String id, Object component, StormTopology topology, Map<String, Object> conf) throws Exception {
+        ComponentCommon common = StormCommon.getComponentCommon(component);
+        Map<String, Object> merged = Utils.merge(conf, StormCommon.componentConf(component));
+        int asked = ObjectReader.getInt(merged.get(Config.TOPOLOGY_TASKS), StormCommon.numStartExecutors(component));
+        int tasks = Math.min(asked, ObjectReader.getInt(merged.get(Config.TOPOLOGY_MAX_TASK_PARALLELISM), asked));
+        List<Object> inputs = new ArrayList<>();
+        for (Map.Entry<GlobalStreamId, Grouping> input : new TreeMap<>(common.get_inputs()).entrySet()) {
+            GlobalStreamId stream = input.getKey();
+            Object grouping = describe(input.getValue());
+            inputs.add(Json.object("componentId", stream.get_componentId(), "streamId", stream.get_streamId(), "grouping", grouping));
+        }
+        if (!topology.get_spouts().containsKey(id)) return Json.object("id", id, "kind", "bolt", "tasks", tasks, "inputs", inputs);
+        String className = Utils.getSetComponentObject(topology.get_spouts().get(id).get_spout_object()).getClass().getName();
+        return Json.object("id", id, "kind", "spout", "tasks", tasks, "inputs", inputs, "className", className);
+    }
+
+    /** Returns a GroupingSpec of src/storm/topology. */
+    private static Object describe(Grouping grouping) {
+        if (grouping.is_set_fields() && grouping.get_fields().isEmpty()) return Json.object("type", "global");
+        if (grouping.is_set_fields()) return Json.object("type", "fields", "fields", grouping.get_fields());
+        if (grouping.is_set_custom_object())
+            return Json.object("type", "custom", "className", grouping.get_custom_object().get_full_class_name());
+        if (!grouping.is_set_custom_serialized()) return Json.object("type", grouping.getSetField().getFieldName().replace('_', '-'));
+        Object custom = Utils.javaDeserialize(grouping.get_custom_serialized(), Object.class);
+        if (!(custom instanceof PartialKeyGrouping)) return Json.object("type", "custom", "className", custom.getClass().getName());
+        List<String> fields = new ArrayList<>();
+        for (Field field : Json.listFields(custom))
+            if (field.getName().equals("fields") && Json.read(field, custom) != null) fields = ((Fields) Json.read(field, custom)).toList();
+        return Json.object("type", "partial-key", "fields", fields);
+    }
+}

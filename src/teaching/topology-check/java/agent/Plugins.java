@@ -1,0 +1,71 @@
+package stormlab.check;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.storm.cluster.ClusterStateContext;
+import org.apache.storm.cluster.ClusterUtils;
+import org.apache.storm.cluster.IStateStorage;
+import org.apache.storm.cluster.StateStorageFactory;
+import org.apache.storm.generated.StormBase;
+import org.apache.storm.generated.TopologyStatus;
+import org.apache.storm.hooks.BaseTaskHook;
+import org.apache.storm.hooks.info.BoltExecuteInfo;
+import org.apache.storm.hooks.info.EmitInfo;
+import org.apache.storm.policy.IWaitStrategy;
+import org.apache.storm.utils.Utils;
+
+/** The classes that Storm's worker finds by their names in its conf. */
+public final class Plugins {
+    /** Sees the tuples of all tasks, also those to and from the acker. */
+    public static final class Hook extends BaseTaskHook {
+        @Override
+        public void emit(EmitInfo info) {
+            for (Integer task : info.outTasks) if (Activity.REMOTE_TASKS.contains(task)) Activity.UNSENT.incrementAndGet();
+            Activity.count();
+        }
+
+        @Override
+        public void boltExecute(BoltExecuteInfo info) {
+            Activity.count();
+        }
+    }
+
+    /** An executor calls this in its own thread when it has found nothing to do. */
+    public static final class Idle implements IWaitStrategy {
+        private static final long SLEEP_MS = 2;
+
+        @Override
+        public void prepare(Map<String, Object> conf, WaitSituation situation) {}
+
+        @Override
+        public int idle(int count) throws InterruptedException {
+            WatchedTask task = WatchedTask.CURRENT.get();
+            if (task != null) task.obeyCommands();
+            Activity.countIdle();
+            Thread.sleep(SLEEP_MS);
+            return count + 1;
+        }
+    }
+
+    /** Takes the place of ZooKeeper. A worker only needs to read there that its topology is active. */
+    public static final class Storage implements StateStorageFactory {
+        @Override
+        public IStateStorage mkStore(Map<String, Object> conf, Map<String, Object> login, ClusterStateContext context) {
+            Class<?>[] types = {IStateStorage.class};
+            return (IStateStorage) Proxy.newProxyInstance(Storage.class.getClassLoader(), types, Storage::answer);
+        }
+
+        private static Object answer(Object storage, Method method, Object[] args) {
+            Class<?> type = method.getReturnType();
+            if (type != byte[].class || !ClusterUtils.stormPath(CheckWorker.TOPOLOGY_ID).equals(args[0]))
+                return type == boolean.class ? (Object) false : type == List.class ? new ArrayList<>() : null;
+            StormBase base = new StormBase(CheckWorker.TOPOLOGY_ID, TopologyStatus.ACTIVE, 1);
+            base.set_component_debug(new HashMap<>());
+            return Utils.serialize(base);
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package stormlab.check;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import org.apache.storm.Config;
+import org.apache.storm.generated.ComponentObject;
+import org.apache.storm.generated.ShellComponent;
+import org.apache.storm.state.InMemoryKeyValueState;
+import org.apache.storm.task.IBolt;
+import org.apache.storm.task.OutputCollector;
+import org.apache.storm.task.ShellBolt;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.topology.IComponent;
+import org.apache.storm.tuple.Tuple;
+import org.apache.storm.utils.ObjectReader;
+
+/** Wraps a bolt of the user. It loses or holds back a tuple, as the scenario says, and takes snapshots of the bolt's maps. */
+final class WatchedBolt extends WatchedTask implements IBolt {
+    /** Another thread may change a map while it is copied. */
+    private static final int COPY_ATTEMPTS = 100;
+
+    /** The number of each executed tuple. */
+    private final Map<Tuple, Integer> inputs = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Set<Integer> pending = ConcurrentHashMap.newKeySet();
+    private final Queue<Tuple> held = new ConcurrentLinkedQueue<>();
+    private transient IBolt bolt;
+    private int arrived;
+
+    WatchedBolt(ComponentObject code) {
+        super(code);
+    }
+
+    @Override
+    public void prepare(Map<String, Object> conf, TopologyContext context, OutputCollector collector) {
+        tickSecs = ObjectReader.getInt(conf.get(Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS), 0);
+        guard(() -> {
+            Object object = start(context);
+            bolt = object instanceof ShellComponent ? new ShellBolt((ShellComponent) object) : (IBolt) object;
+            bolt.prepare(conf, context, new Collector(collector));
+        });
+    }
+
+    @Override
+    public void execute(Tuple tuple) {
+        guard(() -> {
+            if (isInternal(tuple.getSourceStreamId())) bolt.execute(tuple);
+            else if (!meetsFault(tuple)) process(tuple);
+        });
+    }
+
+    private boolean meetsFault(Tuple tuple) {
+        int fault = findFault("tuple", arrived++);
+        String kind = fault < 0 ? null : (String) ((Map<?, ?>) ((List<?>) CheckWorker.scenario.get("faults")).get(fault)).get("kind");
+        if (kind != null) {
+            Channel.send("struck", "fault", fault);
+            record(kind, "source", tuple.getSourceTask(), "stream", tuple.getSourceStreamId(), "values", tuple.getValues());
+        }
+        return "loss".equals(kind) || (("timeout".equals(kind) || !held.isEmpty()) && held.add(tuple));
+    }
+
+    private void process(Tuple tuple) {
+        int input = inputs.size();
+        if (Integer.bitCount(input) <= 1) takeSnapshot();
+        boolean isTracked = !tuple.getMessageId().getAnchors().isEmpty();
+        step(() -> inputs.put(tuple, input), "execute", "input", input, "source", tuple.getSourceTask(),
+            "stream", tuple.getSourceStreamId(), "values", tuple.getValues(), "isTracked", isTracked);
+        if (isTracked) pending.add(input);
+        isWorking = true;
+        bolt.execute(tuple);
+        record("return", "input", input);
+    }
+
+    private void takeSnapshot() {
+        Object object = unwrap(bolt);
+        // The tasks of a worker share a static field, so only the first one shows it.
+        List<?> workers = CheckWorker.getPlacement(component);
+        boolean showsStatics = workers.indexOf(workers.get(index)) == index;
+        Map<String, Object> fields = new LinkedHashMap<>();
+        for (Field field : Json.listFields(object)) {
+            Object numbers = showsStatics || !Modifier.isStatic(field.getModifiers()) ? copyNumbers(Json.read(field, object)) : null;
+            if (numbers != null) fields.put(field.getName(), numbers);
+        }
+        record("snapshot", "published", Json.object(), "fields", fields);
+    }
+
+    /** Returns the user's object inside Storm's own wrappers, such as BasicBoltExecutor. */
+    private static Object unwrap(Object object) {
+        if (!object.getClass().getName().matches("org\\.apache\\.storm\\.(topology|coordination)\\..*")) return object;
+        for (Field field : Json.listFields(object))
+            if (IComponent.class.isAssignableFrom(field.getType()) && Json.read(field, object) != null)
+                return unwrap(Json.read(field, object));
+        return object;
+    }
+
+    /** Returns null if the value is no map of numbers. */
+    private static Map<String, Object> copyNumbers(Object value) {
+        if (!(value instanceof Map || value instanceof InMemoryKeyValueState)) return null;
+        for (int attempt = 0; attempt < COPY_ATTEMPTS; attempt++) {
+            try {
+                Map<String, Object> numbers = new LinkedHashMap<>();
+                for (Object each : value instanceof Map ? ((Map<?, ?>) value).entrySet() : (Iterable<?>) value) {
+                    Map.Entry<?, ?> entry = (Map.Entry<?, ?>) each;
+                    if (!(entry.getValue() instanceof Number) || !Double.isFinite(((Number) entry.getValue()).doubleValue())) return null;
+                    numbers.put(Json.toText(entry.getKey()), ((Number) entry.getValue()).doubleValue());
+                }
+                return numbers;
+            } catch (ConcurrentModificationException changed) {
+                Thread.yield();
+            }
+        }
+        return null;
+    }
+
+    private List<Integer> emit(String stream, Collection<Tuple> anchors, List<Object> values, Supplier<List<Integer>> send) {
+        if (isInternal(stream)) return send.get();
+        List<Integer> numbers = new ArrayList<>();
+        if (anchors != null) for (Tuple anchor : anchors) if (inputs.containsKey(anchor)) numbers.add(inputs.get(anchor));
+        return step(send, "emit", "stream", stream, "values", values, "messageId", null, "anchors", numbers);
+    }
+
+    private void settle(String kind, Tuple tuple, Runnable send) {
+        Integer input = inputs.get(tuple);
+        if (input == null) send.run();
+        else step(() -> {
+            send.run();
+            return pending.remove(input);
+        }, kind, "input", input);
+    }
+
+    @Override
+    public void cleanup() {}
+
+    @Override
+    boolean isSpout() {
+        return false;
+    }
+
+    @Override
+    int countPending() {
+        return pending.size();
+    }
+
+    @Override
+    int countHeld() {
+        return held.size();
+    }
+
+    @Override
+    void release() {
+        for (Tuple tuple = held.poll(); tuple != null; tuple = held.poll()) process(tuple);
+    }
+
+    @Override
+    void finish() {
+        takeSnapshot();
+        bolt.cleanup();
+    }
+
+    private final class Collector extends OutputCollector {
+        private final OutputCollector storm;
+
+        Collector(OutputCollector storm) {
+            super(storm);
+            this.storm = storm;
+        }
+
+        @Override
+        public List<Integer> emit(String stream, Collection<Tuple> anchors, List<Object> values) {
+            return WatchedBolt.this.emit(stream, anchors, values, () -> storm.emit(stream, anchors, values));
+        }
+
+        @Override
+        public void emitDirect(int task, String stream, Collection<Tuple> anchors, List<Object> values) {
+            WatchedBolt.this.emit(stream, anchors, values, () -> {
+                storm.emitDirect(task, stream, anchors, values);
+                return null;
+            });
+        }
+
+        @Override
+        public void ack(Tuple input) {
+            settle("ack", input, () -> storm.ack(input));
+        }
+
+        @Override
+        public void fail(Tuple input) {
+            settle("fail", input, () -> storm.fail(input));
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package stormlab.check;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.Serializable;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.apache.storm.Thrift;
+import org.apache.storm.generated.ComponentObject;
+import org.apache.storm.generated.JavaObject;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.utils.ObjectReader;
+import org.apache.storm.utils.Utils;
+
+/** What the wrappers of spouts and bolts share: they record the events of runner.ts, and meet the faults of their task. */
+public abstract class WatchedTask implements Serializable {
+    static final List<WatchedTask> ALL = new CopyOnWriteArrayList<>();
+    /** The task of this thread. A thread that the task starts belongs to it, too. */
+    static final ThreadLocal<WatchedTask> CURRENT = new InheritableThreadLocal<WatchedTask>() {
+        @Override
+        protected WatchedTask childValue(WatchedTask parent) {
+            if (parent != null) parent.hasThreads = true;
+            return parent;
+        }
+    };
+    /** A longer printed line is cut. */
+    private static final int LINE_BYTES_MAX = 1 << 16;
+
+    final Queue<String> commands = new ConcurrentLinkedQueue<>();
+    int id;
+    int index;
+    String component;
+    /** 0: the task gets no tick tuples. */
+    int tickSecs;
+    /** True while nextTuple or execute runs. */
+    volatile boolean isWorking;
+
+    /** The ComponentObject of the user, which Java cannot serialize by itself. */
+    private final byte[] code;
+    private final AtomicInteger steps = new AtomicInteger();
+    private transient Thread executor;
+    private volatile boolean hasThreads;
+    private volatile boolean isClosing;
+    private volatile boolean isClosed;
+
+    WatchedTask(ComponentObject code) {
+        this.code = Utils.thriftSerialize(code);
+    }
+
+    /** The user's classes call this in place of Thread.sleep; see java-runner.ts. Only a pause in nextTuple or execute gets shorter. */
+    public static void sleep(long ms) throws InterruptedException {
+        WatchedTask task = CURRENT.get();
+        Thread.sleep(task != null && task.isWorking && task.executor == Thread.currentThread() ? Math.min(ms, 1) : ms);
+    }
+
+    public static void sleep(TimeUnit unit, long time) throws InterruptedException {
+        if (time > 0) sleep(unit.toMillis(time));
+    }
+
+    /** Takes the place of Storm's Utils.sleep. */
+    public static void sleepUnchecked(long ms) {
+        try {
+            sleep(ms);
+        } catch (InterruptedException thrown) {
+            Thread.currentThread().interrupt();
+            throw new RuntimeException(thrown);
+        }
+    }
+
+    /** Storm's own streams and components have such ids. */
+    static boolean isInternal(String id) {
+        return id.startsWith("__") || id.startsWith("$");
+    }
+
+    boolean isInternal() {
+        return isInternal(component);
+    }
+
+    abstract boolean isSpout();
+
+    /** Returns the number of tracked tuples that the task has neither seen acked nor failed. */
+    abstract int countPending();
+
+    /** Returns the number of tuples that the scenario holds back. */
+    abstract int countHeld();
+
+    abstract void release();
+
+    abstract void finish();
+
+    /** True: the task waits for input from outside, inside the user's code. */
+    boolean isBlocked() {
+        return false;
+    }
+
+    /** Returns the TaskStatus of messages.ts. */
+    Map<String, Object> describe() {
+        return Json.object("id", id, "isSpout", isSpout(), "isInternal", isInternal(), "pending", countPending(), "held", countHeld(),
+            "hasThreads", hasThreads, "hasTicks", tickSecs > 0, "isClosed", isClosed, "isBlocked", isBlocked());
+    }
+
+    /** Returns the user's object. Call it first, in the executor's thread. */
+    Object start(TopologyContext context) {
+        id = context.getThisTaskId();
+        index = context.getThisTaskIndex();
+        component = context.getThisComponentId();
+        executor = Thread.currentThread();
+        CURRENT.set(this);
+        ALL.add(this);
+        record("start");
+        Object object = Utils.getSetComponentObject(Utils.thriftDeserialize(ComponentObject.class, code));
+        return object instanceof JavaObject ? Thrift.instantiateJavaObject((JavaObject) object) : object;
+    }
+
+    void obeyCommands() {
+        for (String command = commands.poll(); command != null; command = commands.poll()) {
+            if (command.equals("release")) guard(this::release);
+            if (command.equals("close")) {
+                isClosing = true;
+                guard(this::finish);
+                isClosed = true;
+                // Storm calls nothing of a task after its end.
+                for (;;) Utils.sleep(Integer.MAX_VALUE);
+            }
+            Activity.count();
+        }
+    }
+
+    /** An exception ends the worker, as in Storm. Storm only logs one of close or cleanup. */
+    void guard(Runnable userCode) {
+        try {
+            userCode.run();
+        } catch (Throwable thrown) {
+            if (isClosing) return;
+            StringWriter trace = new StringWriter();
+            thrown.printStackTrace(new PrintWriter(trace));
+            Activity.die("task", id, "trace", trace.toString());
+        } finally {
+            isWorking = false;
+        }
+    }
+
+    /** Returns the position of this task's fault whose `counter`, step or tuple, has this value. -1: there is none. */
+    int findFault(String counter, int value) {
+        List<?> faults = (List<?>) CheckWorker.scenario.get("faults");
+        for (int i = 0; i < faults.size() && !isClosing; i++) {
+            Map<?, ?> fault = (Map<?, ?>) faults.get(i);
+            if (fault == null || !component.equals(fault.get("component"))) continue;
+            if (ObjectReader.getInt(fault.get("taskIndex")) == index && ObjectReader.getInt(fault.get(counter), -1) == value) return i;
+        }
+        return -1;
+    }
+
+    void record(String kind, Object... entries) {
+        perform(() -> null, kind, entries);
+    }
+
+    /** Records one of the stepKinds of runner.ts, and lets Storm do it. A kill comes before both, or after both. */
+    <T> T step(Supplier<T> action, String kind, Object... entries) {
+        int fault = findFault("step", steps.getAndIncrement());
+        if (fault >= 0) Activity.die("fault", fault);
+        return perform(action, kind, entries);
+    }
+
+    private <T> T perform(Supplier<T> action, String kind, Object[] entries) {
+        Map<String, Object> event = Json.object(entries);
+        event.put("kind", kind);
+        event.put("task", id);
+        Activity.beginStep();
+        try {
+            Channel.send("event", "event", event);
+            return action.get();
+        } finally {
+            Activity.endStep();
+        }
+    }
+
+    /** Gives each line of the standard output to the task that has printed it. */
+    static final class Output extends OutputStream {
+        private final ThreadLocal<ByteArrayOutputStream> lines = ThreadLocal.withInitial(ByteArrayOutputStream::new);
+
+        @Override
+        public void write(int each) {
+            ByteArrayOutputStream line = lines.get();
+            if (each != '\n' && each != '\r' && line.size() < LINE_BYTES_MAX) line.write(each);
+            if (each != '\n') return;
+            String text = new String(line.toByteArray(), StandardCharsets.UTF_8);
+            line.reset();
+            WatchedTask task = CURRENT.get();
+            if (task != null) task.step(() -> null, "print", "text", text);
+        }
+    }
+}

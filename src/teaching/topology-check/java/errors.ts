@@ -1,0 +1,58 @@
+/** The errors of a check that only a Java program meets. */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+
+/** `limitMs`: the time for which `main` has run. Null: it has returned. */
+export function noTopologyError(mainClass: string, limitMs: number | null): StormLabError {
+  const within = limitMs === null ? { en: "", zh: "" } : { en: ` within ${limitMs / 1000} s`, zh: `在 ${limitMs / 1000} 秒内` };
+  return createError(
+    { en: `${mainClass} has submitted no topology${within.en}`, zh: `${mainClass} ${within.zh}没有提交任何 topology` },
+    {
+      en: "check takes the first topology that main gives to a LocalCluster or to StormSubmitter",
+      zh: "check 检查的是 main 交给 LocalCluster 或 StormSubmitter 的第一个 topology",
+    },
+    {
+      en: "name the class that submits the topology, and give it the arguments that it needs",
+      zh: "请写出提交 topology 的那个类，并给出它需要的参数",
+    },
+  );
+}
+
+export function tridentError(name: string): StormLabError {
+  return createError(
+    { en: `check cannot judge ${name}`, zh: `check 无法判断 ${name}` },
+    {
+      en: "it is a Trident topology in Java, and check cannot read the states that hold its results",
+      zh: "它是用 Java 写的 Trident topology，而 check 读不到保存其结果的 state",
+    },
+    runLocally,
+  );
+}
+
+export function drpcError(name: string): StormLabError {
+  return createError(
+    { en: `check cannot judge ${name}`, zh: `check 无法判断 ${name}` },
+    {
+      en: "its spout waits for DRPC calls, so it has no input that check could repeat",
+      zh: "它的 spout 等待 DRPC 调用，所以没有 check 可以重复的输入",
+    },
+    runLocally,
+  );
+}
+
+export function workerLateError(limitMs: number): StormLabError {
+  return createError(
+    { en: `a Java worker has not started within ${limitMs / 1000} s`, zh: `Java worker 在 ${limitMs / 1000} 秒内没有启动` },
+    { en: "this machine is too busy, or a worker hook does not return", zh: "本机太忙，或者某个 worker hook 没有返回" },
+    { en: "close other programs, and run the same command again", zh: "关闭其他程序，再运行同一条命令" },
+  );
+}
+
+const runLocally: Text = {
+  en: "to run it without faults, write local for check",
+  zh: "要在没有故障的情况下运行它，请把 check 换成 local",
+};
+
+function createError(what: Text, why: Text, hint: Text): StormLabError {
+  return new StormLabError({ code: "SL-CHECK-JAVA", what, why, hint, exitCode: exitCodes.refused });
+}

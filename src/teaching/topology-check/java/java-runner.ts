@@ -1,0 +1,133 @@
+/** Runs a topology in Java for a check: in Apache Storm's own workers, each in a process of its own. Decision 081 says how. */
+import { createTemporaryFolder, type Runtime, waitForAbort, withTimeout } from "../../../runtime/index.ts";
+import {
+  type CallRedirects,
+  type JarOptions,
+  type JarWarningEvent,
+  type JavaContext,
+  type PreparedProgram,
+  ProgramCode,
+  parseJavaOptions,
+  prepareProgram,
+  programFailedError,
+  type StormInstallEvent,
+} from "../../../storm/java/program/index.ts";
+import { isInternalId } from "../graph.ts";
+import type { Runner } from "../runner.ts";
+import { drpcError, noTopologyError, tridentError } from "./errors.ts";
+import { JavaRun } from "./java-run.ts";
+import type { CapturedTopology } from "./messages.ts";
+import { childProcesses, fileWrites, listOutside } from "./outside-calls.ts";
+import { type PoolOptions, WorkerPool } from "./worker-pool.ts";
+
+export interface JavaRunnerOptions extends JarOptions {
+  /** Ends the wait for the program's `main`. */
+  readonly signal: AbortSignal;
+}
+
+/** The program's `main` gets so long to submit its topology. */
+const captureMsMax = 120_000;
+/** Storm's default for `topology.message.timeout.secs`. */
+const messageTimeoutSecs = 30;
+
+const owner = "stormlab/check/WatchedTask";
+/** Many topologies for teaching sleep at each tuple. The agent shortens these sleeps inside `nextTuple` and `execute`. */
+const sleeps: CallRedirects = new Map([
+  ["java/lang/Thread.sleep:(J)V", { owner, name: "sleep", descriptor: "(J)V" }],
+  ["org/apache/storm/utils/Time.sleep:(J)V", { owner, name: "sleep", descriptor: "(J)V" }],
+  ["org/apache/storm/utils/Utils.sleep:(J)V", { owner, name: "sleepUnchecked", descriptor: "(J)V" }],
+  ["java/util/concurrent/TimeUnit.sleep:(J)V", { owner, name: "sleep", descriptor: "(Ljava/util/concurrent/TimeUnit;J)V" }],
+]);
+
+/**
+ * Runs the program's `main` up to its first submission, which reaches no cluster. No spout or bolt starts before the first run. Throws
+ * what `prepareProgram` throws, SL-JAR-FAILED if `main` fails, and SL-CHECK-JAVA if it has no topology that a check can judge.
+ */
+export async function openJavaRunner(
+  context: JavaContext<StormInstallEvent | JarWarningEvent>,
+  options: JavaRunnerOptions,
+): Promise<Runner> {
+  const { runtime, labHome } = context;
+  const program = await prepareProgram(context, "check", options);
+  const resources: AsyncDisposable[] = [program.linked];
+  const dispose = async () => {
+    for (const resource of resources.splice(0)) await resource[Symbol.asyncDispose]();
+  };
+  try {
+    const temporary = await createTemporaryFolder(runtime, "storm-lab-check-");
+    resources.unshift(temporary);
+    const poolOptions = { runtime, labHome, program, folder: temporary.path, jvmOptions: options.jvmOptions ?? [] };
+    const pool = await WorkerPool.open(poolOptions);
+    resources.unshift(pool);
+    const topology = await captureTopology(runtime, pool, program, options.signal);
+    return { ...(await createRunner(pool, poolOptions, topology)), [Symbol.asyncDispose]: dispose };
+  } catch (error) {
+    await dispose();
+    throw error;
+  }
+}
+
+async function createRunner(
+  pool: WorkerPool,
+  { runtime, program, folder }: PoolOptions,
+  { name, components, conf }: CapturedTopology,
+): Promise<Omit<Runner, typeof Symbol.asyncDispose>> {
+  const code = await ProgramCode.read(runtime.fs, program);
+  const outside = listOutside(code.calls, conf);
+  const jars = [...program.linked.paths];
+  // A sleep may protect a server from too many requests.
+  const shortened = outside.every((each) => each === fileWrites) ? code.redirect(sleeps) : null;
+  if (shortened !== null) {
+    jars[0] = `${folder}/short-sleeps.jar`;
+    await runtime.fs.writeFile(jars[0], shortened);
+  }
+  const resources = outside.includes(childProcesses) ? await runtime.fs.readFile(program.run.jar) : null;
+  const childOptions = [conf["topology.worker.childopts"]].flat().flatMap(parseJavaOptions);
+  // Other options may name a port, or a collector that does not fit ours.
+  const jvmOptions = childOptions.filter((option) => /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option));
+  const spouts = components.filter(({ id, kind }) => kind === "spout" && !isInternalId(id)).map(({ id }) => id);
+  /** Whether the spouts emit without a pause, by their numbers of tasks. A task may skip the share of another. */
+  const isSteady = new Map<string, boolean>();
+  return {
+    engine: "java",
+    topology: { name, components: components.map(({ className, ...node }) => node), isTransactional: false, outside },
+    run: async (scenario, signal) => {
+      const key = spouts.map((id) => scenario.placement[id]?.length).join();
+      const run = new JavaRun(
+        {
+          ...{ runtime, name, spouts, hasSteadySpouts: isSteady.get(key) === true },
+          messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),
+          takeProcess: () => pool.take({ jars, jvmOptions, resources }),
+          explainFailure: (exitCode, errors) => programFailedError(program.run, exitCode, errors),
+        },
+        scenario,
+      );
+      const record = await run.run(signal);
+      isSteady.set(key, isSteady.get(key) !== false && !run.hasPaused && outside.length === 0);
+      return record;
+    },
+  };
+}
+
+async function captureTopology(
+  { timers }: Runtime,
+  pool: WorkerPool,
+  { run }: PreparedProgram,
+  signal: AbortSignal,
+): Promise<CapturedTopology> {
+  const process = await pool.startCapture();
+  const captured = Promise.withResolvers<CapturedTopology>();
+  process.onMessage = (message) => message.type === "topology" && captured.resolve(message);
+  void waitForAbort(signal).then(() => captured.reject(signal.reason));
+  void process.exited.then((code) =>
+    captured.reject(code === 0 ? noTopologyError(run.mainClass, null) : programFailedError(run, code, process.errors.text)),
+  );
+  const topology = await withTimeout(timers, captureMsMax, captured.promise, () => {
+    throw noTopologyError(run.mainClass, captureMsMax);
+  });
+  await process.kill();
+  const classes = topology.components.map(({ className = "" }) => className);
+  if (classes.some((name) => name.startsWith("org.apache.storm.trident."))) throw tridentError(topology.name);
+  if (classes.includes("org.apache.storm.drpc.DRPCSpout")) throw drpcError(topology.name);
+  return topology;
+}

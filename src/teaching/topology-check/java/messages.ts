@@ -1,0 +1,80 @@
+/** What storm-lab and the classes in `agent/` tell each other, one message a line. */
+import type { ComponentNode, Fault, RunRecord, Scenario, TaskEvent } from "../runner.ts";
+
+/** The first line for a worker, as JSON. */
+export interface StartCommand extends Pick<Scenario, "placement" | "input" | "tuplesMax"> {
+  /** The topology's name. */
+  readonly name: string;
+  /** The number of this worker, from 0. */
+  readonly worker: number;
+  readonly workers: number;
+  /** A fault that has struck already is null. */
+  readonly faults: readonly (Fault | null)[];
+}
+
+/**
+ * The further lines, besides `tuple TASK BASE64`.
+ *
+ * - `probe`: answer with a status.
+ * - `tick`: each bolt that has asked for tick tuples gets one now.
+ * - `expire`: all pending tuples time out. `expire-internal`: only those of Storm's own spouts.
+ * - `release`: go on with the tuples that the scenario holds back.
+ * - `stop`: the spouts emit nothing more.
+ * - `close`: take the last snapshots, and call `cleanup` and `close`.
+ */
+export type Command = "probe" | "tick" | "expire" | "expire-internal" | "release" | "stop" | "close";
+
+export type Message =
+  | CapturedTopology
+  | WorkerStatus
+  | { readonly type: "ready"; readonly tasks: RunRecord["tasks"] }
+  | { readonly type: "event"; readonly event: TaskEvent }
+  | { readonly type: "tuple"; readonly worker: number; readonly task: number; readonly base64: string }
+  /** A slow spout begins a pause. */
+  | { readonly type: "pause" }
+  /** `fault` is a position in the scenario's list. */
+  | { readonly type: "struck"; readonly fault: number }
+  /** The worker has stopped between two steps, and waits for its kill: for a fault, or since the user's code has thrown. */
+  | { readonly type: "dying"; readonly fault: number }
+  | { readonly type: "dying"; readonly task: number; readonly trace: string };
+
+/** What the user's `main` has submitted. */
+export interface CapturedTopology {
+  readonly type: "topology";
+  readonly name: string;
+  /** Only a spout has the name of its class. */
+  readonly components: readonly (ComponentNode & { readonly className?: string })[];
+  readonly conf: Readonly<Record<string, unknown>>;
+}
+
+export interface WorkerStatus {
+  readonly type: "status";
+  /** Grows with all that the worker does. */
+  readonly activity: number;
+  /** True: since the last activity, each executor has found its queue empty, and all tuples for other workers have left. */
+  readonly isIdle: boolean;
+  readonly tasks: readonly TaskStatus[];
+}
+
+export interface TaskStatus {
+  readonly id: number;
+  readonly isSpout: boolean;
+  /** True: Storm has added the component, as it does the spout of checkpoints. */
+  readonly isInternal: boolean;
+  /** The tracked tuples that a spout has emitted or a bolt has executed, and that were neither acked nor failed there. */
+  readonly pending: number;
+  /** The tuples that the scenario holds back. */
+  readonly held: number;
+  /** True: the task has started a thread, so it may act at any time. */
+  readonly hasThreads: boolean;
+  readonly hasTicks: boolean;
+  readonly isClosed: boolean;
+  /** True: the spout waits inside `nextTuple`, and has no pending tuples. */
+  readonly isBlocked: boolean;
+  /** True: the spout had more tuples than `tuplesMax`. */
+  readonly isLimited?: boolean;
+  /** True: a tuple has failed, and the spout has not emitted it again. */
+  readonly awaitsReplay?: boolean;
+  /** True: the spout has emitted after a call of `nextTuple` without a tuple, although no ack or fail came between. */
+  readonly hasPaused?: boolean;
+}

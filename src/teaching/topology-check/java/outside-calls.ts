@@ -1,0 +1,41 @@
+/** Tells from the calls in a Java program what it reaches outside its process. Reading a file is not among that. This code is pure. */
+import type { ProgramCode } from "../../../storm/java/program/index.ts";
+
+export const childProcesses = "child processes";
+export const fileWrites = "file writes";
+
+/** Libraries have many branches that a program never takes. So only the strong signs count there. */
+const strongSigns: Readonly<Record<string, RegExp>> = {
+  "java.net": /^(java\/net\/(Server|Datagram|Multicast)?Socket\.<init>|javax\/net\/.*\.createSocket|java\/nio\/channels\/\w*(Socket|Datagram)Channel\.open)/,
+  "java.sql": /^(java\/sql\/DriverManager|javax\/sql\/DataSource)\.getConnection/,
+};
+
+const ownSigns: Readonly<Record<string, RegExp>> = {
+  "java.net": /^(java\/net\/(URL\.open|http\/)|org\/apache\/(http|hc)\/|okhttp3\/)/,
+  "java.sql": /^(java\/sql\/(Connection|\w*Statement)\.|org\/apache\/storm\/jdbc\/|org\/springframework\/jdbc\/)/,
+  Redis: /^(redis\/clients|io\/lettuce|org\/redisson|org\/apache\/storm\/redis)\//,
+  Kafka: /^(kafka|org\/apache\/kafka|org\/apache\/storm\/kafka)\//,
+  Hadoop: /^org\/apache\/(hadoop|storm\/(hdfs|hbase|hive))\//,
+  MongoDB: /^(com\/mongodb|org\/apache\/storm\/mongodb)\//,
+  ZooKeeper: /^org\/apache\/(storm\/shade\/org\/apache\/)?(zookeeper|curator)\//,
+  [childProcesses]: /^(java\/lang\/(ProcessBuilder\.start|Runtime\.exec)|org\/apache\/storm\/\w+\/\w*Shell(Bolt|Spout)\.<init>)/,
+  [fileWrites]: new RegExp(
+    [
+      "^java/io/File(Writer|OutputStream)\\.<init>",
+      "^java/io/Print(Writer|Stream)\\.<init>:\\(Ljava/(lang/String|io/File);",
+      "^java/io/RandomAccessFile\\.(write|setLength)",
+      "^java/io/File\\.(delete|renameTo|createNewFile)",
+      "^java/nio/file/Files\\.(write|newBufferedWriter|newOutputStream|createFile|copy|move|delete)",
+      "^java/nio/channels/FileChannel\\.(write|truncate)",
+      "^org/apache/(storm/shade/org/apache/)?commons/io/FileUtils\\.(write|copy|move|delete|touch|forceDelete)",
+    ].join("|"),
+  ),
+};
+
+/** Returns a few words for each thing. `conf`: the topology's, since Storm opens a store for states by itself. */
+export function listOutside({ own, libraries }: ProgramCode["calls"], conf: Readonly<Record<string, unknown>>): string[] {
+  const find = (signs: typeof ownSigns, calls: readonly string[]) =>
+    Object.entries(signs).flatMap(([name, sign]) => (calls.some((call) => sign.test(call)) ? [name] : []));
+  const provider = String(conf["topology.state.provider"] ?? "").replaceAll(".", "/");
+  return [...new Set([...find(strongSigns, [...own, ...libraries]), ...find(ownSigns, [...own, provider])])];
+}

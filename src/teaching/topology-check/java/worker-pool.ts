@@ -1,0 +1,147 @@
+/** Starts the Java processes of a check. Each worker is a new process, so some start ahead, while the run before them still waits. */
+import { brotliDecompressSync } from "node:zlib";
+import { addStormLabToPath, formatLoggingFile, listStormJars, listUtf8Options } from "../../../../provision/index.ts";
+import { delimiter } from "../../../platform/base/paths.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { ClassFile, openLocalArchive, type PreparedProgram } from "../../../storm/java/program/index.ts";
+import { unpackCode, zipFiles } from "../../../storm/user-code/index.ts";
+import { agentClassesBase64 } from "./agent-classes.ts";
+import { JavaProcess } from "./java-process.ts";
+
+export interface PoolOptions {
+  readonly runtime: Runtime;
+  readonly labHome: string;
+  readonly program: PreparedProgram;
+  /** A private folder, which the caller removes. */
+  readonly folder: string;
+  readonly jvmOptions: readonly string[];
+}
+
+/** What the workers get besides Storm and the agent. */
+export interface WorkerCode {
+  readonly jars: readonly string[];
+  readonly jvmOptions: readonly string[];
+  /** The jar whose folder `resources` each worker needs. Null: no component is a process. */
+  readonly resources: Uint8Array | null;
+}
+
+/** CheckWorker.java has the same id. */
+const topologyId = "check-1-0";
+/** Most runs need two workers, and a third one after a kill. */
+const standbyCount = 2;
+/** A run ends before Java's better compiler pays. A killed Java would leave its file of counters. The heap is that of Storm's workers. */
+const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Dlog4j2.disableJmx=true"];
+const workerHeap = "-Xmx768m";
+
+const logging = `<configuration>
+  <appenders><Console name="ERRORS" target="SYSTEM_ERR"><PatternLayout pattern="%c{1} [%p] %msg%n"/></Console></appenders>
+  <loggers><root level="error"><appender-ref ref="ERRORS"/></root></loggers>
+</configuration>
+`;
+
+export class WorkerPool implements AsyncDisposable {
+  readonly #options: PoolOptions;
+  readonly #agent: AgentJars;
+  readonly #env: Readonly<Record<string, string>>;
+  readonly #standbys: Promise<JavaProcess>[] = [];
+  readonly #running = new Map<JavaProcess, Promise<void>>();
+  #started = 0;
+  #finished = Promise.resolve();
+
+  static async open(options: PoolOptions): Promise<WorkerPool> {
+    const { runtime, folder } = options;
+    await runtime.fs.makeDirectory(`${folder}/tmp`);
+    await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
+    const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
+    return new WorkerPool(options, await writeAgent(runtime, folder), env);
+  }
+
+  constructor(options: PoolOptions, agent: AgentJars, env: Readonly<Record<string, string>>) {
+    [this.#options, this.#agent, this.#env] = [options, agent, env];
+  }
+
+  /** Starts the user's `main`. */
+  startCapture(): Promise<JavaProcess> {
+    const { folder, program } = this.#options;
+    const { home, linked, run } = program;
+    const classPath = [this.#agent.capture, ...listStormJars(home, "lib"), this.#agent.worker, ...linked.paths];
+    // StormSubmitter uploads this file, which nobody keeps.
+    const flags = [`-Dstorm.jar=${this.#agent.capture}`];
+    return this.#start(flags, classPath, ["stormlab.check.Capture", folder, run.mainClass, ...run.args], async () => {});
+  }
+
+  /** Returns a worker that has run nothing yet. */
+  take(code: WorkerCode): Promise<JavaProcess> {
+    while (this.#standbys.length <= standbyCount) {
+      const standby = this.#startWorker(code);
+      // The run that takes it gets the error.
+      standby.catch(() => {});
+      this.#standbys.push(standby);
+    }
+    return this.#standbys.shift() as Promise<JavaProcess>;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.allSettled(this.#standbys.splice(0));
+    await Promise.all([...this.#running].map(([process, cleaned]) => process.kill().then(() => cleaned)));
+  }
+
+  async #startWorker({ jars, jvmOptions, resources }: WorkerCode): Promise<JavaProcess> {
+    const { runtime, labHome, folder, program } = this.#options;
+    const own = `${folder}/worker-${this.#started++}`;
+    const storm = listStormJars(program.home, "lib");
+    const archive = await openLocalArchive(runtime, labHome, program.java, storm);
+    const flags = [workerHeap, ...archive.flags, ...jvmOptions];
+    // A ShellBolt runs in this folder. Source: ConfigUtils.supervisorStormDistRoot of Storm 2.8.
+    if (resources !== null) await unpackCode(runtime.fs, resources, `${own}/supervisor/stormdist/${topologyId}`);
+    // Two workers that end together must not both begin the archive.
+    const finish = () => {
+      this.#finished = this.#finished.then(archive.finish);
+      return this.#finished;
+    };
+    return this.#start(flags, [...storm, this.#agent.worker, ...jars], ["stormlab.check.CheckWorker", folder, own], finish);
+  }
+
+  async #start(
+    flags: readonly string[],
+    classPath: readonly string[],
+    args: readonly string[],
+    onExit: () => Promise<void>,
+  ): Promise<JavaProcess> {
+    const { runtime, folder, program, jvmOptions } = this.#options;
+    const properties = [
+      `-Dstorm.home=${program.home}`,
+      `-Djava.io.tmpdir=${folder}/tmp/`,
+      `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
+    ];
+    const options = [...quickStart, ...listUtf8Options(), ...properties, ...flags, ...jvmOptions];
+    const process = await JavaProcess.start(runtime, {
+      program: program.java,
+      args: [...options, "-cp", classPath.join(delimiter), ...args],
+      env: this.#env,
+    });
+    const cleaned = process.exited.then(onExit).then(() => void this.#running.delete(process));
+    this.#running.set(process, cleaned);
+    return process;
+  }
+}
+
+interface AgentJars {
+  /** The classes that take the place of Storm's while `main` runs. */
+  readonly capture: string;
+  readonly worker: string;
+}
+
+async function writeAgent({ fs }: Runtime, folder: string): Promise<AgentJars> {
+  const packed = brotliDecompressSync(Buffer.from(agentClassesBase64, "base64"));
+  const classes = new Map<string, Buffer>();
+  for (let at = 0; at < packed.length; at += 4 + packed.readUInt32BE(at)) {
+    const { name, bytes } = new ClassFile(packed.subarray(at + 4, at + 4 + packed.readUInt32BE(at)));
+    classes.set(`${name}.class`, bytes);
+  }
+  const write = async (file: string, prefix: string) => {
+    await fs.writeFile(file, await zipFiles(new Map([...classes].filter(([path]) => path.startsWith(prefix)))));
+    return file;
+  };
+  return { capture: await write(`${folder}/capture.jar`, "org/"), worker: await write(`${folder}/worker.jar`, "stormlab/") };
+}
