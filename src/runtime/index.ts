@@ -27,7 +27,7 @@ export { asNodeVariable } from "./real/environment.ts";
 export { realFileSystem } from "./real/file-system.ts";
 export { createOutputSink } from "./real/log-sinks.ts";
 export { createLineSplitter } from "./real/output-lines.ts";
-export { getHomeFolder, platform, thisSystem } from "./real/platform.ts";
+export { getHomeFolder, getLabHome, platform, thisSystem } from "./real/platform.ts";
 export { raiseSignal } from "./real/processes.ts";
 export { createRealRuntime, type RealRuntimeOptions } from "./real/real-runtime.ts";
 export { replaceProcess } from "./real/replace-process.ts";

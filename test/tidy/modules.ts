@@ -145,6 +145,7 @@ export const modules: readonly Module[] = [
     entryPoints: [
       "index.ts",
       "local/index.ts",
+      "program/index.ts",
       "sources/index.ts",
       "worker/index.ts",
       "daemon/index.ts",
@@ -308,9 +309,11 @@ export const modules: readonly Module[] = [
       "executor",
       "worker",
       "local",
+      "java",
+      "provision",
       "checker",
     ],
-    entryPoints: ["index.ts", "published.ts", "node/check-process.ts"],
+    entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts"],
   },
   {
     path: "labs",

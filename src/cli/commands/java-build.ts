@@ -1,4 +1,4 @@
-/** Gives `local` and `submit` the jar of what the user has named, and prints what its build reports. */
+/** Gives `local`, `submit` and `check` the jar of what the user has named, and prints what its build reports. */
 
 import { quoteTypedArg } from "../../platform/base/index.ts";
 import { relative, resolve } from "../../platform/base/paths.ts";

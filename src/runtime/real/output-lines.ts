@@ -4,7 +4,7 @@ import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 
 /** A longer line is handed on in pieces, so that a child without line ends cannot fill the memory. */
-const longestLine = 1 << 20;
+const defaultLongestLine = 1 << 20;
 
 export interface LineSplitter {
   write(bytes: Uint8Array | string): void;
@@ -13,7 +13,7 @@ export interface LineSplitter {
 }
 
 /** Calls back with each line, without its end. */
-export function createLineSplitter(onLine: (line: string) => void): LineSplitter {
+export function createLineSplitter(onLine: (line: string) => void, longestLine = defaultLongestLine): LineSplitter {
   const decoder = new StringDecoder("utf8");
   let rest = "";
   const take = (text: string): void => {

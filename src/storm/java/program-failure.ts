@@ -27,8 +27,8 @@ const refusedNames = [
   /^Topology with name `(.+)` already exists/,
   /^(\S+) is already (?:active|alive)/,
 ];
-/** Frames of Java itself, of Storm, of the launcher, of the bridge and of a check. */
-const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|stormlab|StormLabLauncher|StormLabBridge\$[\w$]+)\./;
+/** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
+const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLabLauncher|StormLabBridge\$[\w$]+)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {
@@ -119,7 +119,8 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
   if (isLinkError && /org[./]apache[./]storm[./]LocalCluster$/.test(message)) return adviseLocal(run);
   if (isLinkError && !isMissingClass && /org[./]apache[./]storm/.test(message)) return adviseVersion(run.stormVersion);
-  if (isMissingClass && !message.startsWith("Could not initialize")) return missingClass[run.command === "submit" ? "submit" : "local"];
+  if (isMissingClass && !message.startsWith("Could not initialize"))
+    return missingClass[run.command === "submit" ? "submit" : "local"];
   if (run.command === "submit" && frames.some((frame) => frame.startsWith("org.apache.storm.LocalCluster.")))
     return adviseLocal(run);
   const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;

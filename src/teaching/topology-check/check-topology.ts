@@ -1,12 +1,12 @@
 /** The check as a function of the published package. */
-import { createRealRuntime, getSelfCommand } from "../../runtime/index.ts";
+import { createRealRuntime, getLabHome, getSelfCommand } from "../../runtime/index.ts";
 import type { CheckOptions } from "./check.ts";
 import { checkFile } from "./check-file.ts";
 import type { CheckReport } from "./report.ts";
 
 /** What `checkTopology` runs, and what it may do. */
 export interface CheckTopologyOptions extends CheckOptions {
-  /** The arguments of the topology's function. Default: none. */
+  /** The arguments of the topology's function. For a jar, the class with `main` comes first. Default: none. */
   readonly args?: readonly string[];
   /** True: code that reaches outside is checked, too, and repeats its writes in each run. Default: false, which throws SL-CHECK-OUTSIDE. */
   readonly allowOutside?: boolean;
@@ -15,21 +15,20 @@ export interface CheckTopologyOptions extends CheckOptions {
 }
 
 /**
- * Finds out which guarantee the topology in `file` has, as `storm-lab check` does (docs/check.md). `file` is TypeScript, JavaScript or
- * YAML; a relative path starts at the working directory. The topology runs in other processes. Throws SL-CHECK-OUTSIDE, SL-CHECK-STOPPED,
- * and the errors of a topology that does not load, or that fails without a fault.
+ * Finds out which guarantee the topology in `file` has, as `storm-lab check` does (docs/check.md). `file` is TypeScript, JavaScript,
+ * YAML or a jar; a relative path starts at the working directory. The topology runs in other processes. Throws SL-CHECK-OUTSIDE,
+ * SL-CHECK-STOPPED, SL-CHECK-JAVA, and the errors of a topology that does not load, or that fails without a fault.
  *
  * @example
  * const report = await checkTopology("topology.ts", { args: ["orders.csv"], expect: "exactly-once" });
  * const mistakes = report.properties.flatMap(({ findings }) => findings.map(({ sentence }) => sentence.en));
  * if (report.verdict !== "holds") throw new Error(mistakes.join("\n"));
  */
-export function checkTopology(file: string, options: CheckTopologyOptions = {}): Promise<CheckReport> {
+export async function checkTopology(file: string, options: CheckTopologyOptions = {}): Promise<CheckReport> {
   const { args = [], allowOutside = false, signal = new AbortController().signal, ...rest } = options;
   const runtime = createRealRuntime({ name: "check", self: { command: getSelfCommand() } });
-  return checkFile(runtime, { file, args }, rest, {
-    signal,
-    onProgress: () => {},
-    confirmOutside: async () => allowOutside,
-  });
+  const context = { signal, onProgress: () => {}, confirmOutside: async () => allowOutside };
+  if (!file.endsWith(".jar")) return checkFile(runtime, { file, args }, rest, context);
+  const { checkJar } = await import("./java/check-jar.ts");
+  return checkJar({ jar: file, argv: args }, rest, { ...context, runtime, labHome: getLabHome(), onEvent: () => {} });
 }

@@ -2,6 +2,15 @@
 import type { ErrorCodes } from "../../platform/base/index.ts";
 
 export const checkErrorCodes: ErrorCodes = {
+  "SL-CHECK-JAVA": {
+    meaning:
+      "The Java program submits no topology, or one that check cannot judge (Trident, DRPC), or its workers do not start.",
+    hint: "Name the class that submits the topology. To run it without faults: storm-lab local APP.jar CLASS",
+    zh: {
+      meaning: "Java 程序没有提交 topology，或提交的是 check 无法判断的（Trident、DRPC），或者它的 worker 没有启动。",
+      hint: "请写出提交 topology 的那个类。要在没有故障的情况下运行它：storm-lab local APP.jar CLASS",
+    },
+  },
   "SL-CHECK-OUTSIDE": {
     meaning:
       "The topology uses a socket, a database or a program, or writes a file. check would repeat that in each run, so it asks first.",

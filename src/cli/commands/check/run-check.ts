@@ -16,6 +16,7 @@ import { getShellCommand } from "../../shell.ts";
 import type { checkCommand } from "../check.ts";
 import { canPrompt, confirm } from "../cluster/confirm.ts";
 import { getClusterHome } from "../cluster/provision-context.ts";
+import { isJavaProgram } from "../java-program.ts";
 import { resolveProgramPath } from "../program-path.ts";
 import { renderReport } from "./report-text.ts";
 import { type CheckTranslator, checkMessages } from "./texts.ts";
@@ -40,7 +41,7 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   };
   let report: CheckReport;
   try {
-    report = await check(runtime, input, {
+    report = await check(context, runtime, progress, input, {
       signal: interrupted,
       onProgress: (each) => progress.show(each),
       confirmOutside,
@@ -63,13 +64,22 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
 }
 
 async function check(
+  context: CommandContext,
   runtime: Runtime,
+  progress: ProgressLine,
   { args, rest, options }: Input,
   checkContext: FileCheckContext,
 ): Promise<CheckReport> {
   const { expect, seeds, seed, tuples } = options;
   const file = await resolveProgramPath(args.file);
-  return checkFile(runtime, { file, args: rest }, { expect, seeds, seed, tuples }, checkContext);
+  const [source, checkOptions] = [
+    { file, args: rest },
+    { expect, seeds, seed, tuples },
+  ];
+  if (!(await isJavaProgram(file))) return checkFile(runtime, source, checkOptions, checkContext);
+  // Downloads and the compiler print lines of their own.
+  progress.clear();
+  return (await import("./check-java.ts")).checkJava(context, source, checkOptions, checkContext);
 }
 
 function formatCommand({ args, rest, options }: Input, seed: number): string {

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import {
-  getHomeFolder,
+  getLabHome,
   getPackageFolder,
   getSelfCommand,
   isSingleFile,
@@ -63,8 +63,7 @@ export const portsOption = {
 
 /** Clusters are in `STORM_LAB_HOME`, or in `.storm-lab` in the user's home folder. */
 export function getClusterHome(): string {
-  const { STORM_LAB_HOME: home = "" } = process.env;
-  return home === "" ? join(getHomeFolder(), ".storm-lab") : resolve(home);
+  return getLabHome();
 }
 
 /**

@@ -37,8 +37,10 @@ export async function prepareLocalJar(
     onOutput,
     onOpenPort,
     onStopped: () => command.finish().then(() => linked[Symbol.asyncDispose]()),
-    failed: (code, errors) =>
-programFailedError(run, code, errors),
+    failed: (code, errors) => programFailedError(run, code, errors),
   };
-  return { mainClass: run.mainClass, program: (await options.standby?.take(program, runOptions)) ?? new JavaProgram(runOptions) };
+  return {
+    mainClass: run.mainClass,
+    program: (await options.standby?.take(program, runOptions)) ?? new JavaProgram(runOptions),
+  };
 }

@@ -1,9 +1,9 @@
 /** Prepares and inspects the program in a jar, for a module that starts Java by itself. */
-export type { JarOptions, JarWarningEvent, JavaContext, StormInstallEvent } from "../context.ts";
+export type { BuildEvent, JarOptions, JavaContext } from "../context.ts";
 export { formatJavaException, readJavaException } from "../java-exception.ts";
 export { parseJavaOptions } from "../jvm.ts";
 export { accessFlags, ClassFile } from "../link/class-file.ts";
-export { type LocalArchive, openLocalArchive } from "../local/local-archive.ts";
-export { ErrorOutput, mainFailed, type ProgramRun, programFailedError } from "../program-failure.ts";
+export { openLocalArchive } from "../local/local-archive.ts";
+export { ErrorOutput, mainFailed, programFailedError } from "../program-failure.ts";
 export { type PreparedProgram, prepareProgram } from "./prepare-program.ts";
 export { type CallRedirects, ProgramCode } from "./program-code.ts";

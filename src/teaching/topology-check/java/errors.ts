@@ -4,7 +4,8 @@ import type { Text } from "../../../platform/i18n/index.ts";
 
 /** `limitMs`: the time for which `main` has run. Null: it has returned. */
 export function noTopologyError(mainClass: string, limitMs: number | null): StormLabError {
-  const within = limitMs === null ? { en: "", zh: "" } : { en: ` within ${limitMs / 1000} s`, zh: `在 ${limitMs / 1000} 秒内` };
+  const within =
+    limitMs === null ? { en: "", zh: "" } : { en: ` within ${limitMs / 1000} s`, zh: `在 ${limitMs / 1000} 秒内` };
   return createError(
     { en: `${mainClass} has submitted no topology${within.en}`, zh: `${mainClass} ${within.zh}没有提交任何 topology` },
     {
@@ -42,7 +43,10 @@ export function drpcError(name: string): StormLabError {
 
 export function workerLateError(limitMs: number): StormLabError {
   return createError(
-    { en: `a Java worker has not started within ${limitMs / 1000} s`, zh: `Java worker 在 ${limitMs / 1000} 秒内没有启动` },
+    {
+      en: `a Java worker has not started within ${limitMs / 1000} s`,
+      zh: `Java worker 在 ${limitMs / 1000} 秒内没有启动`,
+    },
     { en: "this machine is too busy, or a worker hook does not return", zh: "本机太忙，或者某个 worker hook 没有返回" },
     { en: "close other programs, and run the same command again", zh: "关闭其他程序，再运行同一条命令" },
   );

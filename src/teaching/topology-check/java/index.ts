@@ -1,2 +1,2 @@
 /** Checks topologies in Java. This is an entry point of its own, so that a check of TypeScript loads nothing for Java. */
-export { openJavaRunner } from "./java-runner.ts";
+export { checkJar } from "./check-jar.ts";

@@ -6,6 +6,8 @@ import type { Message } from "./messages.ts";
 
 /** Java itself and the user's child processes may write to the same output. */
 const mark = "storm-lab:";
+/** A message holds a whole tuple, or all maps of a bolt. */
+const messageCharactersMax = 32_000_000;
 
 export class JavaProcess {
   /** Resolves with the exit code. Null: a signal has ended it. */
@@ -22,7 +24,7 @@ export class JavaProcess {
 
   constructor(child: Child) {
     this.#child = child;
-    const lines = createLineSplitter((line) => this.#handleLine(line));
+    const lines = createLineSplitter((line) => this.#handleLine(line), messageCharactersMax);
     must(child.pipe, "the pipe of Java").handle({ data: lines.write, close: () => {} });
     child.onOutput((_, line) => this.errors.add(line));
     this.exited = child.exited.then(({ code }) => {
@@ -44,14 +46,19 @@ export class JavaProcess {
 
   #handleLine(line: string): void {
     const start = line.indexOf(mark);
-    if (start < 0) return this.errors.add(line);
+    if (start < 0) this.errors.add(line);
+    else this.#handleMessage(line.slice(start + mark.length));
+  }
+
+  #handleMessage(line: string): void {
     let message: Message;
     try {
-      message = JSON.parse(line.slice(start + mark.length)) as Message;
+      message = JSON.parse(line) as Message;
     } catch {
       // A record with a gap would give a wrong verdict.
       this.#brokenLine = `storm-lab cannot read a message of ${line.length} characters: ${line.slice(0, 200)}`;
-      return this.#child.signal("SIGKILL");
+      this.#child.signal("SIGKILL");
+      return;
     }
     this.onMessage(message, line.length);
   }

@@ -57,7 +57,8 @@ export class JavaRun {
   readonly #restarts: Promise<void>[] = [];
   #tasks: RunRecord["tasks"] = [];
   #sent: Command[] = [];
-  #failure: { readonly error: unknown } | null = null;
+  /** Returns the first error. */
+  #failure: (() => unknown) | null = null;
   #counts = { characters: 0, expiries: 0, exceptions: 0, fails: 0 };
   #hasExpiredHeld = false;
   #hasBoltFailed = false;
@@ -81,7 +82,9 @@ export class JavaRun {
       const ending = await this.#watch(signal);
       this.#isOver = true;
       await this.#close(signal);
-      const limitedSpouts = new Set(this.#tasks.filter(({ id }) => this.#limited.has(id)).map((task) => task.component));
+      const limitedSpouts = new Set(
+        this.#tasks.filter(({ id }) => this.#limited.has(id)).map((task) => task.component),
+      );
       return { tasks: this.#tasks, events: this.#events, ending, limitedSpouts: [...limitedSpouts], stored: {} };
     } finally {
       this.#isOver = true;
@@ -135,7 +138,7 @@ export class JavaRun {
   async #probe(signal: AbortSignal): Promise<WorkerStatus[] | null> {
     await pause(this.#options.runtime.timers, probeMs, signal);
     signal.throwIfAborted();
-    if (this.#failure !== null) throw this.#failure.error;
+    if (this.#failure !== null) throw this.#failure();
     const statuses = this.#slots.flatMap(({ status }) => status ?? []);
     if (statuses.length < this.#slots.length) return null;
     for (const slot of this.#slots) slot.status = null;
@@ -159,7 +162,8 @@ export class JavaRun {
     const slot = this.#slots[worker] as Slot;
     const old = slot.process;
     if (old !== null)
-      for (const { id } of this.#tasks.filter((task) => task.worker === worker)) this.#events.push({ task: id, kind: "death" });
+      for (const { id } of this.#tasks.filter((task) => task.worker === worker))
+        this.#events.push({ task: id, kind: "death" });
     Object.assign(slot, { process: null, isReady: false, status: null });
     this.#startedMs = this.#now();
     const restart = async () => {
@@ -169,13 +173,15 @@ export class JavaRun {
       slot.process = process;
       process.onMessage = (message, characters) => this.#handle(worker, slot, message, characters);
       void process.exited.then((code) => {
-        if (slot.process === process) this.#fail(this.#options.explainFailure(code, process.errors.text));
+        if (slot.process === process) this.#fail(() => this.#options.explainFailure(code, process.errors.text));
       });
       const { placement, input, tuplesMax } = this.#scenario;
       const [name, workers, faults] = [this.#options.name, this.#slots.length, this.#faults];
-      process.send(JSON.stringify({ name, worker, workers, placement, input, tuplesMax, faults } satisfies StartCommand));
+      process.send(
+        JSON.stringify({ name, worker, workers, placement, input, tuplesMax, faults } satisfies StartCommand),
+      );
     };
-    this.#restarts.push(restart().catch((error: unknown) => this.#fail(error)));
+    this.#restarts.push(restart().catch((error: unknown) => this.#fail(() => error)));
   }
 
   #handle(worker: number, slot: Slot, message: Message, characters: number): void {
@@ -234,11 +240,11 @@ export class JavaRun {
       this.#events.push({ task: cause.task, kind: "error", text });
       this.#counts.exceptions++;
       this.#restart(worker);
-    } else this.#fail(this.#options.explainFailure(1, `${mainFailed}${cause.trace}`));
+    } else this.#fail(() => this.#options.explainFailure(1, `${mainFailed}${cause.trace}`));
   }
 
-  #fail(error: unknown): void {
-    if (!this.#isOver) this.#failure ??= { error };
+  #fail(explain: () => unknown): void {
+    if (!this.#isOver) this.#failure ??= explain;
   }
 
   #now(): number {

@@ -1,16 +1,16 @@
 /** Runs a topology in Java for a check: in Apache Storm's own workers, each in a process of its own. Decision 081 says how. */
-import { createTemporaryFolder, type Runtime, waitForAbort, withTimeout } from "../../../runtime/index.ts";
+import { escapeControls } from "../../../platform/base/index.ts";
+import { createTemporaryFolder, waitForAbort, withTimeout } from "../../../runtime/index.ts";
 import {
+  type BuildEvent,
   type CallRedirects,
   type JarOptions,
-  type JarWarningEvent,
   type JavaContext,
   type PreparedProgram,
   ProgramCode,
   parseJavaOptions,
   prepareProgram,
   programFailedError,
-  type StormInstallEvent,
 } from "../../../storm/java/program/index.ts";
 import { isInternalId } from "../graph.ts";
 import type { Runner } from "../runner.ts";
@@ -27,6 +27,7 @@ export interface JavaRunnerOptions extends JarOptions {
 
 /** The program's `main` gets so long to submit its topology. */
 const captureMsMax = 120_000;
+const outputLinesMax = 60;
 /** Storm's default for `topology.message.timeout.secs`. */
 const messageTimeoutSecs = 30;
 
@@ -36,17 +37,17 @@ const sleeps: CallRedirects = new Map([
   ["java/lang/Thread.sleep:(J)V", { owner, name: "sleep", descriptor: "(J)V" }],
   ["org/apache/storm/utils/Time.sleep:(J)V", { owner, name: "sleep", descriptor: "(J)V" }],
   ["org/apache/storm/utils/Utils.sleep:(J)V", { owner, name: "sleepUnchecked", descriptor: "(J)V" }],
-  ["java/util/concurrent/TimeUnit.sleep:(J)V", { owner, name: "sleep", descriptor: "(Ljava/util/concurrent/TimeUnit;J)V" }],
+  [
+    "java/util/concurrent/TimeUnit.sleep:(J)V",
+    { owner, name: "sleep", descriptor: "(Ljava/util/concurrent/TimeUnit;J)V" },
+  ],
 ]);
 
 /**
  * Runs the program's `main` up to its first submission, which reaches no cluster. No spout or bolt starts before the first run. Throws
  * what `prepareProgram` throws, SL-JAR-FAILED if `main` fails, and SL-CHECK-JAVA if it has no topology that a check can judge.
  */
-export async function openJavaRunner(
-  context: JavaContext<StormInstallEvent | JarWarningEvent>,
-  options: JavaRunnerOptions,
-): Promise<Runner> {
+export async function openJavaRunner(context: JavaContext<BuildEvent>, options: JavaRunnerOptions): Promise<Runner> {
   const { runtime, labHome } = context;
   const program = await prepareProgram(context, "check", options);
   const resources: AsyncDisposable[] = [program.linked];
@@ -59,8 +60,8 @@ export async function openJavaRunner(
     const poolOptions = { runtime, labHome, program, folder: temporary.path, jvmOptions: options.jvmOptions ?? [] };
     const pool = await WorkerPool.open(poolOptions);
     resources.unshift(pool);
-    const topology = await captureTopology(runtime, pool, program, options.signal);
-    return { ...(await createRunner(pool, poolOptions, topology)), [Symbol.asyncDispose]: dispose };
+    const topology = await captureTopology(context, pool, program, options.signal);
+    return { ...(await createRunner(context, pool, poolOptions, topology)), [Symbol.asyncDispose]: dispose };
   } catch (error) {
     await dispose();
     throw error;
@@ -68,6 +69,7 @@ export async function openJavaRunner(
 }
 
 async function createRunner(
+  context: JavaContext<BuildEvent>,
   pool: WorkerPool,
   { runtime, program, folder }: PoolOptions,
   { name, components, conf }: CapturedTopology,
@@ -84,7 +86,9 @@ async function createRunner(
   const resources = outside.includes(childProcesses) ? await runtime.fs.readFile(program.run.jar) : null;
   const childOptions = [conf["topology.worker.childopts"]].flat().flatMap(parseJavaOptions);
   // Other options may name a port, or a collector that does not fit ours.
-  const jvmOptions = childOptions.filter((option) => /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option));
+  const jvmOptions = childOptions.filter((option) =>
+    /^(-D(?!com\.sun\.management)|-Xmx|-Xss|--add-opens=)/.test(option),
+  );
   const spouts = components.filter(({ id, kind }) => kind === "spout" && !isInternalId(id)).map(({ id }) => id);
   /** Whether the spouts emit without a pause, by their numbers of tasks. A task may skip the share of another. */
   const isSteady = new Map<string, boolean>();
@@ -98,7 +102,10 @@ async function createRunner(
           ...{ runtime, name, spouts, hasSteadySpouts: isSteady.get(key) === true },
           messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),
           takeProcess: () => pool.take({ jars, jvmOptions, resources }),
-          explainFailure: (exitCode, errors) => programFailedError(program.run, exitCode, errors),
+          explainFailure: (exitCode, errors) => {
+            showOutput(context, errors);
+            return programFailedError(program.run, exitCode, errors);
+          },
         },
         scenario,
       );
@@ -110,7 +117,7 @@ async function createRunner(
 }
 
 async function captureTopology(
-  { timers }: Runtime,
+  context: JavaContext<BuildEvent>,
   pool: WorkerPool,
   { run }: PreparedProgram,
   signal: AbortSignal,
@@ -118,16 +125,29 @@ async function captureTopology(
   const process = await pool.startCapture();
   const captured = Promise.withResolvers<CapturedTopology>();
   process.onMessage = (message) => message.type === "topology" && captured.resolve(message);
-  void waitForAbort(signal).then(() => captured.reject(signal.reason));
-  void process.exited.then((code) =>
-    captured.reject(code === 0 ? noTopologyError(run.mainClass, null) : programFailedError(run, code, process.errors.text)),
+  const ended = Promise.race([captured.promise, process.exited, waitForAbort(signal).then(() => null)]);
+  const topology = await withTimeout<Awaited<typeof ended> | "late">(
+    context.runtime.timers,
+    captureMsMax,
+    ended,
+    () => "late",
   );
-  const topology = await withTimeout(timers, captureMsMax, captured.promise, () => {
-    throw noTopologyError(run.mainClass, captureMsMax);
-  });
   await process.kill();
+  signal.throwIfAborted();
+  if (topology === null || typeof topology !== "object") {
+    showOutput(context, process.errors.text);
+    if (topology === 0 || topology === "late")
+      throw noTopologyError(run.mainClass, topology === 0 ? null : captureMsMax);
+    throw programFailedError(run, topology, process.errors.text);
+  }
   const classes = topology.components.map(({ className = "" }) => className);
   if (classes.some((name) => name.startsWith("org.apache.storm.trident."))) throw tridentError(topology.name);
   if (classes.includes("org.apache.storm.drpc.DRPCSpout")) throw drpcError(topology.name);
   return topology;
+}
+
+/** What Java prints is shown only if it fails, since an error refers to it. */
+function showOutput({ onEvent }: JavaContext<BuildEvent>, text: string): void {
+  for (const line of text.split("\n").slice(0, -1).slice(-outputLinesMax))
+    onEvent({ type: "output", stream: "stderr", line: escapeControls(line.replaceAll("\t", "    ")) });
 }

@@ -43,7 +43,8 @@ export function chooseNextStep(run: IdleRun): NextStep {
   if (silentMs < silenceMs[spouts.some(mayEmit) ? "long" : "short"]) return "wait";
   if (spouts.some(({ held }) => held > 0)) return "release";
   // Each tick may move results one bolt further.
-  if (sent.filter((command) => command === "tick").length < bolts.filter(({ hasTicks }) => hasTicks).length) return "tick";
+  if (sent.filter((command) => command === "tick").length < bolts.filter(({ hasTicks }) => hasTicks).length)
+    return "tick";
   if (spouts.some(({ pending }) => pending > 0)) {
     const hasCheckpoints = tasks.some(({ isInternal }) => isInternal);
     const mayAck = bolts.some((bolt) => bolt.pending > 0 && (bolt.hasTicks || bolt.hasThreads || hasCheckpoints));

@@ -6,7 +6,8 @@ export const fileWrites = "file writes";
 
 /** Libraries have many branches that a program never takes. So only the strong signs count there. */
 const strongSigns: Readonly<Record<string, RegExp>> = {
-  "java.net": /^(java\/net\/(Server|Datagram|Multicast)?Socket\.<init>|javax\/net\/.*\.createSocket|java\/nio\/channels\/\w*(Socket|Datagram)Channel\.open)/,
+  "java.net":
+    /^(java\/net\/(Server|Datagram|Multicast)?Socket\.<init>|javax\/net\/.*\.createSocket|java\/nio\/channels\/\w*(Socket|Datagram)Channel\.open)/,
   "java.sql": /^(java\/sql\/DriverManager|javax\/sql\/DataSource)\.getConnection/,
 };
 
@@ -18,7 +19,8 @@ const ownSigns: Readonly<Record<string, RegExp>> = {
   Hadoop: /^org\/apache\/(hadoop|storm\/(hdfs|hbase|hive))\//,
   MongoDB: /^(com\/mongodb|org\/apache\/storm\/mongodb)\//,
   ZooKeeper: /^org\/apache\/(storm\/shade\/org\/apache\/)?(zookeeper|curator)\//,
-  [childProcesses]: /^(java\/lang\/(ProcessBuilder\.start|Runtime\.exec)|org\/apache\/storm\/\w+\/\w*Shell(Bolt|Spout)\.<init>)/,
+  [childProcesses]:
+    /^(java\/lang\/(ProcessBuilder\.start|Runtime\.exec)|org\/apache\/storm\/\w+\/\w*Shell(Bolt|Spout)\.<init>)/,
   [fileWrites]: new RegExp(
     [
       "^java/io/File(Writer|OutputStream)\\.<init>",
@@ -33,7 +35,10 @@ const ownSigns: Readonly<Record<string, RegExp>> = {
 };
 
 /** Returns a few words for each thing. `conf`: the topology's, since Storm opens a store for states by itself. */
-export function listOutside({ own, libraries }: ProgramCode["calls"], conf: Readonly<Record<string, unknown>>): string[] {
+export function listOutside(
+  { own, libraries }: ProgramCode["calls"],
+  conf: Readonly<Record<string, unknown>>,
+): string[] {
   const find = (signs: typeof ownSigns, calls: readonly string[]) =>
     Object.entries(signs).flatMap(([name, sign]) => (calls.some((call) => sign.test(call)) ? [name] : []));
   const provider = String(conf["topology.state.provider"] ?? "").replaceAll(".", "/");

@@ -67,7 +67,12 @@ export class WorkerPool implements AsyncDisposable {
     const classPath = [this.#agent.capture, ...listStormJars(home, "lib"), this.#agent.worker, ...linked.paths];
     // StormSubmitter uploads this file, which nobody keeps.
     const flags = [`-Dstorm.jar=${this.#agent.capture}`];
-    return this.#start(flags, classPath, ["stormlab.check.Capture", folder, run.mainClass, ...run.args], async () => {});
+    return this.#start(
+      flags,
+      classPath,
+      ["stormlab.check.Capture", folder, run.mainClass, ...run.args],
+      async () => {},
+    );
   }
 
   /** Returns a worker that has run nothing yet. */
@@ -99,7 +104,12 @@ export class WorkerPool implements AsyncDisposable {
       this.#finished = this.#finished.then(archive.finish);
       return this.#finished;
     };
-    return this.#start(flags, [...storm, this.#agent.worker, ...jars], ["stormlab.check.CheckWorker", folder, own], finish);
+    return this.#start(
+      flags,
+      [...storm, this.#agent.worker, ...jars],
+      ["stormlab.check.CheckWorker", folder, own],
+      finish,
+    );
   }
 
   async #start(
@@ -143,5 +153,8 @@ async function writeAgent({ fs }: Runtime, folder: string): Promise<AgentJars> {
     await fs.writeFile(file, await zipFiles(new Map([...classes].filter(([path]) => path.startsWith(prefix)))));
     return file;
   };
-  return { capture: await write(`${folder}/capture.jar`, "org/"), worker: await write(`${folder}/worker.jar`, "stormlab/") };
+  return {
+    capture: await write(`${folder}/capture.jar`, "org/"),
+    worker: await write(`${folder}/worker.jar`, "stormlab/"),
+  };
 }

@@ -31,6 +31,8 @@ import org.apache.storm.utils.ObjectReader;
 final class WatchedBolt extends WatchedTask implements IBolt {
     /** Another thread may change a map while it is copied. */
     private static final int COPY_ATTEMPTS = 100;
+    /** A larger map is a table to look things up in. The tuples of one run make no such totals. */
+    private static final int ENTRIES_MAX = 100_000;
 
     /** The number of each executed tuple. */
     private final Map<Tuple, Integer> inputs = Collections.synchronizedMap(new IdentityHashMap<>());
@@ -108,6 +110,7 @@ final class WatchedBolt extends WatchedTask implements IBolt {
     /** Returns null if the value is no map of numbers. */
     private static Map<String, Object> copyNumbers(Object value) {
         if (!(value instanceof Map || value instanceof InMemoryKeyValueState)) return null;
+        if (value instanceof Map && ((Map<?, ?>) value).size() > ENTRIES_MAX) return null;
         for (int attempt = 0; attempt < COPY_ATTEMPTS; attempt++) {
             try {
                 Map<String, Object> numbers = new LinkedHashMap<>();

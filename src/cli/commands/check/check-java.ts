@@ -1,0 +1,31 @@
+/** Runs `storm-lab check` for a jar, a Java source file or a folder. */
+import { parseJavaOptions } from "../../../storm/java/program/index.ts";
+import type { CheckReport, FileCheckContext } from "../../../teaching/topology-check/index.ts";
+import { checkJar } from "../../../teaching/topology-check/java/index.ts";
+import type { CheckOptions } from "../../../teaching/topology-check/published.ts";
+import type { CommandContext } from "../../command.ts";
+import { getClusterHome } from "../cluster/provision-context.ts";
+import { prepareJavaProgram } from "../java-build.ts";
+import { printBuildEvent } from "../java-output.ts";
+
+/** `args`: the class with `main`, which sources may leave out, and its arguments. */
+export async function checkJava(
+  context: CommandContext,
+  { file, args }: { readonly file: string; readonly args: readonly string[] },
+  options: CheckOptions,
+  checkContext: FileCheckContext,
+): Promise<CheckReport> {
+  const runtime = context.openRuntime({ name: "check", level: "error", keepsFilesPrivate: true });
+  const stormHome = process.env.STORM_HOME;
+  const built = await prepareJavaProgram(context, runtime, { command: "check", path: file, argv: args, stormHome });
+  return checkJar({ ...built, stormHome, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) }, options, {
+    ...checkContext,
+    runtime,
+    labHome: getClusterHome(),
+    onEvent: (event) => {
+      // The line of the progress may stand there.
+      if (event.type === "output" && context.stderr.interactive) context.stderr.write("\r\u001b[K");
+      printBuildEvent(context, event);
+    },
+  });
+}

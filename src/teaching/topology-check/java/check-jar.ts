@@ -1,0 +1,19 @@
+/** Checks the topology that the program in a jar submits. */
+import type { BuildEvent, JarOptions, JavaContext } from "../../../storm/java/program/index.ts";
+import { type CheckOptions, runCheck } from "../check.ts";
+import type { FileCheckContext } from "../check-file.ts";
+import { outsideRefusedError } from "../errors.ts";
+import type { CheckReport } from "../report.ts";
+import { openJavaRunner } from "./java-runner.ts";
+
+/** Throws SL-CHECK-OUTSIDE, what `openJavaRunner` throws, SL-JAR-FAILED if a task throws without a fault, and the signal's reason. */
+export async function checkJar(
+  program: JarOptions,
+  options: CheckOptions,
+  context: FileCheckContext & JavaContext<BuildEvent>,
+): Promise<CheckReport> {
+  await using runner = await openJavaRunner(context, { ...program, signal: context.signal });
+  const { outside } = runner.topology;
+  if (outside.length > 0 && !(await context.confirmOutside(outside))) throw outsideRefusedError(outside);
+  return await runCheck(runner, options, { ...context, clock: context.runtime.clock });
+}
