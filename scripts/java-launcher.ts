@@ -28,7 +28,8 @@ compile(
 compile(
   "teaching/topology-check/java/agent",
   "agent-classes.ts",
-  (classes) => `agentClassesBase64 = ${formatLiteral(brotliCompressSync(Buffer.concat(classes.flatMap(packAgentClass))))}`,
+  (classes) =>
+    `agentClassesBase64 = ${formatLiteral(brotliCompressSync(Buffer.concat(classes.flatMap(packAgentClass))))}`,
 );
 
 /** `path`: a source file, or a folder of them. */

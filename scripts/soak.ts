@@ -87,6 +87,13 @@ const soaks: Readonly<Record<string, Soak>> = {
     measure: "600 seconds",
     env: { STORM_LAB_CLUSTER_KILL_SECONDS: "600" },
   },
+  "check-java": {
+    what: "storm-lab check on each Java topology of the corpus, with real workers and real kills",
+    kind: "interop",
+    tests: "interop/check/java-corpus",
+    measure: "all of test/corpus/java",
+    env: { STORM_LAB_WHOLE_CORPUS: "1" },
+  },
   hostile: {
     what: "strangers at every port of a cluster, while words are counted and functions are called",
     kind: "e2e",

@@ -1,0 +1,52 @@
+/** Runs `storm-lab check` on Java sources, with a home and a folder for temporary files of its own. */
+import assert from "node:assert/strict";
+import { mkdir, readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { CheckReport } from "../../../src/teaching/topology-check/index.ts";
+import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
+import { shareStorm } from "../shared-storm.ts";
+
+export const corpusFolder = join(repositoryRoot, "test", "corpus", "java");
+
+export type JavaCheck = Awaited<ReturnType<typeof createJavaCheck>>;
+
+export async function createJavaCheck() {
+  const directory = await createTemporaryDirectory();
+  const [home, temporary] = [directory.join("home"), directory.join("tmp")];
+  await Promise.all([shareStorm(home), mkdir(temporary)]);
+  const env = { STORM_LAB_HOME: home, TMPDIR: temporary, NO_COLOR: "1" };
+  const start = (...args: readonly string[]) => startStormLab(["check", ...args], { cwd: corpusFolder, env });
+  /** Returns processes and files. Each process of a check has the folder for temporary files in its arguments. */
+  const listLeftovers = async () => {
+    const pids = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
+    const commands = await Promise.all(pids.map((pid) => readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "")));
+    const files = (await readdir(temporary)).filter((name) => name.startsWith("storm-lab-"));
+    return [...commands.filter((command) => command.includes(temporary)), ...files];
+  };
+  return {
+    start,
+    listLeftovers,
+    assertNothingLeft: async () => assert.deepEqual(await listLeftovers(), []),
+    /** Asserts what the first line of a file of the corpus expects. */
+    assertExpectation: async (file: string, ...options: readonly string[]): Promise<CheckReport> => {
+      const text = await readFile(join(corpusFolder, file), "utf8");
+      const [, verdict, detail = ""] = /^\/\/ check: (holds|fails) (.*)/.exec(text) ?? [];
+      await using run = start("--output", "json", ...options, file);
+      await run.exit(timeouts.test);
+      assert.match(run.stdout, /^\{/, run.stderr);
+      const report = JSON.parse(run.stdout) as CheckReport;
+      const found = report.properties.flatMap(({ findings }) =>
+        findings.map((each) => `${each.cause} in ${each.component}`),
+      );
+      const summary = report.properties.map(({ name, verdict, reason }) => `${name} ${verdict} ${reason?.en ?? ""}`);
+      const message = [...summary, ...found].join("\n");
+      assert.equal(report.verdict, verdict, message);
+      if (verdict === "holds") assert.equal(report.guarantee, detail, message);
+      // A replay counts twice in each topology that is only at least once.
+      const isMistake = (each: string) => detail.includes(each) || !each.startsWith("replay-counted");
+      if (verdict === "fails") assert.deepEqual(new Set(found.filter(isMistake)), new Set(detail.split(", ")));
+      return report;
+    },
+    [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose](),
+  };
+}

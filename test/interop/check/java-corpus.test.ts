@@ -1,0 +1,36 @@
+/** Checks topologies of test/corpus/java on real workers. `npm run soak -- check-java` sets STORM_LAB_WHOLE_CORPUS, and checks all. */
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { after, before, describe, it } from "node:test";
+import { interopSkipped } from "../interop.ts";
+import { corpusFolder, createJavaCheck, type JavaCheck } from "./java-check.ts";
+
+const files = process.env.STORM_LAB_WHOLE_CORPUS === "1" ? readdirSync(corpusFolder) : [];
+
+describe("check on Java's workers", { skip: interopSkipped }, () => {
+  let check: JavaCheck;
+  before(async () => {
+    check = await createJavaCheck();
+  });
+  after(() => check?.[Symbol.asyncDispose]());
+
+  it("names the three mistakes of the tutorial's word count for storm-core 1.1.1", async () => {
+    const { outcome } = await check.assertExpectation("tutorial-word-count.java", "--tuples", "200", "--seeds", "2");
+    const counts = Object.values(outcome.fields["wordcountbolt.counts"] as Record<string, number>);
+    assert.equal(
+      counts.reduce((sum, count) => sum + count, 0),
+      outcome.tuples.wordcountbolt?.length,
+    );
+  });
+
+  it("does not blame a correct topology for a lost tuple and a kill, and leaves nothing behind", async () => {
+    const { properties } = await check.assertExpectation("anchored-invoices.java", "--seeds", "2");
+    const [, , lost, twice] = properties;
+    assert.equal(lost?.runs, 2);
+    assert.ok(twice?.findings[0]?.run.rows.some(({ kind }) => kind === "death"));
+    await check.assertNothingLeft();
+  });
+
+  for (const file of files.filter((name) => name.endsWith(".java")))
+    it(`finds in ${file} what its first line expects`, async () => void (await check.assertExpectation(file)));
+});

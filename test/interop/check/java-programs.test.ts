@@ -1,0 +1,45 @@
+/** Runs `storm-lab check` on Java programs that it cannot judge, and interrupts it. */
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { eventually, timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { corpusFolder, createJavaCheck, type JavaCheck } from "./java-check.ts";
+
+const programs = join(import.meta.dirname, "programs.java");
+
+describe("check of a Java program", { skip: interopSkipped }, () => {
+  let check: JavaCheck;
+  before(async () => {
+    check = await createJavaCheck();
+  });
+  after(() => check?.[Symbol.asyncDispose]());
+  const assertError = async (mainClass: string, error: RegExp) => {
+    await using run = check.start(programs, mainClass);
+    assert.notEqual((await run.exit(timeouts.job)).code, 0);
+    assert.match(run.stderr, error);
+    await check.assertNothingLeft();
+  };
+
+  it("shows the exception of a bolt, with its line", () =>
+    assertError("Throws", /SL-JAR-FAILED .*IllegalStateException: no price\n.*Throws\.execute\(programs\.java:25\)/));
+
+  it("asks before a bolt writes a file", async () => {
+    await assertError("WritesFile", /SL-CHECK-OUTSIDE[\s\S]*file writes/);
+    assert.equal(existsSync(join(corpusFolder, "written.txt")), false);
+  });
+
+  it("says that main has submitted nothing", () => assertError("SubmitsNothing", /SL-CHECK-JAVA .*no topology/));
+
+  it("says that it cannot judge Trident", () => assertError("UsesTrident", /SL-CHECK-JAVA .*batches\n.*Trident/));
+
+  it("leaves nothing behind after Ctrl-C", async () => {
+    await using run = check.start(programs, "NeverReturns");
+    const findWorker = async () => (await check.listLeftovers()).find((each) => each.includes("CheckWorker"));
+    await eventually(findWorker, timeouts.job, "a worker");
+    run.signal("SIGINT");
+    await run.assertExit(130, timeouts.command);
+    await check.assertNothingLeft();
+  });
+});
