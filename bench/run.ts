@@ -6,7 +6,8 @@ const folder = fileURLToPath(new URL(".", import.meta.url));
 const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
   entry.isDirectory() ? [entry.name] : [],
 );
-const first = process.argv[2] ?? "word-count";
+// `--check` looks for lost speed, and `check` measures the command of that name.
+const first = process.argv[2] === "--check" ? "regression" : (process.argv[2] ?? "word-count");
 const isOption = first.startsWith("-") && !names.includes(first.slice(2));
 const name = isOption ? "word-count" : first.replace(/^--/, "");
 if (!names.includes(name)) throw new Error(`no benchmark is called ${name}: ${names.join(", ")}`);

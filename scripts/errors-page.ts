@@ -16,8 +16,11 @@ const exitMeanings: Catalogue<keyof typeof exitCodes> = {
   noCluster: { en: "no such cluster, or it does not run", zh: "没有这个集群，或它没有在运行" },
   conflict: { en: "it exists already, or its port or name is taken", zh: "已经存在，或端口、名字被占用" },
   deadline: { en: "a deadline passed", zh: "超时" },
-  partlyDone: { en: "partly done", zh: "只完成了一部分" },
-  labNotMet: { en: "the lab's goal is not reached", zh: "实验的这一步还没有完成" },
+  partlyDone: { en: "partly done, or check cannot tell", zh: "只完成了一部分，或 check 无法判断" },
+  labNotMet: {
+    en: "the lab's goal or the expected guarantee is not reached",
+    zh: "实验的这一步还没有完成，或期望的保证不成立",
+  },
   access: { en: "access was denied", zh: "没有权限" },
   unsupported: { en: "this version or platform is not supported", zh: "不支持这个版本或平台" },
   refused: { en: "the cluster refused", zh: "集群拒绝了" },

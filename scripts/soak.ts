@@ -87,6 +87,13 @@ const soaks: Readonly<Record<string, Soak>> = {
     measure: "600 seconds",
     env: { STORM_LAB_CLUSTER_KILL_SECONDS: "600" },
   },
+  check: {
+    what: "storm-lab check on each TypeScript topology of the corpus; check-java has the others",
+    kind: "e2e",
+    tests: "e2e/check-corpus",
+    measure: "1000 seeds for each correct one, 200 for each wrong one",
+    env: { STORM_LAB_SEEDS: "1000" },
+  },
   "check-java": {
     what: "storm-lab check on each Java topology of the corpus, with real workers and real kills",
     kind: "interop",

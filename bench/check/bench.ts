@@ -1,71 +1,56 @@
 /**
- * `npm run bench -- --check [--baseline COMMIT] [NAME …]` checks whether anything has become slower. Each case runs in turns with the same
- * case of an earlier commit, on the same machine. The default is the commit in bench/check/baseline.json, and `--record` puts the present
- * one there.
+ * `npm run bench -- check` measures how many runs with faults `storm-lab check` does in the time that `storm-lab local --workers 2` needs
+ * for one run. The commands take turns, each on 200 lines. The time of a check is that of the whole command.
  */
-import { readFileSync, writeFileSync } from "node:fs";
-import { parseArgs } from "node:util";
-import { describeCommit } from "../../scripts/commit.ts";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import type { CheckReport } from "../../src/index.ts";
+import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../../test/kit/index.ts";
 import { describeMachine, median, print } from "../kit.ts";
-import { buildCommit } from "./baseline.ts";
-import { judge, type Verdict } from "./judge.ts";
-import { Rival } from "./rival.ts";
 
-/** The arguments of `endless.ts` for each case. */
-const cases: Readonly<Record<string, readonly string[]>> = {
-  "one process": ["1"],
-  "one process, acked": ["1", "--acked"],
-  "two processes": ["2"],
-  "two processes, acked": ["2", "--acked"],
+const rounds = 3;
+const lines = 200;
+
+await using folder = await createTemporaryDirectory();
+const lab = join(repositoryRoot, "labs", "02-word-count");
+const text = brotliDecompressSync(await readFile(join(lab, "text", "text.txt.br"))).toString();
+await writeFile(
+  folder.join("text.txt"),
+  `${text
+    .split("\n")
+    .filter((line) => line.trim() !== "")
+    .slice(0, lines)
+    .join("\n")}\n`,
+);
+const cases = {
+  "word count, 2,245 words": [join(lab, "solution", "topology.ts"), "--input", "text.txt"],
+  "orders through two bolts": [join(repositoryRoot, "test", "corpus", "typescript", "pipeline.ts")],
 };
-/** The turns are short, so that both sides have the same machine. */
-const turnMs = 200;
-const turns = 9;
-const warmUpMs = 2000;
-const baselineFile = new URL("baseline.json", import.meta.url);
 
-const { values, positionals } = parseArgs({
-  args: process.argv.slice(3),
-  allowPositionals: true,
-  options: { record: { type: "boolean", default: false }, baseline: { type: "string" } },
-});
-if (values.record) {
-  const commit = describeCommit();
-  if (!/^[0-9a-f]+$/.test(commit)) throw new Error(`the baseline must be a commit, but the sources are ${commit}`);
-  writeFileSync(baselineFile, `${JSON.stringify({ commit }, null, 2)}\n`);
-  print(`the baseline is ${commit} now`);
-  process.exit(0);
-}
-const names = positionals.length === 0 ? Object.keys(cases) : positionals;
-const unknown = names.find((name) => !(name in cases));
-if (unknown !== undefined) throw new Error(`no case is called ${unknown}: ${Object.keys(cases).join(" | ")}`);
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
-
-const commit = values.baseline ?? (JSON.parse(readFileSync(baselineFile, "utf8")) as { commit: string }).commit;
-print(`${describeMachine()}, beside commit ${commit}`);
-const scripts = [
-  new URL("endless.ts", import.meta.url),
-  new URL("bench/check/endless.ts", buildCommit(commit)),
-] as const;
-let failed = 0;
-for (const name of names) {
-  const ratios: number[] = [];
-  let verdict: Verdict | undefined;
-  while (verdict === undefined) {
-    ratios.push(await measurePair(cases[name] ?? []));
-    verdict = judge(name, ratios);
+print(describeMachine());
+for (const [title, args] of Object.entries(cases)) {
+  const samples: { localMs: number; checkMs: number; runs: number }[] = [];
+  for (let round = 0; round < rounds; round++) {
+    const { ms: localMs } = await measure(["local", "--workers", "2", ...args]);
+    const { ms: checkMs, stdout } = await measure(["check", ...args]);
+    const runs = (JSON.parse(stdout) as CheckReport).properties.find(({ name }) => name === "nothing-lost")?.runs ?? 0;
+    samples.push({ localMs, checkMs, runs });
   }
-  print(verdict.line);
-  if (!verdict.passed) failed++;
+  const seconds = (key: "localMs" | "checkMs") => (median(samples.map((each) => each[key])) / 1000).toFixed(2);
+  const ratio = median(samples.map(({ localMs, checkMs, runs }) => (runs * localMs) / checkMs));
+  const check = `check ${seconds("checkMs")} s for ${median(samples.map(({ runs }) => runs))} runs with faults`;
+  print(`${title}: local ${seconds("localMs")} s; ${check}; ${ratio.toFixed(1)} runs in the time of one`);
 }
-print(`${names.length - failed} passed, ${failed} failed`);
-process.exit(failed === 0 ? 0 : 1);
+print("\ngoal: at least 20 runs in the time of one; a check ends within 30 s");
 
-/** Starts both builds anew, and returns the median of the present speed divided by the baseline's. */
-async function measurePair(args: readonly string[]): Promise<number> {
-  using present = await Rival.start(scripts[0], args, warmUpMs);
-  using baseline = await Rival.start(scripts[1], args, warmUpMs);
-  const ratios: number[] = [];
-  for (let turn = 0; turn < turns; turn++) ratios.push((await present.run(turnMs)) / (await baseline.run(turnMs)));
-  return median(ratios);
+async function measure(args: readonly string[]): Promise<{ ms: number; stdout: string }> {
+  const startMs = performance.now();
+  await using child = startStormLab(["--output", "json", ...args], {
+    cwd: folder.path,
+    env: { STORM_LAB_HOME: folder.join("home") },
+  });
+  await child.exit(timeouts.job);
+  if (child.stdout === "") throw new Error(child.stderr);
+  return { ms: performance.now() - startMs, stdout: child.stdout };
 }

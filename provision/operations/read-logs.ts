@@ -71,10 +71,17 @@ export async function readLogs(
 }
 
 /** True: the query names a young topology that has workers. A single host does not wait, since they may all be elsewhere. */
-async function isStarting({ runtime }: ProvisionContext, layout: ClusterLayout, { source, signal }: LogQuery): Promise<boolean> {
+async function isStarting(
+  { runtime }: ProvisionContext,
+  layout: ClusterLayout,
+  { source, signal }: LogQuery,
+): Promise<boolean> {
   if (signal.aborted || (await runtime.fs.stat(getNodePartPath(layout.folder))) !== null) return false;
   const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
-  return topologies.some(({ name, id, uptime_secs, num_workers }) => [name, id].includes(source ?? "") && uptime_secs < firstLogSecs && num_workers > 0);
+  return topologies.some(
+    ({ name, id, uptime_secs, num_workers }) =>
+      [name, id].includes(source ?? "") && uptime_secs < firstLogSecs && num_workers > 0,
+  );
 }
 
 /** A line of `logs -o ndjson`. */

@@ -28,7 +28,8 @@ const refusedNames = [
   /^(\S+) is already (?:active|alive)/,
 ];
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
-const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLabLauncher|StormLabBridge\$[\w$]+)\./;
+const foreignFrame =
+  /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLabLauncher|StormLabBridge\$[\w$]+)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {

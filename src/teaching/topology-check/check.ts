@@ -83,7 +83,8 @@ class Check {
       if (await this.#tryParallel()) await this.#tryFaults();
       else this.#findings.doubt(texts.reasons.workersDiffer, "nothing-lost", "nothing-twice");
     }
-    const partial = this.#baseline?.views.filter(({ isPartial, instability }) => isPartial === true && instability === null) ?? [];
+    const partial =
+      this.#baseline?.views.filter(({ isPartial, instability }) => isPartial === true && instability === null) ?? [];
     const notes = [
       ...partial.map(({ component }) => texts.notePartialView(component)),
       ...(topology.outside.length > 0 ? [texts.noteOutside(topology.outside)] : []),
@@ -102,7 +103,8 @@ class Check {
     const findings = this.#findings;
     findings.countRun("acked-or-failed");
     if (!isTransactional)
-      for (const each of [...findUntracked(reference), ...findMissingAcks(reference)]) findings.add(each, referenceSeed);
+      for (const each of [...findUntracked(reference), ...findMissingAcks(reference)])
+        findings.add(each, referenceSeed);
     const isEmpty = this.#nodes.every(
       ({ id }) => reference.get(id).executed.length + reference.get(id).written.length === 0,
     );

@@ -20,6 +20,11 @@ const needs: ReadonlyMap<Guarantee, readonly PropertyName[]> = new Map([
   ["at-most-once", ["same-in-parallel", "nothing-twice"]],
 ]);
 
+/** True: a topology has the guarantee only if this property holds. */
+export function isNeeded(property: PropertyName, guarantee: Guarantee): boolean {
+  return needs.get(guarantee)?.includes(property) === true;
+}
+
 const labs: Partial<Record<Cause, string>> = {
   "input-read-twice": "word-count",
   "key-split": "groupings",
@@ -58,9 +63,7 @@ export class Findings {
   judge(expected: Guarantee): Pick<CheckReport, "expected" | "verdict" | "guarantee" | "properties"> {
     const properties = (Object.keys(propertyTitles) as PropertyName[]).map((name) => this.#toResult(name));
     const judge = (guarantee: Guarantee): Verdict => {
-      const verdicts = properties
-        .filter(({ name }) => needs.get(guarantee)?.includes(name))
-        .map(({ verdict }) => verdict);
+      const verdicts = properties.filter(({ name }) => isNeeded(name, guarantee)).map(({ verdict }) => verdict);
       return verdicts.includes("fails") ? "fails" : verdicts.includes("unknown") ? "unknown" : "holds";
     };
     return {

@@ -2,6 +2,6 @@
 export { type CheckProgress, runCheck } from "./check.ts";
 export { checkFile, type FileCheckContext } from "./check-file.ts";
 export { outsideRefusedError } from "./errors.ts";
-export { propertyTitles } from "./findings.ts";
+export { isNeeded, propertyTitles } from "./findings.ts";
 export { writePictures } from "./pictures.ts";
 export type { CheckReport, Finding, PropertyName } from "./report.ts";

@@ -80,7 +80,12 @@ function chooseStep(reference: RunSummary, trace: Trace, component: string): num
   const { events } = reference.record;
   const steps = [...events.keys()].filter((at) => {
     const event = events[at];
-    return event !== undefined && !reference.isInCleanup(at) && stepKinds.has(event.kind) && reference.getComponent(event.task) === component;
+    return (
+      event !== undefined &&
+      !reference.isInCleanup(at) &&
+      stepKinds.has(event.kind) &&
+      reference.getComponent(event.task) === component
+    );
   });
   const executions = trace.executions.filter((execution) => execution.component === component);
   const during = new Set(executions.flatMap(({ steps: own, ackedAt }) => own.filter((at) => at <= (ackedAt ?? at))));

@@ -2,7 +2,15 @@
 // check: holds at-least-once
 import { createReadStream } from "node:fs";
 import { createInterface } from "node:readline";
-import { BaseRichSpout, type Conf, type OutputFieldsDeclarer, type SpoutOutputCollector, StormSubmitter, TopologyBuilder, type TopologyContext } from "storm-lab";
+import {
+  BaseRichSpout,
+  type Conf,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  StormSubmitter,
+  TopologyBuilder,
+  type TopologyContext,
+} from "storm-lab";
 import { ordersFile, print } from "./parts.ts";
 
 class LineSpout extends BaseRichSpout {

@@ -1,6 +1,14 @@
 /** Counts in windows of time, so no two runs have the same outcome. */
 // check: unknown
-import { BaseWindowedBolt, type Conf, Duration, type OutputCollector, type OutputFieldsDeclarer, type TopologyContext, type TupleWindow } from "storm-lab";
+import {
+  BaseWindowedBolt,
+  type Conf,
+  Duration,
+  type OutputCollector,
+  type OutputFieldsDeclarer,
+  type TopologyContext,
+  type TupleWindow,
+} from "storm-lab";
 import { defineTopology, OrderSpout, print } from "./parts.ts";
 
 class Count extends BaseWindowedBolt {

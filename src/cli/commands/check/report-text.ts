@@ -5,6 +5,7 @@ import { diagramColumns, renderDiagram, toAsciiDiagram } from "../../../teaching
 import {
   type CheckReport,
   type Finding,
+  isNeeded,
   type PropertyName,
   propertyTitles,
 } from "../../../teaching/topology-check/index.ts";
@@ -28,18 +29,24 @@ export function renderReport(context: CommandContext, report: CheckReport, optio
   const { stdout, globals } = context;
   const { t, seconds } = options;
   const { language } = t;
+  const { expected, guarantee, verdict } = report;
   const wrap = (text: string, first: string) => wrapText(text, diagramColumns, { first });
   const width = Math.max(...Object.values(propertyTitles).map((title) => displayWidth(title[language])));
   const properties = report.properties.flatMap(({ name, verdict, runs, reason, findings }) => {
     const [mark, asciiMark, colour] = marks[verdict];
     const title = padEnd(propertyTitles[name][language], width);
-    const line = `${stdout.style(colour, globals.ascii ? asciiMark : mark)} ${title}  ${t(verdict, { runs })}`;
+    const isExtra = verdict !== "holds" && !isNeeded(name, expected);
+    const status = t(verdict, { runs }) + (isExtra ? t("notNeeded") : "");
+    const line = `${stdout.style(isExtra ? "yellow" : colour, globals.ascii ? asciiMark : mark)} ${title}  ${status}`;
     const sentences = reason === null ? findings.map(({ sentence }) => sentence) : [reason];
     return [line, ...sentences.flatMap((sentence) => wrap(sentence[language], "  - "))];
   });
-  const { expected, guarantee, verdict } = report;
+  // The mistakes that decide the verdict come last, too.
+  const drawn = report.properties.toSorted(
+    (a, b) => Number(isNeeded(a.name, expected)) - Number(isNeeded(b.name, expected)),
+  );
   return [
-    ...report.properties.flatMap(({ name, findings }) =>
+    ...drawn.flatMap(({ name, findings }) =>
       findings.flatMap((finding) => renderFinding(context, name, finding, options)),
     ),
     stdout.style(

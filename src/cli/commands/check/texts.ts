@@ -22,6 +22,7 @@ export const checkMessages = {
   holds: { en: "held in {runs|run}", zh: "{runs} 次运行中都成立" },
   fails: { en: "does not hold", zh: "不成立" },
   unknown: { en: "cannot tell", zh: "无法判断" },
+  notNeeded: { en: "; not expected", zh: "；不要求" },
   picture: { en: "picture", zh: "图片" },
   repeat: { en: "repeat", zh: "重现" },
   lab: { en: "learn it", zh: "学习" },

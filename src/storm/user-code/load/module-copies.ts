@@ -24,8 +24,7 @@ export async function loadTopologyCopy(
 ): Promise<LoadedTopology> {
   if (copies++ === 0) registerCopyHooks();
   const { cache } = createRequire(import.meta.url);
-  for (const path of Object.keys(cache))
-    if (!path.includes("node_modules")) delete cache[path];
+  for (const path of Object.keys(cache)) if (!path.includes("node_modules")) delete cache[path];
   isLoading = true;
   try {
     return await loadCheckedTopology(runtime, resolve(file), args);
@@ -37,7 +36,8 @@ export async function loadTopologyCopy(
 function registerCopyHooks(): void {
   registerHooks({
     resolve: (specifier, context, next) => {
-      if (!/^(\.|\/|#|file:)/.test(specifier) || context.conditions?.includes("require") === true) return next(specifier, context);
+      if (!/^(\.|\/|#|file:)/.test(specifier) || context.conditions?.includes("require") === true)
+        return next(specifier, context);
       const key = `${context.parentURL?.replace(copyQuery, "")} ${specifier}`;
       const resolved = resolutions.get(key) ?? { ...next(specifier, context), shortCircuit: true };
       resolutions.set(key, resolved);

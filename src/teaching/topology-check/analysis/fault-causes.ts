@@ -65,7 +65,9 @@ class FaultAnalysis {
     }
     // A replay may differ from the first tuple: it may have a new time, or the number of its attempt in Trident.
     const countEmits = (each: RunSummary, spout: string) => each.get(spout).emitted.length;
-    this.#hasMoreEmits = listSpouts(run.nodes).some((spout) => countEmits(run, spout) > countEmits(baseline.reference, spout));
+    this.#hasMoreEmits = listSpouts(run.nodes).some(
+      (spout) => countEmits(run, spout) > countEmits(baseline.reference, spout),
+    );
     this.hasReplays = baseline.isTransactional || this.#hasMoreEmits || this.#replayed.size > 0;
   }
 
@@ -118,7 +120,11 @@ class FaultAnalysis {
     const component =
       (isTotal ? (this.#listKeepers(view.component)[0] ?? listUpstream(nodes, view.component)[1]) : null) ??
       view.component;
-    const evidence = { cause: "replay-counted", component, listWitnesses: () => findWitnesses(this.#trace, difference) } as const;
+    const evidence = {
+      cause: "replay-counted",
+      component,
+      listWitnesses: () => findWitnesses(this.#trace, difference),
+    } as const;
     return this.#diagnose("nothing-twice", evidence, describeReplay(component, describeDifference(difference)));
   }
 

@@ -47,8 +47,7 @@ export function findParallelMistake(baseline: Baseline, run: RunSummary): Diagno
   // A run with several workers comes only after the same tasks were right in one.
   const cause =
     !isOneWorker || sharesValue(shown.view, run) ? "shared-variable" : tasks.length > 1 ? "key-split" : "unknown";
-  const effect =
-    split === undefined ? describeDifference(shown) : describeParts(split, split.parts);
+  const effect = split === undefined ? describeDifference(shown) : describeParts(split, split.parts);
   const node = run.nodes.find(({ id }) => id === component);
   const sentence = describeParallelMistake(
     cause,
@@ -74,8 +73,7 @@ function findSplitTotal(
         .filter((part) => typeof part === "number" && part !== 0) as number[];
       if (parts.length < 2 || parts.includes(expected as number) || key.includes(" ∋ ")) continue;
       const path = key.slice(view.name.length);
-      if (executed.some((values) => mentions(path, values)))
-        return { view, key, expected, actual: parts[0], parts };
+      if (executed.some((values) => mentions(path, values))) return { view, key, expected, actual: parts[0], parts };
     }
   }
   return undefined;
@@ -84,7 +82,9 @@ function findSplitTotal(
 /** True: two tasks each publish the whole value, so it is one variable. */
 function sharesValue(view: ComparedView, run: RunSummary): boolean {
   if (view.kind !== "published") return false;
-  const whole = [...(view.readTasks?.(run).values() ?? [])].filter((value) => compareEntries(view.expected, flatten(value, view.name)).length === 0);
+  const whole = [...(view.readTasks?.(run).values() ?? [])].filter(
+    (value) => compareEntries(view.expected, flatten(value, view.name)).length === 0,
+  );
   return whole.length > 1;
 }
 

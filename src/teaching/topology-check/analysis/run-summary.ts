@@ -107,7 +107,9 @@ export class RunSummary {
     const toLists = (values: Snapshot["published"], prefix = "") =>
       Object.fromEntries(Object.entries(values).map(([name, value]) => [prefix + name, [value]]));
     const listPrinted = (id: string) =>
-      this.record.events.flatMap((event) => (event.kind === "print" && this.getComponent(event.task) === id ? [event.text] : []));
+      this.record.events.flatMap((event) =>
+        event.kind === "print" && this.getComponent(event.task) === id ? [event.text] : [],
+      );
     const ids = this.nodes.map(({ id }) => id);
     return {
       published: mergeByName(finals(ids).map(({ final }) => toLists(final.published))),

@@ -19,7 +19,9 @@ export function listFieldViews(reference: RunSummary, component: string): View[]
   const { snapshots } = reference.get(component);
   const last = snapshots.at(-1)?.fields ?? {};
   const hasChanged = (name: string, { fields }: Snapshot) =>
-    Object.entries(fields[name] ?? {}).some(([key, value]) => Object.hasOwn(last[name] ?? {}, key) && last[name]?.[key] !== value);
+    Object.entries(fields[name] ?? {}).some(
+      ([key, value]) => Object.hasOwn(last[name] ?? {}, key) && last[name]?.[key] !== value,
+    );
   const names = Object.keys(last).filter((name) => snapshots.some((snapshot) => hasChanged(name, snapshot)));
   return names.map((name) => createSnapshotView(component, "fields", name));
 }
@@ -29,14 +31,21 @@ export function listFieldViews(reference: RunSummary, component: string): View[]
  * or if `cleanup` prints it.
  */
 export function listPrintedViews(reference: RunSummary, component: string, others: readonly RunSummary[]): View[] {
-  const [first = new Map<string, Series>(), ...rest] = [reference, ...others].map((run) => [...readSeries(run, component).values()][0] ?? new Map());
+  const [first = new Map<string, Series>(), ...rest] = [reference, ...others].map(
+    (run) => [...readSeries(run, component).values()][0] ?? new Map(),
+  );
   const [task] = reference.get(component).finals.keys();
   const isTotal = ([label, { first: start, last, grows, isFinal }]: [string, Series]): boolean =>
-    grows && (start !== last || (isFinal && last !== task && last !== 0)) && rest.every((each) => each.get(label)?.grows && each.get(label)?.last === last);
+    grows &&
+    (start !== last || (isFinal && last !== task && last !== 0)) &&
+    rest.every((each) => each.get(label)?.grows && each.get(label)?.last === last);
   const labels = new Set([...first].filter(isTotal).map(([label]) => label));
   const readTasks = (run: RunSummary) => {
-    const pick = (all: Map<string, Series>) => [...all].filter(([label]) => labels.has(label)).map(([label, { last }]) => [label, last]);
-    return new Map([...readSeries(run, component)].map(([id, all]): [number, ResultValue] => [id, Object.fromEntries(pick(all))]));
+    const pick = (all: Map<string, Series>) =>
+      [...all].filter(([label]) => labels.has(label)).map(([label, { last }]) => [label, last]);
+    return new Map(
+      [...readSeries(run, component)].map(([id, all]): [number, ResultValue] => [id, Object.fromEntries(pick(all))]),
+    );
   };
   const read = (run: RunSummary) => mergeTasks([...readTasks(run).values()], "printed");
   return labels.size === 0 ? [] : [{ component, kind: "printed", name: "printed", read, readTasks }];
@@ -77,7 +86,8 @@ function readSeries(run: RunSummary, component: string): Map<number, Map<string,
       const key = label.match(/[\p{L}\p{N}]+/gu)?.join(".") ?? "";
       const [last, before] = [round(Number(number)), all.get(key)];
       const fresh = { first: last, last, grows: true, isFinal: run.isInCleanup(at) };
-      if (key !== "") all.set(key, before === undefined ? fresh : { ...before, last, grows: before.grows && last >= before.last });
+      if (key !== "")
+        all.set(key, before === undefined ? fresh : { ...before, last, grows: before.grows && last >= before.last });
     }
   }
   return byTask;

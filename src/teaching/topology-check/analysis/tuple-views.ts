@@ -14,10 +14,15 @@ export function listTupleViews(reference: RunSummary, component: string, others:
     compareEntries(read(getTuples(reference)), read(getTuples(run))).length === 0;
   const listSeries = (run: RunSummary) => [...groupNumbers(getTuples(run)).values()];
   const changes = listSeries(reference).some((numbers) => new Set(numbers).size > 1);
-  const grows = [reference, ...others].flatMap(listSeries).every((numbers) => numbers.every((each, at) => each >= (numbers[at - 1] ?? each)));
-  const isStable = (getTuples(reference)[0] ?? []).map((_, at) => others.every((run) => agrees(run, (all) => countColumns(all, (column) => column === at))));
+  const grows = [reference, ...others]
+    .flatMap(listSeries)
+    .every((numbers) => numbers.every((each, at) => each >= (numbers[at - 1] ?? each)));
+  const isStable = (getTuples(reference)[0] ?? []).map((_, at) =>
+    others.every((run) => agrees(run, (all) => countColumns(all, (column) => column === at))),
+  );
   // A field that changes from run to run is an extra, such as a time. One that only the order changes is a result.
-  const hasExtras = isStable.includes(true) && others.some((run) => run.scenario.input !== "reversed" && !agrees(run, countTuples));
+  const hasExtras =
+    isStable.includes(true) && others.some((run) => run.scenario.input !== "reversed" && !agrees(run, countTuples));
   const partial = createView("tuples", (all) => countColumns(all, (column) => isStable[column] === true));
   return [
     ...(changes && grows ? [createView("totals", readGreatest)] : []),
@@ -40,7 +45,9 @@ function countColumns(tuples: readonly Values[], isKept: (column: number) => boo
 }
 
 function readGreatest(tuples: readonly Values[]): Entries {
-  return new Map([...groupNumbers(tuples)].map(([key, numbers]) => [key, round(numbers.reduce((a, b) => Math.max(a, b)))]));
+  return new Map(
+    [...groupNumbers(tuples)].map(([key, numbers]) => [key, round(numbers.reduce((a, b) => Math.max(a, b)))]),
+  );
 }
 
 function readLatest(tuples: readonly Values[]): Entries {

@@ -45,7 +45,10 @@ export function chooseViews(
     const published = kind === "spout" ? [] : listPublishedViews(reference, id);
     // The state of a stateful bolt also has what it only needs for itself, such as the ids that it has seen.
     const showsState = isTransactional || (isLast && published.length === 0);
-    const values = [...published, ...listStoredViews(reference, id).filter(({ name }) => showsState || !name.startsWith("state of "))];
+    const values = [
+      ...published,
+      ...listStoredViews(reference, id).filter(({ name }) => showsState || !name.startsWith("state of ")),
+    ];
     if (values.length > 0 || !isLast || isTransactional) return values.map(toCompared);
     const fields = listFieldViews(reference, id);
     if (fields.length > 0) return fields.map(toCompared);
@@ -64,7 +67,9 @@ export function rebaseViews(views: readonly ComparedView[], reference: RunSummar
 
 /** A field that gets other keys in parallel is the bolt's own bookkeeping, such as a count for each task that feeds it. */
 export function omitBookkeeping(views: readonly ComparedView[], parallel: RunSummary): ComparedView[] {
-  return views.filter((view) => view.kind !== "fields" || [...view.read(parallel).keys()].every((key) => view.expected.has(key)));
+  return views.filter(
+    (view) => view.kind !== "fields" || [...view.read(parallel).keys()].every((key) => view.expected.has(key)),
+  );
 }
 
 export function listDifferences(views: readonly ComparedView[], run: RunSummary): ViewDifference[] {
@@ -72,7 +77,9 @@ export function listDifferences(views: readonly ComparedView[], run: RunSummary)
     let differences = compareEntries(view.expected, view.read(run));
     if (differences.length > 0 && (view.kind === "fields" || view.kind === "printed")) {
       // A static field is the same map in all tasks of a worker.
-      const byWorker = [...(view.readTasks?.(run) ?? [])].map(([task, value]) => [`${run.getWorker(task)} ${JSON.stringify(value)}`, value] as const);
+      const byWorker = [...(view.readTasks?.(run) ?? [])].map(
+        ([task, value]) => [`${run.getWorker(task)} ${JSON.stringify(value)}`, value] as const,
+      );
       const shared = compareEntries(view.expected, mergeTasks([...new Map(byWorker).values()], view.name));
       if (shared.length < differences.length) differences = shared;
       // The totals may be a cache of a database, which a new task fills again only for the keys that it meets.

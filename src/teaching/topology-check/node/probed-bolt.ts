@@ -70,7 +70,9 @@ export class ProbedBolt extends BaseRichBolt {
     this.#takeSnapshot();
     const scope = { componentId: this.#context.thisComponentId, taskIds: [this.#context.thisTaskId] };
     // A worker only logs the errors of `cleanup`.
-    openTaskScope(scope).runInAsyncScope(async () => this.#bolt.cleanup()).catch(() => {});
+    openTaskScope(scope)
+      .runInAsyncScope(async () => this.#bolt.cleanup())
+      .catch(() => {});
   }
 
   #takeSnapshot(): void {
@@ -101,7 +103,8 @@ export class ProbedBolt extends BaseRichBolt {
       if (!this.#probe.listener.isDying) throw thrown;
     };
     try {
-      const promise = this.#bolt.componentKind === "rich-bolt" ? this.#bolt.execute(tuple) : this.#callBasic(this.#bolt, tuple);
+      const promise =
+        this.#bolt.componentKind === "rich-bolt" ? this.#bolt.execute(tuple) : this.#callBasic(this.#bolt, tuple);
       return promise instanceof Promise ? promise.catch(rethrow) : undefined;
     } catch (thrown) {
       return rethrow(thrown);
@@ -152,8 +155,19 @@ export class ProbedBolt extends BaseRichBolt {
     const values = args[hasAnchors ? first + 1 : first] as unknown[];
     if (this.#probe.listener.isDying) return [];
     if (!isInternalId(stream) && Array.isArray(values)) {
-      const inputs = (Array.isArray(anchors) ? anchors : [anchors]).map((tuple) => this.#inputs.get(tuple)).filter((each) => each !== undefined);
-      if (!this.#probe.record({ kind: "emit", stream, values: values.map(toResultValue), messageId: null, anchors: inputs })) return [];
+      const inputs = (Array.isArray(anchors) ? anchors : [anchors])
+        .map((tuple) => this.#inputs.get(tuple))
+        .filter((each) => each !== undefined);
+      if (
+        !this.#probe.record({
+          kind: "emit",
+          stream,
+          values: values.map(toResultValue),
+          messageId: null,
+          anchors: inputs,
+        })
+      )
+        return [];
     }
     if (directTask === null) return this.#real.emit(stream, anchors, values);
     this.#real.emitDirect(directTask, stream, anchors, values);

@@ -167,7 +167,9 @@ export class ProbedSpout extends BaseRichSpout {
   #formatId(messageId: unknown): string {
     if (typeof messageId !== "object" || messageId === null) return String(messageId);
     const isData = Array.isArray(messageId) || Object.getPrototypeOf(messageId) === Object.prototype;
-    const own = isData ? inspect(messageId, { depth: 1, breakLength: Number.POSITIVE_INFINITY }) : (messageId as { toJSON?: () => unknown }).toJSON?.();
+    const own = isData
+      ? inspect(messageId, { depth: 1, breakLength: Number.POSITIVE_INFINITY })
+      : (messageId as { toJSON?: () => unknown }).toJSON?.();
     const id = this.#ids.get(messageId) ?? (typeof own === "string" ? own : `#${this.#ids.size + 1}`);
     this.#ids.set(messageId, id);
     return id;

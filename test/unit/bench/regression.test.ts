@@ -1,7 +1,7 @@
 /** Tests which results `npm run bench -- --check` accepts. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { judge } from "../../../bench/check/judge.ts";
+import { judge } from "../../../bench/regression/judge.ts";
 
 describe("the performance regression check", () => {
   it("fails when three pairs are below 0.9 of the baseline, and prints each ratio", () => {

@@ -1,0 +1,61 @@
+/** Tests what `storm-lab check` prints, its exit codes, and what it leaves alone. */
+import assert from "node:assert/strict";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { describe, it } from "node:test";
+import type { CheckReport } from "../../src/index.ts";
+import { corpusFolder, createCheckFolder } from "./check-runs.ts";
+import { assertThreeLines, starter } from "./local-runs.ts";
+
+describe("storm-lab check", () => {
+  it("names the three mistakes of the tutorial's word count, and draws each", async () => {
+    await using folder = await createCheckFolder();
+    const { stdout } = await folder.run(8, "--seeds", "3", starter);
+    const text = stdout.replaceAll(/\s+/g, " ");
+    assert.match(text, /Each of the 2 tasks of "readfilesspout" reads the whole input/);
+    assert.match(text, /The shuffle grouping spreads tuples that belong together over the 2 tasks of "wordcountbolt"/);
+    assert.match(text, /"readfilesspout" emits without a message id, .*"splitbolt" and "wordcountbolt" never ack/);
+    assert.match(stdout, /readfilesspout#1.*\n.*readfilesspout#2/);
+    assert.match(stdout, /✗ +│? *lost: \[/);
+    assert.match(stdout, /lab start groupings$/m);
+    const picture = /^ {2}picture +(.*key-split.*)$/m.exec(stdout)?.[1] ?? "";
+    assert.match(await readFile(picture, "utf8"), /^<svg.*wordcountbolt#2/s);
+  });
+
+  it("decides the exit code by --expect, says how many runs held, and repeats a run from its seed", async () => {
+    await using folder = await createCheckFolder();
+    const file = join(corpusFolder, "saved-totals.ts");
+    assert.match(
+      (await folder.run(0, "--seeds", "3", file)).stdout,
+      /nothing is lost \(at least once\) +held in 3 runs/,
+    );
+    const listFindings = async (...args: string[]) => {
+      const { stdout } = await folder.run(8, "--expect", "exactly-once", "--output", "json", ...args, file);
+      return (JSON.parse(stdout) as CheckReport).properties.flatMap(({ findings }) => findings);
+    };
+    const findings = await listFindings("--seeds", "3");
+    assert.deepEqual(
+      findings.map(({ cause }) => cause),
+      ["replay-counted"],
+    );
+    assert.deepEqual(await listFindings("--seed", `${findings[0]?.seed}`), findings);
+    // The topology's state would be in the home's folder `state`.
+    assert.deepEqual(await readdir(folder.directory.join("home")), ["check"]);
+  });
+
+  it("writes nothing outside without --yes", async () => {
+    await using folder = await createCheckFolder();
+    await folder.writeTopology('try { fs.appendFileSync("sent.log", "x"); } catch {} collector.ack(tuple);');
+    const { stderr } = await folder.run(2, "topology.mjs");
+    assertThreeLines(stderr, "SL-CHECK-OUTSIDE");
+    assert.match(stderr, /file sent\.log/);
+    assert.deepEqual(await readdir(folder.directory.path), ["topology.mjs"]);
+  });
+
+  it("shows the user's own error, with its component and line", async () => {
+    await using folder = await createCheckFolder();
+    await folder.writeTopology('setTimeout(() => { throw new Error("no such price"); }, 5000); collector.ack(tuple);');
+    const { stderr } = await folder.run(11, "topology.mjs");
+    assert.match(stderr, /component "work" \(task \d\) threw Error: no such price\n.*topology\.mjs:5:/);
+  });
+});

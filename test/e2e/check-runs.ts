@@ -1,0 +1,34 @@
+/** Runs `storm-lab check` in an empty folder with a home of its own. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
+
+export const corpusFolder = join(repositoryRoot, "test", "corpus", "typescript");
+
+export async function createCheckFolder() {
+  const directory = await createTemporaryDirectory();
+  const env = { STORM_LAB_HOME: directory.join("home"), NO_COLOR: "1", STORM_LAB_LANG: "en" };
+  const start = (...args: readonly string[]) => startStormLab(["check", ...args], { cwd: directory.path, env });
+  return {
+    directory,
+    start,
+    run: async (code: number, ...args: readonly string[]) => {
+      await using child = start(...args);
+      await child.assertExit(code, timeouts.job);
+      return { stdout: child.stdout, stderr: child.stderr };
+    },
+    /** Writes `topology.mjs`: the orders of the corpus go to the bolt `work`, whose `execute` has this body. */
+    writeTopology: (body: string) =>
+      writeFile(
+        directory.join("topology.mjs"),
+        `import fs from "node:fs";
+import { createBolt, defineTopology, OrderSpout } from "${pathToFileURL(join(corpusFolder, "parts.ts"))}";
+export default defineTopology((builder) => {
+  builder.setSpout("orders", new OrderSpout());
+  builder.setBolt("work", createBolt([], () => (tuple, collector) => { ${body} })).shuffleGrouping("orders");
+});`,
+      ),
+    [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose](),
+  };
+}
