@@ -4,16 +4,16 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { checkTopology } from "../../src/index.ts";
 import { assertExpectation } from "../corpus/expectation.ts";
-import { repositoryRoot, timeouts } from "../kit/index.ts";
+import { repositoryRoot } from "../kit/index.ts";
 
 const folder = join(repositoryRoot, "test", "corpus", "typescript");
 const seeds = Number(process.env.STORM_LAB_SEEDS ?? 15);
 /** A wrong topology needs no more seeds than a user's default. */
 const wrongSeedsMax = 200;
 
-describe("check names the true mistakes, and no others", { concurrency: 2, timeout: 12 * timeouts.test }, () => {
+describe("check names the true mistakes, and no others", { concurrency: 2 }, () => {
   for (const file of readdirSync(folder).filter((name) => name !== "parts.ts")) {
-    it(file, { timeout: 2 * timeouts.test }, async () => {
+    it(file, async () => {
       const source = readFileSync(join(folder, file), "utf8");
       const isWrong = source.includes("// check: fails");
       assertExpectation(

@@ -1,7 +1,6 @@
 /** Finds out which guarantee a user's topology really has: runs it in parallel and under faults, and names the cause of each difference. */
-export { type CheckProgress, runCheck } from "./check.ts";
+export type { CheckProgress } from "./check.ts";
 export { checkFile, type FileCheckContext } from "./check-file.ts";
-export { outsideRefusedError } from "./errors.ts";
 export { isNeeded, propertyTitles } from "./findings.ts";
 export { writePictures } from "./pictures.ts";
 export type { CheckReport, Finding, PropertyName } from "./report.ts";

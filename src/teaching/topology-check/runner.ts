@@ -136,8 +136,8 @@ export type TaskEvent = { readonly task: number } & (
   /** The user's code threw after a fault. The worker dies, and starts again. */
   | { readonly kind: "error"; readonly text: string }
   /**
-   * What a bolt holds: just before it executes inputs 0, 1, 2, 4, 8 and so on of the reference, and at the end of the run, before `cleanup` prints. `fields` has
-   * those of the object's own fields that are maps of numbers, by their name. Java's static ones count too.
+   * What a bolt holds at the end of the run, before `cleanup`. The reference also has one before inputs 0, 1, 2, 4, 8 and so on. `fields`
+   * has those of the object's own fields that are maps of numbers, by their name. Java's static ones count too.
    */
   | {
       readonly kind: "snapshot";

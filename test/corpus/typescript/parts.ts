@@ -70,7 +70,10 @@ export class OrderSpout extends BaseRichSpout {
 
   nextTuple(): void {
     const order: Order | undefined = this.#failed.shift() ?? this.#source.next().value;
-    if (order === undefined) return this.#collector.exhausted();
+    if (order === undefined) {
+      this.#collector.exhausted();
+      return;
+    }
     this.#pending.set(order[0], order);
     this.#collector.emit(order, this.#options.hasIds === false ? undefined : order[0]);
   }

@@ -39,5 +39,5 @@ class LineSpout extends BaseRichSpout {
 
 const builder = new TopologyBuilder();
 builder.setSpout("lines", new LineSpout());
-builder.setBolt("print", print(), 2).shuffleGrouping("lines");
+builder.setBolt("print", print, 2).shuffleGrouping("lines");
 await StormSubmitter.submitTopology("orders", {}, builder.createTopology());

@@ -3,7 +3,6 @@
  * proof of a loss, since a replay lowers an average, too: then the trace must show a tuple or a memory that is gone. This code is pure.
  */
 import { listSpouts, listUpstream } from "../graph.ts";
-import type { Cause } from "../report.ts";
 import { type Baseline, type Diagnosis, findWitnesses } from "./diagnosis.ts";
 import { countTuples, formatValue, isLower } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -81,7 +80,7 @@ class FaultAnalysis {
       : [...differences].sort((a, b) => +isLower(b) - +isLower(a));
     for (const [view, [difference]] of Map.groupBy(suspects, (each) => each.view)) {
       if (difference === undefined) continue;
-      const isCertain = !this.hasReplays || ["tuples", "totals", "output"].includes(view.kind);
+      const isCertain = !this.hasReplays || view.onlyGrows;
       const evidence =
         this.#findDroppedTuple(view.component) ??
         this.#findIgnoredReplay(difference) ??

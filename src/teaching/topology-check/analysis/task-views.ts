@@ -1,16 +1,18 @@
 /** The views of what each task holds: published values, totals in fields, and totals that it prints. This code is pure. */
 import { mergeByName, type ResultValue } from "../../../storm/results/values.ts";
-import { type Entries, flatten, round } from "./entries.ts";
+import { compareEntries, type Entries, flatten, round } from "./entries.ts";
 import type { RunSummary, Snapshot } from "./run-summary.ts";
 import type { View } from "./view.ts";
 
+/** An average may rise a few times in a row by chance. */
+const increasesMin = 6;
 /** A word or a phrase, and the number behind it. */
 const labelledNumber = /(?<label>.*?)(?<![\p{L}\p{N}.])(?<number>-?\d+(?:\.\d+)?)(?![\p{L}\p{N}])/gu;
 
 /** A value that is empty without faults, such as the number of duplicates, is a metric. */
 export function listPublishedViews(reference: RunSummary, component: string): View[] {
   const names = Object.keys(reference.get(component).snapshots.at(-1)?.published ?? {});
-  const views = names.map((name) => createSnapshotView(component, "published", name));
+  const views = names.map((name) => createSnapshotView(reference, component, "published", name));
   return views.filter((view) => [...view.read(reference).values()].some((value) => value !== 0));
 }
 
@@ -23,7 +25,7 @@ export function listFieldViews(reference: RunSummary, component: string): View[]
       ([key, value]) => Object.hasOwn(last[name] ?? {}, key) && last[name]?.[key] !== value,
     );
   const names = Object.keys(last).filter((name) => snapshots.some((snapshot) => hasChanged(name, snapshot)));
-  return names.map((name) => createSnapshotView(component, "fields", name));
+  return names.map((name) => createSnapshotView(reference, component, "fields", name));
 }
 
 /**
@@ -48,7 +50,18 @@ export function listPrintedViews(reference: RunSummary, component: string, other
     );
   };
   const read = (run: RunSummary) => mergeTasks([...readTasks(run).values()], "printed");
-  return labels.size === 0 ? [] : [{ component, kind: "printed", name: "printed", read, readTasks }];
+  return labels.size === 0
+    ? []
+    : [
+        {
+          component,
+          kind: "printed",
+          name: "printed",
+          onlyGrows: [...labels].every((label) => first.get(label)?.isFinal === false),
+          read,
+          readTasks,
+        },
+      ];
 }
 
 /** Merges the values of tasks as storm-lab's results do. */
@@ -57,12 +70,23 @@ export function mergeTasks(values: readonly ResultValue[], name: string): Entrie
   return value === undefined ? new Map() : flatten(value, name);
 }
 
-function createSnapshotView(component: string, kind: "published" | "fields", name: string): View {
+function createSnapshotView(
+  reference: RunSummary,
+  component: string,
+  kind: "published" | "fields",
+  name: string,
+): View {
   const readTasks = (run: RunSummary) => {
     const finals = [...run.get(component).finals].filter(([, snapshot]) => Object.hasOwn(snapshot[kind], name));
     return new Map(finals.map(([task, snapshot]) => [task, snapshot[kind][name] ?? null]));
   };
-  return { component, kind, name, readTasks, read: (run) => mergeTasks([...readTasks(run).values()], name) };
+  const history = reference.get(component).snapshots.map((snapshot) => flatten(snapshot[kind][name] ?? {}, name));
+  const changes = history
+    .flatMap((entries, at) => compareEntries(history[at - 1] ?? entries, entries))
+    .filter(({ expected }) => expected !== undefined);
+  const onlyGrows =
+    changes.length >= increasesMin && changes.every(({ expected, actual }) => Number(actual) > Number(expected));
+  return { component, kind, name, onlyGrows, readTasks, read: (run) => mergeTasks([...readTasks(run).values()], name) };
 }
 
 interface Series {

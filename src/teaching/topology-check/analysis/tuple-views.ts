@@ -8,7 +8,7 @@ import type { View } from "./view.ts";
 export function listTupleViews(reference: RunSummary, component: string, others: readonly RunSummary[]): View[] {
   const getTuples = (run: RunSummary) => run.get(component).executed;
   const createView = (kind: View["kind"], read: (tuples: readonly Values[]) => Entries): View => {
-    return { component, kind, name: component, read: (run) => read(getTuples(run)) };
+    return { component, kind, name: component, onlyGrows: kind !== "latest", read: (run) => read(getTuples(run)) };
   };
   const agrees = (run: RunSummary, read: (tuples: readonly Values[]) => Entries) =>
     compareEntries(read(getTuples(reference)), read(getTuples(run))).length === 0;
@@ -37,7 +37,15 @@ export function listOutputViews(reference: RunSummary, component: string): View[
   const { written, executed } = reference.get(component);
   const name = written.length > 0 ? "written" : "printed";
   if (executed.length === 0 || reference.get(component)[name].length !== executed.length) return [];
-  return [{ component, kind: "output", name, read: (run) => new Map([[name, run.get(component)[name].length]]) }];
+  return [
+    {
+      component,
+      kind: "output",
+      name,
+      onlyGrows: true,
+      read: (run) => new Map([[name, run.get(component)[name].length]]),
+    },
+  ];
 }
 
 function countColumns(tuples: readonly Values[], isKept: (column: number) => boolean): Entries {

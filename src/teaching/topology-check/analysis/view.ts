@@ -14,6 +14,8 @@ export interface View {
   readonly name: string;
   /** True: the view leaves out the fields of tuples that change from run to run. */
   readonly isPartial?: boolean;
+  /** True: its numbers only grow with each tuple, so a smaller one proves a loss. */
+  readonly onlyGrows: boolean;
   read(run: RunSummary): Entries;
   /** Only for a value that each task has: the value by the task's id. */
   readTasks?(run: RunSummary): Map<number, ResultValue>;

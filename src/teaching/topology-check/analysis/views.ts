@@ -96,6 +96,7 @@ function listStoredViews(reference: RunSummary, component: string): View[] {
   return [...names].map((name) => ({
     component,
     kind: "stored",
+    onlyGrows: false,
     name,
     read: ({ record }) =>
       new Map([...flatten(record.stored[name] ?? {}, "")].map(([key, value]) => [key.slice(1), value])),
