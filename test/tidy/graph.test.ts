@@ -17,6 +17,7 @@ const free = [
   "bench/",
   "bin/",
   "test/kit/leaks.ts",
+  "test/corpus/typescript/",
   ".d.ts",
   "error-codes.ts",
   "src/index.ts",

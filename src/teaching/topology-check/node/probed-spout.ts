@@ -46,7 +46,7 @@ export class ProbedSpout extends BaseRichSpout {
   #emitted = 0;
   #dropped = 0;
   #isExhausted = false;
-  #releasedMs = 0;
+  #heldMs = 0;
   #pausedUntilMs = 0;
 
   constructor(spout: IRichSpout, probe: TaskProbe, options: { scenario: Scenario; runtime: Runtime; timing: Timing }) {
@@ -75,7 +75,7 @@ export class ProbedSpout extends BaseRichSpout {
         this.#isExhausted = true;
       },
     });
-    this.#releasedMs = this.#runtime.clock.monotonicMs();
+    this.#heldMs = this.#runtime.clock.monotonicMs();
     this.#probe.record({ kind: "start" });
   }
 
@@ -94,11 +94,8 @@ export class ProbedSpout extends BaseRichSpout {
   nextTuple(): MaybeAsync {
     const nowMs = this.#runtime.clock.monotonicMs();
     if (this.#probe.listener.isDying || nowMs < this.#pausedUntilMs) return;
-    // A long silence would end the run, so a slow spout's tuples are reversed in several parts.
-    if (this.#held !== null && nowMs - this.#releasedMs > this.#timing.silenceMs / 2) {
-      this.#releasedMs = nowMs;
+    if (this.#held !== null && nowMs - this.#heldMs > this.#timing.silenceMs / 2)
       for (const emit of this.#held.splice(0).reverse()) this.#send(emit);
-    }
     if (this.#dropped > (this.#failed.size === 0 ? 0 : droppedMax)) return;
     const before = this.#emitted;
     for (let tries = 0; tries < triesMax && this.#emitted === before; tries++) {
@@ -129,6 +126,8 @@ export class ProbedSpout extends BaseRichSpout {
     }
     if (this.#held === null || isReplay) return this.#send(emit);
     this.#held.push(emit);
+    this.#heldMs = this.#runtime.clock.monotonicMs();
+    this.#probe.listener.onHeld();
     return [];
   }
 

@@ -113,6 +113,10 @@ export class ProbedWorker implements ProbeListener {
     this.#options.listener.onFault(fault);
   }
 
+  onHeld(): void {
+    this.#options.listener.onHeld();
+  }
+
   onLimit(component: string): void {
     this.#options.listener.onLimit(component);
   }

@@ -29,6 +29,7 @@ export type FromWorker =
   | { readonly type: "described"; readonly topology: PlannableTopology }
   | { readonly type: "listening"; readonly address: string }
   | { readonly type: "finished" }
+  | { readonly type: "held" }
   | { readonly type: "events"; readonly events: readonly TaskEvent[] }
   | { readonly type: "fault"; readonly fault: Fault }
   | { readonly type: "limit"; readonly component: string }
@@ -229,6 +230,7 @@ class WorkerProcess implements AsyncDisposable {
   #handle(message: FromWorker): void {
     if (message.type === "events") this.#handleEvents(message.events);
     else if (message.type === "fault") this.listener?.onFault(message.fault);
+    else if (message.type === "held") this.listener?.onHeld();
     else if (message.type === "limit") this.listener?.onLimit(message.component);
     else if (message.type === "error") this.#fail(fromErrorData(message.error));
     else if (message.type === "storage")

@@ -104,6 +104,7 @@ export class RunDriver {
         if (!monitor.isHopeless || event.kind === "snapshot") monitor.add(event);
         if (monitor.isHopeless) this.#wake();
       },
+      onHeld: () => monitor.addHeld(),
       onLimit: (component) => monitor.limitedSpouts.add(component),
       onFault: (fault) => {
         this.#faults = this.#faults.filter((each) => JSON.stringify(each) !== JSON.stringify(fault));

@@ -68,6 +68,11 @@ export class RunMonitor {
       this.#addFault(task, event.kind);
   }
 
+  /** A spout has a tuple that it will emit later. */
+  addHeld(): void {
+    this.#hasSpoutEvent = true;
+  }
+
   /** Call it regularly, while all workers run. `elapsedMs` counts from the start of the run. Null: the run goes on. */
   check(elapsedMs: number): RunRecord["ending"] | null {
     if (this.#isHopeless || elapsedMs > this.#deadlineMs) return "unfinished";

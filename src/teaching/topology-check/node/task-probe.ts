@@ -16,6 +16,8 @@ export interface ProbeListener {
   onFault(fault: Fault): void;
   /** The spout has more tuples than the scenario allows. */
   onLimit(component: string): void;
+  /** A tuple of a reversed input is held back. It has no event yet, but its spout is not silent. */
+  onHeld(): void;
 }
 
 export class TaskProbe {

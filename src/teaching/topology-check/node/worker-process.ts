@@ -86,6 +86,7 @@ export class CheckWorkerProcess {
           this.#runtime.timers.soon(() => this.#flush());
       },
       onFault: (fault) => this.#send({ type: "fault", fault }),
+      onHeld: () => this.#send({ type: "held" }),
       onLimit: (component) => this.#send({ type: "limit", component }),
       onError: (error) => this.#send({ type: "error", error: toErrorData(error) }),
       requestStorage: (request) =>
