@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { CheckReport } from "../../../src/teaching/topology-check/index.ts";
+import { assertExpectation } from "../../corpus/expectation.ts";
 import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
 import { shareStorm } from "../shared-storm.ts";
 
@@ -30,21 +31,11 @@ export async function createJavaCheck() {
     /** Asserts what the first line of a file of the corpus expects. */
     assertExpectation: async (file: string, ...options: readonly string[]): Promise<CheckReport> => {
       const text = await readFile(join(corpusFolder, file), "utf8");
-      const [, verdict, detail = ""] = /^\/\/ check: (holds|fails) (.*)/.exec(text) ?? [];
       await using run = start("--output", "json", ...options, file);
       await run.exit(timeouts.test);
       assert.match(run.stdout, /^\{/, run.stderr);
       const report = JSON.parse(run.stdout) as CheckReport;
-      const found = report.properties.flatMap(({ findings }) =>
-        findings.map((each) => `${each.cause} in ${each.component}`),
-      );
-      const summary = report.properties.map(({ name, verdict, reason }) => `${name} ${verdict} ${reason?.en ?? ""}`);
-      const message = [...summary, ...found].join("\n");
-      assert.equal(report.verdict, verdict, message);
-      if (verdict === "holds") assert.equal(report.guarantee, detail, message);
-      // A replay counts twice in each topology that is only at least once.
-      const isMistake = (each: string) => detail.includes(each) || !each.startsWith("replay-counted");
-      if (verdict === "fails") assert.deepEqual(new Set(found.filter(isMistake)), new Set(detail.split(", ")));
+      assertExpectation(text, report);
       return report;
     },
     [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose](),

@@ -123,6 +123,8 @@ export class JavaRun {
       this.#hasExpiredHeld = step === "expire" && tasks.some(({ isSpout, held }) => !isSpout && held > 0);
       this.#sent.push(step);
       this.#broadcast(step);
+      // The next answers belong to a probe from before this command.
+      wasIdle = false;
     }
   }
 

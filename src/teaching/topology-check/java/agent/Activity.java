@@ -23,7 +23,7 @@ final class Activity {
     private static final Map<Thread, Long> IDLE_CALLS = new ConcurrentHashMap<>();
     private static Map<Thread, Long> idleCallsBefore = new HashMap<>();
     private static long countBefore = -1;
-    private static int stepsInProgress;
+    private static volatile int stepsInProgress;
     private static boolean isDying;
 
     static void count() {
@@ -47,7 +47,8 @@ final class Activity {
             if (task.isBlocked()) idle++;
             tasks.add(task.describe());
         }
-        Channel.send("status", "activity", count, "isIdle", idle >= executors && UNSENT.get() == 0 && count == COUNT.get(), "tasks", tasks);
+        boolean isIdle = idle >= executors && stepsInProgress == 0 && UNSENT.get() == 0 && count == COUNT.get();
+        Channel.send("status", "activity", count, "isIdle", isIdle, "tasks", tasks);
     }
 
     /** Never returns in a dying worker. Call `endStep` when Storm has done the step. */
@@ -57,7 +58,9 @@ final class Activity {
         count();
     }
 
+    /** An executor may have looked into its queue after the step's begin, and before its tuple was there. */
     static synchronized void endStep() {
+        count();
         stepsInProgress--;
     }
 

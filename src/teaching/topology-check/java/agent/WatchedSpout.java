@@ -127,7 +127,9 @@ final class WatchedSpout extends WatchedTask implements ISpout {
     private List<Integer> emit(String stream, List<Object> values, Object messageId, Supplier<List<Integer>> send) {
         Supplier<List<Integer>> counted = () -> {
             if (messageId != null) pending.incrementAndGet();
-            return send.get();
+            List<Integer> tasks = send.get();
+            Activity.count();
+            return tasks;
         };
         if (isInternal(stream)) return counted.get();
         String text = messageId == null ? null : Json.toText(messageId);

@@ -1,0 +1,48 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import type { Runtime } from "../../../../src/runtime/index.ts";
+import type { JavaProcess } from "../../../../src/teaching/topology-check/java/java-process.ts";
+import { JavaRun } from "../../../../src/teaching/topology-check/java/java-run.ts";
+import type { Message } from "../../../../src/teaching/topology-check/java/messages.ts";
+
+/** An idle worker, whose spout has one pending tuple until that expires. */
+function createWorker(commands: string[]): JavaProcess {
+  const worker = {
+    onMessage: (_: Message) => {},
+    exited: new Promise(() => {}),
+    kill: async () => {},
+    send: (line: string) => {
+      const [pending, isClosed] = [Number(!commands.includes("expire")), commands.includes("close")];
+      const flags = { isSpout: true, isInternal: false, hasThreads: false, hasTicks: false, isBlocked: false };
+      const tasks = [{ id: 1, pending, held: 0, isClosed, ...flags }];
+      if (line.startsWith("{")) worker.onMessage({ type: "ready", tasks: [] });
+      else if (line === "probe") worker.onMessage({ type: "status", activity: commands.length, isIdle: true, tasks });
+      else commands.push(line);
+    },
+  };
+  return worker as unknown as JavaProcess;
+}
+
+it("a status from before a timeout causes no second one, which would fail the replay", async () => {
+  let nowMs = 0;
+  const after = (delayMs: number, callback: () => void) => {
+    nowMs += delayMs;
+    queueMicrotask(callback);
+    return { cancel: () => {} };
+  };
+  const runtime = { timers: { after }, clock: { monotonicMs: () => nowMs } } as unknown as Runtime;
+  const commands: string[] = [];
+  const run = new JavaRun(
+    {
+      ...{ runtime, name: "orders", spouts: [], messageTimeoutMs: 30_000, hasSteadySpouts: true },
+      takeProcess: async () => createWorker(commands),
+      explainFailure: () => new Error("no worker ends"),
+    },
+    {
+      ...{ seed: 10, placement: {}, input: "unchanged", tuplesMax: 1 },
+      faults: [{ kind: "loss", component: "bolt", taskIndex: 0, tuple: 0 }],
+    },
+  );
+  assert.equal((await run.run(new AbortController().signal)).ending, "complete");
+  assert.deepEqual(commands, ["expire", "close"]);
+});
