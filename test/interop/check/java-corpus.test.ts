@@ -27,7 +27,10 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
     const { properties } = await check.assertExpectation("anchored-invoices.java", "--seeds", "2");
     const [, , lost, twice] = properties;
     assert.equal(lost?.runs, 2);
-    assert.ok(twice?.findings[0]?.run.rows.some(({ kind }) => kind === "death"), JSON.stringify(twice));
+    assert.ok(
+      twice?.findings[0]?.run.rows.some(({ kind }) => kind === "death"),
+      JSON.stringify(twice),
+    );
     await check.assertNothingLeft();
   });
 

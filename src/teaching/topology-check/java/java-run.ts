@@ -89,7 +89,7 @@ export class JavaRun {
     } finally {
       this.#isOver = true;
       await Promise.all(this.#restarts);
-      await Promise.all(this.#slots.map((slot) => slot.process?.kill()));
+      await Promise.all(this.#slots.flatMap((slot) => slot.process?.kill() ?? []));
     }
   }
 
