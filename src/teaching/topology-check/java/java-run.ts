@@ -23,7 +23,7 @@ export interface JavaRunOptions {
 }
 
 interface Slot {
-  process: JavaProcess | null;
+  java: JavaProcess | null;
   isReady: boolean;
   /** The tuples that wait for the worker's start. */
   inbox: string[];
@@ -42,6 +42,8 @@ const closeMsMax = 15_000;
 const recordMax = { events: 500_000, characters: 256_000_000 } as const;
 /** The runner gives up after so many exceptions, timeouts, or fails of one message. Faults and a bolt's own fails allow more. */
 const attemptsMax = 3;
+/** A recovery needs a few. After a kill during a commit, the default store of Storm 2.8.3 fails that commit again without end. */
+const checkpointFailsMax = 50;
 
 export class JavaRun {
   /** True: a spout has emitted after a silence. */
@@ -59,7 +61,7 @@ export class JavaRun {
   #sent: Command[] = [];
   /** Returns the first error. */
   #failure: (() => unknown) | null = null;
-  #counts = { characters: 0, expiries: 0, exceptions: 0, fails: 0 };
+  #counts = { characters: 0, expiries: 0, exceptions: 0, fails: 0, checkpointFails: 0 };
   #hasExpiredHeld = false;
   #hasBoltFailed = false;
   #isOver = false;
@@ -72,7 +74,7 @@ export class JavaRun {
     this.#scenario = scenario;
     this.#faults = [...scenario.faults];
     const workers = 1 + Math.max(0, ...Object.values(scenario.placement).flat());
-    this.#slots = Array.from({ length: workers }, () => ({ process: null, isReady: false, inbox: [], status: null }));
+    this.#slots = Array.from({ length: workers }, () => ({ java: null, isReady: false, inbox: [], status: null }));
   }
 
   /** No worker is left when it settles. Rejects with the signal's reason, with SL-JAR-FAILED and with SL-CHECK-JAVA. */
@@ -89,7 +91,7 @@ export class JavaRun {
     } finally {
       this.#isOver = true;
       await Promise.all(this.#restarts);
-      await Promise.all(this.#slots.flatMap((slot) => slot.process?.kill() ?? []));
+      await Promise.all(this.#slots.flatMap((slot) => slot.java?.kill() ?? []));
     }
   }
 
@@ -130,6 +132,7 @@ export class JavaRun {
 
   #isExhausted(): boolean {
     const { characters, exceptions, fails, expiries } = this.#counts;
+    if (this.#counts.checkpointFails >= checkpointFailsMax) return true;
     const limitMs = runMsMax + (expiries + 1) * this.#options.messageTimeoutMs;
     const isFull = characters > recordMax.characters || this.#events.length > recordMax.events;
     const failsMax = attemptsMax * (this.#hasBoltFailed ? 2 : 1) + this.#faults.length;
@@ -156,32 +159,30 @@ export class JavaRun {
   }
 
   #broadcast(command: Command): void {
-    for (const { process, isReady } of this.#slots) if (isReady) process?.send(command);
+    for (const { java, isReady } of this.#slots) if (isReady) java?.send(command);
   }
 
   /** Kills the worker if it runs, and starts a new one. */
   #restart(worker: number): void {
     const slot = this.#slots[worker] as Slot;
-    const old = slot.process;
+    const old = slot.java;
     if (old !== null)
       for (const { id } of this.#tasks.filter((task) => task.worker === worker))
         this.#events.push({ task: id, kind: "death" });
-    Object.assign(slot, { process: null, isReady: false, status: null });
+    Object.assign(slot, { java: null, isReady: false, status: null });
     this.#startedMs = this.#now();
     const restart = async () => {
       await old?.kill();
       if (this.#isOver) return;
-      const process = await this.#options.takeProcess();
-      slot.process = process;
-      process.onMessage = (message, characters) => this.#handle(worker, slot, message, characters);
-      void process.exited.then((code) => {
-        if (slot.process === process) this.#fail(() => this.#options.explainFailure(code, process.errors.text));
+      const java = await this.#options.takeProcess();
+      slot.java = java;
+      java.onMessage = (message, characters) => this.#handle(worker, slot, message, characters);
+      void java.exited.then((code) => {
+        if (slot.java === java) this.#fail(() => this.#options.explainFailure(code, java.errors.text));
       });
       const { placement, input, tuplesMax } = this.#scenario;
       const [name, workers, faults] = [this.#options.name, this.#slots.length, this.#faults];
-      process.send(
-        JSON.stringify({ name, worker, workers, placement, input, tuplesMax, faults } satisfies StartCommand),
-      );
+      java.send(JSON.stringify({ name, worker, workers, placement, input, tuplesMax, faults } satisfies StartCommand));
     };
     this.#restarts.push(restart().catch((error: unknown) => this.#fail(() => error)));
   }
@@ -190,6 +191,7 @@ export class JavaRun {
     if (message.type === "event") this.#record(message.event, characters);
     else if (message.type === "tuple") this.#deliver(message.worker, `tuple ${message.task} ${message.base64}`);
     else if (message.type === "pause") this.#broadcast("tick");
+    else if (message.type === "checkpoint-fail") this.#counts.checkpointFails++;
     else if (message.type === "struck") this.#faults[message.fault] = null;
     else if (message.type === "dying") this.#handleDeath(worker, message);
     else if (message.type === "status") {
@@ -203,13 +205,13 @@ export class JavaRun {
       for (const { id, component } of message.tasks) if (this.#options.spouts.includes(component)) this.#spouts.add(id);
       slot.isReady = true;
       this.#startedMs = this.#now();
-      for (const line of [...slot.inbox.splice(0), "probe"]) slot.process?.send(line);
+      for (const line of [...slot.inbox.splice(0), "probe"]) slot.java?.send(line);
     }
   }
 
   #deliver(worker: number, line: string): void {
     const slot = this.#slots[worker] as Slot;
-    if (slot.isReady) slot.process?.send(line);
+    if (slot.isReady) slot.java?.send(line);
     else slot.inbox.push(line);
   }
 

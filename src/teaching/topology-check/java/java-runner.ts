@@ -122,23 +122,23 @@ async function captureTopology(
   { run }: PreparedProgram,
   signal: AbortSignal,
 ): Promise<CapturedTopology> {
-  const process = await pool.startCapture();
+  const java = await pool.startCapture();
   const captured = Promise.withResolvers<CapturedTopology>();
-  process.onMessage = (message) => message.type === "topology" && captured.resolve(message);
-  const ended = Promise.race([captured.promise, process.exited, waitForAbort(signal).then(() => null)]);
+  java.onMessage = (message) => message.type === "topology" && captured.resolve(message);
+  const ended = Promise.race([captured.promise, java.exited, waitForAbort(signal).then(() => null)]);
   const topology = await withTimeout<Awaited<typeof ended> | "late">(
     context.runtime.timers,
     captureMsMax,
     ended,
     () => "late",
   );
-  await process.kill();
+  await java.kill();
   signal.throwIfAborted();
   if (topology === null || typeof topology !== "object") {
-    showOutput(context, process.errors.text);
+    showOutput(context, java.errors.text);
     if (topology === 0 || topology === "late")
       throw noTopologyError(run.mainClass, topology === 0 ? null : captureMsMax);
-    throw programFailedError(run, topology, process.errors.text);
+    throw programFailedError(run, topology, java.errors.text);
   }
   const classes = topology.components.map(({ className = "" }) => className);
   if (classes.some((name) => name.startsWith("org.apache.storm.trident."))) throw tridentError(topology.name);

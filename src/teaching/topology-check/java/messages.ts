@@ -32,6 +32,8 @@ export type Message =
   | { readonly type: "tuple"; readonly worker: number; readonly task: number; readonly base64: string }
   /** A slow spout begins a pause. */
   | { readonly type: "pause" }
+  /** A tuple of Storm's own spout has failed. */
+  | { readonly type: "checkpoint-fail" }
   /** `fault` is a position in the scenario's list. */
   | { readonly type: "struck"; readonly fault: number }
   /** The worker has stopped between two steps, and waits for its kill: for a fault, or since the user's code has thrown. */

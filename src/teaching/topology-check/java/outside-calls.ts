@@ -7,7 +7,7 @@ export const fileWrites = "file writes";
 /** Libraries have many branches that a program never takes. So only the strong signs count there. */
 const strongSigns: Readonly<Record<string, RegExp>> = {
   "java.net":
-    /^(java\/net\/(Server|Datagram|Multicast)?Socket\.<init>|javax\/net\/.*\.createSocket|java\/nio\/channels\/\w*(Socket|Datagram)Channel\.open)/,
+    /^javax?\/(net\/\w*Socket\.<init>|net\/.*\.createSocket|nio\/channels\/\w*(Socket|Datagram)Channel\.open)/,
   "java.sql": /^(java\/sql\/DriverManager|javax\/sql\/DataSource)\.getConnection/,
 };
 

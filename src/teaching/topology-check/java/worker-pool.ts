@@ -88,7 +88,7 @@ export class WorkerPool implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.allSettled(this.#standbys.splice(0));
-    await Promise.all([...this.#running].map(([process, cleaned]) => process.kill().then(() => cleaned)));
+    await Promise.all([...this.#running].map(([java, cleaned]) => java.kill().then(() => cleaned)));
   }
 
   async #startWorker({ jars, jvmOptions, resources }: WorkerCode): Promise<JavaProcess> {
@@ -125,14 +125,14 @@ export class WorkerPool implements AsyncDisposable {
       `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
     ];
     const options = [...quickStart, ...listUtf8Options(), ...properties, ...flags, ...jvmOptions];
-    const process = await JavaProcess.start(runtime, {
+    const java = await JavaProcess.start(runtime, {
       program: program.java,
       args: [...options, "-cp", classPath.join(delimiter), ...args],
       env: this.#env,
     });
-    const cleaned = process.exited.then(onExit).then(() => void this.#running.delete(process));
-    this.#running.set(process, cleaned);
-    return process;
+    const cleaned = java.exited.then(onExit).then(() => void this.#running.delete(java));
+    this.#running.set(java, cleaned);
+    return java;
   }
 }
 

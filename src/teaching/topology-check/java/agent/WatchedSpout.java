@@ -92,6 +92,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
 
     @Override
     public void fail(Object messageId) {
+        if (isInternal()) Channel.send("checkpoint-fail");
         settle("spout-fail", messageId);
         guard(() -> spout.fail(messageId));
     }
