@@ -1,5 +1,5 @@
 /**
- * Gives other people's code the time and the chance of a simulated process: its timers, `Date`, `performance.now`, `process.hrtime` and
+ * Gives other people's code the time and the chance of a simulated process: its timers, `Date`, `performance.now`, `process.hrtime.bigint` and
  * `Math.random`. That holds within `run`, and for all that such code leaves behind. Other code keeps Node's own.
  */
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
@@ -12,7 +12,7 @@ import type { Clock, Random, Timer, Timers } from "../runtime.ts";
 type Callback = (...args: unknown[]) => void;
 
 /** A loop that watches the clock sees one more millisecond after this many looks. So it ends soon. */
-const readsPerMs = 100;
+const readsPerMs = 10;
 
 const current = new AsyncLocalStorage<VirtualGlobals>();
 let isInstalled = false;
@@ -54,6 +54,12 @@ export class VirtualGlobals {
 
   readMonotonicMs(): number {
     return this.#clock.monotonicMs() + ++this.#reads / readsPerMs;
+  }
+
+  /** Moves the clock of this code on, as if it had slept. */
+  skip(delayMs: number): "timed-out" {
+    this.#reads += delayMs * readsPerMs;
+    return "timed-out";
   }
 
   drawFloat(): number {
@@ -119,9 +125,15 @@ class VirtualTimer {
 }
 
 function install(): void {
-  const sleep = override(timerPromises, "setTimeout", (globals, delayMs, value) => {
-    return new Promise((resolve) => globals.startTimer(() => resolve(value), toDelayMs(delayMs), false));
+  const wait = (globals: VirtualGlobals, delayMs: unknown, value?: unknown) =>
+    new Promise((resolve) => globals.startTimer(() => resolve(value), toDelayMs(delayMs), false));
+  const sleep = override(timerPromises, "setTimeout", wait);
+  override(timerPromises.scheduler, "wait", (globals, delayMs) => wait(globals, delayMs));
+  override(timerPromises, "setInterval", async function* (globals, delayMs, value) {
+    for (;;) yield wait(globals, delayMs, value);
   });
+  // Nothing can wake this thread, so the call only sleeps.
+  override(Atomics, "wait", (globals, _array, _index, _value, delayMs) => globals.skip(Number(delayMs) || 0));
   for (const owner of [globalThis, nodeTimers]) {
     for (const name of ["setTimeout", "setInterval"])
       override(owner, name, (globals, callback, delayMs, ...args) =>

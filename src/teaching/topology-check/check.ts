@@ -22,7 +22,7 @@ export interface CheckOptions {
   readonly seeds?: number | undefined;
   /** The `seed` of a finding. Then its run is the only one with faults. Default: none. */
   readonly seed?: number | undefined;
-  /** Each spout is stopped after this many tuples. Default: 500. */
+  /** Each spout is stopped after this many tuples. Default: 500, or fewer if the topology is slow and no seeds are given. */
   readonly tuples?: number | undefined;
 }
 
@@ -41,10 +41,11 @@ export interface CheckContext {
 }
 
 const defaultTuples = 500;
-/** Without `seeds`, no run with faults begins after `durationMs`, once `seedsMin` are done. */
+const tuplesMin = 20;
+/** Without `seeds`, no run with faults begins after `durationMs`, once `seedsMin` are done. A run should take `runMs`. */
 const budgets = {
-  simulated: { seeds: 200, seedsMin: 10, durationMs: 20_000 },
-  real: { seeds: 8, seedsMin: 3, durationMs: 140_000 },
+  simulated: { seeds: 200, seedsMin: 10, durationMs: 20_000, runMs: 800 },
+  real: { seeds: 8, seedsMin: 3, durationMs: 140_000, runMs: 8000 },
 } as const;
 
 /** Rejects with the user's own error if the topology fails without a fault, and with the signal's reason. */
@@ -75,9 +76,8 @@ class Check {
 
   async run(): Promise<CheckReport> {
     const { engine, topology } = this.#runner;
-    const tuplesMax = this.#options.tuples ?? defaultTuples;
-    const placement = placeTasks(topology, () => 1);
-    const reference = await this.#run({ seed: referenceSeed, placement, input: "unchanged", tuplesMax, faults: [] });
+    const reference = await this.#runReference();
+    const { tuplesMax } = reference.scenario;
     if (await this.#judgeReference(reference)) {
       this.#progress = { ...this.#progress, stage: "parallel" };
       if (await this.#tryParallel()) await this.#tryFaults();
@@ -93,7 +93,37 @@ class Check {
         : reference.record.limitedSpouts.map((spout) => texts.noteLimit(spout, tuplesMax))),
     ];
     const verdicts = this.#findings.judge(this.#options.expect ?? "at-least-once");
-    return { topology: topology.name, engine, ...verdicts, outcome: reference.toOutcome(), notes, runs: this.#runs };
+    return {
+      topology: topology.name,
+      engine,
+      ...verdicts,
+      outcome: reference.toOutcome(),
+      notes,
+      tuples: tuplesMax,
+      runs: this.#runs,
+    };
+  }
+
+  /** With the default options, a slow topology gets fewer tuples from a spout that is stopped anyway. */
+  async #runReference(): Promise<RunSummary> {
+    const { tuples, seeds, seed } = this.#options;
+    const placement = placeTasks(this.#runner.topology, () => 1);
+    const scenario: Scenario = {
+      seed: referenceSeed,
+      placement,
+      input: "unchanged",
+      tuplesMax: tuples ?? defaultTuples,
+      faults: [],
+    };
+    const reference = await this.#run(scenario);
+    const share = this.#budget.runMs / (this.#context.clock.monotonicMs() - this.#startedMs);
+    const isFixed = (tuples ?? seeds ?? seed) !== undefined || reference.record.limitedSpouts.length === 0;
+    if (isFixed || share > 0.5 || this.#runner.topology.isTransactional) return reference;
+    return this.#run({ ...scenario, tuplesMax: Math.max(tuplesMin, Math.floor(defaultTuples * share)) });
+  }
+
+  get #budget() {
+    return budgets[this.#runner.engine === "simulator" ? "simulated" : "real"];
   }
 
   /** False: there is nothing to compare further runs with. */
@@ -203,9 +233,9 @@ class Check {
 
   async #tryFaults(): Promise<void> {
     const { seeds, seed } = this.#options;
-    const { engine, topology } = this.#runner;
+    const { topology } = this.#runner;
     const { reference } = this.#baseline;
-    const budget = budgets[engine === "simulator" ? "simulated" : "real"];
+    const budget = this.#budget;
     const chosen = listChosenScenarios(topology, reference);
     const count = ({ id, tasks }: ComponentNode) => (this.#parallel.has(id) ? tasks : 1);
     const total = seed === undefined ? (seeds ?? budget.seeds) : Number(seed >= firstFaultSeed);

@@ -5,8 +5,8 @@ import type { ComparedView, Instability } from "./analysis/views.ts";
 export const reasons = {
   noTuples: { en: "No spout has emitted a tuple that reached a bolt.", zh: "没有 spout 发出的 tuple 到达 bolt。" },
   noOutcome: {
-    en: "The topology has no result that check can compare. Let it publish or store one.",
-    zh: "这个 topology 没有 check 能比较的结果。请让它发布或保存一个。",
+    en: "The topology has no result that check can compare. Let it publish or store one that is the same for any number of tasks.",
+    zh: "这个 topology 没有 check 能比较的结果。请让它发布或保存一个与 task 数无关的结果。",
   },
   unfinished: {
     en: "Even without faults, tuples fail or time out, and the run does not end. Mend that first.",

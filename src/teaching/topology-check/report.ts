@@ -42,6 +42,8 @@ export interface CheckReport {
   readonly outcome: Outcome;
   /** What limits the check, such as a spout without an end. */
   readonly notes: readonly Text[];
+  /** The limit of each spout. To repeat a seed, give it as the option `tuples`. */
+  readonly tuples: number;
   /** The number of all runs. */
   readonly runs: number;
 }

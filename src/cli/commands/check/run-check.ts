@@ -56,7 +56,7 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
   const folder = input.options.svg ?? (isText ? join(getClusterHome(), "check") : null);
   const pictures = folder === null ? new Map() : await writePictures(runtime.fs, resolve(folder), report, t.language);
   const seconds = (runtime.clock.monotonicMs() - startedMs) / 1000;
-  const formatRepeat = (seed: number) => formatCommand(input, seed);
+  const formatRepeat = (seed: number) => formatCommand(input, report, seed);
   stdout.write(
     `${isText ? renderReport(context, report, { t, seconds, formatRepeat, pictures }).join("\n") : JSON.stringify(report)}\n`,
   );
@@ -82,8 +82,8 @@ async function check(
   return (await import("./check-java.ts")).checkJava(context, source, checkOptions, checkContext);
 }
 
-function formatCommand({ args, rest, options }: Input, seed: number): string {
-  const limit = options.tuples === undefined ? [] : ["--tuples", `${options.tuples}`];
+function formatCommand({ args, rest, options }: Input, { tuples, notes }: CheckReport, seed: number): string {
+  const limit = options.tuples === undefined && notes.length === 0 ? [] : ["--tuples", String(tuples)];
   // The topology may have options with the same names as ours.
   const own = rest.some((word) => word.startsWith("-")) ? ["--", ...rest] : rest;
   return `${getShellCommand()} check ${["--seed", String(seed), ...limit, args.file, ...own].map(quoteTypedArg).join(" ")}`;

@@ -65,11 +65,21 @@ export function rebaseViews(views: readonly ComparedView[], reference: RunSummar
   return views.map((view) => ({ ...view, expected: view.read(reference) }));
 }
 
-/** A field that gets other keys in parallel is the bolt's own bookkeeping, such as a count for each task that feeds it. */
+/**
+ * Leaves out what a bolt keeps for each task, such as a count for each task that feeds it. Such a field gets further keys in parallel, and
+ * such a published map gets keys with the task's number in them.
+ */
 export function omitBookkeeping(views: readonly ComparedView[], parallel: RunSummary): ComparedView[] {
-  return views.filter(
-    (view) => view.kind !== "fields" || [...view.read(parallel).keys()].every((key) => view.expected.has(key)),
-  );
+  return views.filter((view) => {
+    if (view.kind !== "fields" && view.kind !== "published") return true;
+    const isNew = (key: string) => !view.expected.has(key) && !key.includes(" ∋ ");
+    const added = [...(view.readTasks?.(parallel) ?? [])].flatMap(([id, value]) => {
+      const { index } = parallel.record.tasks.find((task) => task.id === id) ?? {};
+      const numbered = new RegExp(`(?<!\\d)(${id}|${index})(?!\\d)`);
+      return [...flatten(value, view.name).keys()].filter(isNew).map((key) => numbered.test(key));
+    });
+    return added.length === 0 || (view.kind === "published" && added.includes(false));
+  });
 }
 
 export function listDifferences(views: readonly ComparedView[], run: RunSummary): ViewDifference[] {

@@ -26,6 +26,8 @@ interface Emit {
 const triesMax = 20;
 /** After a failure, a spout at its limit may try this many new tuples before it replays. */
 const droppedMax = 1000;
+/** Values that a spout has emitted more often than this are no sign of a replay. */
+const repeatsMax = 4;
 
 export class ProbedSpout extends BaseRichSpout {
   readonly #spout: IRichSpout;
@@ -136,7 +138,13 @@ export class ProbedSpout extends BaseRichSpout {
     if (this.#failed.delete(this.#formatId(messageId))) return true;
     const text = JSON.stringify(toResultValue(values));
     const id = [...this.#failed.keys()].find((each) => this.#failed.get(each) === text);
+    // A spout that repeats a few tuples comes to the failed one again without replaying it.
+    if (this.#dropped > 1 && id !== undefined && this.#repeats(text)) return false;
     return id !== undefined && this.#failed.delete(id);
+  }
+
+  #repeats(text: string): boolean {
+    return [...this.#valuesById.values()].filter((values) => JSON.stringify(values) === text).length > repeatsMax;
   }
 
   #send(emit: Emit): readonly number[] {
