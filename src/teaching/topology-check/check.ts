@@ -7,7 +7,7 @@ import { findParallelMistake, findReadTwice } from "./analysis/parallel-causes.t
 import { RunSummary } from "./analysis/run-summary.ts";
 import { chooseViews, type Instability, listDifferences, omitBookkeeping } from "./analysis/views.ts";
 import { Findings } from "./findings.ts";
-import { listSpouts, listUserComponents } from "./graph.ts";
+import { listLastBolts, listSpouts, listUserComponents } from "./graph.ts";
 import * as texts from "./reasons.ts";
 import type { CheckReport, Guarantee } from "./report.ts";
 import { type ComponentNode, type Runner, referenceSeed, type Scenario } from "./runner.ts";
@@ -85,7 +85,13 @@ class Check {
     }
     const partial =
       this.#baseline?.views.filter(({ isPartial, instability }) => isPartial === true && instability === null) ?? [];
+    const comparesPrints = (id: string) =>
+      this.#baseline?.views.some(({ component, kind }) => component === id && !["tuples", "latest"].includes(kind));
+    const printing = listLastBolts(this.#nodes).filter(
+      ({ id }) => reference.get(id).printed.length > 0 && comparesPrints(id) === false,
+    );
     const notes = [
+      ...printing.map(({ id }) => texts.noteUncomparedPrints(id)),
       ...partial.map(({ component }) => texts.notePartialView(component)),
       ...(topology.outside.length > 0 ? [texts.noteOutside(topology.outside)] : []),
       ...(topology.isTransactional
@@ -155,8 +161,8 @@ class Check {
     const others = new Map<Instability, RunSummary>();
     for (const [instability, input] of [
       ["chance", "unchanged"],
-      ["time", "slow"],
       ["order", "reversed"],
+      ["time", "slow"],
     ] as const)
       others.set(instability, await this.#run({ ...reference.scenario, seed: others.size + 1, input }));
     const views = chooseViews(reference, others, isTransactional);
@@ -239,6 +245,7 @@ class Check {
     const chosen = listChosenScenarios(topology, reference);
     const count = ({ id, tasks }: ComponentNode) => (this.#parallel.has(id) ? tasks : 1);
     const total = seed === undefined ? (seeds ?? budget.seeds) : Number(seed >= firstFaultSeed);
+    if (total === 0) this.#findings.doubt(texts.reasons.notTried, "nothing-lost", "nothing-twice");
     const unfinished: RunSummary[] = [];
     for (let done = 0; done < total; done++) {
       const isLate = this.#context.clock.monotonicMs() - this.#startedMs > budget.durationMs;

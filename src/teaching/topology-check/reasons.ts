@@ -16,6 +16,7 @@ export const reasons = {
     en: "Even without faults, the outcome differs with several workers. Mend that first.",
     zh: "即使没有故障，多个 worker 的结果也不一样。请先解决这个问题。",
   },
+  notTried: { en: "This seed has no faults.", zh: "这个种子没有故障。" },
   noRuns: { en: "No run with a fault has come to its end.", zh: "有故障的运行没有一次正常结束。" },
 } as const satisfies Record<string, Text>;
 
@@ -52,7 +53,7 @@ export function explainOutsideWriter(bolt: string): Text {
 
 export function explainUnfinishedRuns(runs: number, seed: number, error: string | undefined): Text {
   return {
-    en: `${runs} runs did not recover from their faults, first with seed ${seed}${error === undefined ? "" : `: ${error}`}.`,
+    en: `${runs === 1 ? "One run" : `${runs} runs`} did not recover from the faults, first with seed ${seed}${error === undefined ? "" : `: ${error}`}.`,
     zh: `有 ${runs} 次运行没能从故障中恢复，第一次的种子是 ${seed}${error === undefined ? "" : `：${error}`}。`,
   };
 }
@@ -68,6 +69,13 @@ export function noteLimit(spout: string, tuplesMax: number): Text {
   return {
     en: `"${spout}" was stopped after ${tuplesMax} tuples, so its worker was never killed. A shorter input lets check try that, too.`,
     zh: `"${spout}" 发出 ${tuplesMax} 个 tuple 后被停止，所以它的 worker 没有被杀掉过。输入短一些，check 就能连这个也试到。`,
+  };
+}
+
+export function noteUncomparedPrints(bolt: string): Text {
+  return {
+    en: `check has compared the tuples that reach "${bolt}", but not what it prints. Publish its result to have it checked.`,
+    zh: `check 比较了到达 "${bolt}" 的 tuple，但没有比较它打印的内容。把它的结果发布出来，就能得到检查。`,
   };
 }
 

@@ -57,9 +57,10 @@ export function listChosenScenarios(graph: TopologyGraph, reference: RunSummary)
       return { kind, component, taskIndex: 0, step: chooseStep(reference, trace, component) };
     };
   const faults = [
-    ...lastBolts.map(strike("loss", 1)),
+    ...lastBolts.flatMap((id) => listLastLosses(trace, id)),
     ...[...lastBolts, ...others.toReversed(), ...spouts].map(kill("kill")),
-    ...[...others, ...lastBolts].map(strike("loss", 0.5)),
+    ...others.flatMap((id) => listLastLosses(trace, id)),
+    ...lastBolts.map(strike("loss", 0.5)),
     ...lastBolts.map(strike("timeout", 0.5)),
     ...(record.limitedSpouts.length > 0 ? [] : lastBolts.slice(0, 1).map(kill("rebalance"))),
   ];
@@ -73,6 +74,15 @@ export function listChosenScenarios(graph: TopologyGraph, reference: RunSummary)
     ),
     faults: [fault],
   }));
+}
+
+/** Loses the last tuple of each kind, so that a rare stream or a rare emit without an anchor is struck, too. */
+function listLastLosses(trace: Trace, component: string): Fault[] {
+  const own = trace.executions.filter((execution) => execution.component === component);
+  const lastByKind = new Map(
+    own.map(({ event }) => [`${event.source} ${event.stream} ${event.isTracked}`, event.input]),
+  );
+  return [...lastByKind.values()].map((tuple) => ({ kind: "loss", component, taskIndex: 0, tuple }));
 }
 
 /** Prefers work that comes after its ack. Otherwise returns an ack after the middle: its work is done, and will be done again. */

@@ -1,6 +1,7 @@
 /** Looks for a shorter run that shows the same mistake: with fewer faults, with fewer tasks, and with fewer tuples. */
 import type { Baseline, Diagnosis } from "./analysis/diagnosis.ts";
 import type { RunSummary } from "./analysis/run-summary.ts";
+import { mentionInput } from "./analysis/sentences.ts";
 import { rebaseViews } from "./analysis/views.ts";
 import type { Fault, Scenario } from "./runner.ts";
 
@@ -50,7 +51,10 @@ export async function shrinkInput(found: Diagnosis, { baseline, run, diagnose }:
         ({ property, cause, component }) =>
           property === found.property && cause === found.cause && component === found.component,
       );
-      if (same !== undefined) return same;
+      if (same === undefined) continue;
+      return reference.record.limitedSpouts.length === 0
+        ? same
+        : { ...same, sentence: mentionInput(same.sentence, tuplesMax) };
     }
     if (reference.record.limitedSpouts.length === 0) break;
   }

@@ -115,7 +115,7 @@ export function print(): BaseRichBolt {
 
 /** Adds up the amounts of each customer. Without options it knows a replayed order by its id. */
 export class UniqueTotals extends BaseStatefulBolt<KeyValueState<string, number>> {
-  readonly #options: { readonly remembersIds?: boolean; readonly offset?: number };
+  readonly #options: { readonly remembersIds?: boolean; readonly offset?: number; readonly publishes?: boolean };
   #collector!: OutputCollector;
   #state: KeyValueState<string, number> | null = null;
 
@@ -126,6 +126,7 @@ export class UniqueTotals extends BaseStatefulBolt<KeyValueState<string, number>
 
   override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
     this.#collector = collector;
+    if (this.#options.publishes === false) return;
     context.publish("totals", () => new Map([...(this.#state ?? [])].filter(([key]) => !key.startsWith("#"))));
   }
 

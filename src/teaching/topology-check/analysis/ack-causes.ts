@@ -37,7 +37,7 @@ export function findMissingAcks(run: RunSummary): Diagnosis[] {
   );
   return [...Map.groupBy(held, ({ component }) => component)].flatMap(([component, [witness]]) => {
     if (witness === undefined) return [];
-    const sentence = describeMissingAck(witness);
+    const sentence = describeMissingAck(witness, run.hasFault);
     return [{ property, cause: "missing-ack", component, sentence, run, listWitnesses: () => [witness] }];
   });
 }

@@ -4,11 +4,12 @@
  */
 import { listSpouts, listUpstream } from "../graph.ts";
 import { type Baseline, type Diagnosis, findWitnesses } from "./diagnosis.ts";
-import { countTuples, formatValue, isLower } from "./entries.ts";
+import { compareEntries, countTuples, formatValue, isLower } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
 import { describeDifference, describeDropped, describeLoss, describeReplay } from "./sentences.ts";
 import { listFieldViews } from "./task-views.ts";
 import { type Emit, type Execution, getTrace, listPath, type Trace } from "./trace.ts";
+import type { View } from "./view.ts";
 import { type ComparedView, listDifferences, type ViewDifference } from "./views.ts";
 
 export interface FaultVerdict {
@@ -67,7 +68,7 @@ class FaultAnalysis {
     this.#hasMoreEmits = listSpouts(run.nodes).some(
       (spout) => countEmits(run, spout) > countEmits(baseline.reference, spout),
     );
-    this.hasReplays = baseline.isTransactional || this.#hasMoreEmits || this.#replayed.size > 0;
+    this.hasReplays = this.#hasMoreEmits || this.#replayed.size > 0;
   }
 
   get #trace(): Trace {
@@ -75,9 +76,9 @@ class FaultAnalysis {
   }
 
   findLoss(differences: readonly ViewDifference[], unstable: ComparedView | null): Diagnosis | null {
-    const suspects = this.hasReplays
-      ? differences.filter(isLower)
-      : [...differences].sort((a, b) => +isLower(b) - +isLower(a));
+    const suspects = differences
+      .filter((each) => !this.hasReplays || !each.view.onlyGrows || isLower(each))
+      .sort((a, b) => Number(isLower(b)) - Number(isLower(a)));
     for (const [view, [difference]] of Map.groupBy(suspects, (each) => each.view)) {
       if (difference === undefined) continue;
       const isCertain = !this.hasReplays || view.onlyGrows;
@@ -114,11 +115,14 @@ class FaultAnalysis {
   describeReplay(difference: ViewDifference): Diagnosis {
     const { view } = difference;
     const { nodes } = this.#run;
-    // A running total comes from the bolt before the last one.
-    const isTotal = view.kind === "totals" || view.kind === "latest";
+    // A bolt that only takes over the totals of an earlier one has no part in the mistake.
+    const upstream = listUpstream(nodes, view.component);
+    const isWrong = (each: View) =>
+      compareEntries(each.read(this.#baseline.reference), each.read(this.#run)).length > 0;
+    const first = upstream.findLast((id) => listFieldViews(this.#baseline.reference, id).some(isWrong));
+    const sender = view.kind === "totals" || view.kind === "latest" ? upstream[1] : undefined;
     const component =
-      (isTotal ? (this.#listKeepers(view.component)[0] ?? listUpstream(nodes, view.component)[1]) : null) ??
-      view.component;
+      view.kind === "tuples" || view.kind === "output" ? view.component : (first ?? sender ?? view.component);
     const evidence = {
       cause: "replay-counted",
       component,

@@ -54,7 +54,13 @@ export function findParallelMistake(baseline: Baseline, run: RunSummary): Diagno
     { component, tasks: tasks.length, inputs: node?.inputs ?? [], isOneWorker },
     effect,
   );
-  return { property, cause, component, sentence, run, listWitnesses: () => findWitnesses(getTrace(run), shown) };
+  const listWitnesses = () => {
+    const own = findWitnesses(getTrace(run), shown);
+    // A tuple that is missing has no execution at the last bolt.
+    const isMissing = shown.actual === undefined && component !== shown.view.component;
+    return isMissing ? findWitnesses(getTrace(run), { key: shown.key, view: { ...shown.view, component } }) : own;
+  };
+  return { property, cause, component, sentence, run, listWitnesses };
 }
 
 /** storm-lab adds up what tasks publish, and that hides it when no task of a last bolt knows the total of a key. */

@@ -31,6 +31,8 @@ export function describeDifference({ view, key, expected, actual }: ViewDifferen
           en: `${name} reaches ${bolt} ${times}`,
           zh: `${name} 到达 ${bolt} ${is} 次，而不是 ${was} 次`,
         };
+  if (item !== undefined && expected === undefined)
+    return { en: `${list} has the wrong entry ${item}`, zh: `${list} 里有错误的一项 ${item}` };
   if (item !== undefined)
     return actual === undefined
       ? { en: `${list} lacks ${item}`, zh: `${list} 里缺少 ${item}` }
@@ -121,8 +123,13 @@ export function describeUntracked({ component, event }: Emit, silent: readonly s
   };
 }
 
-export function describeMissingAck({ component, event }: Execution): Text {
+export function describeMissingAck({ component, event }: Execution, isAfterFault: boolean): Text {
   const tuple = shorten(formatValue(event.values));
+  if (isAfterFault)
+    return {
+      en: `After a fault, "${component}" keeps ${tuple} at each replay, and never acks it: it may wait for a tuple that will not come again.`,
+      zh: `故障之后，"${component}" 每次收到重发的 ${tuple} 都留着不 ack：它可能在等一个不会再来的 tuple。`,
+    };
   return {
     en: `"${component}" neither acks nor fails ${tuple}, so its message times out.`,
     zh: `"${component}" 对 ${tuple} 既不 ack 也不 fail，所以它的消息超时了。`,
@@ -166,6 +173,12 @@ export function describeReplay(component: string, effect: Text): Text {
     `"${component}" 把重发的 tuple 当成了新的`,
     effect,
   );
+}
+
+/** Says that the numbers in a sentence are those of a shorter input. */
+export function mentionInput({ en, zh }: Text, tuples: number): Text {
+  const first = tuples === 1 ? "the first tuple" : `the first ${tuples} tuples`;
+  return { en: `${en.slice(0, -1)} (input: ${first}).`, zh: `${zh.slice(0, -1)}（输入：前 ${tuples} 个 tuple）。` };
 }
 
 function join(en: string, zh: string, effect: Text): Text {

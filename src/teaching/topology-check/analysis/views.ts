@@ -44,15 +44,18 @@ export function chooseViews(
     const isLast = lastBolts.includes(id);
     const published = kind === "spout" ? [] : listPublishedViews(reference, id);
     // The state of a stateful bolt also has what it only needs for itself, such as the ids that it has seen.
-    const showsState = isTransactional || (isLast && published.length === 0);
-    const values = [
-      ...published,
-      ...listStoredViews(reference, id).filter(({ name }) => showsState || !name.startsWith("state of ")),
-    ];
-    if (values.length > 0 || !isLast || isTransactional) return values.map(toCompared);
-    const fields = listFieldViews(reference, id);
-    if (fields.length > 0) return fields.map(toCompared);
+    const fields = isLast && !isTransactional ? listFieldViews(reference, id) : [];
+    const showsState = isTransactional || (isLast && published.length + fields.length === 0);
+    const stored = listStoredViews(reference, id).filter(({ name }) => showsState || !name.startsWith("state of "));
+    const values = [...published, ...stored].map(toCompared);
+    if (!isLast || isTransactional) return values;
     const tuples = choose(listTupleViews(reference, id, runs));
+    // The rows of a table have the extra fields of their tuples.
+    const hasExtras =
+      tuples[0]?.isPartial === true &&
+      values.every(({ kind, instability }) => kind === "stored" && instability !== null);
+    if (values.length > 0) return hasExtras ? tuples : values;
+    if (fields.length > 0) return fields.map(toCompared);
     // If totals reach the bolt, those that it prints are not its own.
     const printed = tuples[0]?.kind === "tuples" ? listPrintedViews(reference, id, runs) : [];
     const output = choose(listOutputViews(reference, id)).filter(({ instability }) => instability === null);

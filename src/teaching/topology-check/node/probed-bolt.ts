@@ -2,7 +2,7 @@
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
 import { openTaskScope, type TaskContext, type TaskTuple } from "../../../storm/executor/index.ts";
-import { type ResultValue, toNumberEntries, toResultValue } from "../../../storm/results/values.ts";
+import { type ResultValue, toResultValue } from "../../../storm/results/values.ts";
 import {
   type Anchors,
   BaseRichBolt,
@@ -16,6 +16,7 @@ import {
 } from "../../../storm/topology/index.ts";
 import { isInternalId } from "../graph.ts";
 import { referenceSeed, type Scenario } from "../runner.ts";
+import { readNumberMaps } from "./number-maps.ts";
 import type { TaskProbe } from "./task-probe.ts";
 
 export class ProbedBolt extends BaseRichBolt {
@@ -173,20 +174,4 @@ export class ProbedBolt extends BaseRichBolt {
     this.#real.emitDirect(directTask, stream, anchors, values);
     return [];
   }
-}
-
-/** Returns the fields that are maps of numbers. A bolt of a topology with checkpoints is the field `bolt` of a wrapper. */
-function readNumberMaps(bolt: object): Record<string, Record<string, number>> {
-  const maps = Object.entries(bolt).flatMap(([name, value]: [string, unknown]) => {
-    if (typeof value !== "object" || value === null) return [];
-    if (name === "bolt") return Object.entries(readNumberMaps(value));
-    const items = value instanceof Map ? [...value.values()] : isPlainObject(value) ? Object.values(value) : [null];
-    const entries = items.every((item) => typeof item === "number") ? toNumberEntries(toResultValue(value)) : null;
-    return entries === null ? [] : [[name, Object.fromEntries(entries)] as const];
-  });
-  return Object.fromEntries(maps);
-}
-
-function isPlainObject(value: object): boolean {
-  return [null, Object.prototype].includes(Object.getPrototypeOf(value));
 }

@@ -8,6 +8,8 @@ import type { Timing } from "./timing.ts";
 const eventsMax = 1_000_000;
 /** A message may fail this often, and once more for each fault. */
 const failuresMax = 3;
+/** If bolts fail tuples, a spout may try one this often before it gives up. */
+const retriesMax = 20;
 
 export class RunMonitor {
   readonly events: TaskEvent[] = [];
@@ -113,7 +115,7 @@ export class RunMonitor {
     this.#failures.set(`${task} ${messageId}`, failures);
     const { faults } = this.#scenario;
     const hasTimedOutAlone = faults.length === 0 && this.#boltFailures === 0;
-    if (hasTimedOutAlone || failures >= failuresMax + faults.length + (this.#boltFailures > 0 ? failuresMax : 0))
+    if (hasTimedOutAlone || failures >= failuresMax + faults.length + (this.#boltFailures > 0 ? retriesMax : 0))
       this.#isHopeless = true;
   }
 
