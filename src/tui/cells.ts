@@ -1,7 +1,10 @@
 /** Puts styled text into a terminal's cells and fits it to a width. This code is pure. */
 import { displayWidth } from "../platform/i18n/index.ts";
 
-export type Style = "plain" | "dim" | "bold" | "bar" | "key" | "good" | "warn" | "bad" | "accent" | "selected";
+/** `dim` is for what may be overlooked, never for a heading. A field is text on a coloured ground. */
+export type Style =
+  | ("plain" | "dim" | "bold" | "heading" | "frame" | "bar" | "key" | "selected")
+  | ("good" | "warn" | "bad" | "accent" | "goodField" | "badField");
 export type Theme = "dark" | "light" | "plain";
 
 export interface Span {
@@ -45,11 +48,15 @@ export function toPlainText(line: Line): string {
   return line.map(({ text }) => text).join("");
 }
 
-/** Colours only help: the views also show every style by a mark. */
+/** Colours only help: the views also show every style by a mark. A projector swallows dark grey (90) and faint text (2). */
 const sgr: Readonly<Record<Theme, Readonly<Record<Style, string>>>> = {
   dark: {
     plain: "0",
-    dim: "0;90",
+    dim: "0;38;5;247",
+    heading: "0;1;36",
+    frame: "0;36",
+    goodField: "0;30;42",
+    badField: "0;1;37;41",
     bold: "0;1",
     bar: "0;30;46",
     key: "0;1;36",
@@ -61,9 +68,13 @@ const sgr: Readonly<Record<Theme, Readonly<Record<Style, string>>>> = {
   },
   light: {
     plain: "0",
-    dim: "0;2",
+    dim: "0;38;5;240",
+    heading: "0;1;34",
+    frame: "0;34",
+    goodField: "0;97;44",
+    badField: "0;1;97;41",
     bold: "0;1",
-    bar: "0;37;44",
+    bar: "0;97;44",
     key: "0;1;34",
     good: "0;34",
     warn: "0;35",
@@ -74,6 +85,10 @@ const sgr: Readonly<Record<Theme, Readonly<Record<Style, string>>>> = {
   plain: {
     plain: "0",
     dim: "0",
+    heading: "0;1",
+    frame: "0",
+    goodField: "0;7",
+    badField: "0;1",
     bold: "0;1",
     bar: "0;7",
     key: "0;1",
@@ -96,7 +111,17 @@ const ascii: Readonly<Record<string, string>> = {
   "✓": "v",
   "─": "-",
   "│": "|",
-  "└": "`",
+  ...Object.fromEntries([..."┌┐└┘├┤┬┴┼╭╮╰╯╔╗╚╝"].map((corner) => [corner, "+"])),
+  "═": "=",
+  "║": "|",
+  "░": ".",
+  "–": "-",
+  "×": "x",
+  "‖": "=",
+  "←": "<",
+  "→": ">",
+  "“": '"',
+  "”": '"',
   "▶": ">",
   "…": "~",
   "›": ">",
@@ -113,11 +138,13 @@ const ascii: Readonly<Record<string, string>> = {
   "·": ".",
 };
 
+const notAscii = new RegExp(`[${Object.keys(ascii).join("")}]`, "g");
+
 export function paintLine(line: Line, theme: Theme, onlyAscii: boolean): string {
   return line
-    .map(({ text, style }) => {
-      const shown = onlyAscii ? text.replace(/[●○◐■□▸✗✓─│└▶…›↑↓▁-█·]/g, (mark) => ascii[mark] ?? mark) : text;
-      return `\u001b[${sgr[theme][style]}m${shown}`;
+    .map(({ text, style }, index) => {
+      const shown = onlyAscii ? text.replace(notAscii, (mark) => ascii[mark] ?? mark) : text;
+      return line[index - 1]?.style === style ? shown : `\u001b[${sgr[theme][style]}m${shown}`;
     })
     .join("");
 }

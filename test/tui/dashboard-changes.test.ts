@@ -44,25 +44,30 @@ describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () =>
     await using terminal = openDashboard(lab, [], { size: large });
     await terminal.waitFor(/0 of 8 slots used[\s\S]*No topology runs/);
     await lab.run(["submit", steady, "--folder", lab.directory.path, "--sentences", "1000000", "--rate", "200"]);
-    await terminal.waitFor(/3 of 8 slots used[\s\S]*● recorded-word-count +3\/3 +\d+\.\d+ +split \d+\.\d+/);
+    await terminal.waitFor(
+      /■\d+ recorded-word[\s\S]*recorded-word-count +● ACTIVE +3\/3 workers .* 3 of 8 slots used[\s\S]*tuples\/s[\s\S]*███/,
+    );
     await lab.run(["rebalance", "recorded-word-count", "-w", "0", "-n", "1"]);
-    await terminal.waitFor(/1 of 8 slots used[\s\S]*● recorded-word-count +1\/1/);
+    await terminal.waitFor(/recorded-word-count +● ACTIVE +1\/1 workers .* 1 of 8 slots used/);
     await writeFile(lab.directory.join("faulty.ts"), faulty);
     await lab.run(["submit", "faulty.ts"]);
     await terminal.waitFor(/2 of 8 slots used[\s\S]*● faulty +1\/1/);
+    await terminal.waitFor(/● recorded-word-count +1\/1 +\d+\.\d+ +split \d+\.\d+/);
     await terminal.waitFor(/✗ faulty: faulty failed: .*no such number/);
     terminal.type("2");
     await terminal.waitFor(/faulty +● ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
     terminal.type("/faulty\r\r");
-    await terminal.waitFor(/✗ faulty {2}bolt {2}1 executor .* [1-9]\d* *$/m);
-    terminal.type("jj\r");
+    await terminal.waitFor(
+      /✗ \S+ faulty \(node\d:\d+\): .*no such number[\s\S]*✗ faulty +1 +0 +[\d.]+ +[\d.]+ +[1-9]\d* /,
+    );
+    terminal.type("j\r");
     await terminal.waitFor(/faulty bolt[\s\S]*✗ \d+ s ago at node\d:\d+: .*no such number/);
     terminal.type("5");
     await terminal.waitFor(/● .* leader[\s\S]*supervisor node2 +0x[0-9a-f]+/);
     process.kill(await lab.getPid("zookeeper1"), "SIGKILL");
     await terminal.waitFor(/✗ \S+ +no answer/);
     terminal.type("1");
-    await terminal.waitFor(/node1 .*✗ no answer/);
+    await terminal.waitFor(/node1 .*\n.*\n║ ✗ ZooKeeper no answer/);
     await lab.run(["kill", "faulty", "-w", "0"]);
     await terminal.waitFor(/1 of 8 slots used[\s\S]*● faulty was removed/);
   });

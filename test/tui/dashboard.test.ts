@@ -34,12 +34,12 @@ describe("the dashboard", { skip: tuiSkipped }, () => {
     await using terminal = openDashboard(lab);
     await terminal.waitFor(/● live/);
     await terminal.waitFor(/■\d+ ■\d+/);
-    await terminal.waitFor(/node1 +● leader/);
+    await terminal.waitFor(/node1 .*\n║ ● nimbus leader/);
     terminal.type("2");
     await terminal.waitFor(/recorded-word-count +● ACTIVE +3\/3/);
     terminal.type("\r");
-    await terminal.waitFor(/shuffle ── [1-9][\d.k]*\/s ──▶ split/);
-    terminal.type("jj\r");
+    await terminal.waitFor(/spout +║ +[1-9][\d.k]*\/s +│ +\S split .*\n.*●.*▶.*\n.* shuffle /);
+    terminal.type("j\r");
     await terminal.waitFor(/› split bolt/);
     await terminal.waitFor(/\[\d+-\d+\] +node\d:\d+/);
     terminal.type("5");

@@ -96,7 +96,7 @@ function buildShapes({ timesMs, marks }: UiCurves, series: readonly Series[], to
   const endMs = Math.max(timesMs.at(-1) ?? 0, marks.at(-1)?.atMs ?? 0);
   const startMs = Math.min(timesMs[0] ?? endMs, endMs - spanMsMin);
   const highest = series.reduce((max, { values }) => Math.max(max, ...values.map((value) => value ?? 0)), topMin);
-  const step = roundUp((highest || 1) / rows);
+  const step = roundUpForAxis((highest || 1) / rows);
   const toX = (timeMs: number) => roundToTenths(left + ((timeMs - startMs) / (endMs - startMs)) * (right - left));
   const toY = (value: number) => roundToTenths(bottom - (value / (step * rows)) * (bottom - top));
   const buildVerticalLine = (timeMs: number, from: number, to: number): ChartPoint[] =>
@@ -137,7 +137,7 @@ function getSeriesColour(index: number): string {
 }
 
 /** Returns the next number that is easy to read on an axis. */
-function roundUp(value: number): number {
+export function roundUpForAxis(value: number): number {
   const unit = 10 ** Math.floor(Math.log10(value));
   return unit * ([1, 1.5, 2, 2.5, 3, 4, 5, 7.5].find((factor) => factor * unit >= value) ?? 10);
 }

@@ -18,7 +18,10 @@ const pollIntervalMs = 1000;
 /** The maximum number of events that are shown. */
 const eventsMax = 500;
 const loadsMs = 5000;
+const resultsMs = 2000;
 const logBytes = 65_536;
+const noTopology = { topology: null, graph: null };
+
 export class ClusterFeed {
   #model: ClusterModel;
   readonly #runtime: Runtime;
@@ -28,6 +31,7 @@ export class ClusterFeed {
   #loadsMs = Number.NEGATIVE_INFINITY;
   readonly #rates = new Rates();
   readonly #poller;
+  readonly #resultsPoller;
 
   constructor(options: {
     readonly runtime: Runtime;
@@ -42,6 +46,7 @@ export class ClusterFeed {
     this.#focus = options.focus;
     this.#changed = options.changed;
     this.#poller = startPolling(options.runtime.timers, pollIntervalMs, () => this.#poll(this.#focus()));
+    this.#resultsPoller = startPolling(options.runtime.timers, resultsMs, () => this.#pollResults(this.#focus()));
   }
 
   get model(): ClusterModel {
@@ -56,6 +61,7 @@ export class ClusterFeed {
   /** Sends the requests at once, because another view was opened. */
   refresh(): void {
     this.#poller.now();
+    this.#resultsPoller.now();
   }
 
   /** Runs until `signal` is aborted. */
@@ -65,7 +71,7 @@ export class ClusterFeed {
       onConnected: () => this.patch({ connection: "live" }),
       onDisconnected: () => this.patch({ connection: "away" }),
     });
-    await this.#poller.run(signal);
+    await Promise.all([this.#poller.run(signal), this.#resultsPoller.run(signal)]);
     await stream.stop();
   }
 
@@ -102,37 +108,34 @@ export class ClusterFeed {
     }
   }
 
+  /** A frozen worker makes this request slow, so it must not hold up the others. Without an answer, the pane is empty. */
+  async #pollResults({ view }: Focus): Promise<void> {
+    const id = this.#model.topology?.id;
+    if (id === undefined || !["overview", "topologies", "graph"].includes(view)) return;
+    const results = await this.#client.getResults(id).catch(() => null);
+    if (this.#focus().view === view) this.patch({ results: results ?? undefined });
+  }
+
   async #fetchViewData({ view, topology, component, znode, log }: Focus): Promise<Partial<ClusterModel>> {
     const client = this.#client;
     const { topologies } = await client.get("topology/summary");
+    // These views also work without the topology, which may have been killed meanwhile.
+    const fetchPreview = () =>
+      this.#fetchTopology((topologies.find(({ id }) => id === topology) ?? topologies[0])?.id).catch(() => noTopology);
     switch (view) {
       case "overview": {
-        const [{ nimbuses }, { supervisors }, { members }] = await Promise.all([
+        const [{ nimbuses }, { supervisors }, { members }, shown] = await Promise.all([
           client.get("nimbus/summary"),
           client.get("supervisor/summary"),
           client.get("storm-lab/ensemble"),
+          fetchPreview(),
         ]);
-        return { topologies, nimbuses, supervisors, members, loads: await this.#fetchLoads() };
+        return { ...shown, topologies, nimbuses, supervisors, members, loads: await this.#fetchLoads() };
       }
-      case "graph": {
-        const id = topology ?? topologies[0]?.id;
-        if (id === undefined) return { topologies, topology: null, graph: null };
-        const [page, graph, metrics, curves] = await Promise.all([
-          client.getTopology(id),
-          client.getGraph(id),
-          client.getTopologyMetrics(id),
-          client.getCurves(id),
-        ]);
-        const rates = new Map<string, number>();
-        const nowMs = this.#runtime.clock.monotonicMs();
-        for (const bolt of metrics.bolts)
-          for (const { component_id, stream_id, value } of bolt.executed) {
-            const key = getEdgeKey(component_id, stream_id, bolt.id);
-            const rate = this.#rates.add(`${id} ${key}`, value, nowMs);
-            if (rate !== null) rates.set(key, rate);
-          }
-        return { topologies, topology: page, graph, rates, curves, cores: metrics };
-      }
+      case "topologies":
+        return { ...(await fetchPreview()), topologies };
+      case "graph":
+        return { ...(await this.#fetchTopology(topology ?? topologies[0]?.id)), topologies };
       case "component": {
         const id = topology ?? topologies[0]?.id;
         if (id === undefined) return { topologies, component: null };
@@ -142,7 +145,8 @@ export class ClusterFeed {
       }
       case "results": {
         const id = topology ?? topologies[0]?.id;
-        return { topologies, results: id === undefined ? null : await client.getResults(id) };
+        const [shown, results] = await Promise.all([fetchPreview(), id === undefined ? null : client.getResults(id)]);
+        return { ...shown, topologies, results };
       }
       case "zookeeper": {
         const [{ members }, { sessions }, found] = await Promise.all([
@@ -161,6 +165,26 @@ export class ClusterFeed {
       default:
         return { topologies };
     }
+  }
+
+  async #fetchTopology(id: string | undefined): Promise<Partial<ClusterModel>> {
+    if (id === undefined) return noTopology;
+    const client = this.#client;
+    const [page, graph, metrics, curves] = await Promise.all([
+      client.getTopology(id),
+      client.getGraph(id),
+      client.getTopologyMetrics(id),
+      client.getCurves(id),
+    ]);
+    const rates = new Map<string, number>();
+    const nowMs = this.#runtime.clock.monotonicMs();
+    for (const bolt of metrics.bolts)
+      for (const { component_id, stream_id, value } of bolt.executed) {
+        const key = getEdgeKey(component_id, stream_id, bolt.id);
+        const rate = this.#rates.add(`${id} ${key}`, value, nowMs);
+        if (rate !== null) rates.set(key, rate);
+      }
+    return { topology: page, graph, rates, curves, cores: metrics };
   }
 
   /** Loads only the topologies that the overview has room for, and only when the data is old, because each answer is long. */

@@ -46,7 +46,7 @@ export function createCommandRunner(
         output.push(getErrorMessage(error));
         return 1;
       });
-      commands = [{ ...begun, exitCode }, ...others];
+      commands = [{ ...begun, exitCode, endedMs: clock.nowMs() }, ...others];
       changed(commands);
     },
   };

@@ -6,7 +6,7 @@ import { buildLogsView } from "./logs-view.ts";
 import type { ClusterModel } from "./model.ts";
 import { buildOverviewView } from "./overview-view.ts";
 import { buildResultsView } from "./results-view.ts";
-import type { UiState } from "./state.ts";
+import type { Focus, UiState } from "./state.ts";
 import { buildTopologiesView } from "./topologies-view.ts";
 import { buildComponentView, buildGraphView } from "./topology-views.ts";
 import type { DashboardTranslator, Row, View } from "./view.ts";
@@ -39,6 +39,14 @@ export function getSelectedRowIndex(view: View, state: UiState): number {
 /** Returns the chosen row and the sorted column, for the table. */
 export function getTableSelection(view: View, state: UiState) {
   return { chosen: getSelectedRowIndex(view, state), sortedBy: state.sorts[state.view] };
+}
+
+/** Returns what the feed must load. The list of topologies shows the graph of its chosen row. */
+export function getFocus(model: ClusterModel, state: UiState, t: DashboardTranslator): Focus {
+  if (state.view !== "topologies") return state;
+  const view = buildCurrentView(model, state, t);
+  const { target } = view.rows[getSelectedRowIndex(view, state)] ?? {};
+  return target?.to === "topology" ? { ...state, topology: target.id } : state;
 }
 
 function buildUnfilteredView(model: ClusterModel, state: UiState, t: DashboardTranslator): View {

@@ -12,20 +12,20 @@ export function buildEventsView(model: ClusterModel, t: DashboardTranslator): Vi
     atMs: each.atMs,
     rows: [
       {
-        cells: [cell(formatClockTime(each.atMs), "dim"), ...mergeIntoCell(renderEvent(model, each, t).slice(1))],
+        isWrapped: true,
+        cells: [cell(formatClockTime(each.atMs)), ...mergeIntoCell(renderEvent(model, each, t).slice(1))],
       } as Row,
     ],
   }));
   const run = model.commands.map(({ atMs, text, exitCode, output }) => {
     const end = exitCode === null ? t("running") : t("exited", { code: exitCode });
     const style = exitCode === null ? "warn" : exitCode === 0 ? "accent" : "bad";
-    const outputRows = output.map((line): Row => ({ cells: [cell(""), cell(`  ${escapeControls(line)}`, "dim")] }));
+    const outputRows = output.map(
+      (line): Row => ({ isWrapped: true, cells: [cell(""), cell(`  ${escapeControls(line)}`)] }),
+    );
     return {
       atMs,
-      rows: [
-        { cells: [cell(formatClockTime(atMs), "dim"), cell(`$ ${text}   (${end})`, style)] } as Row,
-        ...outputRows,
-      ],
+      rows: [{ cells: [cell(formatClockTime(atMs)), cell(`$ ${text}   (${end})`, style)] } as Row, ...outputRows],
     };
   });
   return {
@@ -44,7 +44,7 @@ export function renderEvent(model: ClusterModel, clusterEvent: UiClusterEvent, t
   const bad = /-lost$|-ended$|^error$/.test(clusterEvent.event);
   const text = formatClusterEvent(clusterEvent, t, (host, port) => formatAddress(model, host, port));
   return [
-    span(`${formatClockTime(clusterEvent.atMs)}  `, "dim"),
+    span(`${formatClockTime(clusterEvent.atMs)}  `),
     span(`${bad ? "✗" : "●"} ${escapeControls(text)}`, bad ? "bad" : "plain"),
   ];
 }

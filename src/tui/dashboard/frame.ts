@@ -1,16 +1,17 @@
 /**
- * Builds the whole screen from lines of cells: the head, the names of the views, the current view, the last command, and the keys. This
+ * Builds the whole screen from lines of cells: the head, the names of the views, the panes of the current view, the last command, and the keys. This
  * code is pure.
  */
 import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, type Span, span, toPlainText } from "../cells.ts";
 import { renderKeyHints, renderMenu } from "../keys.ts";
-import { buildCurrentView, getTableSelection } from "./current-view.ts";
+import { buildCurrentView } from "./current-view.ts";
 import { dashboardKeys } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
-import { resultsKey, type UiState, viewKeys } from "./state.ts";
-import { renderView } from "./table.ts";
+import { arrangePanes } from "./panes/arrange.ts";
+import { createPane, type Pane, wrapLine } from "./panes/pane.ts";
+import { type Menu, resultsKey, type UiState, viewKeys } from "./state.ts";
 import type { DashboardTranslator, View } from "./view.ts";
 
 export interface Frame {
@@ -18,8 +19,12 @@ export interface Frame {
   readonly cursor: { readonly x: number; readonly y: number } | null;
 }
 
-/** The rows for the head, the names of the views, a line, the last command and the keys. */
-const reservedRows = 5;
+/** The rows for the head, the names of the views and the keys. */
+const reservedRows = 3;
+/** An error takes at most this share of the rows. View 9 has all of it. */
+const errorShareMax = 0.25;
+/** After this time, the error of a command gives its rows back to the panes. */
+const errorShownMs = 60_000;
 /** If the data is older than this, the head says so. */
 const staleMs = 5000;
 /** The width of the filter among the keys. */
@@ -32,25 +37,17 @@ export function renderFrame(
   t: DashboardTranslator,
 ): Frame {
   const width = Math.max(20, size.columns);
-  const height = Math.max(1, size.rows - reservedRows);
+  const status = renderStatus(model, state, width, t).slice(0, Math.max(1, Math.floor(size.rows * errorShareMax)));
+  const height = Math.max(1, size.rows - reservedRows - status.length);
   const view = buildCurrentView(model, state, t);
-  const body = state.isHelp
-    ? renderHelp(t)
-    : state.menu !== null
-      ? renderMenu(
-          t(state.menu.kind === "fault" ? "faults" : "exports"),
-          state.menu.items.map((item) => (state.menu?.kind === "fault" ? `storm-lab ${item}` : item)),
-          state.menu.chosen,
-        )
-      : renderView(view, getTableSelection(view, state), width, height);
-  const filled = Array.from({ length: height }, (_, index) => body[index] ?? []);
+  const cover = state.isHelp ? createHelpPane(t) : state.menu === null ? null : createMenuPane(state.menu, t);
+  const body = cover?.(width, height) ?? arrangePanes({ model: state.frozen ?? model, state, view, width, height, t });
   const last = state.prompt === null ? renderKeyBar(model, state, width, t) : renderPrompt(state.prompt, t);
   const lines = [
     renderHeader(model, state, view, width, t),
     renderTabs(model, state, width, t),
-    [span("─".repeat(width), "dim")],
-    ...filled,
-    logLine(model, state, t),
+    ...body,
+    ...status,
     last,
   ];
   const shown = lines.slice(0, size.rows).map((line) => fitLine(line, width));
@@ -87,25 +84,40 @@ function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: Das
   return names.flatMap(({ key, view, text }): Span[] => [
     { text: ` ${key}`, style: "key", press: key },
     view === state.view
-      ? { text: `▸${text}`, style: "bold", press: key }
+      ? { text: `▸${text}`, style: "selected", press: key }
       : { text: `${view === "lab" && isStepDone ? "✓" : isRoomy ? " " : ""}${text}`, style: "plain", press: key },
   ]);
 }
 
-/** Shows a request that has failed, or the last command with its result. */
-function logLine(model: ClusterModel, state: UiState, t: DashboardTranslator): Line {
+/** Shows a request that has failed, or the last command with its result. An error takes the lines that it needs for its cause. */
+function renderStatus(model: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line[] {
   const [last] = model.commands;
-  if (state.message !== "") return [span(state.message, "warn")];
-  if (model.failure !== null) return [span(`✗ ${escapeControls(model.failure)}`, "bad")];
-  if (last === undefined) return [];
-  const end = last.exitCode === null ? t("running") : t("exited", { code: last.exitCode });
+  if (state.message !== "") return wrapLine([span(state.message, "warn")], width);
+  if (model.failure !== null) return wrapLine([span(`✗ ${escapeControls(model.failure)}`, "bad")], width);
+  if (last === undefined) return [[]];
+  const { text, exitCode, output, endedMs = last.atMs } = last;
+  const command = span(`$ ${text}`, "accent");
+  if (exitCode === null) return [[command, span(`  ${t("running")}  ${escapeControls(output[0] ?? "")}`)]];
+  const end = `  ${t("exited", { code: exitCode })}`;
+  if (exitCode !== 0) {
+    const start = Math.max(
+      0,
+      output.findIndex((line) => /\bSL-[A-Z]/.test(line)),
+    );
+    const lines = output.slice(start).flatMap((line) => wrapLine([span(escapeControls(line), "bad")], width));
+    // View 9 has the output itself.
+    const isOpen = state.view !== "events" && model.nowMs - endedMs < errorShownMs;
+    return [[command, span(end, "bad")], ...(isOpen ? lines : [])];
+  }
   // The lab view already shows the output of a lab's command.
-  const isShown = state.view === "lab" && last.exitCode === 0 && last.text.startsWith("storm-lab lab ");
-  const outputLine = isShown ? "" : (last.output.at(last.exitCode === 0 ? -1 : 0) ?? "");
-  return [
-    span(`$ ${last.text}`, "accent"),
-    span(`  ${end}  ${escapeControls(outputLine)}`, last.exitCode === null || last.exitCode === 0 ? "dim" : "bad"),
-  ];
+  const isShown = state.view === "lab" && text.startsWith("storm-lab lab ");
+  return [[command, span(`${end}  ${isShown ? "" : escapeControls(output.at(-1) ?? "")}`)]];
+}
+
+function createMenuPane({ kind, items, chosen }: Menu, t: DashboardTranslator): Pane {
+  const texts = items.map((item) => (kind === "fault" ? `storm-lab ${item}` : item));
+  const [title = [], ...lines] = renderMenu(t(kind === "fault" ? "faults" : "exports"), texts, chosen);
+  return createPane({ title: toPlainText(title).trim() }, () => lines);
 }
 
 function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTranslator): Line {
@@ -147,7 +159,7 @@ function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: n
   return renderKeyHints(needed > width ? keys.filter(([key]) => !spare.includes(key)) : keys, width);
 }
 
-function renderHelp(t: DashboardTranslator): Line[] {
+function createHelpPane(t: DashboardTranslator): Pane {
   const keys = dashboardKeys.map(([key, messageKey]) => [key, t(messageKey)] as const);
   const half = Math.ceil(keys.length / 2);
   const toClickTarget = (key: string): Partial<Span> => (key.length === 1 ? { press: key } : {});
@@ -156,10 +168,10 @@ function renderHelp(t: DashboardTranslator): Line[] {
     return [
       span(" "),
       { ...span(fit(key, 14), "key"), ...toClickTarget(key) },
-      { ...span(fit(text, 31)), ...toClickTarget(key) },
+      { ...span(fit(text, 30)), ...toClickTarget(key) },
       { ...span(fit(otherKey, 7), "key"), ...toClickTarget(otherKey) },
       { ...span(otherText), ...toClickTarget(otherKey) },
     ];
   });
-  return [[span(` ${t("help")}`, "bold")], [], ...lines];
+  return createPane({ title: t("help") }, () => lines);
 }

@@ -8,7 +8,7 @@ import type { ClusterModel } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
 /** Text is easiest to read at this width, even on a wider screen. */
-const textWidth = 78;
+const textWidth = 76;
 
 export function buildLabView({ lab }: ClusterModel, t: DashboardTranslator): View {
   if (lab === null) return { crumbs: [t("lab")], columns: [], rows: [], empty: t("connecting") };
@@ -39,7 +39,7 @@ function buildLabListView({ labs }: LabSnapshot, t: DashboardTranslator): View {
 function buildStepView(lab: ActiveLab, t: DashboardTranslator): View {
   const { step, steps, hints, hintsMax, isDone, why, stepTitle } = lab;
   const marks = steps.map((done, index) => (done ? "✓" : index === step - 1 ? "▸" : "·")).join(" ");
-  const buildHeading = (text: string): Row[] => [{ cells: [cell("")] }, { cells: [cell(text, "accent")] }];
+  const buildHeading = (text: string): Row[] => [{ cells: [cell("")] }, { cells: [cell(text, "heading")] }];
   const bodyRows = [
     ...buildTextRows(lab.body),
     ...hints.flatMap((hint, index) => [
@@ -51,11 +51,7 @@ function buildStepView(lab: ActiveLab, t: DashboardTranslator): View {
   const command = bodyRows.findIndex(({ target }) => target !== undefined);
   return {
     crumbs: [t("lab"), `${lab.number} ${lab.title}`],
-    top: [
-      [span(marks, "good"), span(`   ${t("step", { step, steps: steps.length })}`, "dim")],
-      [span(stepTitle, "bold")],
-      [],
-    ],
+    top: [[span(marks, "good"), span(`   ${t("step", { step, steps: steps.length })}`)], [span(stepTitle, "bold")], []],
     columns: [{ title: "", isWide: true }],
     rows: bodyRows,
     // The view scrolls to the newest text, or else to the command that the student should run.
@@ -90,9 +86,9 @@ function renderCheckResult(
     ...(compared === null ? [] : [[span(t("compared", compared), "bold")]]),
     ...(prediction === null ? [] : [[span(t("predicted", { answer: prediction }))]]),
     ...(isAwaitingPrediction ? [[span(t("predict", { choices: choices.join(" ") }), "warn")]] : []),
-    ...(evidence === null || isMet ? [] : renderField("·", t("expected"), evidence.expected, "dim")),
+    ...(evidence === null || isMet ? [] : renderField("·", t("expected"), evidence.expected, "plain")),
     ...(evidence === null ? [] : renderField(isMet ? "✓" : "·", t("seen"), evidence.seen, isMet ? "good" : "warn")),
-    ...(evidence === null || isMet ? [] : renderField("·", t("look"), evidence.where, "dim")),
+    ...(evidence === null || isMet ? [] : renderField("·", t("look"), evidence.where, "plain")),
     ...(isDone ? [[span(t("stepDone"), "good")]] : []),
   ];
 }

@@ -1,10 +1,11 @@
 /** All texts of the dashboard. */
 
 import type { Catalogue } from "../../platform/i18n/index.ts";
-import { clusterEventTexts } from "../../storm/client/ui-snapshot.ts";
+import { chartTexts, clusterEventTexts } from "../../storm/client/ui-snapshot.ts";
 import { stepMessages } from "../../teaching/lab-engine/index.ts";
 
 export const dashboardMessages = {
+  ...chartTexts,
   ...stepMessages,
   ...clusterEventTexts,
   overview: { en: "overview", zh: "总览" },
@@ -58,12 +59,30 @@ export const dashboardMessages = {
   busiest: { en: "busiest bolt", zh: "最忙的 bolt" },
   errorAgo: { en: "{seconds} s ago at {where}: {error}", zh: "{seconds} 秒前在 {where}：{error}" },
   allTime: { en: "all time", zh: "全部时间" },
-  lastMinutes: { en: "last 3 minutes", zh: "最近 3 分钟" },
-  highest: { en: "highest", zh: "最高" },
-  markLetters: {
-    en: "w: a worker ended   r: rebalance   k: kill   e: error",
-    zh: "w：一个 worker 结束   r：rebalance   k：kill   e：错误",
+  nodes: { en: "nodes", zh: "节点" },
+  gone: { en: "is gone", zh: "已离线" },
+  freeSlot: { en: "free slot", zh: "空闲 slot" },
+  components: { en: "components", zh: "组件" },
+  problems: { en: "problems", zh: "问题" },
+  servers: { en: "servers", zh: "服务器" },
+  tree: { en: "tree", zh: "节点树" },
+  sessionsTitle: { en: "sessions", zh: "会话" },
+  check: { en: "check", zh: "检查" },
+  tuplesPerSecond: { en: "tuples/s", zh: "tuple/秒" },
+  minutesAgo: { en: "{minutes} min ago", zh: "{minutes} 分钟前" },
+  now: { en: "now", zh: "现在" },
+  gaugeLegend: { en: "capacity: the share of time in which a bolt is busy", zh: "负载：bolt 忙碌的时间占比" },
+  graphPart: {
+    en: "This is a part of the graph. View 3 shows the rest.",
+    zh: "这只是结构图的一部分。视图 3 可以看到其余部分。",
   },
+  graphPartMoves: {
+    en: "This is a part of the graph. ↑ and ↓ move through it.",
+    zh: "这只是结构图的一部分。按 ↑ 和 ↓ 移动。",
+  },
+  backEdge: { en: "cycle: {stream}", zh: "回路：{stream}" },
+  allResults: { en: "shows all", zh: "显示全部" },
+  resultNotes: { en: "shows all, and a warning", zh: "显示全部和一条警告" },
   threads: { en: "threads of {place}: {busy}", zh: "{place} 的线程：{busy}" },
   heldBack: {
     en: "The bolt {component} is held back by one core. This restarts its workers with more:",
@@ -173,7 +192,7 @@ export type DashboardMessageKey = keyof typeof dashboardMessages;
 
 /** The keys in the order in which help and docs/dashboard.md show them. */
 export const dashboardKeys: readonly (readonly [keys: string, word: DashboardMessageKey])[] = [
-  ["1-7 9", "keyViews"],
+  ["1-9", "keyViews"],
   ["↑ ↓ k j", "keyMove"],
   ["PgUp PgDn g G", "keyPage"],
   ["enter →", "keyEnter"],

@@ -22,6 +22,7 @@ import {
 import type { Style } from "../cells.ts";
 import type { ClassViews } from "../class/class-views.ts";
 import type { LabSnapshot } from "./lab-poller.ts";
+import type { DashboardTranslator } from "./view.ts";
 
 /** A command that was run from here. */
 export interface CommandRun {
@@ -29,6 +30,7 @@ export interface CommandRun {
   readonly text: string;
   /** Null: it is still running. */
   readonly exitCode: number | null;
+  readonly endedMs?: number;
   readonly output: readonly string[];
 }
 
@@ -75,7 +77,7 @@ export interface ClusterModel {
   /** The threads of the topology, and its bolts that one core holds back. Undefined: not requested yet. */
   readonly cores?: Pick<UiTopologyMetrics, "threads" | "heldBack">;
   /** The results of the topology that is shown. Undefined: not requested yet. Null: there is no topology. */
-  readonly results?: UiResults | null;
+  readonly results?: UiResults | null | undefined;
   readonly component: UiComponent | null;
   /** Undefined: not requested yet. Null: there is no such node. */
   readonly znode: UiZnode | null | undefined;
@@ -130,6 +132,11 @@ export function formatAddress({ nodes }: ClusterModel, host: string, port: numbe
 /** Shows only the first two parts of Storm's `1d 2h 3m 4s`. */
 export function formatUptime(uptime: string): string {
   return uptime.split(" ").slice(0, 2).join(" ");
+}
+
+export function formatSlotUse({ snapshot }: ClusterModel, t: DashboardTranslator): string {
+  const total = snapshot.supervisors.reduce((sum, { slots }) => sum + slots, 0);
+  return t("used", { used: snapshot.topologies.reduce((sum, { slots }) => sum + slots.length, 0), total });
 }
 
 /** The number in the overview. Their own view shows all of them. */

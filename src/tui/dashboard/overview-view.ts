@@ -1,9 +1,15 @@
 /** View 1 shows the nodes with their processes, the topologies that need attention, and the latest events. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
-import type { UiSnapshotTopology } from "../../storm/client/index.ts";
 import { type Line, type Span, span } from "../cells.ts";
 import { renderEvent } from "./events-view.ts";
-import { type ClusterModel, formatUptime, getStatusMark, sortByUrgency, topologiesShown } from "./model.ts";
+import {
+  type ClusterModel,
+  formatSlotUse,
+  formatUptime,
+  getStatusMark,
+  sortByUrgency,
+  topologiesShown,
+} from "./model.ts";
 import type { UiState } from "./state.ts";
 import { cell, type DashboardTranslator, type Row, renderNumbers, type View } from "./view.ts";
 
@@ -21,36 +27,31 @@ export function buildOverviewView(model: ClusterModel, { zoom }: UiState, t: Das
     const uptime = formatUptime(supervisors.find((each) => each.host === host)?.uptime ?? "");
     return {
       ...(node === undefined ? {} : { node }),
+      host,
       cells: [
         cell(node ?? host, "bold"),
         renderNimbusCell(model, host, t),
-        supervised.length === 0 ? cell("–", "dim") : cell(`● ${t("up")}${uptime === "" ? "" : ` ${uptime}`}`, "good"),
+        supervised.length === 0
+          ? renderAbsentCell(model, host, "supervisor", t)
+          : cell(`● ${t("up")}${uptime === "" ? "" : ` ${uptime}`}`, "good"),
         renderMemberCell(model, host),
         renderSlotsCell(model, host),
       ],
     };
   });
-  const total = snapshot.supervisors.reduce((sum, { slots }) => sum + slots, 0);
-  const used = snapshot.topologies.reduce((sum, { slots }) => sum + slots.length, 0);
   const columns = [t("node"), "nimbus", "supervisor", "ZooKeeper", t("slots")].map((title, index) => ({
     title,
     isWide: index === 4,
   }));
-  const topologies = sortByUrgency(snapshot);
-  const shown = zoom === "below" ? topologies : topologies.slice(0, topologiesShown);
-  const more = topologies.length - shown.length;
   return {
     crumbs: [t("overview")],
-    top: [[span(t("used", { used, total }))]],
+    top: [[span(formatSlotUse(model, t))]],
     columns,
     rows,
     empty: t("noNode"),
     bottom: [
-      ...(topologies.length === 0
-        ? [[span(t("topologies"), "bold")], [span(`  ${t("noTopology")}`, "dim")]]
-        : renderTopologies(model, shown, t)),
-      ...(more > 0 ? [[span(`  ${t("more", { more })}`, "dim")]] : []),
-      ...(model.events.length === 0 ? [] : [[span(t("events"), "bold")]]),
+      ...renderTopologies(model, zoom === "below", t),
+      ...(model.events.length === 0 ? [] : [[span(t("events"), "heading")]]),
       ...model.events.slice(0, eventsShown).map((each): Line => [span("  "), ...renderEvent(model, each, t)]),
     ],
   };
@@ -59,11 +60,11 @@ export function buildOverviewView(model: ClusterModel, { zoom }: UiState, t: Das
 const eventsShown = 30;
 
 /** Shows how long a topology takes for a whole tuple tree, and which bolt is nearest to its limit. */
-function renderTopologies(
-  { loads }: ClusterModel,
-  shown: readonly UiSnapshotTopology[],
-  t: DashboardTranslator,
-): Line[] {
+export function renderTopologies({ snapshot, loads }: ClusterModel, isAll: boolean, t: DashboardTranslator): Line[] {
+  const topologies = sortByUrgency(snapshot);
+  if (topologies.length === 0) return [[span(t("noTopology"))]];
+  const shown = isAll ? topologies : topologies.slice(0, topologiesShown);
+  const more = topologies.length - shown.length;
   const rows = shown.map(({ id, name, status, beating, slots }) => {
     const [mark, style] = getStatusMark(status, beating.length, slots.length);
     const { latencyMs = null, busiest = null } = loads.get(id) ?? {};
@@ -77,15 +78,24 @@ function renderTopologies(
       ),
     ];
   });
-  return renderNumbers([t("topologies"), t("workers"), t("complete"), t("busiest")], rows);
+  const table = renderNumbers([t("name"), t("workers"), t("complete"), t("busiest")], rows);
+  return more > 0 ? [...table, [span(`  ${t("more", { more })}`)]] : table;
 }
 
-function renderNimbusCell(
-  { snapshot: { nimbuses, leader } }: ClusterModel,
+/** The events tell whether the node has had such a daemon. */
+function renderAbsentCell(
+  { events }: ClusterModel,
   host: string,
+  role: "nimbus" | "supervisor",
   t: DashboardTranslator,
 ): Span {
-  if (!nimbuses.some((each) => each.host === host)) return cell("–", "dim");
+  const isLost = events.some((each) => each.event === `${role}-lost` && each.host === host);
+  return isLost ? cell(`✗ ${t("gone")}`, "bad") : cell("–", "dim");
+}
+
+function renderNimbusCell(model: ClusterModel, host: string, t: DashboardTranslator): Span {
+  const { nimbuses, leader } = model.snapshot;
+  if (!nimbuses.some((each) => each.host === host)) return renderAbsentCell(model, host, "nimbus", t);
   return leader?.host === host ? cell(`● ${t("leader")}`, "good") : cell(`○ ${t("standby")}`, "plain");
 }
 
@@ -105,24 +115,32 @@ export function getMemberMark(mode: string): string {
  * Shows a mark for each slot: used, silent (used, but without heartbeats) or free. If there are many slots, they are counted, but silent
  * ones are still named.
  */
-function renderSlotsCell({ snapshot }: ClusterModel, host: string): Span {
-  const total = snapshot.supervisors.filter((each) => each.host === host).reduce((sum, { slots }) => sum + slots, 0);
-  const used = snapshot.topologies.flatMap(({ slots, beating }) =>
-    slots
-      .filter((slot) => slot.host === host)
-      .map(({ port }) => ({ port, isAlive: beating.some((each) => each.host === host && each.port === port) })),
-  );
-  used.sort((a, b) => a.port - b.port);
+function renderSlotsCell(model: ClusterModel, host: string): Span {
+  const { used, free } = listSlots(model, host);
   const silent = used.filter(({ isAlive }) => !isAlive);
-  const free = Math.max(0, total - used.length);
   const style = silent.length > 0 ? "bad" : "plain";
-  if (total <= slotsShown) {
+  if (used.length + free <= slotsShown) {
     const marks = used.map(({ port, isAlive }) => `${isAlive ? "■" : "✗"}${port}`);
     return cell([...marks, "□".repeat(free)].join(" "), style);
   }
   const named = silent.slice(0, silentShown).map(({ port }) => `✗${port}`);
   const more = silent.length > silentShown ? [`✗×${silent.length}`] : named;
   return cell([...more, `■×${used.length - silent.length}`, `□×${free}`].join(" "), style);
+}
+
+/** Returns the used slots of a host, and the number of its free ones. */
+export function listSlots({ snapshot }: ClusterModel, host: string) {
+  const total = snapshot.supervisors.filter((each) => each.host === host).reduce((sum, { slots }) => sum + slots, 0);
+  const used = snapshot.topologies.flatMap(({ name: topology, slots, beating }) =>
+    slots
+      .filter((slot) => slot.host === host)
+      .map(({ port }) => ({
+        port,
+        topology,
+        isAlive: beating.some((each) => each.host === host && each.port === port),
+      })),
+  );
+  return { used: used.sort((a, b) => a.port - b.port), free: Math.max(0, total - used.length) };
 }
 
 const slotsShown = 4;

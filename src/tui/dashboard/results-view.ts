@@ -14,7 +14,11 @@ export function buildResultsView({ results, topologies }: ClusterModel, t: Dashb
   const name = topologies?.find(({ id }) => id === results.id)?.name ?? results.id;
   const rows = formatResultsView(results, { language: t.language, columns: width })
     // Only notes and titles begin at the margin.
-    .flatMap((line) => (/^\S/.test(line) ? wrapText(line, width).map((part) => cell(part, "accent")) : cell(line)))
+    .flatMap((line) =>
+      /^\S/.test(line)
+        ? wrapText(line, width).map((part) => cell(part, "heading"))
+        : cell(line.replace(/█+$/, (bar) => "▇".repeat(bar.length))),
+    )
     .map((text): Row => ({ topology: name, cells: [text] }));
   return { crumbs: [escapeControls(name), t("results")], columns: [{ title: t("results"), isWide: true }], rows };
 }

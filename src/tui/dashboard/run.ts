@@ -10,6 +10,7 @@ import type { ClassSnapshot } from "../class/state.ts";
 import { openScreen, type Screen } from "../screen.ts";
 import { ClusterFeed } from "./cluster-feed.ts";
 import { createCommandRunner } from "./command-runner.ts";
+import { getFocus } from "./current-view.ts";
 import { exportViewAsJson, exportViewAsText } from "./export-view.ts";
 import { createFileExporter } from "./file-exporter.ts";
 import { type Frame, renderFrame } from "./frame.ts";
@@ -19,6 +20,7 @@ import { createLabPoller, type LabSource } from "./lab-poller.ts";
 import { dashboardMessages } from "./messages.ts";
 import { type ClusterModel, createEmptyModel } from "./model.ts";
 import type { KeyContext } from "./navigation.ts";
+import { dotStepMs } from "./panes/graph-pane.ts";
 import { startPolling } from "./polling.ts";
 import { createInitialState, type UiState } from "./state.ts";
 
@@ -93,7 +95,7 @@ class Dashboard implements Disposable {
       runtime,
       client: new UiClient({ runtime, url }),
       model: createEmptyModel({ cluster, url, nodes }),
-      focus: () => this.#state,
+      focus: () => getFocus(this.#feed.model, this.#state, this.#t),
       changed: () => this.#schedulePaint(),
     });
     const environment = { ...options.environment, STORM_LAB_LANG: language };
@@ -131,8 +133,12 @@ class Dashboard implements Disposable {
     if (signal.aborted) quit();
     this.#paint();
     const clock = runtime.timers.every(clockMs, () => this.#paint());
+    const dots = runtime.timers.every(dotStepMs, () => {
+      if (hasMovingDots(this.#feed.model, this.#state)) this.#paint();
+    });
     await Promise.all([this.#feed, this.#labs, this.#classPoller].map((each) => each.run(this.#left.signal)));
     clock.cancel();
+    dots.cancel();
     signal.removeEventListener("abort", quit);
     if (this.#state.isRecording) await this.#files.endRecording("");
   }
@@ -165,11 +171,12 @@ class Dashboard implements Disposable {
     const { view, topology, component, znode, log } = state;
     const isSame =
       before.view === view &&
-      before.topology === topology &&
+      getFocus(model, before, this.#t).topology === getFocus(model, state, this.#t).topology &&
       before.component === component &&
       before.znode === znode &&
       before.log === log;
-    if (before.topology !== topology) this.#feed.patch({ topology: null, graph: null, rates: new Map() });
+    if (before.topology !== topology && model.topology?.id !== topology)
+      this.#feed.patch({ topology: null, graph: null, rates: new Map() });
     if (before.component !== component || before.topology !== topology) this.#feed.patch({ component: null });
     if (before.log !== log) this.#feed.patch({ logLines: [] });
     if (before.isMouse !== state.isMouse) this.#screen.useMouse(state.isMouse);
@@ -282,6 +289,11 @@ class Dashboard implements Disposable {
     this.#state = { ...this.#state, ...change };
     this.#paint();
   }
+}
+
+function hasMovingDots({ graph, rates }: ClusterModel, { view, frozen }: UiState): boolean {
+  const hasGraph = graph !== null && ["overview", "topologies", "graph", "results"].includes(view);
+  return hasGraph && frozen === null && [...rates.values()].some((rate) => rate > 0);
 }
 
 /** A lab remembers its cluster from the start on, so only `lab start` needs the cluster's name. */

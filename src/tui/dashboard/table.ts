@@ -3,8 +3,8 @@ import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import { fit, type Line, type Span, span, toPlainText } from "../cells.ts";
 import type { Column, Row, View } from "./view.ts";
 
-/** The maximum number of lines of the chosen row, if it is too long for one. */
-const chosenLinesMax = 6;
+/** The maximum number of lines of a row that is too long for one. */
+const rowLinesMax = 6;
 const wideMin = 6;
 const roomyGap = 2;
 const steadyStep = 12;
@@ -15,28 +15,31 @@ interface Layout {
   readonly gap: string;
 }
 
-/** `chosen` is the number of a row. `sortedBy` is the number of a column, if the rows are sorted. */
-export function renderView(
-  view: View,
-  { chosen, sortedBy }: { readonly chosen: number; readonly sortedBy?: number | undefined },
-  width: number,
-  height: number,
-): Line[] {
+export interface TableSelection {
+  /** The number of a row. */
+  readonly chosen: number;
+  /** The number of a column, if the rows are sorted. */
+  readonly sortedBy?: number | undefined;
+}
+
+export function renderView(view: View, { chosen, sortedBy }: TableSelection, width: number, height: number): Line[] {
   const isHeaded = view.columns.some(({ title }) => title !== "");
   const { top = [], pinned = [], bottom = [], empty = "" } = view;
-  const bodyHeight = Math.max(2, height - top.length - (isHeaded ? 1 : 0) - pinned.length);
+  const bodyHeight = Math.max(1, height - top.length - (isHeaded ? 1 : 0) - pinned.length);
   // The lines below get the room that the rows leave, and at least half of it.
   const left = Math.max(bodyHeight - view.rows.length, Math.floor(bodyHeight / 2));
   const below = bottom.length > 0 ? Math.min(bottom.length + 1, left) : 0;
   const layout = computeLayout(view, width, sortedBy);
   const header: Line = view.columns.map(({ title, align }, index) => {
     const mark = sortedBy === index ? "↓" : "";
-    return span(`${index === 0 ? "  " : layout.gap}${fit(title + mark, layout.widths[index] ?? 0, align)}`, "bold");
+    return span(`${index === 0 ? "  " : layout.gap}${fit(title + mark, layout.widths[index] ?? 0, align)}`, "heading");
   });
   const above = pinned.map(({ cells }) => renderRow(cells, null, view.columns, layout, "other"));
   const rows = renderRows(view, chosen, layout, Math.max(1, bodyHeight - below));
   const table =
-    view.rows.length === 0 ? [[span(`  ${empty}`, "dim")]] : [...(isHeaded ? [header] : []), ...above, ...rows];
+    view.rows.length === 0
+      ? wrapText(empty, width, { first: "  " }).map((text) => [span(text)])
+      : [...(isHeaded ? [header] : []), ...above, ...rows];
   return [...top, ...table, ...(below > 0 ? [[], ...bottom.slice(0, below - 1)] : [])];
 }
 
@@ -49,33 +52,43 @@ export function computeNaturalWidth(view: View): number {
 
 /** Shows as many rows as there is room for. The chosen row is among them, and complete. */
 function renderRows({ rows, columns }: View, chosen: number, layout: Layout, bodyHeight: number): Line[] {
-  const row = rows[chosen];
-  if (row === undefined) return [];
-  const selectedLines = renderSelectedRow(row, chosen, columns, layout).slice(0, bodyHeight);
-  const others = bodyHeight - selectedLines.length;
-  const first = Math.max(0, Math.min(chosen - Math.floor(others / 2), rows.length - 1 - others));
-  const renderOther = (each: Row, index: number): Line => renderRow(each.cells, index, columns, layout, "other");
-  return [
-    ...rows.slice(first, chosen).map((each, index) => renderOther(each, first + index)),
-    ...selectedLines,
-    ...rows.slice(chosen + 1, first + 1 + others).map((each, index) => renderOther(each, chosen + 1 + index)),
-  ];
+  const render = (index: number): Line[] => {
+    const row = rows[index];
+    if (row === undefined) return [];
+    if (index === chosen || row.isWrapped === true)
+      return renderWrappedRow(row, index, index === chosen, columns, layout);
+    return [renderRow(row.cells, index, columns, layout, "other")];
+  };
+  const selectedLines = render(chosen).slice(0, bodyHeight);
+  const others = Math.min(rows.length * rowLinesMax, bodyHeight - selectedLines.length);
+  const renderRange = (from: number, to: number) =>
+    Array.from({ length: to - from }, (_, index) => render(from + index)).flat();
+  const above = renderRange(Math.max(0, chosen - others), chosen);
+  const below = renderRange(chosen + 1, Math.min(rows.length, chosen + 1 + others));
+  const aboveCount = Math.min(above.length, Math.max(Math.floor(others / 2), others - below.length));
+  return [...above.slice(above.length - aboveCount), ...selectedLines, ...below.slice(0, others - aboveCount)];
 }
 
 /** Text that does not fit into its column continues in the next line. */
-function renderSelectedRow(row: Row, index: number, columns: readonly Column[], layout: Layout): Line[] {
+function renderWrappedRow(
+  row: Row,
+  index: number,
+  isChosen: boolean,
+  columns: readonly Column[],
+  layout: Layout,
+): Line[] {
   const parts = row.cells.map(({ text }, column) => {
     const width = layout.widths[column] ?? 0;
     return displayWidth(text) <= width || columns[column]?.isWide !== true ? [text] : wrapText(text, width);
   });
-  const count = Math.min(chosenLinesMax, Math.max(...parts.map((lines) => lines.length)));
+  const count = Math.min(rowLinesMax, Math.max(...parts.map((lines) => lines.length)));
   return Array.from({ length: count }, (_, part) => {
     const isCut = part === count - 1;
     const cells = row.cells.map(({ style }, column) => {
       const lines = parts[column] ?? [];
       return span((isCut ? lines.slice(part).join(" ") : lines[part]) ?? "", style);
     });
-    return renderRow(cells, index, columns, layout, part === 0 ? "chosen" : "goes on");
+    return renderRow(cells, index, columns, layout, !isChosen ? "other" : part === 0 ? "chosen" : "goes on");
   });
 }
 

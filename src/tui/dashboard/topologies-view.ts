@@ -20,7 +20,7 @@ export function buildTopologiesView({ topologies, snapshot }: ClusterModel, t: D
         cell(each.executorsTotal),
         cell(each.tasksTotal),
         cell(formatUptime(each.uptime)),
-        cell(escapeControls(translateScheduling(each.schedulerInfo ?? "", t.language)), "dim"),
+        cell(escapeControls(translateScheduling(each.schedulerInfo ?? "", t.language))),
       ],
     };
   });

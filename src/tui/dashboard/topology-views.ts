@@ -1,141 +1,83 @@
-/** The views of one topology: the graph as text, with the tuples in a second on each stream, and one component. This code is pure. */
-import { escapeControls, splitLines } from "../../platform/base/index.ts";
-import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
-import { isSystemId } from "../../storm/client/ui-snapshot.ts";
-import { type Line, type Style, span } from "../cells.ts";
-import { type ClusterModel, countText, formatAddress, formatUptime, getStatusMark } from "./model.ts";
-import { renderSparklines } from "./sparklines.ts";
+/** The views of one topology: its components with their numbers, and one component. This code is pure. */
+import { escapeControls, getErrorHeadline, splitLines } from "../../platform/base/index.ts";
+import type { UiComponent } from "../../storm/client/index.ts";
+import { type Line, span } from "../cells.ts";
+import { type ClusterModel, countText, formatAddress, formatUptime } from "./model.ts";
+import { summarizeTopology } from "./topology-summary.ts";
 import { cell, type DashboardTranslator, formatCountWithNoun, type Row, renderNumbers, type View } from "./view.ts";
 
 const errorsShown = 3;
-const workersShown = 3;
 /** Storm's name for the window of all time. */
 const allTime = ":all-time";
 
 export function buildGraphView(model: ClusterModel, t: DashboardTranslator): View {
-  const { topology, graph, rates, curves, snapshot, topologies } = model;
+  const titles = [t("executors"), t("emitted"), t("capacity"), t("latency"), t("failed")];
   const columns = [
-    { title: t("graph"), isWide: true },
-    ...[t("capacity"), t("latency"), t("failed")].map((title) => ({ title, align: "right" as const })),
+    { title: t("component"), isWide: true },
+    ...titles.map((title) => ({ title, align: "right" as const })),
   ];
-  if (topology === null || graph === null) {
-    const empty = topologies !== null && topologies.length === 0 ? t("noTopology") : t("connecting");
-    return { crumbs: [t("graph")], columns, rows: [], empty };
-  }
-  const rows = sortComponents(graph).flatMap((id) => buildComponentRows(id, topology, graph, rates, t));
-  return {
-    crumbs: [escapeControls(topology.name), t("graph")],
-    top: [renderHeader(topology, snapshot, t)],
-    columns,
-    rows,
-    bottom: [...renderCores(model, t), ...renderSparklines(curves, null, t)],
-  };
-}
-
-/** Shows the busiest workers. */
-function renderCores(model: ClusterModel, t: DashboardTranslator): Line[] {
-  const { threads = [], heldBack = [] } = model.cores ?? {};
-  const getMaxBusyPercent = (all: typeof threads): number => Math.max(...all.map(({ busyPercent }) => busyPercent));
-  const workers = [...Map.groupBy(threads, ({ host, port }) => formatAddress(model, host, port))];
-  const shown = workers.sort(([, a], [, b]) => getMaxBusyPercent(b) - getMaxBusyPercent(a)).slice(0, workersShown);
-  return [
-    ...shown.map(
-      ([address, all]): Line => [
-        span(t("threads", { place: address, busy: all.map(({ busyPercent }) => `${busyPercent}%`).join(" ") }), "dim"),
-      ],
-    ),
-    ...heldBack
-      .slice(0, 1)
-      .flatMap(({ component, command }): Line[] => [
-        [span(t(command === null ? "needsTasks" : "heldBack", { component: escapeControls(component) }), "warn")],
-        ...(command === null ? [] : [[span(escapeControls(command), "accent")]]),
-      ]),
-  ];
-}
-
-function renderHeader(topology: UiTopology, snapshot: ClusterModel["snapshot"], t: DashboardTranslator): Line {
-  const seen = snapshot.topologies.find(({ id }) => id === topology.id);
-  const [beating, slots] = [seen?.beating.length ?? topology.workersTotal, seen?.slots.length ?? topology.workersTotal];
-  const [mark, style] = getStatusMark(topology.status, beating, slots);
-  const facts = [
-    `${beating}/${slots} ${t("workers")}${topology.isJava ? " (Java)" : ""}`,
-    formatCountWithNoun(topology.executorsTotal, "executors", t),
-    formatCountWithNoun(topology.tasksTotal, "tasks", t),
-    `${t("uptime")} ${formatUptime(topology.uptime)}`,
-  ];
-  return [span(`${mark} ${topology.status}`, style), span(`   ${facts.join("   ")}`)];
-}
-
-/** Puts each component after those that it reads from, as far as the graph has no cycle. */
-function sortComponents(graph: UiGraph): string[] {
-  const left = new Set(Object.keys(graph).filter((id) => !isSystemId(id)));
-  const placed: string[] = [];
-  while (left.size > 0) {
-    const ready = [...left].filter((id) =>
-      (graph[id]?.[":inputs"] ?? []).every(({ ":component": from }) => !left.has(from) || from === id),
-    );
-    for (const id of ready.length > 0 ? ready : [...left].slice(0, 1)) {
-      left.delete(id);
-      placed.push(id);
-    }
-  }
-  return placed;
-}
-
-function buildComponentRows(
-  id: string,
-  topology: UiTopology,
-  graph: UiGraph,
-  rates: ClusterModel["rates"],
-  t: DashboardTranslator,
-): Row[] {
-  const spout = topology.spouts.find(({ spoutId }) => spoutId === id);
-  const bolt = topology.bolts.find(({ boltId }) => boltId === id);
-  const numbers = spout ?? bolt;
-  const capacity = Number(bolt?.capacity ?? 0);
-  const [mark, style]: [string, Style] =
-    capacity >= 0.8 ? ["●", "bad"] : capacity >= 0.5 ? ["◐", "warn"] : ["○", "good"];
-  const isFailing = numbers !== undefined && numbers.lastError !== "";
-  const outputs = Object.entries(graph).flatMap(([to, { ":inputs": inputs }]) =>
-    inputs
-      .filter((each) => each[":component"] === id && !isSystemId(to) && !isSystemId(each[":stream"]))
-      .map((each) => ({ to, ...each })),
-  );
-  const executors = formatCountWithNoun(numbers?.executors ?? 0, "executors", t);
-  return [
-    {
+  const topology = summarizeTopology(model, t);
+  if (topology === null)
+    return {
+      crumbs: [t("graph")],
+      columns,
+      rows: [],
+      empty: t(model.topologies?.length === 0 ? "noTopology" : "connecting"),
+    };
+  const rows = topology.components.map(
+    ({ id, mark, style, executors, emitted, capacity, latencyMs, failed }): Row => ({
       target: { to: "component", topology: topology.id, component: id },
       topology: topology.name,
       cells: [
-        cell(
-          `${isFailing ? "✗" : mark} ${escapeControls(id)}  ${graph[id]?.[":type"] ?? ""}  ${executors}`,
-          isFailing ? "bad" : style,
-        ),
-        cell(bolt?.capacity ?? ""),
-        cell(bolt?.executeLatency ?? spout?.completeLatency ?? ""),
-        cell(numbers?.failed ?? 0, (numbers?.failed ?? 0) > 0 ? "bad" : "plain"),
+        cell(`${mark} ${escapeControls(id)}`, style),
+        cell(executors),
+        cell(countText(emitted)),
+        cell(capacity ?? ""),
+        cell(latencyMs ?? ""),
+        cell(countText(failed), failed > 0 ? "bad" : "plain"),
       ],
-    },
-    ...outputs.map(({ to, ":stream": stream, ":grouping": grouping }, index): Row => {
-      const corner = index === outputs.length - 1 ? "└" : "│";
-      const named = stream === "default" ? grouping : `${stream}: ${grouping}`;
-      const rate = formatRate(rates.get(getEdgeKey(id, stream, to)), t);
-      return {
-        topology: topology.name,
-        cells: [
-          cell(`  ${corner}─ ${escapeControls(named)} ── ${rate} ──▶ ${escapeControls(to)}`, "accent"),
-          cell(""),
-          cell(""),
-          cell(""),
-        ],
-      };
     }),
-  ];
+  );
+  return {
+    crumbs: [escapeControls(topology.name), t("graph")],
+    top: [[...topology.title, span("  "), ...topology.facts]],
+    columns,
+    rows,
+    bottom: [
+      ...topology.streams.map(({ text }) => [span(text, "accent")]),
+      ...renderThreads(model, t),
+      ...topology.problems,
+    ],
+  };
 }
 
-/** A rate needs two steps of a count. Before that it is unknown. */
-function formatRate(rate: number | undefined, t: DashboardTranslator): string {
-  return t("perSecond", { rate: rate === undefined ? "–" : formatShortNumber(rate) });
+/** Returns a line for each worker. The busiest comes first. */
+export function renderThreads(model: ClusterModel, t: DashboardTranslator): Line[] {
+  const { threads = [] } = model.cores ?? {};
+  const getMaxBusyPercent = (all: typeof threads): number => Math.max(...all.map(({ busyPercent }) => busyPercent));
+  return [...Map.groupBy(threads, ({ host, port }) => formatAddress(model, host, port))]
+    .sort(([, a], [, b]) => getMaxBusyPercent(b) - getMaxBusyPercent(a))
+    .map(([place, all]) => [
+      span(t("threads", { place, busy: all.map(({ busyPercent }) => `${busyPercent}%`).join(" ") })),
+    ]);
+}
+
+/** Shows the newest errors, each once: what went wrong, its cause, and the place in the code. */
+function renderErrors(model: ClusterModel, { componentErrors }: UiComponent, t: DashboardTranslator): Line[] {
+  const newestFirst = componentErrors.toSorted((a, b) => a.errorLapsedSecs - b.errorLapsedSecs);
+  const different = newestFirst.filter(
+    (each, index) => index === newestFirst.findIndex(({ error }) => error === each.error),
+  );
+  return different.slice(0, errorsShown).flatMap(({ error, errorHost, errorPort, errorLapsedSecs: seconds }) => {
+    const where = formatAddress(model, errorHost, errorPort);
+    const lines = splitLines(error).map((line) => line.trim());
+    const cause = lines.findLastIndex((line) => line.startsWith("Caused by: "));
+    const frame = lines.slice(cause + 1).find((line) => line.startsWith("at "));
+    return [
+      [span(`✗ ${t("errorAgo", { seconds, where, error: escapeControls(getErrorHeadline(error)) })}`, "bad")],
+      ...(frame === undefined ? [] : [[span(`  ${escapeControls(frame)}`)]]),
+    ];
+  });
 }
 
 export function buildComponentView(model: ClusterModel, t: DashboardTranslator): View {
@@ -171,16 +113,11 @@ export function buildComponentView(model: ClusterModel, t: DashboardTranslator):
       executeLatency ?? completeLatency?.toFixed(3) ?? "–",
     ]),
   );
-  const errors = component.componentErrors.slice(0, errorsShown).map((each): Line => {
-    const where = formatAddress(model, each.errorHost, each.errorPort);
-    const [error = ""] = splitLines(each.error);
-    return [span(`✗ ${t("errorAgo", { seconds: each.errorLapsedSecs, where, error: escapeControls(error) })}`, "bad")];
-  });
   const sizes = (["executors", "tasks"] as const).map((noun) => formatCountWithNoun(component[noun], noun, t));
   const name = topologies?.find(({ id }) => id === component.topologyId)?.name ?? component.name;
   return {
     crumbs: [escapeControls(name), `${escapeControls(component.id)} ${component.componentType}`],
-    top: [...top, [span(sizes.join("   "), "dim")]],
+    top: [...top, [span(sizes.join("   "))]],
     columns,
     rows: component.executorStats.map(
       (each): Row => ({
@@ -198,9 +135,6 @@ export function buildComponentView(model: ClusterModel, t: DashboardTranslator):
       }),
     ),
     empty: t("nothing"),
-    bottom: [
-      ...(errors.length === 0 ? [[span(t("noError"), "dim")]] : errors),
-      ...renderSparklines(model.curves, component.id, t),
-    ],
+    bottom: renderErrors(model, component, t),
   };
 }

@@ -32,6 +32,10 @@ export interface Row {
   readonly topology?: string;
   /** The node for faults on this row. */
   readonly node?: string;
+  /** The host whose slots belong to this row. */
+  readonly host?: string;
+  /** True: a long text continues in the next lines, also while the row is not chosen. */
+  readonly isWrapped?: boolean;
 }
 
 export interface View {
@@ -62,11 +66,7 @@ export function formatCountWithNoun(count: number, noun: "executors" | "tasks", 
 }
 
 /** Makes a small table below the rows. The first column is a name, and the others are numbers. */
-export function renderNumbers(
-  titles: readonly string[],
-  rows: readonly (readonly (string | Span)[])[],
-  lead = "",
-): Line[] {
+export function renderNumbers(titles: readonly string[], rows: readonly (readonly (string | Span)[])[]): Line[] {
   const cells = rows.map((row) => row.map((each) => (typeof each === "string" ? cell(each) : each)));
   const widths = titles.map((title, column) =>
     Math.max(displayWidth(title), ...cells.map((row) => displayWidth(row[column]?.text ?? ""))),
@@ -74,8 +74,7 @@ export function renderNumbers(
   const renderRow = (row: readonly Span[]): Line =>
     row.map(({ text, style }, column) => {
       const own = fit(text, widths[column] ?? 0, column === 0 ? "left" : "right");
-      return span(`${column === 0 ? lead : "  "}${own}`, style);
+      return span(`${column === 0 ? "" : "  "}${own}`, style);
     });
-  const [name = "", ...others] = titles;
-  return [renderRow([cell(name, "bold"), ...others.map((title) => cell(title, "dim"))]), ...cells.map(renderRow)];
+  return [renderRow(titles.map((title) => cell(title, "heading"))), ...cells.map(renderRow)];
 }

@@ -19,7 +19,7 @@ export function buildZooKeeperView(model: ClusterModel, { znode: path }: UiState
   const top = members.map(({ server, mode, zxid, connections }): Line => {
     const mark = getMemberMark(mode);
     const facts = zxid === null ? "" : `  zxid ${zxid}  ${t("connections")} ${connections ?? 0}`;
-    return [span(`${mark} ${server}  ${fit(mode, modeWidth)}`, mark === "✗" ? "bad" : "good"), span(facts, "dim")];
+    return [span(`${mark} ${server}  ${fit(mode, modeWidth)}`, mark === "✗" ? "bad" : "good"), span(facts)];
   });
   // After a change of the path, the former node is no longer shown.
   const here = znode?.path === path ? znode : undefined;
@@ -31,7 +31,7 @@ export function buildZooKeeperView(model: ClusterModel, { znode: path }: UiState
   const stat = here === undefined ? "" : statShown.map((name) => `${name} ${here.stat[name] ?? "–"}`).join("   ");
   return {
     crumbs: ["ZooKeeper", escapeControls(path)],
-    top: [...top, [span(stat, "dim")]],
+    top: [...top, [span(stat)]],
     columns: [{ title: `${t("znode")} ${escapeControls(path)}`, isWide: true }],
     rows: [...children, ...data.map((line): Row => ({ cells: [cell(escapeControls(line), "accent")] }))],
     empty: znode === null ? t("noZnode") : t("nothing"),
@@ -48,7 +48,7 @@ function formatData(data: unknown): string[] {
 function renderSessions(model: ClusterModel, t: DashboardTranslator): Line[] {
   const { sessions } = model;
   if (sessions === undefined) return [];
-  if (sessions === null) return [[span(t("noSessions"), "dim")]];
+  if (sessions === null) return [[span(t("noSessions"))]];
   const held = [...sessions].sort((a, b) => b.ephemerals.length - a.ephemerals.length);
   return renderNumbers(
     [t("sessions", { count: sessions.length }), "id", t("server"), t("timeout"), t("ephemerals")],

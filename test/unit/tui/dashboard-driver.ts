@@ -14,15 +14,16 @@ process.env.TZ = "UTC";
 
 export const first = createInitialState({ theme: "dark", isReadOnly: false });
 export const smallest = { columns: 80, rows: 24 };
+export const projector = { columns: 120, rows: 34 };
 
 export function renderLines(model: ClusterModel, state: UiState, size = smallest, language: Language = "en"): string[] {
   return renderFrame(model, state, size, createTranslator(dashboardMessages, language)).lines.map(toPlainText);
 }
 
-/** Returns the screen without the spaces at the end of lines. */
+/** Returns the screen without its left and right border, and without the spaces at the end of lines. */
 export function renderScreen(model: ClusterModel, state: UiState, size = smallest, language: Language = "en"): string {
   return renderLines(model, state, size, language)
-    .map((line) => line.trimEnd())
+    .map((line) => line.replace(/^[│║]|[│║]$/g, "").trimEnd())
     .join("\n");
 }
 

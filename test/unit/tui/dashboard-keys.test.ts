@@ -14,7 +14,7 @@ describe("the dashboard's keys", () => {
   it("navigate from a topology to its graph, to a component, and back", () => {
     const { state } = pressKeys(["2", "enter"]);
     assert.deepEqual([state.view, state.topology], ["graph", "word-count-1-1795642576"]);
-    const into = pressKeys(["down", "down", "enter"], state).state;
+    const into = pressKeys(["down", "enter"], state).state;
     assert.deepEqual([into.view, into.component], ["component", "split"]);
     assert.equal(pressKeys(["escape"], into).state.view, "graph");
     assert.equal(pressKeys(["escape", "escape", "escape"], into).state.view, "overview");
@@ -96,7 +96,7 @@ describe("the dashboard's keys", () => {
     const rows = pressKeys(["+"]).state;
     assert.doesNotMatch(renderScreen(recordedModel, rows), /slots used|21:36/);
     const below = pressKeys(["+"], rows).state;
-    assert.match(renderScreen(recordedModel, below), /▸ topologies[\s\S]*word-count[\s\S]*21:36:16/);
+    assert.match(renderScreen(recordedModel, below), /▸ name[\s\S]*word-count[\s\S]*21:36:16/);
     assert.deepEqual([pressKeys(["_"]).state.zoom, pressKeys(["+"], below).state.zoom], ["below", "all"]);
     assert.equal(pressKeys(["escape"], below).state.zoom, "all");
   });

@@ -5,11 +5,11 @@ import { displayWidth } from "../../../src/platform/i18n/index.ts";
 import { fit } from "../../../src/tui/cells.ts";
 import type { ClusterModel, TopologyLoad } from "../../../src/tui/dashboard/model.ts";
 import { viewKeys } from "../../../src/tui/dashboard/state.ts";
-import { pressKeys, renderLines, renderScreen, smallest } from "./dashboard-driver.ts";
+import { pressKeys, projector, renderLines, renderScreen, smallest } from "./dashboard-driver.ts";
 import { assertGolden } from "./golden-screens.ts";
 import { recordedModel } from "./recorded-model.ts";
 
-const sizes = [smallest, { columns: 160, rows: 50 }];
+const sizes = [smallest, projector, { columns: 160, rows: 50 }];
 
 describe("the dashboard's screen", () => {
   it("matches the golden file in every view, size and language, and fills the terminal exactly", () => {
@@ -37,7 +37,7 @@ describe("the dashboard's screen", () => {
 
   it("lists unhealthy topologies first, and counts those that do not fit", () => {
     const text = renderScreen(createCrowdedModel(), pressKeys(["1"]).state);
-    assert.match(text, /topologies .*\n✗ topology-37 .*\n● topology-1 [\s\S]* 45 more/);
+    assert.match(text, /topologies .*\n name .*\n ✗ topology-37 .*\n ● topology-1 [\s\S]* 45 more/);
     const all = renderScreen(createCrowdedModel(), pressKeys(["1", "+", "+"]).state, { columns: 80, rows: 70 });
     assert.match(all, /topology-50 /);
   });
@@ -63,7 +63,7 @@ describe("the dashboard's screen", () => {
     assert.equal(state.topology, id);
     const screen = renderScreen(model, state);
     assert.match(screen, new RegExp(`› ${name} › results`));
-    assert.match(screen, /counts: 7 in all, 1 different\n +the +7 +█{40}\n\n +count\[3\] printed:\n +hi\n/);
+    assert.match(screen, /counts: 7 in all, 1 different\n +the +7 +▇{40}\n\n +count\[3\] printed:\n +hi\n/);
     assert.equal(pressKeys(["escape"], state).state.view, "graph");
   });
 
@@ -83,9 +83,13 @@ describe("the dashboard's screen", () => {
 /** Each function changes the cluster. The pattern matches the screen only after the change. */
 const changes: readonly (readonly [key: string, seen: RegExp, change: (model: ClusterModel) => ClusterModel])[] = [
   ["1", /✗6700/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
-  ["1", /✗ word-count +0\/2/, (model) => withTopology(model, { beating: [] })],
-  ["1", /node1 +–/, (model) => ({ ...model, snapshot: { ...model.snapshot, nimbuses: [], leader: null } })],
-  ["1", /node1 +○ standby/, (model) => ({ ...model, snapshot: { ...model.snapshot, leader: null } })],
+  ["1", /word-count +✗ ACTIVE +0\/2/, (model) => withTopology(model, { beating: [] })],
+  [
+    "1",
+    /node1 .*\n ○ ZooKeeper/,
+    (model) => ({ ...model, snapshot: { ...model.snapshot, nimbuses: [], leader: null } }),
+  ],
+  ["1", /node1 .*\n ○ nimbus standby/, (model) => ({ ...model, snapshot: { ...model.snapshot, leader: null } })],
   [
     "1",
     /2 of 4 slots used/,
@@ -93,17 +97,21 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ],
   [
     "1",
-    /✗ no answer/,
+    /✗ ZooKeeper no answer/,
     (model) => ({ ...model, members: model.members.map((each) => ({ ...each, mode: "no answer" })) }),
   ],
   [
     "1",
-    /● up 9h/,
+    /● supervisor up 9h/,
     (model) => ({ ...model, supervisors: model.supervisors.map((each) => ({ ...each, uptime: "9h" })) }),
   ],
-  ["1", /◐ word-count INACTIVE/, (model) => withTopology(model, { status: "INACTIVE" })],
-  ["1", / 77\.7 +split 0\.912$/m, (model) => withLoads(model, { latencyMs: "77.7" })],
-  ["1", / count 1\.700$/m, (model) => withLoads(model, { busiest: { bolt: "count", capacity: 1.7 } })],
+  ["1", /◐ word-count INACTIVE/, (model) => withSecondTopology(withTopology(model, { status: "INACTIVE" }))],
+  ["1", / 77\.7 +split 0\.912$/m, (model) => withSecondTopology(withLoads(model, { latencyMs: "77.7" }))],
+  [
+    "1",
+    / count 1\.700$/m,
+    (model) => withSecondTopology(withLoads(model, { busiest: { bolt: "count", capacity: 1.7 } })),
+  ],
   ["2", /◐ INACTIVE/, (model) => withTopologies(model, { status: "INACTIVE" })],
   ["2", / 77 /, (model) => withTopologies(model, { executorsTotal: 77 })],
   ["2", / 78 /, (model) => withTopologies(model, { tasksTotal: 78 })],
@@ -112,7 +120,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ["2", /1\/2/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
   ["3", /◐ INACTIVE/, (model) => withPage(model, { status: "INACTIVE" })],
   ["3", /1\/2 workers/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
-  ["3", /77 executors {3}78 tasks/, (model) => withPage(model, { executorsTotal: 77, tasksTotal: 78 })],
+  ["3", /77 executors {2}78 tasks/, (model) => withPage(model, { executorsTotal: 77, tasksTotal: 78 })],
   [
     "3",
     /threads of \S+:6700: 97% 12%/,
@@ -132,15 +140,19 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ],
   [
     "3",
-    /split is held back by one core.*\nstorm-lab rebalance/,
+    /split is held back by one core[\s\S]*\n storm-lab rebalance/,
     (model) => ({
       ...model,
       cores: { threads: [], heldBack: [{ component: "split", command: "storm-lab rebalance" }] },
     }),
   ],
-  ["3", /up for 9h 9m$/m, (model) => withPage(model, { uptime: "9h 9m 9s" })],
-  ["3", /shuffle ── –\/s/, (model) => ({ ...model, rates: new Map() })],
-  ["3", /shuffle ── 999\/s/, (model) => ({ ...model, rates: new Map([...model.rates].map(([key]) => [key, 999])) })],
+  ["3", /up for 9h 9m ┐/, (model) => withPage(model, { uptime: "9h 9m 9s" })],
+  ["3", /spout .* –\/s .* split/, (model) => ({ ...model, rates: new Map() })],
+  [
+    "3",
+    /spout .* 999\/s .* split/,
+    (model) => ({ ...model, rates: new Map([...model.rates].map(([key]) => [key, 999])) }),
+  ],
   ["3", /0\.777/, (model) => withBolts(model, { capacity: "0.777" })],
   ["3", /7\.77/, (model) => withBolts(model, { executeLatency: "7.77" })],
   ["3", / 42$/m, (model) => withBolts(model, { failed: 42 })],
@@ -151,7 +163,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
     /10m +77 +78 +79 +8\.1$/m,
     (model) => withWindows(model, { emitted: 77, acked: 78, failed: 79, executeLatency: "8.1" }),
   ],
-  ["4", /^all time /m, (model) => withWindows(model, { window: ":all-time" })],
+  ["4", /^ all time /m, (model) => withWindows(model, { window: ":all-time" })],
   ["4", /33 executors {3}34 tasks/, (model) => withComponent(model, { executors: 33, tasks: 34 })],
   ["4", /\[77-77\] .* 8h 8m /, (model) => withExecutors(model, { id: "[77-77]", uptime: "8h 8m 8s" })],
   ["4", /127\.0\.0\.9:6709/, (model) => withExecutors(model, { host: "127.0.0.9", port: 6709 })],
@@ -236,6 +248,12 @@ function withTopology(
   change: Partial<ClusterModel["snapshot"]["topologies"][number]>,
 ): ClusterModel {
   const topologies = model.snapshot.topologies.map((each) => ({ ...each, ...change }));
+  return { ...model, snapshot: { ...model.snapshot, topologies } };
+}
+
+/** The overview lists the topologies only if there are several. */
+function withSecondTopology(model: ClusterModel): ClusterModel {
+  const topologies = model.snapshot.topologies.flatMap((each) => [each, { ...each, id: "other-2", name: "other" }]);
   return { ...model, snapshot: { ...model.snapshot, topologies } };
 }
 

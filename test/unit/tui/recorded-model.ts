@@ -10,6 +10,11 @@ const atMs = Date.UTC(2026, 10, 25, 21, 36, 17);
 const id = "word-count-1-1795642576";
 const address = (host: string, port: number) => ({ host, port });
 
+/** These are three minutes of a curve, with a gap after a worker has ended. */
+const timesMs = Array.from({ length: 36 }, (_, index) => atMs - (35 - index) * 5000);
+const createCurve = (level: number) =>
+  timesMs.map((_, index) => (index === 24 || index === 25 ? 0 : level * (0.8 + (index % 5) / 20)));
+
 /** The answers have only the fields that the dashboard reads. */
 export const recordedModel = {
   ...createEmptyModel({
@@ -34,7 +39,9 @@ export const recordedModel = {
         status: "ACTIVE",
         slots: [address("127.0.0.2", 6700), address("127.0.0.3", 6700)],
         beating: [address("127.0.0.2", 6700), address("127.0.0.3", 6700)],
-        errors: [],
+        errors: [
+          { component: "split", error: "no such word", timeSecs: atMs / 1000 - 9, place: address("127.0.0.2", 6700) },
+        ],
       },
     ],
   },
@@ -161,6 +168,31 @@ export const recordedModel = {
     [getEdgeKey("spout", "default", "split"), 378],
     [getEdgeKey("split", "default", "count"), 12_345],
   ]),
+  curves: {
+    stepMs: 5000,
+    timesMs,
+    components: ["spout", "split", "count"].map((name) => ({
+      id: name,
+      tuplesPerSecond: createCurve(name === "count" ? 12_345 : 378),
+      latencyMs: createCurve(name === "spout" ? 101.9 : 1.1),
+      capacity: createCurve(0.9),
+    })),
+    marks: [{ atMs: atMs - 58_000, kind: "worker-ended" }],
+  },
+  results: {
+    id,
+    tables: [
+      {
+        ...{ name: "counts", text: null, total: "12", size: 3, isCut: false, head: [] },
+        rows: Object.entries({ the: 6, cow: 4, moon: 2 }).map(([word, count]) => ({
+          cells: [word, `${count}`],
+          share: count / 6,
+        })),
+      },
+    ],
+    printed: [],
+    notes: [],
+  },
   component: {
     id: "split",
     name: "word-count",

@@ -1,0 +1,252 @@
+/** Decides which panes a view has, and where they stand. A small screen shows fewer panes. This code is pure. */
+import { fitLine, type Line, span } from "../../cells.ts";
+import { getTableSelection } from "../current-view.ts";
+import { type ClusterModel, formatSlotUse } from "../model.ts";
+import { renderTopologies } from "../overview-view.ts";
+import type { UiState } from "../state.ts";
+import { computeNaturalWidth, renderView } from "../table.ts";
+import { summarizeTopology, type TopologySummary } from "../topology-summary.ts";
+import { renderThreads } from "../topology-views.ts";
+import type { DashboardTranslator, View } from "../view.ts";
+import { createCurvePane, curveRowsMin, type Measure } from "./curve-pane.ts";
+import { createGraphPane } from "./graph-pane.ts";
+import { createNodePanes } from "./node-panes.ts";
+import {
+  createTextPane,
+  frameSize,
+  limitRows,
+  measure,
+  type Pane,
+  type PaneOptions,
+  placeSideBySide,
+  type SizedPane,
+  stack,
+} from "./pane.ts";
+import { createEventsPane, createProblemsPane, createResultsPane, createTablePane } from "./text-panes.ts";
+
+export interface ArrangeContext {
+  readonly model: ClusterModel;
+  readonly state: UiState;
+  readonly view: View;
+  readonly width: number;
+  readonly height: number;
+  readonly t: DashboardTranslator;
+}
+
+/** Tables and the texts of labs are made for this width. */
+const tableWidth = 80;
+/** From this width on, a pane fits beside a table. */
+const wideMin = tableWidth + 30;
+const eventRowsMin = 5;
+const graphRowsMin = 5;
+const tableRowsMin = 6;
+const problemRowsMax = 8;
+
+export function arrangePanes(context: ArrangeContext): Line[] {
+  return choosePanes(context)(context.width, context.height);
+}
+
+function choosePanes(context: ArrangeContext): Pane {
+  const { state, model, t } = context;
+  if (state.zoom !== "all" && state.view !== "lab") return createTable(context).pane;
+  const topology = summarizeTopology(model, t);
+  switch (state.view) {
+    case "overview":
+      return arrangeOverview(context, topology);
+    case "topologies":
+      return arrangeTopologies(context, topology);
+    case "graph":
+      return topology === null ? createTable(context).pane : arrangeGraph(context, topology);
+    case "component":
+      return arrangeComponent(context);
+    case "results":
+      return arrangeResults(context, topology);
+    case "zookeeper":
+      return arrangeZooKeeper(context);
+    case "lab":
+      return arrangeLab(context);
+    case "class":
+      return arrangeClass(context);
+    default:
+      return createTable(context).pane;
+  }
+}
+
+function createTable({ view, state, t }: ArrangeContext, options: Partial<PaneOptions> = {}): SizedPane {
+  return createTablePane(view, getTableSelection(view, state), { title: t(state.view), ...options });
+}
+
+/** The nodes stand above one topology. The list of topologies is left out if the graph shows the only one. */
+function arrangeOverview(context: ArrangeContext, topology: TopologySummary | null): Pane {
+  const { model, state, view, width, height, t } = context;
+  const room = { ...getTableSelection(view, state), width, rowsMax: Math.max(7, Math.floor(height * 0.4)) };
+  const nodes =
+    createNodePanes(model, view, room, t) ??
+    limitRows(createTable({ ...context, view: { ...view, top: [] } }, { title: t("nodes") }), room.rowsMax);
+  const slots = [span(formatSlotUse(model, t))];
+  const list = createTextPane({ title: t("topologies"), note: slots }, renderTopologies(model, false, t), width);
+  const events = createEventsPane(model, t);
+  const isOnly = model.snapshot.topologies.length === 1;
+  const isWide = width >= wideMin;
+  const lastRows = isOnly ? eventRowsMin : isWide ? Math.max(list.rows, eventRowsMin) : list.rows + eventRowsMin;
+  const last = isOnly ? events : isWide ? placeSideBySide([list.pane, events]) : stack(list, events);
+  const rowsMax = height - nodes.rows - lastRows;
+  const graph = topology && createPreview(context, isOnly ? { ...topology, facts: slots } : topology, rowsMax);
+  if (topology === null || graph === null) return stack(nodes, list, events);
+  const rest = rowsMax - graph.rows;
+  // The events get a part of the rows of a tall screen.
+  const rows = rest - Math.floor(Math.max(0, rest - 2 * curveRowsMin) / 3);
+  return stack(
+    nodes,
+    graph,
+    rest < curveRowsMin ? null : { pane: placeCurveAndResults(context, topology), rows },
+    last,
+  );
+}
+
+/** The chosen topology is shown below the list. */
+function arrangeTopologies(context: ArrangeContext, topology: TopologySummary | null): Pane {
+  const { model, state, view, width, height, t } = context;
+  const table = createTable(context, { note: [span(formatSlotUse(model, t))] });
+  const { target } = view.rows[getTableSelection(view, state).chosen] ?? {};
+  if (target === undefined) return stack(table, createEventsPane(model, t));
+  const list = limitRows(table, Math.max(tableRowsMin, height - graphRowsMin - 2 * curveRowsMin));
+  if (target.to !== "topology" || target.id !== topology?.id)
+    return stack(list, createTextPane({ title: t("connecting") }, [], width).pane);
+  const graph = createPreview(context, topology, height - list.rows);
+  return stack(
+    list,
+    graph,
+    height - list.rows - (graph?.rows ?? 0) < curveRowsMin ? null : placeCurveAndResults(context, topology),
+  );
+}
+
+/** Draws the graph outside of its own view. Null: too little of it would be seen. */
+function createPreview(
+  { model, width, t }: ArrangeContext,
+  topology: TopologySummary,
+  rowsMax: number,
+): SizedPane | null {
+  const graph = createGraphPane(topology, { nowMs: model.nowMs, width, rowsMax }, t);
+  return graph.isWhole || rowsMax >= 2 * graphRowsMin ? graph : null;
+}
+
+function placeCurveAndResults({ model, t }: ArrangeContext, { id, components }: TopologySummary): Pane {
+  const curve = createCurvePane(model.curves, components[0]?.id ?? "", "tuplesPerSecond", t);
+  return placeSideBySide([curve, createResultsPane(model, id, t)], [3, 2]);
+}
+
+/** The curves are those of the chosen component. */
+function arrangeGraph(context: ArrangeContext, topology: TopologySummary): Pane {
+  const { model, state, view, width, height, t } = context;
+  const ids = view.rows.map(({ target }) => (target?.to === "component" ? target.component : ""));
+  const { chosen } = getTableSelection(view, state);
+  const allProblems = createProblemsPane(topology.problems, width, t);
+  const problems = allProblems && limitRows(allProblems, Math.min(problemRowsMax, Math.floor(height / 3)));
+  const rowsMax = height - (problems?.rows ?? 0) - tableRowsMin;
+  const graph = createGraphPane(
+    { ...topology, facts: [] },
+    { nowMs: model.nowMs, width, rowsMax, selection: { ids, chosen } },
+    t,
+  );
+  const footer = renderThreads(model, t)[0] ?? [];
+  const table = createTable(
+    { ...context, view: { ...view, top: [] } },
+    { title: t("components"), note: topology.facts, footer },
+  );
+  const rest = height - graph.rows - (problems?.rows ?? 0);
+  const list = limitRows(table, Math.max(tableRowsMin, Math.floor(rest / 2)));
+  const createCurve = (kind: Measure) => createCurvePane(model.curves, ids[chosen] ?? "", kind, t);
+  const results = createResultsPane(model, topology.id, t);
+  const isWide = width >= wideMin;
+  const curves = placeSideBySide([createCurve("tuplesPerSecond"), isWide ? createCurve("latencyMs") : results]);
+  const numbers = rest - list.rows < curveRowsMin || ids.length === 0 ? table.pane : stack(list, curves);
+  const left = Math.max(tableWidth, Math.floor((width * 2) / 3));
+  return stack(graph, problems, isWide ? placeSideBySide([numbers, results], [left, width - left]) : numbers);
+}
+
+function arrangeComponent(context: ArrangeContext): Pane {
+  const { model, view, width, height, t } = context;
+  const { component } = model;
+  if (component === null) return createTable(context).pane;
+  const note = component.componentErrors.length === 0 ? [span(t("noError"), "good")] : [];
+  const table = createExecutorPanes(context, { title: view.crumbs.at(-1) ?? "", note });
+  const allProblems = createProblemsPane(view.bottom ?? [], width, t);
+  const problems = allProblems && limitRows(allProblems, Math.floor(height / 3));
+  const rest = height - (problems?.rows ?? 0);
+  const list = limitRows(table, Math.max((view.top?.length ?? 0) + tableRowsMin, rest - 2 * curveRowsMin));
+  if (rest - list.rows < curveRowsMin) return stack(table.pane, problems);
+  const hasCapacity = component.componentType === "bolt" && width >= wideMin;
+  const kinds: Measure[] = ["tuplesPerSecond", "latencyMs", ...(hasCapacity ? ["capacity" as const] : [])];
+  return stack(
+    list,
+    problems,
+    placeSideBySide(kinds.map((kind) => createCurvePane(model.curves, component.id, kind, t))),
+  );
+}
+
+/** The numbers of the whole component stand beside those of its executors if both fit, and else above them. */
+function createExecutorPanes(context: ArrangeContext, options: PaneOptions): SizedPane {
+  const { view, width, t } = context;
+  const { top = [] } = view;
+  const left = Math.max(...top.map(measure)) + 2 * frameSize;
+  const rowsOnly = { ...view, top: [], bottom: [] };
+  if (left + computeNaturalWidth(rowsOnly) - view.columns.length > width) return createTable(context, options);
+  const whole = createTextPane(options, top, left);
+  const executors = createTable({ ...context, view: rowsOnly }, { title: t("executors") });
+  return {
+    pane: placeSideBySide([whole.pane, executors.pane], [left, width - left]),
+    rows: Math.max(whole.rows, executors.rows),
+  };
+}
+
+function arrangeResults(context: ArrangeContext, topology: TopologySummary | null): Pane {
+  const { model, view, width, height, t } = context;
+  const { pane, rows } = createTable({ ...context, view: { ...view, columns: [{ title: "", isWide: true }] } });
+  if (topology === null) return pane;
+  const graph = createPreview(context, topology, height - rows);
+  const curve = createCurvePane(model.curves, topology.components[0]?.id ?? "", "tuplesPerSecond", t);
+  return stack(graph, width >= wideMin ? placeSideBySide([pane, curve], [tableWidth, width - tableWidth]) : pane);
+}
+
+function arrangeZooKeeper(context: ArrangeContext): Pane {
+  const { view, width, height, t } = context;
+  const { top = [], bottom = [] } = view;
+  // The last of the upper lines is the znode's stat.
+  const tree = createTable({ ...context, view: { ...view, top: [] } }, { title: t("tree"), footer: top.at(-1) ?? [] });
+  const servers = createTextPane({ title: t("servers") }, top.slice(0, -1), width);
+  const sessions = createTextPane({ title: t("sessionsTitle") }, bottom, width);
+  const sessionsWidth = Math.max(tableWidth, ...bottom.map((line) => measure(line) + 4));
+  if (width >= sessionsWidth + tableWidth)
+    return placeSideBySide([tree.pane, stack(servers, sessions)], [width - sessionsWidth, sessionsWidth]);
+  const rest = height - servers.rows;
+  return stack(servers, tree.pane, limitRows(sessions, Math.max(rest - tree.rows, Math.floor(rest / 3))));
+}
+
+/** The events stand beside the step, so that a student sees what a command does. */
+function arrangeLab(context: ArrangeContext): Pane {
+  const { model, view, width, height, t } = context;
+  const { bottom = [] } = view;
+  const table = createTable(context);
+  const check = createTextPane({ title: t("check") }, bottom, Math.min(width, tableWidth));
+  const step = stack(
+    table.pane,
+    bottom.length === 0 ? null : limitRows(check, Math.max(height - table.rows, Math.floor(height / 2))),
+  );
+  return width >= wideMin
+    ? placeSideBySide([step, createEventsPane(model, t)], [tableWidth, width - tableWidth])
+    : step;
+}
+
+/** The board has a column for each step, so on a small screen it needs the cells of the frame. */
+function arrangeClass(context: ArrangeContext): Pane {
+  const { state, view } = context;
+  if (context.width >= tableWidth + frameSize) return createTable(context).pane;
+  return (width, height) => {
+    const lines = [
+      [span("─".repeat(width), "frame")],
+      ...renderView(view, getTableSelection(view, state), width, height - 1),
+    ];
+    return Array.from({ length: height }, (_, y) => fitLine(lines[y] ?? [], width));
+  };
+}

@@ -1,0 +1,140 @@
+/** Collects what the graph and the table show of one topology from several answers of the daemon. This code is pure. */
+import { escapeControls } from "../../platform/base/index.ts";
+import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
+import { formatClockTime, isSystemId } from "../../storm/client/ui-snapshot.ts";
+import { type Line, type Style, span } from "../cells.ts";
+import { type ClusterModel, formatAddress, formatUptime, getStatusMark } from "./model.ts";
+import { type DashboardTranslator, formatCountWithNoun } from "./view.ts";
+
+export interface ComponentSummary {
+  readonly id: string;
+  readonly type: "spout" | "bolt";
+  readonly mark: string;
+  readonly style: Style;
+  readonly executors: number;
+  readonly emitted: number;
+  readonly failed: number;
+  /** Null: it is a spout. */
+  readonly capacity: string | null;
+  readonly latencyMs: string | null;
+}
+
+export interface StreamSummary {
+  readonly from: string;
+  readonly to: string;
+  /** The grouping, with the stream's name if it is not the default stream. */
+  readonly label: string;
+  /** Tuples a second. Null: the rate is unknown, since it needs two steps of a count. */
+  readonly rate: number | null;
+  readonly rateText: string;
+  /** All of the above in one line. */
+  readonly text: string;
+}
+
+export interface TopologySummary {
+  readonly id: string;
+  readonly name: string;
+  /** The name, the status and the workers. */
+  readonly title: Line;
+  readonly facts: Line;
+  /** Each component comes after those that it reads from, as far as the graph has no cycle. */
+  readonly components: readonly ComponentSummary[];
+  readonly streams: readonly StreamSummary[];
+  /** The last error of each component, newest first, and a bolt that one core holds back. */
+  readonly problems: readonly Line[];
+}
+
+/** Null: no topology is loaded. */
+export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): TopologySummary | null {
+  const { topology, graph, snapshot } = model;
+  if (topology === null || graph === null) return null;
+  const seen = snapshot.topologies.find(({ id }) => id === topology.id);
+  const [beating, slots] = [seen?.beating.length ?? topology.workersTotal, seen?.slots.length ?? topology.workersTotal];
+  const [mark, style] = getStatusMark(topology.status, beating, slots);
+  const facts = [
+    formatCountWithNoun(topology.executorsTotal, "executors", t),
+    formatCountWithNoun(topology.tasksTotal, "tasks", t),
+    `${t("uptime")} ${formatUptime(topology.uptime)}`,
+  ];
+  const ids = sortComponents(graph);
+  return {
+    id: topology.id,
+    name: topology.name,
+    title: [
+      span(escapeControls(topology.name), "heading"),
+      span(`  ${mark} ${topology.status}`, style),
+      span(
+        `  ${beating}/${slots} ${t("workers")}${topology.isJava ? " (Java)" : ""}`,
+        beating < slots ? "bad" : "plain",
+      ),
+    ],
+    facts: [span(facts.join("  "))],
+    components: ids.map((id) => summarizeComponent(id, graph[id]?.[":type"] ?? "bolt", topology)),
+    streams: ids.flatMap((to) => summarizeInputs(to, graph, model.rates, t)),
+    problems: renderProblems(model, topology.id, t),
+  };
+}
+
+/** Reverses the order in which a depth-first search from the spouts leaves the components. Only edges of a cycle then lead backwards. */
+function sortComponents(graph: UiGraph): string[] {
+  const ids = Object.keys(graph)
+    .filter((id) => !isSystemId(id))
+    .reverse();
+  const isSpout = (id: string) => graph[id]?.[":type"] === "spout";
+  const seen = new Set<string>();
+  const sorted: string[] = [];
+  const visit = (id: string): void => {
+    if (seen.has(id)) return;
+    seen.add(id);
+    for (const to of ids) if (graph[to]?.[":inputs"].some((input) => input[":component"] === id)) visit(to);
+    sorted.unshift(id);
+  };
+  for (const id of [...ids.filter(isSpout), ...ids]) visit(id);
+  return [...sorted.filter(isSpout), ...sorted.filter((id) => !isSpout(id))];
+}
+
+function summarizeComponent(id: string, type: ComponentSummary["type"], topology: UiTopology): ComponentSummary {
+  const spout = topology.spouts.find(({ spoutId }) => spoutId === id);
+  const bolt = topology.bolts.find(({ boltId }) => boltId === id);
+  const { executors = 0, emitted = 0, failed = 0, lastError = "" } = spout ?? bolt ?? {};
+  const load = Number(bolt?.capacity ?? 0);
+  const [mark, style]: [string, Style] =
+    lastError !== "" ? ["✗", "bad"] : load >= 0.8 ? ["●", "bad"] : load >= 0.5 ? ["◐", "warn"] : ["○", "good"];
+  const latencyMs = bolt?.executeLatency ?? spout?.completeLatency ?? null;
+  return { id, type, mark, style, executors, emitted, failed, capacity: bolt?.capacity ?? null, latencyMs };
+}
+
+function summarizeInputs(
+  to: string,
+  graph: UiGraph,
+  rates: ClusterModel["rates"],
+  t: DashboardTranslator,
+): StreamSummary[] {
+  return (graph[to]?.[":inputs"] ?? []).flatMap(({ ":component": from, ":stream": stream, ":grouping": grouping }) => {
+    if (isSystemId(from) || isSystemId(stream)) return [];
+    const label = escapeControls(stream === "default" ? grouping : `${stream}: ${grouping}`);
+    const rate = rates.get(getEdgeKey(from, stream, to)) ?? null;
+    const rateText = t("perSecond", { rate: rate === null ? "–" : formatShortNumber(rate) });
+    const text = `${escapeControls(from)} ── ${label} ── ${rateText} ──▶ ${escapeControls(to)}`;
+    return [{ from, to, label, rate, rateText, text }];
+  });
+}
+
+function renderProblems(model: ClusterModel, id: string, t: DashboardTranslator): Line[] {
+  const errors = model.snapshot.topologies.find((each) => each.id === id)?.errors ?? [];
+  return [
+    ...errors
+      .toSorted((a, b) => b.timeSecs - a.timeSecs)
+      .map(({ component, error, timeSecs, place }): Line => {
+        const where = place === null ? "" : ` (${formatAddress(model, place.host, place.port)})`;
+        const who = isSystemId(component) ? "worker" : component;
+        return [span(escapeControls(`✗ ${formatClockTime(timeSecs * 1000)} ${who}${where}: ${error}`), "bad")];
+      }),
+    ...(model.cores?.heldBack ?? [])
+      .slice(0, 1)
+      .flatMap(({ component, command }): Line[] => [
+        [span(t(command === null ? "needsTasks" : "heldBack", { component: escapeControls(component) }), "warn")],
+        ...(command === null ? [] : [[span(escapeControls(command), "accent")]]),
+      ]),
+  ];
+}
