@@ -16,3 +16,14 @@ it("an error's headline is its first line, or the component's own error inside a
   assert.equal(getErrorHeadline("java.lang.Error: no\n\tat Other.run"), "java.lang.Error: no");
   assert.equal(getErrorHeadline(""), "");
 });
+
+it("an error's headline names the last cause of a chain once", () => {
+  const causes =
+    "\n\tat A.run\nCaused by: java.sql.SQLException: no link\nCaused by: java.net.ConnectException: refused\n\tat B.run";
+  assert.equal(
+    getErrorHeadline(`java.lang.Error: no${causes}`),
+    "java.lang.Error: no; caused by java.net.ConnectException: refused",
+  );
+  const repeating = "java.lang.RuntimeException: java.net.ConnectException: refused";
+  assert.equal(getErrorHeadline(repeating + causes), repeating);
+});
