@@ -1,19 +1,26 @@
 /**
- * Computes tuples a second from counts that grow with each heartbeat: the growth between the last two steps, divided by the time between
- * them. The class remembers these steps, and the rest is pure.
+ * Computes tuples a second from counts that grow with each heartbeat: the growth over the last steps, divided by their time. A step is
+ * seen up to one request late, so a single step would make a steady rate jump. The class remembers these steps, and the rest is pure.
  */
 
-interface Sample {
+interface Step {
   readonly value: number;
   readonly atMs: number;
+}
+
+interface Sample extends Step {
   /** Null: the count has not grown yet. */
   readonly rate: number | null;
+  /** The earlier steps, oldest first. */
+  readonly earlier: readonly Step[];
 }
 
 /** If a count has not grown for this time, its rate is 0. */
 const stillMs = 10_000;
 /** Growth within this time belongs to one step. */
 const stepMs = 500;
+/** A rate is the mean of the steps within this time. */
+const windowMs = 7500;
 
 export class Rates {
   readonly #seen = new Map<string, Sample>();
@@ -22,14 +29,18 @@ export class Rates {
   add(key: string, value: number, nowMs: number): number | null {
     const before = this.#seen.get(key);
     if (before === undefined || value < before.value) {
-      this.#seen.set(key, { value, atMs: nowMs, rate: null });
+      this.#seen.set(key, { value, atMs: nowMs, rate: null, earlier: [] });
       return null;
     }
     const elapsedMs = nowMs - before.atMs;
     if (value === before.value) return elapsedMs > stillMs ? 0 : before.rate;
     if (elapsedMs < stepMs) return before.rate;
-    const rate = ((value - before.value) * 1000) / elapsedMs;
-    this.#seen.set(key, { value, atMs: nowMs, rate });
+    // The first value was seen at some time between two steps, so it is used only once.
+    const steps = before.rate === null ? [] : [...before.earlier, { value: before.value, atMs: before.atMs }];
+    const earlier = steps.filter(({ atMs }) => nowMs - atMs <= windowMs);
+    const [since = before] = earlier;
+    const rate = ((value - since.value) * 1000) / (nowMs - since.atMs);
+    this.#seen.set(key, { value, atMs: nowMs, rate, earlier });
     return rate;
   }
 }

@@ -79,6 +79,16 @@ describe("a rate", () => {
     );
   });
 
+  it("stays near a steady rate if heartbeats are seen a second early or late", () => {
+    const rates = new Rates();
+    const seenMs = [0, 2000, 4000, 6000, 9000, 10_000, 13_000, 14_000];
+    const found = seenMs.map((nowMs, beat) => rates.add("k", beat * 200, nowMs));
+    assert.deepEqual(
+      found.slice(4).map((rate) => Math.round(rate ?? 0)),
+      [86, 100, 86, 120],
+    );
+  });
+
   it("is formatted briefly, with k, M or G for large values", () => {
     const texts = [0, 0.25, 7, 12.34, 999, 1234, 12_345, 123_456, 1_234_567, 12e9].map(formatShortNumber);
     assert.deepEqual(texts, ["0", "0.3", "7", "12.3", "999", "1234", "12.3k", "123k", "1.2M", "12.0G"]);
