@@ -12,17 +12,25 @@ Made by \`npm run docs\` from the sources.
 \`storm-lab dashboard\` shows a cluster live in the terminal. If you have several clusters, choose one with \`--cluster\`. The dashboard
 follows the event stream of the [ui daemon](ui.md), and refreshes the open view once a second. When you quit, the cluster stays up.
 
-\`\`\`
- storm-lab › classroom › word-count › graph                              ● live
- 1overview 2topologies 3▸graph 4component 5ZooKeeper 6logs 7lab 8class 9events
-────────────────────────────────────────────────────────────────────────────────
-● ACTIVE   2/2 workers   10 executors   10 tasks   up for 2m 1s
-  graph                                             capacity  latency ms  failed
-▸ ○ spout  spout  2 executors                                      101.9       0
-    └─ shuffle ── 378/s ──▶ split
-  ✗ split  bolt  3 executors                           0.912         1.1       0
-    └─ fields ── 12.3k/s ──▶ count
-\`\`\`
+![The overview: the nodes with their slots, a word count as boxes and arrows, its curve with a gap after a kill, its results, and the events](screenshots/dashboard.png)
+
+| view | its panes |
+|---|---|
+| 1 overview | each node with its daemons and slots; the graph, the curve and the results of the topology that you opened last, or of the first; the events |
+| 2 topologies | all topologies; the graph, the curve and the results of the selected one |
+| 3 graph | the graph; the last error of each component; the components with their numbers; the curves of the selected one; the results |
+| 4 component | its time windows and executors; its last three different errors, with their causes; its curves |
+| 5 ZooKeeper | the servers, the tree and the sessions |
+
+On a projector, use 120×34 or more, and \`--theme light\` if the terminal has a white ground. A smaller screen shows fewer panes, and the
+overview shows many nodes as a table.
+
+In the graph, a spout has round corners. An arrow has the tuples a second above it, and the grouping below it. Dots move along it while
+tuples flow. The bar in a bolt is its capacity: the share of time in which it is busy. A spout shows its complete latency. The boxes of a
+large graph show only their names. If these do not fit either, view 3 shows the part around the selected component. A stream that closes
+a cycle is written below the graph.
+
+A curve shows up to three minutes. Letters mark a worker that ended (\`w\`), a rebalance (\`r\`), a kill (\`k\`) and an error (\`e\`).
 
 ## Marks
 
@@ -40,8 +48,8 @@ slot. If there are many slots, the overview counts them: \`■×48 □×12\`.
 |---|---|---|
 ${keys.join("\n")}
 
-You can click a view, or a key in the last line or in the help. Click a row once to select it, and again to open it. The wheel scrolls.
-\`M\` turns the mouse off, so that you can select text.
+You can click a view, or a key in the last line or in the help. Click a row or a box once to select it, and again to open it.
+The wheel scrolls. \`M\` turns the mouse off, so that you can select text.
 
 \`/\` shows only the rows with the words that you type. \`esc\` then shows all rows again, and keeps your row selected. \`x\` saves all
 rows of the view as text or JSON, in the folder where you started the dashboard. \`x\` can also record the screen as an asciicast
@@ -57,7 +65,8 @@ run in the lab's folder. \`!\` opens a shell there, for your editor; \`exit\` re
 View 8 shows the [class](class.md) that this machine serves. \`enter\` shows a student's progress through the lab. If you have joined a
 class, the view shows your own row.
 
-Each action runs a storm-lab command. The line above the keys and view 9 show the command, its result and its output. To confirm \`kill\`,
+Each action runs a storm-lab command. The line above the keys and view 9 show the command, its result and its output. If it
+fails, its error stays above the keys for a minute. To confirm \`kill\`,
 \`rebalance\`, \`activate\` or \`deactivate\`, type the name of the topology. \`:\` runs any command. The menu of \`f\` fills in a
 \`storm-lab fault\` command, which you can edit before it runs.
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { spawn } from "@lydell/node-pty";
-import type { Terminal as HeadlessTerminal } from "@xterm/headless";
+import type { Terminal as HeadlessTerminal, IBufferCell } from "@xterm/headless";
 import { eventually, timeouts } from "../kit/index.ts";
 
 /** False: these tests run. Otherwise the reason why they do not. */
@@ -73,6 +73,14 @@ export class TestTerminal implements AsyncDisposable {
   /** True: the program gets the clicks, and the terminal does not use them to select text. */
   get hasMouse(): boolean {
     return this.#screen.modes.mouseTrackingMode !== "none";
+  }
+
+  /** The cells of the screen with their colours, row by row. */
+  get cells(): IBufferCell[][] {
+    const { buffer, rows, cols } = this.#screen;
+    return Array.from({ length: rows }, (_, y) =>
+      Array.from({ length: cols }, (_, x) => buffer.active.getLine(buffer.active.baseY + y)?.getCell(x) ?? []).flat(),
+    );
   }
 
   get text(): string {
