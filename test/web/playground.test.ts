@@ -71,6 +71,8 @@ describe("the playground", { skip: webSkipped }, () => {
     await using page = await browser.open(url);
     await press(page, "Submit a word count");
     await page.getByText("tuples flow").waitFor();
+    await page.locator("[data-component=sentences] q").waitFor();
+    await page.locator("[data-component=count] .word", { hasText: /^the [1-9]/ }).waitFor();
     await press(page, /^nimbus\d leader/);
     await page.getByRole("button", { name: "Kill" }).press("Enter");
     await page.getByRole("button", { name: /^nimbus\d down/ }).waitFor();
@@ -125,6 +127,28 @@ describe("the playground", { skip: webSkipped }, () => {
     await page.getByRole("link", { name: "集群" }).click();
     await page.getByRole("button", { name: /^nimbus\d leader/ }).waitFor();
     assert.equal(await page.evaluate("document.documentElement.scrollWidth"), phone.viewport.width);
+  });
+
+  it("draws votes and acks that do not cover each other, and delivers a message on a click", async () => {
+    await using page = await browser.open(`${url}#scene=election`);
+    await page.locator(".message").nth(5).waitFor();
+    const boxes = await Promise.all((await page.locator(".diagram .box rect").all()).map((each) => each.boundingBox()));
+    for (const [index, a] of boxes.entries())
+      for (const b of boxes.slice(0, index))
+        assert.ok(
+          a && b && (a.x > b.x + b.width || b.x > a.x + a.width || a.y > b.y + b.height || b.y > a.y + a.height),
+        );
+    await page.locator("[data-way='zk3 zk1']").click();
+    await page.locator("[data-name=zk1]", { hasText: "votes for zk3" }).waitFor();
+    await takeScreenshot(page, "playground-election");
+    await page.getByRole("link", { name: "Acks" }).click();
+    for (const way of ["spout acker", "spout split", "split acker", "split count"])
+      await page.locator(`[data-way='${way}']`).click();
+    await page.locator("[data-name=count]", { hasText: "hello 1" }).waitFor();
+    await page.locator("[data-name=acker]", { hasText: "= b ^ c" }).waitFor();
+    assert.equal(await page.locator(".tuple-tree .box").count(), 3);
+    await takeScreenshot(page, "playground-acks");
+    await assertAccessible(page);
   });
 
   it("shows an error for an invalid link", async () => {

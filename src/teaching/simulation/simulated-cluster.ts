@@ -8,7 +8,7 @@ import { startSupervisor } from "../../storm/supervisor/index.ts";
 import { ClusterWorker } from "../../storm/worker/cluster/index.ts";
 import { createNodeConf, type Timing } from "./cluster-conf.ts";
 import { SimulatedZooKeeper } from "./simulated-zookeeper.ts";
-import { buildWordCount } from "./word-count.ts";
+import { buildWordCount, type WordCountTask } from "./word-count.ts";
 
 export interface ClusterOptions {
   readonly seed: number;
@@ -25,6 +25,8 @@ export interface WorkerProcess {
   readonly host: string;
   readonly port: number;
   readonly topologyId: string;
+  /** The tasks of the word count that have started in it. */
+  readonly tasks: WordCountTask[];
 }
 
 /** Hears of events that no znode shows. */
@@ -127,7 +129,7 @@ export class SimulatedCluster {
     const process = this.world.processes.find((each) => each.pid === pid);
     if (process === undefined) return 1;
     const host = process.host.name;
-    const worker: WorkerProcess = { process, host, port: Number(portText), topologyId };
+    const worker: WorkerProcess = { process, host, port: Number(portText), topologyId, tasks: [] };
     this.#workers.set(pid, worker);
     this.listener?.onWorkerStarted(worker);
     void process.exited.then(() => {
@@ -140,7 +142,8 @@ export class SimulatedCluster {
       slot: { topologyId, node, port: Number(portText), workerId },
       loadCode: (_runtime, _directory, { bolts }) => {
         const parallelism = bolts.get("split")?.common.parallelism_hint ?? 1;
-        const topology = buildWordCount(parallelism, { process, acked: () => this.listener?.onAcked(topologyId) });
+        const acked = () => this.listener?.onAcked(topologyId);
+        const topology = buildWordCount(parallelism, { process, acked, tasks: worker.tasks });
         return Promise.resolve({ topology, codeDirectory: "/", mapUserPaths: (text) => text });
       },
     });

@@ -36,21 +36,50 @@ export const wordCountConf: Conf = {
 export interface WordCountHost {
   readonly process: SimulatedProcess;
   readonly acked: () => void;
+  /** Each task adds itself when it starts. */
+  readonly tasks: WordCountTask[];
 }
+
+/** What a task has in its memory. The playground shows it. */
+export interface WordCountTask {
+  readonly component: string;
+  readonly task: number;
+  /** The last sentence that it has emitted or split. */
+  lastText: string;
+  readonly counts: ReadonlyMap<string, number>;
+}
+
+/** Each component reads from the one before it. */
+export const wordCountComponents = [
+  { id: "sentences", type: "spout", grouping: "" },
+  { id: "split", type: "bolt", grouping: "shuffle" },
+  { id: "count", type: "bolt", grouping: "fields" },
+] as const;
 
 /** `parallelism`: that of both bolts. `host`: null when the topology is only described, for its submission. */
 export function buildWordCount(parallelism: number, host: WordCountHost | null): StormTopology {
   const builder = new TopologyBuilder();
   builder.setSpout("sentences", () => new SentenceSpout(host), 1);
-  builder.setBolt("split", () => new SplitBolt(), parallelism).shuffleGrouping("sentences");
-  builder.setBolt("count", () => new CountBolt(), parallelism).fieldsGrouping("split", ["word"]);
+  builder.setBolt("split", () => new SplitBolt(host), parallelism).shuffleGrouping("sentences");
+  builder.setBolt("count", () => new CountBolt(host), parallelism).fieldsGrouping("split", ["word"]);
   return builder.createTopology();
+}
+
+function addTask(
+  host: WordCountHost | null,
+  context: TopologyContext,
+  counts = new Map<string, number>(),
+): WordCountTask {
+  const task = { component: context.thisComponentId, task: context.thisTaskId, lastText: "", counts };
+  host?.tasks.push(task);
+  return task;
 }
 
 class SentenceSpout extends BaseRichSpout {
   readonly #host: WordCountHost | null;
   readonly #failed: number[] = [];
   #collector: SpoutOutputCollector | null = null;
+  #task: WordCountTask | null = null;
   #next = 0;
   #dueMs = 0;
 
@@ -63,7 +92,8 @@ class SentenceSpout extends BaseRichSpout {
     declarer.declare(["sentence"]);
   }
 
-  override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
+  override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
+    this.#task = addTask(this.#host, context);
     this.#collector = collector;
   }
 
@@ -72,7 +102,9 @@ class SentenceSpout extends BaseRichSpout {
     if (nowMs < this.#dueMs) return;
     this.#dueMs = nowMs + everyMs;
     const number = this.#failed.shift() ?? this.#next++;
-    this.#collector?.emit([sentences[number % sentences.length]], number);
+    const sentence = sentences[number % sentences.length] ?? "";
+    if (this.#task !== null) this.#task.lastText = sentence;
+    this.#collector?.emit([sentence], number);
   }
 
   /** An ack after the process's death does not count. */
@@ -86,27 +118,44 @@ class SentenceSpout extends BaseRichSpout {
 }
 
 export class SplitBolt extends BaseRichBolt {
+  readonly #host: WordCountHost | null;
   #collector: OutputCollector | null = null;
+  #task: WordCountTask | null = null;
+
+  constructor(host: WordCountHost | null = null) {
+    super();
+    this.#host = host;
+  }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): void {
     declarer.declare(["word"]);
   }
 
-  override prepare(_conf: Conf, _context: TopologyContext, collector: OutputCollector): void {
+  override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
+    this.#task = addTask(this.#host, context);
     this.#collector = collector;
   }
 
   override execute(tuple: Tuple): void {
-    for (const word of String(tuple.getValue(0)).split(" ")) this.#collector?.emit(tuple, [word]);
+    const sentence = String(tuple.getValue(0));
+    if (this.#task !== null) this.#task.lastText = sentence;
+    for (const word of sentence.split(" ")) this.#collector?.emit(tuple, [word]);
     this.#collector?.ack(tuple);
   }
 }
 
 export class CountBolt extends BaseRichBolt {
   readonly counts = new Map<string, number>();
+  readonly #host: WordCountHost | null;
   #collector: OutputCollector | null = null;
 
-  override prepare(_conf: Conf, _context: TopologyContext, collector: OutputCollector): void {
+  constructor(host: WordCountHost | null = null) {
+    super();
+    this.#host = host;
+  }
+
+  override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
+    addTask(this.#host, context, this.counts);
     this.#collector = collector;
   }
 

@@ -43,6 +43,33 @@ export interface HostSnapshot {
   readonly canHeal: boolean;
 }
 
+export interface TaskSnapshot {
+  readonly task: number;
+  /** The name of its worker, such as `node2:6700`. */
+  readonly worker: string;
+  readonly isPaused: boolean;
+  /** The last sentence that it has emitted or split. Empty: there is none. */
+  readonly lastText: string;
+  /** The words that it has counted, the most frequent first. */
+  readonly counts: readonly (readonly [word: string, count: number])[];
+}
+
+export interface ComponentSnapshot {
+  readonly id: string;
+  readonly type: "spout" | "bolt";
+  /** How it reads from the component before it. */
+  readonly grouping: string;
+  /** A task is there twice if a worker that is frozen or cut off was replaced. */
+  readonly tasks: readonly TaskSnapshot[];
+  /** The number of its tasks that no worker runs now. */
+  readonly missing: number;
+}
+
+export interface TopologySnapshot {
+  readonly name: string;
+  readonly components: readonly ComponentSnapshot[];
+}
+
 export interface TimelineLine {
   readonly atMs: number;
   readonly text: string;
@@ -52,6 +79,8 @@ export interface TimelineLine {
 export interface ClusterSnapshot {
   readonly atMs: number;
   readonly hosts: readonly HostSnapshot[];
+  /** Oldest first. */
+  readonly topologies: readonly TopologySnapshot[];
   /** The pairs of hosts between which something has arrived since the last picture. */
   readonly messages: readonly (readonly [from: string, to: string])[];
   /** The lines of the timeline since the last picture. */
@@ -75,7 +104,45 @@ export interface WalkRequest {
   readonly language: Language;
 }
 
+export type Tone = "plain" | "good" | "warn" | "bad";
+
+/** A server or a task. */
+export interface DiagramNode {
+  readonly name: string;
+  /** It stands beside the name. */
+  readonly state: string;
+  readonly lines: readonly string[];
+  readonly tone: Tone;
+}
+
+/** The oldest message on its way from one node to another. */
+export interface DiagramMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly lines: readonly string[];
+  readonly tone: Tone;
+  /** The number of later messages on the same way. */
+  readonly behind: number;
+}
+
+export interface DiagramTuple {
+  readonly title: string;
+  readonly lines: readonly string[];
+  readonly tone: Tone;
+  /** The index of the tuple that it is anchored to. The root has -1. */
+  readonly parent: number;
+}
+
+export interface WalkDiagram {
+  readonly nodes: readonly DiagramNode[];
+  readonly links: readonly { readonly from: string; readonly to: string; readonly kind: "plain" | "stream" | "cut" }[];
+  readonly messages: readonly DiagramMessage[];
+  /** An election has no tuples. */
+  readonly tree: readonly DiagramTuple[];
+}
+
 export interface WalkSnapshot {
+  readonly diagram: WalkDiagram;
   /** A title, then a table whose columns are aligned with spaces. */
   readonly lines: readonly string[];
   /** The last step and its results. */

@@ -14,6 +14,8 @@ import { Walk } from "../stepping/walk.ts";
 import { timelineMessages } from "../timeline-messages.ts";
 import { snapshotHosts } from "./host-snapshots.ts";
 import type { ClusterRequest, ClusterSnapshot, Setup, TimelineLine, WalkRequest, WalkSnapshot } from "./messages.ts";
+import { snapshotTopologies } from "./topology-snapshots.ts";
+import { buildWalkDiagram } from "./walk-diagram.ts";
 
 /** A step ends after this long, even if the timeline has no new line. */
 const stepMsMax = 30_000;
@@ -37,7 +39,8 @@ export class Playground {
   async walk(order: WalkRequest): Promise<WalkSnapshot> {
     const walk = await Walk.replay(order);
     const t = createTranslator(steppingMessages, order.language);
-    return { lines: renderState(walk, t), events: stepLines(walk, t), possible: walk.scene.possible.map(formatChoice) };
+    const possible = walk.scene.possible.map(formatChoice);
+    return { diagram: buildWalkDiagram(walk, t), lines: renderState(walk, t), events: stepLines(walk, t), possible };
   }
 }
 
@@ -98,6 +101,7 @@ class PausedRun {
     return {
       ...{ atMs: this.#nowMs, hosts: snapshotHosts(cluster, injector), messages, lines, acked: observer.ackedInAll },
       ...{
+        topologies: snapshotTopologies(observer.tracker.topologies, cluster.workers),
         faultySinceMs,
         actions: formatActions(this.#actions),
         command: formatCommand(this.#run),

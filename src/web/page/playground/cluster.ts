@@ -6,6 +6,7 @@ import type { PlaygroundTranslator } from "./messages.ts";
 import { Player } from "./player.ts";
 import { renderActionButton, renderFailure, type SceneProps } from "./scene.ts";
 import { Traffic } from "./traffic.ts";
+import { WordCount } from "./word-count.ts";
 
 const speeds = [0.1, 0.25, 1, 4, 16];
 const backMs = 5000;
@@ -52,6 +53,7 @@ export function ClusterScene({ route, language, t }: SceneProps): View {
       h(
         "section",
         null,
+        mount(WordCount, { topologies: snapshot?.topologies ?? [], chosen, choose, t }),
         h("h2", null, t("timeline")),
         mount(Timeline, { lines, player, t }),
         h(

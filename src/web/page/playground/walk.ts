@@ -1,6 +1,7 @@
 /** Shows an election, or the acks of one sentence, step by step. `storm-lab simulate --step` shows the same in a terminal. */
-import type { WalkSnapshot } from "../../../teaching/simulation/playground/messages.ts";
+import type { DiagramMessage, WalkSnapshot } from "../../../teaching/simulation/playground/messages.ts";
 import { h, useEffect, useMemo, useState, type View } from "../view.ts";
+import { renderDiagram, renderTupleTree } from "./diagram.ts";
 import type { MessageKey, PlaygroundTranslator } from "./messages.ts";
 import { formatRoute } from "./route.ts";
 import { renderActionButton, renderFailure, type SceneProps } from "./scene.ts";
@@ -28,10 +29,12 @@ export function WalkScene({ route, language, t }: SceneProps): View {
   }, [choices]);
   if (shown === null) return null;
   if ("texts" in shown.response) return renderFailure(shown.response.texts, language);
-  const { lines, events, possible } = shown.response.snapshot;
+  const { diagram, lines, events, possible } = shown.response.snapshot;
   // A choice follows what is on the screen, even if the world still works on an earlier click.
   const take = (choice: string) => () => setChoices([...shown.choices, choice]);
   const undo = () => setChoices(shown.choices.slice(0, -1));
+  const getDelivery = ({ from, to }: DiagramMessage) =>
+    possible.includes(`deliver ${from} ${to}`) ? take(`deliver ${from} ${to}`) : null;
   return [
     h("h2", null, lines[0]),
     h(
@@ -39,15 +42,27 @@ export function WalkScene({ route, language, t }: SceneProps): View {
       { class: "bar" },
       h("button", { onClick: take(possible[0] ?? "wait") }, t("next")),
       renderActionButton(t("undo"), shown.choices.length > 0, undo),
+      h("small", null, t("clickMessage")),
     ),
-    h("pre", { tabIndex: 0 }, lines.slice(2).join("\n")),
-    h("div", { class: "news", role: "status" }, ...events.slice(1).map((line) => h("div", null, line))),
+    h(
+      "div",
+      { class: "walk" },
+      h("div", { tabIndex: 0, role: "group", "aria-label": lines[0] }, renderDiagram(diagram, getDelivery, t)),
+      h(
+        "div",
+        null,
+        diagram.tree.length === 0 ? null : [h("h2", null, t("tupleTree")), renderTupleTree(diagram.tree, t)],
+        h("h2", null, t("lastStep")),
+        h("div", { class: "news", role: "status" }, ...events.slice(1).map((line) => h("div", null, line))),
+      ),
+    ),
     h("p", null, t("choices")),
     h(
       "div",
       { class: "bar" },
       ...possible.map((choice) => h("button", { onClick: take(choice) }, getLabel(choice, t))),
     ),
+    h("details", null, h("summary", null, t("asTable")), h("pre", { tabIndex: 0 }, lines.slice(2).join("\n"))),
   ];
 }
 

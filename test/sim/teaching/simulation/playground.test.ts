@@ -86,6 +86,23 @@ describe("the playground's simulation", () => {
     assert.deepEqual(findHost(await run.action("heal zk1"), "zk1")?.cutFrom, ["zk2"]);
   });
 
+  it("shows each task of a word count, and a killed worker's words are gone", async () => {
+    const run = await openPlayground({});
+    await run.action("submit");
+    const listComponents = ({ topologies }: ClusterSnapshot) => topologies[0]?.components ?? [];
+    const listWords = (snapshot: ClusterSnapshot) =>
+      listComponents(snapshot)[2]?.tasks.flatMap(({ counts }) => counts.map(([word]) => word)) ?? [];
+    const working = await run.wait(4000);
+    const sizes = listComponents(working).map(({ id, tasks, missing }) => `${id} ${tasks.length} ${missing}`);
+    assert.deepEqual(sizes, ["sentences 1 0", "split 3 0", "count 3 0"]);
+    assert.equal(listWords(working).length, 27, "each word of the five sentences is counted by one task");
+    const { worker = "" } =
+      listComponents(working)[2]?.tasks.find(({ counts }) => counts.some(([word]) => word === "the")) ?? {};
+    await run.action(`kill ${worker.split(":")[0]}`);
+    const broken = await run.action(`kill ${worker}`);
+    assert.deepEqual([listComponents(broken)[2]?.missing, listWords(broken).includes("the")], [1, false]);
+  });
+
   it("submits no more topologies than the cluster has slots for", async () => {
     const run = await openPlayground({ nodes: 1, durationSecs: 4, actions: "1 submit, 1 submit, 1 submit" });
     assert.match((await run.wait(Number.POSITIVE_INFINITY)).verdict?.[0] ?? "", /^All 7 promises held/);

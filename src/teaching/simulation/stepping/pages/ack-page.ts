@@ -6,7 +6,7 @@ import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
 import { type AckEvent, type AckView, findXorIds, type Message } from "../ack-events.ts";
 import type { SteppingKey } from "./stepping-messages.ts";
 
-const kindKeys = {
+export const kindKeys = {
   tuple: "tuple",
   init: "init",
   ack: "tellsAck",
@@ -15,16 +15,17 @@ const kindKeys = {
   failed: "failed",
 } as const satisfies Readonly<Record<Message["kind"], SteppingKey>>;
 
-/** Each tuple has a letter, so that people can follow which ids are XORed. */
-export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: Translate<SteppingKey>): string[] {
+/** Each tuple has a letter, so that people can follow which ids are XORed. The function writes a value as such a sum: `a ^ b`. */
+export function createIdFormatter(tree: AckView["tree"]): (xor: string) => string {
   const letters = new Map(tree.map(({ id }, index) => [id, String.fromCharCode(firstLetter + index)]));
-  const sum = (xor: string): string => {
-    const ids = findXorIds(xor, [...letters.keys()]) ?? [];
-    return ids.map((id) => letters.get(id)).join(" ^ ");
-  };
+  return (xor) => (findXorIds(xor, [...letters.keys()]) ?? []).map((id) => letters.get(id)).join(" ^ ");
+}
+
+export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: Translate<SteppingKey>): string[] {
+  const sum = createIdFormatter(tree);
   const head = ["", t("way"), t("tuple"), t("id"), t("state")];
   const tuples: Row[] = tree.map(({ id, from, to, values, depth, state }) => [
-    letters.get(id) ?? "",
+    sum(id),
     `${"  ".repeat(depth)}${from} → ${to}`,
     values.replace(/^\[(.*)\]$/, "$1"),
     id,

@@ -47,7 +47,7 @@ export function formatElectionEvent(event: ElectionEvent, t: Translate<SteppingK
   }
 }
 
-function formatVoteCells({ leader, peerEpoch, zxid, electionEpoch }: Vote): string[] {
+export function formatVoteCells({ leader, peerEpoch, zxid, electionEpoch }: Vote): string[] {
   return [`zk${leader}`, String(peerEpoch), `0x${zxid.toString(16)}`, String(electionEpoch)];
 }
 

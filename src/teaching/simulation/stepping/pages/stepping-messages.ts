@@ -36,6 +36,7 @@ export const steppingMessages = {
   tellsAck: { en: "ack", zh: "ack" },
   tellsFail: { en: "fail", zh: "fail" },
   complete: { en: "the tree is complete", zh: "整棵树已完成" },
+  oldTree: { en: "old tree", zh: "旧的树" },
   givenUp: { en: "belongs to a tree that was given up", zh: "属于已放弃的那棵树" },
 
   "changed.epoch": {

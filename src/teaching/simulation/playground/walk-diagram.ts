@@ -1,0 +1,98 @@
+/** Describes a stepped world as boxes with messages between them, in the reader's language. The page draws it. This code is pure. */
+import type { Translate } from "../../../platform/i18n/index.ts";
+import type { AckView } from "../stepping/ack-events.ts";
+import type { ElectionView } from "../stepping/election.ts";
+import { createIdFormatter, kindKeys } from "../stepping/pages/ack-page.ts";
+import { formatVoteCells } from "../stepping/pages/election-page.ts";
+import type { SteppingKey } from "../stepping/pages/stepping-messages.ts";
+import type { Walk } from "../stepping/walk.ts";
+import type { DiagramMessage, DiagramNode, WalkDiagram } from "./messages.ts";
+
+export function buildWalkDiagram({ scene }: Walk, t: Translate<SteppingKey>): WalkDiagram {
+  if (scene.name === "ack") return buildAckDiagram(scene.view, t);
+  const links = scene.possible
+    .filter(({ verb }) => verb === "heal" || verb === "partition")
+    .map(({ verb, names: [from = "", to = ""] }) => ({
+      from,
+      to,
+      kind: verb === "heal" ? ("cut" as const) : ("plain" as const),
+    }));
+  return { ...buildElectionDiagram(scene.view, t), links, tree: [] };
+}
+
+function buildElectionDiagram({ servers, votes }: ElectionView, t: Translate<SteppingKey>) {
+  const formatVote = (vote: ElectionView["votes"][number]["vote"]) => {
+    const [leader, epoch, zxid, round] = formatVoteCells(vote);
+    return [`${t("votesFor")} ${leader} · ${t("round")} ${round}`, `epoch ${epoch} · zxid ${zxid}`];
+  };
+  const nodes = servers.map(({ name, standing, serves }): DiagramNode => {
+    if (standing === null) return { name, state: t("down"), tone: "bad", lines: [] };
+    const { state, vote, isAboutToDecide } = standing;
+    const remark = serves ? [t("serving")] : isAboutToDecide ? [t("decides")] : [];
+    const tone = state === "LEADING" ? "good" : state === "LOOKING" ? "warn" : "plain";
+    return { name, state, tone, lines: [...formatVote(vote), ...remark] };
+  });
+  return {
+    nodes,
+    messages: pickFirstMessages(votes, ({ vote, isCut }) => ({
+      lines: formatVote(vote),
+      tone: isCut ? "bad" : "plain",
+    })),
+  };
+}
+
+function buildAckDiagram(
+  { tree, ledger, messages, root, counts, acked, failed }: AckView,
+  t: Translate<SteppingKey>,
+): WalkDiagram {
+  const formatIds = createIdFormatter(tree);
+  const createNode = (name: string, lines: readonly string[], tone: DiagramNode["tone"] = "plain") => ({
+    name,
+    state: "",
+    tone,
+    lines,
+  });
+  const listDone = (by: string) =>
+    tree.filter(({ to, state }) => to === by && state !== "emitted").map(({ id }) => formatIds(id));
+  return {
+    nodes: [
+      createNode("spout", [`${t("acked")} ${acked}`, `${t("failed")} ${failed}`], acked > 0 ? "good" : "plain"),
+      createNode("split", [`${t("executed")} ${listDone("split").join(", ") || "–"}`]),
+      createNode("count", [
+        t("counted"),
+        Object.entries(counts)
+          .map((entry) => entry.join(" "))
+          .join(", ") || "–",
+      ]),
+      ledger === null
+        ? createNode("acker", [t("ledgerEmpty")])
+        : createNode("acker", [t("ledger"), ledger, `= ${formatIds(ledger)}`], "warn"),
+    ],
+    links: [
+      { from: "spout", to: "split", kind: "stream" },
+      { from: "split", to: "count", kind: "stream" },
+      ...["spout", "split", "count"].map((from) => ({ from, to: "acker", kind: "plain" as const })),
+    ],
+    messages: pickFirstMessages(messages, ({ kind, xor, text, root: own }) => {
+      const what = kind === "tuple" ? `“${text}”` : t(kindKeys[kind]);
+      if (own !== root) return { lines: [what, t("oldTree")], tone: "bad" };
+      return { lines: kind === "complete" || kind === "failed" ? [what] : [what, formatIds(xor)], tone: "plain" };
+    }),
+    tree: tree.map(({ id, values, depth, state }, index) => ({
+      title: `${formatIds(id)}  ${values.replace(/^\[(.*)\]$/, "$1")}`,
+      lines: [id, t(state)],
+      tone: state === "acked" ? "good" : state === "failed" ? "bad" : "warn",
+      parent: tree.findLastIndex((other, at) => at < index && other.depth < depth),
+    })),
+  };
+}
+
+/** Only the oldest message between two boxes can arrive next. The others are counted. */
+function pickFirstMessages<Message extends { readonly from: string; readonly to: string }>(
+  messages: readonly Message[],
+  describe: (message: Message) => Pick<DiagramMessage, "lines" | "tone">,
+): DiagramMessage[] {
+  return [...Map.groupBy(messages, ({ from, to }) => `${from} ${to}`).values()].flatMap(([first, ...behind]) =>
+    first === undefined ? [] : [{ from: first.from, to: first.to, behind: behind.length, ...describe(first) }],
+  );
+}
