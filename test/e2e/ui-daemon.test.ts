@@ -81,6 +81,7 @@ describe("the ui daemon", () => {
       "storm-lab/ensemble",
       "storm-lab/happenings",
       "storm-lab/logs",
+      "storm-lab/nodes",
       "storm-lab/sessions",
       "storm-lab/znode",
       `storm-lab/topology/${id}/tuples`,

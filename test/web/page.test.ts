@@ -58,7 +58,7 @@ describe("the page", { skip: webSkipped }, () => {
     await runSteady();
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url, { ...still, locale: "zh-CN" });
-    // Names of the topology, of Storm's states and groupings, of commands and of formats are the same in both languages.
+    // Names of nodes, of the topology, of Storm's states and groupings, of commands and of formats are the same in both languages.
     const names =
       "recorded word count re split default acker system metrics tick init ACTIVE shuffle fields English log".split(
         " ",
@@ -66,7 +66,7 @@ describe("the page", { skip: webSkipped }, () => {
     const assertChinese = async (ready: string, ...further: readonly string[]) => {
       await page.locator(ready).first().waitFor({ state: "attached" });
       const text = await page.evaluate<string>(visibleTextScript);
-      assert.deepEqual(findEnglishWords(text, [...names, ...further]), [], page.url());
+      assert.deepEqual(findEnglishWords(text.replaceAll(/\bnode\d+/g, ""), [...names, ...further]), [], page.url());
     };
     await page.locator(".badge", { hasText: "follower" }).first().waitFor();
     await assertChinese("td .badge");
@@ -98,6 +98,11 @@ describe("the page", { skip: webSkipped }, () => {
     const assertSameLoad = await mark(page);
     await page.locator(".slot.used").nth(2).waitFor();
     await page.locator(".badge.good", { hasText: "leader" }).waitFor();
+    await page.getByRole("heading", { name: "node2" }).waitFor();
+    await page
+      .locator(".happening", { hasText: /a worker started on node\d:\d+/ })
+      .first()
+      .waitFor();
     await takeScreenshot(page, "cluster");
     await assertAccessible(page);
     const ended = page.locator(".happening.bad", { hasText: "ended" });
@@ -126,6 +131,17 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator(".edge.moving").nth(1).waitFor();
     const rate = page.getByRole("img", { name: /^spout to split, shuffle: [1-9][\d.k]* tuples a second$/ });
     await rate.waitFor();
+    await page.locator(".graph").getByText("3 executors, 3 tasks", { exact: true }).first().waitFor();
+    await page.getByRole("list", { name: "Legend" }).getByText("below 0.5").waitFor();
+    await page
+      .getByRole("region", { name: "Workers" })
+      .getByText(/^node\d:\d+$/)
+      .nth(2)
+      .waitFor();
+    const cutOff = await page
+      .getByRole("region", { name: "Bolts" })
+      .evaluate((table) => table.scrollWidth - table.clientWidth);
+    assert.equal(cutOff, 0, "the table of bolts fits into 1280 pixels");
     await takeScreenshot(page, "topology");
     await assertAccessible(page);
     await page.getByRole("link", { name: /^bolt split, 3 executors, 3 tasks, capacity/ }).press("Enter");

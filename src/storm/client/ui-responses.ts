@@ -6,6 +6,7 @@ import type {
   ensembleShape,
   logsShape,
   nimbusSummaryShape,
+  nodesShape,
   resultsShape,
   ShapeType,
   sessionsShape,
@@ -25,6 +26,7 @@ export interface UiResponses {
   readonly "supervisor/summary": ShapeType<typeof supervisorSummaryShape>;
   readonly "topology/summary": ShapeType<typeof topologiesShape>;
   readonly "storm-lab/ensemble": ShapeType<typeof ensembleShape>;
+  readonly "storm-lab/nodes": ShapeType<typeof nodesShape>;
   readonly "storm-lab/sessions": UiSessions;
   readonly "storm-lab/logs": ShapeType<typeof logsShape>;
   readonly "storm-lab/znode": ShapeType<typeof znodeShape>;
@@ -35,6 +37,7 @@ export type UiClusterSummary = ShapeType<typeof clusterSummaryShape>;
 export type UiNimbus = UiResponses["nimbus/summary"]["nimbuses"][number];
 export type UiSupervisor = UiResponses["supervisor/summary"]["supervisors"][number];
 export type UiTopologySummary = UiResponses["topology/summary"]["topologies"][number];
+export type UiNode = UiResponses["storm-lab/nodes"]["nodes"][number];
 export type UiMember = UiResponses["storm-lab/ensemble"]["members"][number];
 export type UiSessions = ShapeType<typeof sessionsShape>;
 export type UiLog = UiResponses["storm-lab/logs"]["logs"][number];

@@ -1,5 +1,5 @@
 /** Sends the page's requests to the daemon, and receives its events. */
-import type { UiClusterEvent, UiSnapshot } from "../../storm/client/index.ts";
+import type { UiClusterEvent, UiNode, UiSnapshot } from "../../storm/client/index.ts";
 import { applyClusterEvent, emptyUiSnapshot } from "../../storm/client/ui-snapshot.ts";
 import { useEffect, useState } from "./view.ts";
 
@@ -44,6 +44,23 @@ export function useQuery<T>(path: string | null, everyMs: number): QueryResult<T
     };
   }, [path, everyMs]);
   return result.path === path ? result : { value: null, failure: null };
+}
+
+/** Returns the nodes that have a name. It asks again only when the cluster's hosts change, and keeps the array while it is the same. */
+export function useNodes({ snapshot: { nimbuses, supervisors }, isConnected }: LiveState): readonly UiNode[] {
+  const [nodes, setNodes] = useState<readonly UiNode[]>([]);
+  const hosts = [...new Set([...nimbuses, ...supervisors].map(({ host }) => host))].sort().join(" ");
+  useEffect(() => {
+    const abort = new AbortController();
+    fetchJson<{ nodes: readonly UiNode[] }>("storm-lab/nodes", { signal: abort.signal }).then(
+      (answer) =>
+        setNodes((before) => (JSON.stringify(before) === JSON.stringify(answer.nodes) ? before : answer.nodes)),
+      // Without an answer, the page shows addresses.
+      () => {},
+    );
+    return () => abort.abort();
+  }, [hosts, isConnected]);
+  return nodes;
 }
 
 /** Rejects with the daemon's error message. */

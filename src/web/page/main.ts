@@ -1,5 +1,5 @@
 /** The page: its frame, and the view that its address names. It talks with the ui daemon only over HTTP. */
-import { type LiveState, useLive } from "./client.ts";
+import { type LiveState, useLive, useNodes } from "./client.ts";
 import { createPageTranslator, type Translate } from "./messages.ts";
 import { formatRoute, parseRoute, type Route } from "./route.ts";
 import { keepSettings, readSettings, type Settings, showSettings } from "./settings.ts";
@@ -31,7 +31,8 @@ function renderApp(): View {
     keepSettings(settings);
     showSettings(settings);
   }, [settings]);
-  const t = useMemo(() => createPageTranslator(settings.language), [settings.language]);
+  const nodes = useNodes(live);
+  const t = useMemo(() => createPageTranslator(settings.language, nodes), [settings.language, nodes]);
   useEffect(() => {
     document.title = `${getTitle(t, route)} · storm-lab`;
   });

@@ -1,6 +1,7 @@
 /** All texts of the page, in English and Chinese. */
 
 import { type Catalogue, createTranslator, type Language, type Translator } from "../../platform/i18n/index.ts";
+import type { UiNode } from "../../storm/client/index.ts";
 import { chartTexts, clusterEventTexts } from "../../storm/client/ui-snapshot.ts";
 
 const texts = {
@@ -64,6 +65,16 @@ const texts = {
     en: "{type} {id}, {executors|executor}, {tasks|task}, capacity {capacity}",
     zh: "{type} {id}，{executors} 个 executor，{tasks} 个 task，负载 {capacity}",
   },
+  nodeSize: { en: "{executors|executor}, {tasks|task}", zh: "{executors} executor，{tasks} task" },
+  nodeCapacity: { en: "capacity {capacity}", zh: "负载 {capacity}" },
+  nodeLatency: { en: "latency {ms} ms", zh: "延迟 {ms} ms" },
+  legend: { en: "Legend", zh: "图例" },
+  legendArrow: { en: "tuples a second, and the grouping", zh: "每秒的 tuple 数，以及 grouping" },
+  legendCapacity: { en: "Capacity is the share of time in which a bolt is busy:", zh: "负载是 bolt 忙碌的时间占比：" },
+  legendGood: { en: "below 0.5", zh: "低于 0.5" },
+  legendWarn: { en: "from 0.5", zh: "0.5 起" },
+  legendBad: { en: "from 0.8", zh: "0.8 起" },
+  legendError: { en: "has reported an error", zh: "报告过错误" },
   edgeLabel: {
     en: "{from} to {to}, {grouping}: {rate} tuples a second",
     zh: "{from} 到 {to}，{grouping}：每秒 {rate} 个 tuple",
@@ -216,10 +227,16 @@ const chineseEncodings: Readonly<Record<string, string>> = {
 };
 
 export type MessageKey = keyof typeof texts;
-export type Translate = Translator<MessageKey>;
+export type Translate = Translator<MessageKey> & {
+  /** Such as `node2` or `node2:6700`, as `storm-lab ps` prints it. If no node has this host, the host itself is shown. */
+  readonly formatAddress: (host: string, port?: number | null) => string;
+};
 
-export function createPageTranslator(language: Language): Translate {
-  return createTranslator(texts, language);
+export function createPageTranslator(language: Language, nodes: readonly UiNode[] = []): Translate {
+  const names = new Map(nodes.map(({ host, name }) => [host, name]));
+  const formatAddress = (host: string, port: number | null = null) =>
+    `${names.get(host) ?? host}${port === null ? "" : `:${port}`}`;
+  return Object.assign(createTranslator(texts, language), { formatAddress });
 }
 
 export function translateEventName(event: string, language: Language): string {

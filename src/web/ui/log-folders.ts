@@ -1,7 +1,9 @@
 /**
  * Finds the log folders that this daemon serves and cleans: those of its own node, or of all current nodes of a cluster on this machine.
+ * The folders also tell the names of these nodes.
  */
 import type { Runtime } from "../../runtime/index.ts";
+import type { UiNode } from "../../storm/client/index.ts";
 import { parseStormYaml } from "../../storm/conf/index.ts";
 import type { CleanedNode, LogFolders } from "../logviewer/index.ts";
 import { findLiveWorkers } from "./live-workers.ts";
@@ -35,6 +37,19 @@ export async function listNodesToClean(runtime: Runtime, settings: UiSettings): 
     const { "storm.log.dir": folder, "storm.local.dir": local } = values;
     return typeof folder === "string" && typeof local === "string" ? [toCleanedNode(folder, local)] : [];
   });
+}
+
+/** Names the nodes that have a loopback address of their own. A real host keeps its name, and a shared address names no node. */
+export async function listNodeNames(
+  runtime: Runtime,
+  { clusterFolder }: Pick<UiSettings, "clusterFolder">,
+): Promise<UiNode[]> {
+  const nodes = (clusterFolder === null ? [] : await listNodes(runtime, clusterFolder)).map(({ number, values }) => ({
+    name: `node${number}`,
+    host: String(values["storm.local.hostname"]),
+  }));
+  const byHost = Map.groupBy(nodes, ({ host }) => host);
+  return nodes.filter(({ host }) => /^127(\.\d+){3}$/.test(host) && byHost.get(host)?.length === 1);
 }
 
 /** Returns `nodeN/logs` by the node's own host name. The logs of the ensemble's server N belong to the same node. */

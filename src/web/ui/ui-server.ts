@@ -16,7 +16,7 @@ import { CurveWatcher } from "./curves/curve-watcher.ts";
 import { createDrpcCaller } from "./drpc-caller.ts";
 import { ClusterWatcher } from "./events/cluster-watcher.ts";
 import { createEventStream } from "./events/event-stream.ts";
-import { listNodesToClean, logFolders } from "./log-folders.ts";
+import { listNodeNames, listNodesToClean, logFolders } from "./log-folders.ts";
 import { createHandler, createLogHandler, type UiServices } from "./request-handlers.ts";
 import { Api } from "./rest/api.ts";
 import { logLinks } from "./rest/links.ts";
@@ -127,6 +127,7 @@ function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page
     nimbus: nimbus.calls,
     conf,
     links,
+    listNodes: () => listNodeNames(runtime, settings),
     listLogs: () => logs.listAll(),
     readTupleTrees: (topologyId) => readTrees(logs, topologyId),
     findCurves: (topology) => curves.find(topology),

@@ -114,6 +114,11 @@ export const ensembleShape = z.strictObject({
   ),
 });
 
+export const nodesShape = z.strictObject({
+  /** `name` is such as `node2`, and `host` is the address by which the other answers name that node. */
+  nodes: z.array(z.strictObject({ name: z.string(), host: z.string() })),
+});
+
 export const sessionsShape = z.strictObject({
   /** Null: the servers do not tell them. */
   sessions: z

@@ -89,7 +89,7 @@ const nimbusList = memo(({ t }: TranslatedProps) => {
       h(
         "li",
         { key: `${host}:${port}` },
-        h("code", null, `${host}:${port}`),
+        h("code", { title: `${host}:${port}` }, `${t.formatAddress(host)}:${port}`),
         " ",
         status === "Leader"
           ? renderBadge("good", t("leads"))

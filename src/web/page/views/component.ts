@@ -69,7 +69,7 @@ function renderLatencyBars(t: Translate, executors: readonly UiExecutor[]): View
       return h(
         "li",
         { key: each.id },
-        h("span", { class: "bar-name" }, `${each.id} ${each.host}:${each.port}`),
+        h("span", { class: "bar-name" }, `${each.id} ${t.formatAddress(each.host, each.port)}`),
         h("meter", { min: 0, max: longest, value: ms, "aria-label": `${each.id} ${ms.toFixed(3)} ms` }),
         h("span", { class: "number" }, `${ms.toFixed(3)} ms`),
       );
@@ -89,7 +89,7 @@ function renderExecutorTable(t: Translate, executors: readonly UiExecutor[]): Vi
       { title: t("id"), cell: ({ id }) => id, sortBy: ({ id }) => id },
       {
         title: t("worker"),
-        cell: ({ host, port }) => h("code", null, `${host}:${port}`),
+        cell: ({ host, port }) => h("code", null, t.formatAddress(host, port)),
         sortBy: ({ host, port }) => `${host}:${port}`,
       },
       { title: t("uptime"), cell: ({ uptime }) => translateDuration(uptime, t.language) },
@@ -141,7 +141,11 @@ function renderErrorList(t: Translate, { componentErrors }: UiComponent): View {
       h(
         "li",
         { key: `${time} ${index}` },
-        h("p", { class: "note" }, `${errorHost}:${errorPort ?? ""} · ${t("secondsAgo", { secs: errorLapsedSecs })}`),
+        h(
+          "p",
+          { class: "note" },
+          `${t.formatAddress(errorHost, errorPort)} · ${t("secondsAgo", { secs: errorLapsedSecs })}`,
+        ),
         h(
           "pre",
           { tabindex: 0 },

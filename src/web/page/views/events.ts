@@ -1,5 +1,5 @@
 /** The view of the events, newest first, and of the leaders over time. */
-import type { UiAddress, UiClusterEvent } from "../../../storm/client/index.ts";
+import type { UiClusterEvent } from "../../../storm/client/index.ts";
 import { formatClockTime, formatClusterEvent } from "../../../storm/client/ui-snapshot.ts";
 import type { LiveState } from "../client.ts";
 import { type Translate, translateEventName } from "../messages.ts";
@@ -50,15 +50,15 @@ const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClus
     { class: `happening ${getTone(event.event)}` },
     h("time", { datetime: new Date(event.atMs).toISOString() }, formatClockTime(event.atMs)),
     " ",
-    formatClusterEvent(event, t, (host, port) => (port === null ? host : formatAddress({ host, port }))),
+    formatClusterEvent(event, t, t.formatAddress),
   ),
 );
 
 /** Shows each leader as a bar, from its election to its end or until now. */
 function renderElections(t: Translate, { events, snapshot }: LiveState): View {
   const changes = events.filter(({ event }) => event === "leader-elected" || event === "leader-lost");
-  const reigns = listLeaderTerms([...changes].reverse());
-  const leader = snapshot.leader === null ? t("none") : formatAddress(snapshot.leader);
+  const reigns = listLeaderTerms(t, [...changes].reverse());
+  const leader = snapshot.leader === null ? t("none") : t.formatAddress(snapshot.leader.host, snapshot.leader.port);
   if (reigns.length === 0)
     return h(
       "ol",
@@ -85,10 +85,10 @@ interface LeaderTerm {
   readonly toMs: number | null;
 }
 
-function listLeaderTerms(oldestFirst: readonly UiClusterEvent[]): LeaderTerm[] {
+function listLeaderTerms(t: Translate, oldestFirst: readonly UiClusterEvent[]): LeaderTerm[] {
   const reigns: LeaderTerm[] = [];
   for (const { event, atMs, host = "", port = 0 } of oldestFirst) {
-    const leader = formatAddress({ host, port });
+    const leader = t.formatAddress(host, port);
     const last = reigns.at(-1);
     if (event === "leader-elected") reigns.push({ leader, fromMs: atMs, toMs: null });
     else if (last?.leader === leader && last.toMs === null) reigns[reigns.length - 1] = { ...last, toMs: atMs };
@@ -99,8 +99,4 @@ function listLeaderTerms(oldestFirst: readonly UiClusterEvent[]): LeaderTerm[] {
 function getTone(event: string): string {
   if (event === "error" || event.endsWith("-lost") || event === "worker-ended") return "bad";
   return ["topology-status", "topology-scheduled", "tuple-sampled"].includes(event) ? "" : "good";
-}
-
-export function formatAddress({ host, port }: UiAddress): string {
-  return `${host}:${port}`;
 }

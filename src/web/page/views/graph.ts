@@ -61,6 +61,28 @@ export function GraphView({ t, page, shape, metrics, withSystem }: GraphProps): 
       graph.edges.map((edge) => renderEdge(t, edge, rateOf.get(edge.key) ?? 0)),
       graph.nodes.map((node) => renderNode(t, node, page)),
     ),
+    renderLegend(t),
+  );
+}
+
+function renderLegend(t: Translate): View {
+  const renderMark = (level: Level, mark: string, text: string) =>
+    h("span", null, h("b", { class: level }, mark), ` ${text}`);
+  return h(
+    "ul",
+    { class: "plain legend", "aria-label": t("legend") },
+    h("li", null, h("i", { class: "spout" }), "spout"),
+    h("li", null, h("i", { class: "bolt" }), "bolt"),
+    h("li", null, h("i", { class: "stream" }), t("legendArrow")),
+    h(
+      "li",
+      null,
+      t("legendCapacity"),
+      renderMark("good", marks.good, t("legendGood")),
+      renderMark("warn", marks.warn, t("legendWarn")),
+      renderMark("bad", marks.bad, t("legendBad")),
+    ),
+    h("li", null, renderMark("bad", errorMark, t("legendError"))),
   );
 }
 
@@ -95,8 +117,11 @@ function renderNode(t: Translate, { id, type, x, y }: LayoutNode, page: UiTopolo
   const { executors = 0, tasks = 0 } = numbers ?? {};
   const below =
     bolt === undefined
-      ? `${numbers === undefined ? "" : `${(numbers as UiSpoutNumbers).completeLatency} ms`}`
-      : `${marks[level]} ${capacity.toFixed(2)}`;
+      ? numbers === undefined
+        ? ""
+        : t("nodeLatency", { ms: Number((numbers as UiSpoutNumbers).completeLatency).toFixed(1) })
+      : `${marks[getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: capacity.toFixed(2) })}`;
+  const name = numbers?.lastError ? `${errorMark} ${id}` : id;
   const label = t("nodeLabel", { type, id, executors, tasks, capacity: capacity.toFixed(2) });
   const renderLine = (dy: number, kind: string, text: string) =>
     h("text", { x, y: y + dy, class: kind, "aria-hidden": "true" }, text);
@@ -115,13 +140,14 @@ function renderNode(t: Translate, { id, type, x, y }: LayoutNode, page: UiTopolo
       height: nodeHeight,
       rx: type === "spout" ? nodeHeight / 2 : 10,
     }),
-    renderLine(-12, "id", id.length > nameMax ? `${id.slice(0, nameMax - 1)}…` : id),
-    renderLine(8, "small", `${executors} × ${tasks}`),
+    renderLine(-12, "id", name.length > nameMax ? `${name.slice(0, nameMax - 1)}…` : name),
+    renderLine(8, "small", t("nodeSize", { executors, tasks })),
     renderLine(27, "small", below),
   );
 }
 
 const nameMax = 18;
+const errorMark = "✗";
 
 type Level = "good" | "warn" | "bad";
 const marks: Readonly<Record<Level, string>> = { good: "○", warn: "◐", bad: "●" };

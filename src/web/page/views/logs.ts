@@ -16,7 +16,9 @@ export function LogsView({ t }: { readonly t: Translate }): View {
   const [filter, setFilter] = useState("");
   const { value, failure } = useQuery<{ logs: readonly UiLog[] }>("storm-lab/logs", listEveryMs);
   if (value === null) return renderLoading(t, failure);
-  const shown = value.logs.filter(({ host, name }) => has(filter, `${host} ${name}`));
+  const shown = value.logs.filter(({ host, name }) =>
+    has(filter, `${t.formatAddress(host)} ${name}`, `${host} ${name}`),
+  );
   return h(
     "div",
     null,
@@ -24,7 +26,11 @@ export function LogsView({ t }: { readonly t: Translate }): View {
     renderTable<UiLog>(
       t("logs"),
       [
-        { title: t("host"), cell: ({ host }) => h("code", null, host), sortBy: ({ host }) => host },
+        {
+          title: t("host"),
+          cell: ({ host }) => h("code", null, t.formatAddress(host)),
+          sortBy: ({ host }) => t.formatAddress(host),
+        },
         {
           title: t("name"),
           cell: (row) => h("a", { href: formatRoute(toLogRoute(row)) }, row.name),
@@ -71,7 +77,7 @@ export function logView({ t, host, kind, name }: LogViewProps): View {
   return h(
     "div",
     null,
-    renderHeading(`${host} › ${name}`),
+    renderHeading(`${t.formatAddress(host)} › ${name}`),
     h(
       "form",
       { class: "actions", onSubmit: find },

@@ -20,7 +20,7 @@ export function NodesView({ t, snapshot }: { readonly t: Translate; readonly sna
   const slots = groupSlotsByHost(snapshot);
   const getUsedSlots = ({ host }: UiSupervisor) => slots.get(host) ?? [];
   const shown = supervisors
-    .filter((each) => has(filter, each.host, ...getUsedSlots(each).map(({ name }) => name)))
+    .filter((each) => has(filter, each.host, t.formatAddress(each.host), ...getUsedSlots(each).map(({ name }) => name)))
     .sort((a, b) => inOrder(a.host, b.host));
   const drawn = useGrowing(shown.length);
   const sought = { description: t("nodesAndTopologies"), found: [shown.length, supervisors.length] as const };
@@ -77,7 +77,7 @@ const node = memo(
     h(
       "li",
       { class: "node" },
-      h("h3", null, host),
+      h("h3", { title: host }, t.formatAddress(host)),
       blacklisted ? renderBadge("bad", t("blacklisted")) : null,
       h("p", { class: "note" }, t("slotsUsed", { used: used.length, total: slotsTotal })),
       renderSlotSquares(t, slotsTotal, used),

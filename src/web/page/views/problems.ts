@@ -1,11 +1,10 @@
 /** What is wrong with topologies: slots without a living worker, and errors of the last ten minutes. */
 
-import type { UiSnapshotTopology } from "../../../storm/client/index.ts";
+import type { UiAddress, UiSnapshotTopology } from "../../../storm/client/index.ts";
 import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
 import type { Translate } from "../messages.ts";
 import { formatRoute } from "../route.ts";
 import { h, type View } from "../view.ts";
-import { formatAddress } from "./events.ts";
 
 /** An error is new for this long, here and in `storm-lab status`. */
 const freshSecs = 600;
@@ -23,6 +22,7 @@ export function renderProblems(t: Translate, topologies: readonly UiSnapshotTopo
 }
 
 function listProblems(t: Translate, { status, slots, beating, errors }: UiSnapshotTopology): string[] {
+  const formatAddress = ({ host, port }: UiAddress) => t.formatAddress(host, port);
   const living = new Set(beating.map(formatAddress));
   const silent = slots.map(formatAddress).filter((slot) => !living.has(slot));
   const sinceSecs = Date.now() / 1000 - freshSecs;

@@ -82,12 +82,8 @@ export function TopologyView({ t, id, snapshot }: TopologyProps): View {
     // Storm's own worker does not tell the trees of tuples.
     page.isJava ? null : mount(TuplesView, { t, page }),
     h("section", null, renderWindowTable(t, page, window, setWindow)),
-    h(
-      "div",
-      { class: "columns" },
-      h("section", null, renderSpoutTable(t, page)),
-      h("section", null, renderBoltTable(t, page)),
-    ),
+    h("section", null, renderSpoutTable(t, page)),
+    h("section", null, renderBoltTable(t, page)),
     h("section", null, renderWorkerTable(t, page)),
     metrics === null || metrics.threads.length === 0 ? null : h("section", null, renderThreadTable(t, metrics)),
     h("details", null, h("summary", null, t("configuration")), renderConfigurationTable(t, page.configuration)),
@@ -166,7 +162,10 @@ function renderWorkerTable(t: Translate, { id, workers, isJava }: UiTopology): V
   return renderTable(
     t("workers"),
     [
-      { title: t("worker"), cell: ({ host, port }) => h("code", null, `${host}:${port}${isJava ? " (Java)" : ""}`) },
+      {
+        title: t("worker"),
+        cell: ({ host, port }) => h("code", null, `${t.formatAddress(host, port)}${isJava ? " (Java)" : ""}`),
+      },
       { title: t("logs"), cell: ({ host, port }) => h("a", { href: log(host, port) }, "worker.log") },
       { title: t("uptime"), cell: ({ uptime }) => translateDuration(uptime, t.language) },
       { title: t("executors"), cell: ({ executorsTotal }) => count(executorsTotal), isNumber: true },
@@ -187,7 +186,7 @@ function renderThreadTable(t: Translate, { threads }: UiTopologyMetrics): View {
   return renderTable(
     t("threads"),
     [
-      { title: t("worker"), cell: ({ host, port }) => h("code", null, `${host}:${port}`) },
+      { title: t("worker"), cell: ({ host, port }) => h("code", null, t.formatAddress(host, port)) },
       ...createNumberColumns(t, ["thread"]),
       { title: t("busy"), cell: ({ busyPercent }) => `${busyPercent}%`, isNumber: true },
       {

@@ -90,7 +90,7 @@ function renderTree(t: Translate, tree: UiTupleTree): View {
       null,
       h("strong", null, tree.component),
       ` ${t("task", { task: tree.task })} · `,
-      h("code", null, tree.worker),
+      h("code", null, formatWorker(t, tree.worker)),
       ` · ${t("messageId")} `,
       h("code", null, tree.messageId),
       " · ",
@@ -103,7 +103,10 @@ function renderTree(t: Translate, tree: UiTupleTree): View {
       [
         { title: t("tuple"), cell: (row) => renderTupleCell(t, row) },
         { title: t("goesTo"), cell: ({ tuple }) => `${tuple.toComponent} ${tuple.toTask}` },
-        { title: t("worker"), cell: ({ tuple }) => h("code", null, tuple.worker ?? "–") },
+        {
+          title: t("worker"),
+          cell: ({ tuple }) => h("code", null, tuple.worker === null ? "–" : formatWorker(t, tuple.worker)),
+        },
         { title: t("emitted"), cell: ({ tuple }) => formatSinceStart(tree, tuple.emittedMs), isNumber: true },
         { title: t("executed"), cell: ({ tuple }) => formatSinceStart(tree, tuple.executedMs), isNumber: true },
         { title: t("acked"), cell: ({ tuple }) => renderSettledCell(t, tree, tuple), isNumber: true },
@@ -131,4 +134,9 @@ function renderSettledCell(
 ): View {
   if (settled === null) return renderBadge("idle", "–");
   return renderBadge(settled === "acked" ? "good" : "bad", `${t(settled)} ${formatSinceStart(tree, settledMs)}`);
+}
+
+/** `worker` is `host:port`. */
+function formatWorker(t: Translate, worker: string): string {
+  return worker.replace(/^.*(?=:)/, (host) => t.formatAddress(host));
 }

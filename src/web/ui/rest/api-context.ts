@@ -6,6 +6,7 @@ import type {
   UiClusterEvent,
   UiCurves,
   UiMember,
+  UiNode,
   UiResults,
   UiSessions,
   UiTupleTree,
@@ -23,6 +24,8 @@ export interface ApiContext {
   readonly displaysResources: boolean;
   /** Asks the ZooKeeper servers. */
   fetchEnsemble(): Promise<readonly UiMember[]>;
+  /** Returns the nodes that have a name. */
+  listNodes(): Promise<readonly UiNode[]>;
   /** Null: the servers do not tell them. */
   fetchSessions(): Promise<UiSessions["sessions"]>;
   /** Returns the latest events, oldest first. */

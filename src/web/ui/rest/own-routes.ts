@@ -5,6 +5,7 @@ import {
   ensembleShape,
   happeningsShape,
   logsShape,
+  nodesShape,
   resultShape,
   resultsShape,
   sessionsShape,
@@ -17,6 +18,9 @@ import { get, post, type Route } from "./route.ts";
 export const ownRoutes: readonly Route[] = [
   get("storm-lab/ensemble", "the ZooKeeper servers, and who leads", ensembleShape, async ({ fetchEnsemble }) => ({
     members: await fetchEnsemble(),
+  })),
+  get("storm-lab/nodes", "the names of the nodes that share this machine", nodesShape, async ({ listNodes }) => ({
+    nodes: await listNodes(),
   })),
   get(
     "storm-lab/sessions",
