@@ -12,11 +12,11 @@ Made by \`npm run docs\` from the sources.
 \`storm-lab dashboard\` shows a cluster live in the terminal. If you have several clusters, choose one with \`--cluster\`. The dashboard
 follows the event stream of the [ui daemon](ui.md), and refreshes the open view once a second. When you quit, the cluster stays up.
 
-![The overview: the nodes with their slots, a word count as boxes and arrows, its curve with a gap after a kill, its results, and the events](screenshots/dashboard.png)
+![The overview: the nodes, the graph of a word count, its curve with a gap after a kill, and its results](screenshots/dashboard.png)
 
 | view | its panes |
 |---|---|
-| 1 overview | each node with its daemons and slots; the graph, the curve and the results of the topology that you opened last, or of the first; the events |
+| 1 overview | each node with its daemons and slots; graph, curve and results of the topology that you opened last; the events |
 | 2 topologies | all topologies; the graph, the curve and the results of the selected one |
 | 3 graph | the graph; the last error of each component; the components with their numbers; the curves of the selected one; the results |
 | 4 component | its time windows and executors; its last three different errors, with their causes; its curves |

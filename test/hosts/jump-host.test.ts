@@ -71,7 +71,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
     await lines.assertExit(130, timeouts.largeCluster);
     const env = { HOME: lab.localHome, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" };
     await using screen = new TestTerminal([program, "dashboard"], env, { columns: 120, rows: 40 }, lab.localHome);
-    await screen.waitFor(/● live[\s\S]*word-count +2\/2/);
+    await screen.waitFor(/● live[\s\S]*word-count +● ACTIVE +2\/2/);
     screen.type("q");
     assert.equal(await screen.exit(), 0);
   });

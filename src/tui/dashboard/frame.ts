@@ -1,6 +1,6 @@
 /**
- * Builds the whole screen from lines of cells: the head, the names of the views, the panes of the current view, the last command, and the keys. This
- * code is pure.
+ * Builds the whole screen from lines of cells: the head, the names of the views, the panes of the current view, the last command,
+ * and the keys. This code is pure.
  */
 import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";

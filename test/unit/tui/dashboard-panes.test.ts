@@ -142,7 +142,7 @@ describe("a curve", () => {
 });
 
 describe("an error", () => {
-  const cause = "ENOENT: no such file or directory, open '/home/student/words.txt'";
+  const cause = "ENOENT: no such file or directory, open '/srv/classroom/words.txt'";
   const error = `SL-COMPONENT-FAILED component "split" (task 4) of the topology word-count threw Error: ${cause}`;
 
   it("of a component is shown with its cause at 80 columns, wherever it appears", () => {

@@ -1,6 +1,7 @@
 /**
  * Places the boxes and arrows of a topology on a grid of cells, with the spouts on the left. A component stands in the column after the
- * last one that it reads from. Each gap between columns has a vertical lane for each source whose arrows change their row. This code is pure.
+ * last one that it reads from. Each gap between columns has a vertical lane for each source whose arrows change their row.
+ * This code is pure.
  */
 
 export interface GraphNode {

@@ -85,7 +85,7 @@ function getPlace(name: string): Point {
   return places[name] ?? [0, 0];
 }
 
-/** Returns where the way from one box to another leaves the first and reaches the second. It runs `offset` to the right of their centres. */
+/** Returns where the way from one box to another begins and ends. It runs `offset` to the right of their centres. */
 function findEnds(
   { from, to }: { readonly from: string; readonly to: string },
   [width, height]: Size,
