@@ -25,6 +25,8 @@ export interface ErrorReporterOptions {
 
 /** When the worker is about to end with the error, it waits this long for ZooKeeper. */
 const reportMsMax = 2000;
+/** An error may be its own cause. */
+const causesMax = 5;
 
 /**
  * Returns a function that reports. It never rejects, and resolves when the error is in ZooKeeper, after two seconds, or at once when the
@@ -56,10 +58,11 @@ export async function writeError(
   });
 }
 
-/** The UI shows the first line. */
-export function formatError(thrown: unknown): string {
+/** The UI shows the first line, and the last cause. The causes follow as in Java. */
+export function formatError(thrown: unknown, depth = 0): string {
   const frames = listUserFrames(thrown).map((frame) => `\n    ${frame}`);
   if (isStormLabError(thrown)) return `${thrown.message}: ${thrown.why}${frames.join("")}`;
   const head = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
-  return `${head}${frames.join("")}`;
+  const cause = thrown instanceof Error && depth < causesMax ? thrown.cause : undefined;
+  return `${head}${frames.join("")}${cause === undefined ? "" : `\nCaused by: ${formatError(cause, depth + 1)}`}`;
 }

@@ -1,0 +1,17 @@
+/** Tests the text that a worker stores for an error of a component. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { formatError } from "../../../../src/storm/worker/cluster/error-reporter.ts";
+
+const listHeads = (text: string) => text.split("\n").filter((line) => !line.startsWith(" "));
+
+it("keeps the causes of an error, and ends a circle of causes", () => {
+  const error = new Error("no price", { cause: new TypeError("fetch failed", { cause: "ECONNREFUSED" }) });
+  assert.deepEqual(listHeads(formatError(error)), [
+    "Error: no price",
+    "Caused by: TypeError: fetch failed",
+    "Caused by: ECONNREFUSED",
+  ]);
+  error.cause = error;
+  assert.equal(listHeads(formatError(error)).length, 6);
+});
