@@ -44,15 +44,18 @@ export function chooseViews(
     const isLast = lastBolts.includes(id);
     const published = kind === "spout" ? [] : listPublishedViews(reference, id);
     // The state of a stateful bolt also has what it only needs for itself, such as the ids that it has seen.
-    const showsState = isTransactional || (isLast && published.length === 0);
-    const values = [
-      ...published,
-      ...listStoredViews(reference, id).filter(({ name }) => showsState || !name.startsWith("state of ")),
-    ];
-    if (values.length > 0 || !isLast || isTransactional) return values.map(toCompared);
-    const fields = listFieldViews(reference, id);
-    if (fields.length > 0) return fields.map(toCompared);
+    const fields = isLast && !isTransactional ? listFieldViews(reference, id) : [];
+    const showsState = isTransactional || (isLast && published.length + fields.length === 0);
+    const stored = listStoredViews(reference, id).filter(({ name }) => showsState || !name.startsWith("state of "));
+    const values = [...published, ...stored].map(toCompared);
+    if (!isLast || isTransactional) return values;
     const tuples = choose(listTupleViews(reference, id, runs));
+    // The rows of a table have the extra fields of their tuples.
+    const hasExtras =
+      tuples[0]?.isPartial === true &&
+      values.every(({ kind, instability }) => kind === "stored" && instability !== null);
+    if (values.length > 0) return hasExtras ? tuples : values;
+    if (fields.length > 0) return fields.map(toCompared);
     // If totals reach the bolt, those that it prints are not its own.
     const printed = tuples[0]?.kind === "tuples" ? listPrintedViews(reference, id, runs) : [];
     const output = choose(listOutputViews(reference, id)).filter(({ instability }) => instability === null);
@@ -65,11 +68,21 @@ export function rebaseViews(views: readonly ComparedView[], reference: RunSummar
   return views.map((view) => ({ ...view, expected: view.read(reference) }));
 }
 
-/** A field that gets other keys in parallel is the bolt's own bookkeeping, such as a count for each task that feeds it. */
+/**
+ * Leaves out what a bolt keeps for each task, such as a count for each task that feeds it. Such a field gets further keys in parallel, and
+ * such a published map gets keys with the task's number in them.
+ */
 export function omitBookkeeping(views: readonly ComparedView[], parallel: RunSummary): ComparedView[] {
-  return views.filter(
-    (view) => view.kind !== "fields" || [...view.read(parallel).keys()].every((key) => view.expected.has(key)),
-  );
+  return views.filter((view) => {
+    if (view.kind !== "fields" && view.kind !== "published") return true;
+    const isNew = (key: string) => !view.expected.has(key) && !key.includes(" ∋ ");
+    const added = [...(view.readTasks?.(parallel) ?? [])].flatMap(([id, value]) => {
+      const { index } = parallel.record.tasks.find((task) => task.id === id) ?? {};
+      const numbered = new RegExp(`(?<!\\d)(${id}|${index})(?!\\d)`);
+      return [...flatten(value, view.name).keys()].filter(isNew).map((key) => numbered.test(key));
+    });
+    return added.length === 0 || (view.kind === "published" && added.includes(false));
+  });
 }
 
 export function listDifferences(views: readonly ComparedView[], run: RunSummary): ViewDifference[] {
