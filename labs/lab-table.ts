@@ -1,6 +1,6 @@
-/** All labs, sorted by number. */
+/** storm-lab's own labs, sorted by number. */
 
-import { type Lab, withJava } from "../src/teaching/lab-engine/index.ts";
+import { type Lab, withJava } from "storm-lab/lab";
 import { fiveMinutes } from "./01-five-minutes/lab.ts";
 import { wordCountInJava } from "./02-word-count/in-java.ts";
 import { wordCountTraps } from "./02-word-count/lab.ts";
@@ -44,3 +44,6 @@ export const labTable: readonly Lab[] = [
   ownGrouping,
   ownSink,
 ];
+
+/** The labs that need no code. They are loaded from these folders, just like a teacher's own. */
+export const labFolders: readonly string[] = ["20-project"];

@@ -1,7 +1,7 @@
 /**
- * Bundles src/ into dist/: `cli.js` and `thread.js` (the program), `index.js`, `trident.js`, `zeromq.js` and `zookeeper.js` (the package),
- * sharing chunks, so that a topology and the program that runs it meet in the same classes. Most packages stay outside; a role that is
- * imported lazily stays a chunk of its own.
+ * Bundles src/ into dist/: `cli.js` and `thread.js` (the program), `index.js`, `trident.js`, `lab.js`, `zeromq.js` and `zookeeper.js` (the
+ * package), sharing chunks, so that a topology and the program that runs it meet in the same classes. Most packages stay outside; a role
+ * that is imported lazily stays a chunk of its own.
  */
 import {
   chmodSync,
@@ -37,6 +37,7 @@ const result = await build({
     thread: "src/cli/thread.ts",
     index: "src/index.ts",
     trident: "src/extensions/trident/index.ts",
+    lab: "src/lab.ts",
     zeromq: "src/storm/transport/zeromq/library.ts",
     zookeeper: "src/zookeeper/client/package-library.ts",
   },
@@ -48,6 +49,8 @@ const result = await build({
   target: "node24",
   // esbuild's own translation of `using` in a loop throws the error of an earlier turn again.
   supported: { using: true },
+  // Our own labs import the package by its name.
+  alias: { "storm-lab/lab": "./src/lab.ts" },
   external: packagesOutside,
   plugins: [wasmInside],
   metafile: true,

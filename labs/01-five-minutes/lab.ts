@@ -1,11 +1,5 @@
 /** Lab 1: within five minutes, a cluster starts, counts words, loses its workers and gets them back. */
-import {
-  type CheckContext,
-  type ClusterLab,
-  describeResubmit,
-  type Evidence,
-  type LabCluster,
-} from "../../src/teaching/lab-engine/index.ts";
+import { type CheckContext, type ClusterLab, describeResubmit, type Evidence, type LabCluster } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 const topology = "five-minutes";

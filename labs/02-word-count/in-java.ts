@@ -1,5 +1,5 @@
 /** What differs when lab 2 is done in Java. Each repair builds on the one before, since Java workers are slow to start. */
-import { type Action, type JavaParts, javaEdit, mavenBuild } from "../../src/teaching/lab-engine/index.ts";
+import { type Action, type JavaParts, javaEdit, mavenBuild } from "storm-lab/lab";
 
 const program = ["submit", "target/word-count.jar", "org.example.WordCountTopology"];
 const kill: Action = ["kill", "wordcount2", "-w", "0"];

@@ -1,7 +1,5 @@
 /** Lab 2: the tutorial's word count and its traps: a missing file, a file that is read twice, scattered counts, and tuples without acks. */
 
-import type { UiTopology } from "../../src/storm/client/index.ts";
-import { isSystemId } from "../../src/storm/client/ui-snapshot.ts";
 import {
   type Action,
   type CheckContext,
@@ -9,7 +7,9 @@ import {
   type Evidence,
   getSpoutError,
   type LabCluster,
-} from "../../src/teaching/lab-engine/index.ts";
+} from "storm-lab/lab";
+import type { UiTopology } from "../../src/storm/client/index.ts";
+import { isSystemId } from "../../src/storm/client/ui-snapshot.ts";
 import { mistakes } from "./mistakes.ts";
 import { type BoltAcks, readBoltAcks, readCounts, type WordCounts } from "./word-counts.ts";
 

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in lab 2. `lab verify` proves that each one fails. */
-import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Mistake, Mistakes } from "storm-lab/lab";
 
 const kill: Action = ["kill", "wordcount2", "-w", "0"];
 const submit = (file: string): Action => ["submit", "driver.ts", "cluster", "--input", file];

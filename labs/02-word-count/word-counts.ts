@@ -1,6 +1,7 @@
 /** Finds what a running word count has read and counted, in either language. */
+
+import type { LabCluster } from "storm-lab/lab";
 import type { UiTopology } from "../../src/storm/client/index.ts";
-import type { LabCluster } from "../../src/teaching/lab-engine/index.ts";
 
 export interface WordCounts {
   /** The map of each task that counts. */

@@ -1,7 +1,7 @@
 /** Finds out how many tuples each task has got, from the cluster's graph and the tasks' own counters. */
 
+import type { Evidence, LabCluster } from "storm-lab/lab";
 import { isSystemId } from "../../src/storm/client/ui-snapshot.ts";
-import type { Evidence, LabCluster } from "../../src/teaching/lab-engine/index.ts";
 
 export interface Flow {
   readonly topologyId: string;

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in lab 3. `lab verify` proves that each one fails. */
-import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Mistake, Mistakes } from "storm-lab/lab";
 
 const kill: Action = ["kill", "groupings", "-w", "0"];
 const submit: Action = ["submit", "topology.ts"];

@@ -1,7 +1,7 @@
 /** Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change, and what too few slots look like. */
 
-import type { Action, Check, CheckContext, Evidence, Lab, LabCluster } from "../../src/teaching/lab-engine/index.ts";
-import { translateScheduling } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Check, CheckContext, Evidence, Lab, LabCluster } from "storm-lab/lab";
+import { translateScheduling } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 type Observation = Omit<Evidence, "expected" | "where">;

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in lab 4. `lab verify` proves that each one fails. */
-import type { Action, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Mistakes } from "storm-lab/lab";
 
 const submit = ["submit", "topology.ts"];
 const kill = (name: string): Action => ["kill", name, "-w", "0"];

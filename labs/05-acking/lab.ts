@@ -1,5 +1,5 @@
 /** Lab 5: what happens to a tuple that fails, to one that nobody acks, and to those that wait behind it. */
-import type { Action, Check, EditAction, Evidence, Lab } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Check, EditAction, Evidence, Lab } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 const topology = "acking";

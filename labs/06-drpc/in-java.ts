@@ -1,5 +1,5 @@
 /** What differs when lab 6 is done in Java. */
-import { type JavaParts, javaEdit, mavenBuild } from "../../src/teaching/lab-engine/index.ts";
+import { type JavaParts, javaEdit, mavenBuild } from "storm-lab/lab";
 import { checkOutlivesWorkers } from "./lab.ts";
 import { createLocalRunCheck } from "./local-run.ts";
 import { mistakes } from "./mistakes.ts";

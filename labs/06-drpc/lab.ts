@@ -1,5 +1,5 @@
 /** Lab 6: a topology answers function calls: in the student's program, on the cluster, with many tasks, and while its workers die. */
-import type { CheckContext, ClusterLab, Evidence } from "../../src/teaching/lab-engine/index.ts";
+import type { CheckContext, ClusterLab, Evidence } from "storm-lab/lab";
 import { createLocalRunCheck } from "./local-run.ts";
 import { mistakes } from "./mistakes.ts";
 import { reachOf } from "./solution/follower-graph.ts";

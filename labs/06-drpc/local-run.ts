@@ -1,6 +1,6 @@
 /** Runs the student's program like the student, and reads its answer. */
 import { dirname } from "node:path";
-import { type Check, type CheckContext, findLastChangeMs } from "../../src/teaching/lab-engine/index.ts";
+import { type Check, type CheckContext, findLastChangeMs } from "storm-lab/lab";
 
 const expectedLine = "Results for 'hello': hello!";
 /** A bolt that emits nothing leaves the call waiting. Java needs a quarter of this time on a busy machine. */

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in lab 6. `lab verify` proves that each one fails. */
-import type { Action, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Mistakes } from "storm-lab/lab";
 
 const killReach: Action = ["kill", "reach-drpc", "-w", "0"];
 const answerWith = (value: string): Action => ({

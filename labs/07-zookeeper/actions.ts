@@ -1,5 +1,5 @@
 /** What the student of lab 7 types, for its solutions and its mistakes. */
-import type { Action } from "../../src/teaching/lab-engine/index.ts";
+import type { Action } from "storm-lab/lab";
 
 /** These lines of zoo_sample.cfg matter here. */
 export const sample = "dataDir=./zk-data/data\ndataLogDir=./zk-data/log\nclientPort=2181\n";

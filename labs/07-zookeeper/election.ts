@@ -1,6 +1,6 @@
 /** Looks at the election of the student's own program, in the nodes that it creates. */
 
-import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { openZooKeeper } from "../../src/zookeeper/index.ts";
 import { readValidConfigs } from "./server-configs.ts";
 import { fetchStatuses, isServing } from "./servers.ts";

@@ -1,5 +1,5 @@
 /** Lab 7: ZooKeeper by hand, as in the tutorial: one server, then three, then fewer and fewer, and at last a program of one's own. */
-import type { FolderLab } from "../../src/teaching/lab-engine/index.ts";
+import type { FolderLab } from "storm-lab/lab";
 import { all, alone, sample, startCandidate, startServer } from "./actions.ts";
 import { checkTakeover } from "./election.ts";
 import { mistakes } from "./mistakes.ts";

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in lab 7. `lab verify` proves that each one fails. */
-import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Mistake, Mistakes } from "storm-lab/lab";
 import { all, alone, sample, startCandidate, startServer } from "./actions.ts";
 
 const whitelist = "4lw.commands.whitelist=srvr,ruok\n";

@@ -1,5 +1,5 @@
 /** The checks of the lab's first half: one server with the folder's own zoo.cfg. */
-import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { readServerConfig } from "./server-configs.ts";
 import { fetchMode, type Mode, queryServer, readNode } from "./servers.ts";
 

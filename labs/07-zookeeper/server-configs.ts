@@ -1,6 +1,6 @@
 /** Reads the student's files like a ZooKeeper server, and returns the servers that they describe. */
 
-import { describeError, type Evidence, type FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import { describeError, type Evidence, type FolderCheckContext } from "storm-lab/lab";
 import { loadZooKeeperServer } from "../../src/zookeeper/index.ts";
 
 type Config = Awaited<ReturnType<Awaited<ReturnType<typeof loadZooKeeperServer>>["readZooConfig"]>>;

@@ -1,6 +1,6 @@
 /** Asks the student's servers like any client: with four-letter words, and through the client protocol. */
 
-import type { FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { FolderCheckContext } from "storm-lab/lab";
 import { openZooKeeper, sendFourLetterWord } from "../../src/zookeeper/index.ts";
 import type { ServerConfig } from "./server-configs.ts";
 

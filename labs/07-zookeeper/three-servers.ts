@@ -1,7 +1,7 @@
 /** The checks of the lab's second half: three servers with a zoo.cfg in three folders. */
 
-import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
-import { quoteTypedArg } from "../../src/teaching/lab-engine/index.ts";
+import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import { quoteTypedArg } from "storm-lab/lab";
 import { expectedServers, findMistake, readServerConfigs, readValidConfigs } from "./server-configs.ts";
 import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerStatus } from "./servers.ts";
 

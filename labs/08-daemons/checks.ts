@@ -1,5 +1,5 @@
 /** The checks of lab 8. While nimbus is dead, they can only look at the processes themselves. */
-import { type CheckContext, type Evidence, type LabCluster, pause } from "../../src/teaching/lab-engine/index.ts";
+import { type CheckContext, type Evidence, type LabCluster, pause } from "storm-lab/lab";
 
 export const topology = "words";
 const expectedWorkers = 2;

@@ -1,5 +1,5 @@
 /** Lab 8: Storm's daemons keep their state in ZooKeeper. Each is killed while a topology runs on, and continues where it was. */
-import type { Action, ClusterLab } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, ClusterLab } from "storm-lab/lab";
 import {
   checkCounting,
   checkRecovered,

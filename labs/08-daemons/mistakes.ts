@@ -1,5 +1,5 @@
 /** The half-right answers that students give in lab 8. `lab verify` proves that each one fails. */
-import type { Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import type { Mistakes } from "storm-lab/lab";
 
 export const mistakes: Mistakes = {
   count: [

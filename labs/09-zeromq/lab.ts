@@ -1,5 +1,5 @@
 /** Lab 9: ZeroMQ's patterns, with a small program for each, and what Storm has used of them. */
-import type { Action, FolderLab } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, FolderLab } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 import { checkPubSub, checkRequestReply, checkWordRouting, usesOtherTransport } from "./other-checks.ts";
 import { pushWaits, sharesTasks, standsStill } from "./pipeline-checks.ts";

@@ -1,5 +1,5 @@
 /** The half-right answers that students give in lab 9. `lab verify` proves that each one fails. */
-import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Mistake, Mistakes } from "storm-lab/lab";
 import { otherTransport } from "./transport.ts";
 
 const run = (file: string, name: string, ...args: readonly string[]): Action => ({

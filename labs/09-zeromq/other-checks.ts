@@ -1,6 +1,6 @@
 /** The checks of the other patterns, of the ways between programs, and of workers that push to each other. */
 
-import { pause } from "../../src/teaching/lab-engine/index.ts";
+import { pause } from "storm-lab/lab";
 import { parseNumbers, pullTasks } from "./pipeline-checks.ts";
 import { createSocketCheck, describeSilence, next, type Observation, withSocket } from "./socket-check.ts";
 import { otherTransport } from "./transport.ts";

@@ -1,6 +1,6 @@
 /** The checks of PUSH and PULL. */
 
-import { pause } from "../../src/teaching/lab-engine/index.ts";
+import { pause } from "storm-lab/lab";
 import {
   createSocketCheck,
   describeSilence,

@@ -1,6 +1,6 @@
 /** The checks of this lab connect to the student's programs with their own socket, at the address in `places.ts`. */
 import { relative, resolve } from "node:path";
-import type { Check, Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { Check, Evidence, FolderCheckContext } from "storm-lab/lab";
 
 export type Library = typeof import("storm-lab/zeromq");
 export type Observation = Pick<Evidence, "met" | "seen" | "reality">;

@@ -1,5 +1,5 @@
 /** The transport that the student tries after tcp. */
-import { isWindows } from "../../src/teaching/lab-engine/index.ts";
+import { isWindows } from "storm-lab/lab";
 
 /** ipc needs Unix sockets, which old versions of Windows and Wine 10 lack. So the lab takes WebSocket on Windows. */
 export const otherTransport = isWindows

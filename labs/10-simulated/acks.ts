@@ -1,5 +1,5 @@
 /** Checks what has happened to the sentence that the student has stepped through a topology. */
-import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { createMissingFileEvidence, walkIn } from "./replay.ts";
 
 /** Choice 3: the acker's value became 0 when it received an ack. */

@@ -1,5 +1,5 @@
 /** Checks which server leads after the elections that the student has stepped through. */
-import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { createMissingFileEvidence, walkIn } from "./replay.ts";
 
 const all = 3;

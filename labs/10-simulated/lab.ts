@@ -1,5 +1,5 @@
 /** Lab 10: an election and an ack, step by step, and simulated clusters that repeat from their seeds. */
-import type { Action, FolderLab } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, FolderLab } from "storm-lab/lab";
 import { isAcked, isTwice } from "./acks.ts";
 import { isElected, isUpset } from "./elections.ts";
 import { mistakes } from "./mistakes.ts";

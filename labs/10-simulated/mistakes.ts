@@ -1,7 +1,7 @@
 /** The half-right answers that students give in lab 10. `lab verify` proves that each one fails. */
 
-import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
-import { formatCopyCommand } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Mistake, Mistakes } from "storm-lab/lab";
+import { formatCopyCommand } from "storm-lab/lab";
 
 const save = (file: string, ...args: readonly string[]): Action => ["simulate", ...args, "--save", file];
 

@@ -1,7 +1,7 @@
 /** Checks that saved runs are what their seeds give, and what happened in them. */
 
-import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
-import { isWindows } from "../../src/teaching/lab-engine/index.ts";
+import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import { isWindows } from "storm-lab/lab";
 import { createMissingFileEvidence, memoize, readText } from "./replay.ts";
 
 const expectedLeaders = 2;

@@ -1,11 +1,7 @@
 /** Checks what runs on the three machines, whoever has started it, through the web page's address and the workers' logs. */
+
+import { describeError, type Evidence, type FolderCheckContext, getSpoutError } from "storm-lab/lab";
 import { UiClient, type UiTopology } from "../../src/storm/client/index.ts";
-import {
-  describeError,
-  type Evidence,
-  type FolderCheckContext,
-  getSpoutError,
-} from "../../src/teaching/lab-engine/index.ts";
 import { findSshProblem, getLastLine, home, machines, runOnAll, runRemote } from "./machines.ts";
 
 type Runtime = FolderCheckContext["runtime"];

@@ -1,5 +1,5 @@
 /** Lab 11: a cluster on three machines of the student, as in the tutorial: first by hand, then with one command. */
-import type { Action, FolderLab } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, FolderLab } from "storm-lab/lab";
 import {
   checkFailover,
   checkFileMissing,

@@ -1,5 +1,5 @@
 /** Asks the student's three machines with the same `ssh` that the student types. */
-import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 
 type Runtime = FolderCheckContext["runtime"];
 type Text = Evidence["seen"];

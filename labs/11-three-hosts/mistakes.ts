@@ -1,5 +1,5 @@
 /** The half-right answers that students give in lab 11. `lab verify` proves that each one fails. */
-import type { Action, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, Mistakes } from "storm-lab/lab";
 import { textFile } from "./cluster.ts";
 import { home, machines } from "./machines.ts";
 

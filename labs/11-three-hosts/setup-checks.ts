@@ -1,5 +1,5 @@
 /** The checks of the lab's first half, in which the student sets up three machines by hand. */
-import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { Evidence, FolderCheckContext } from "storm-lab/lab";
 import { findSshProblem, getLastLine, home, machines, runOnAll, type SshResult } from "./machines.ts";
 
 type Text = Evidence["seen"];

@@ -7,7 +7,7 @@ import {
   type Evidence,
   type LabCluster,
   pythonProgram,
-} from "../../src/teaching/lab-engine/index.ts";
+} from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 const topology = "python";

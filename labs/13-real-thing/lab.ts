@@ -2,13 +2,7 @@
  * Lab 13: the student's cluster becomes Apache Storm's, with its running topologies, and comes back. It shows what is the same and what
  * differs.
  */
-import {
-  type CheckContext,
-  type ClusterLab,
-  describeResubmit,
-  type Evidence,
-  type LabCluster,
-} from "../../src/teaching/lab-engine/index.ts";
+import { type CheckContext, type ClusterLab, describeResubmit, type Evidence, type LabCluster } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 const wordsTopology = "five-minutes";

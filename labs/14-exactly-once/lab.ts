@@ -1,5 +1,5 @@
 /** Lab 14: the same text is counted at most once, at least once and exactly once, while the worker dies at the same places. */
-import type { Action, CheckContext, ClusterLab, Evidence } from "../../src/teaching/lab-engine/index.ts";
+import type { Action, CheckContext, ClusterLab, Evidence } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 /** Source: starter/text.ts. */

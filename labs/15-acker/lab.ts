@@ -1,6 +1,7 @@
 /** Lab 15: the student writes Storm's acker. */
+
+import type { FolderLab } from "storm-lab/lab";
 import { createPartSteps, listPartMistakes } from "../../src/teaching/checker/index.ts";
-import type { FolderLab } from "../../src/teaching/lab-engine/index.ts";
 import { ackerPart } from "./part.ts";
 
 export const ownAcker: FolderLab = {

@@ -1,6 +1,7 @@
 /** Lab 16: the student writes what a ZooKeeper server does with a vote. */
+
+import type { FolderLab } from "storm-lab/lab";
 import { createPartSteps, listPartMistakes } from "../../src/teaching/checker/index.ts";
-import type { FolderLab } from "../../src/teaching/lab-engine/index.ts";
 import { electionPart } from "./part.ts";
 
 export const ownElection: FolderLab = {

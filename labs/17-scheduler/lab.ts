@@ -1,9 +1,9 @@
 /** Lab 17: the student writes a scheduler, and the real nimbus runs it. */
 
+import type { Action, Check, CheckContext, ClusterLab, Evidence } from "storm-lab/lab";
+import { translateScheduling } from "storm-lab/lab";
 import { findSchedulerFile, parseSchedulerFailure } from "../../src/storm/conf/index.ts";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
-import type { Action, Check, CheckContext, ClusterLab, Evidence } from "../../src/teaching/lab-engine/index.ts";
-import { translateScheduling } from "../../src/teaching/lab-engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 import { schedulerPart } from "./part.ts";
 

@@ -1,6 +1,7 @@
 /** Lab 18: the student writes a grouping for a text in which a few words are half of all. */
+
+import type { Action, Check, ClusterLab, Evidence } from "storm-lab/lab";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
-import type { Action, Check, ClusterLab, Evidence } from "../../src/teaching/lab-engine/index.ts";
 import { countTuples, type Reader, readFlow } from "../03-groupings/flow.ts";
 import { overloadMax, textLength } from "./grouping-run.ts";
 import { mistakes } from "./mistakes.ts";

@@ -1,6 +1,7 @@
 /** Lab 19: the student writes a sink that counts exactly once, first under simulated crashes, then under real ones. */
+
+import type { Action, CheckContext, ClusterLab, Evidence } from "storm-lab/lab";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
-import type { Action, CheckContext, ClusterLab, Evidence } from "../../src/teaching/lab-engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 import { sinkPart } from "./part.ts";
 

@@ -1,6 +1,7 @@
 /** The half-right answers that students give in lab 19. `lab verify` proves that each one fails. */
+
+import type { Action, Mistakes } from "storm-lab/lab";
 import { listPartMistakes } from "../../src/teaching/checker/index.ts";
-import type { Action, Mistakes } from "../../src/teaching/lab-engine/index.ts";
 import { sinkPart } from "./part.ts";
 
 const skipReplay: Action = {

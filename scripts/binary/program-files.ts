@@ -32,6 +32,7 @@ export async function buildProgramFiles(root: string): Promise<ProgramFiles> {
       thread: "src/cli/thread.ts",
       index: "src/index.ts",
       trident: "src/extensions/trident/index.ts",
+      lab: "src/lab.ts",
       zeromq: "src/storm/transport/zeromq/library.ts",
       zookeeper: "src/zookeeper/client/package-library.ts",
       "own-package": "scripts/binary/own-package.ts",

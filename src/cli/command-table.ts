@@ -24,6 +24,7 @@ import { devCommand, devRunCommand } from "./commands/dev.ts";
 import { doctorCommand } from "./commands/doctor.ts";
 import { drpcCommand } from "./commands/drpc.ts";
 import { explainCommand } from "./commands/explain.ts";
+import { gradeCommand } from "./commands/grade.ts";
 import { labCommand } from "./commands/lab.ts";
 import { localCommand, localWorkerCommand } from "./commands/local.ts";
 import { migrateCommand } from "./commands/migrate.ts";
@@ -92,6 +93,7 @@ export const commandTable: readonly CommandSpec[] = [
   componentCommand,
   labCommand,
   classCommand,
+  gradeCommand,
   simulateCommand,
   playgroundCommand,
   nimbusCommand,

@@ -33,6 +33,7 @@ import { transportErrorCodes } from "../storm/transport/error-codes.ts";
 import { codeErrorCodes } from "../storm/user-code/error-codes.ts";
 import { workerErrorCodes } from "../storm/worker/error-codes.ts";
 import { classErrorCodes } from "../teaching/classroom/error-codes.ts";
+import { homeworkErrorCodes } from "../teaching/homework/error-codes.ts";
 import { labErrorCodes } from "../teaching/lab-engine/error-codes.ts";
 import { simulateErrorCodes } from "../teaching/simulation/error-codes.ts";
 import { plotErrorCodes } from "../web/plot/error-codes.ts";
@@ -80,6 +81,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     migrateErrorCodes,
     labErrorCodes,
     classErrorCodes,
+    homeworkErrorCodes,
     plotErrorCodes,
   ]
     .flatMap((codes) => Object.entries(codes))

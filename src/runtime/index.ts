@@ -28,6 +28,7 @@ export { realFileSystem } from "./real/file-system.ts";
 export { createOutputSink } from "./real/log-sinks.ts";
 export { createLineSplitter } from "./real/output-lines.ts";
 export { getHomeFolder, platform, thisSystem } from "./real/platform.ts";
+export { listProcessTree } from "./real/process-tree.ts";
 export { raiseSignal } from "./real/processes.ts";
 export { createRealRuntime, type RealRuntimeOptions } from "./real/real-runtime.ts";
 export { replaceProcess } from "./real/replace-process.ts";

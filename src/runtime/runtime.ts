@@ -344,6 +344,8 @@ export interface SpawnOptions {
   readonly args: readonly string[];
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
+  /** False: the child gets only the variables of `env`, and none of this process. Default true. */
+  readonly inheritsEnv?: boolean;
   /** Messages as structured data between parent and child (`Child.send`, `parentChannel`). Default false. */
   readonly channel?: boolean;
   /**

@@ -20,6 +20,7 @@ const free = [
   ".d.ts",
   "error-codes.ts",
   "src/index.ts",
+  "src/lab.ts",
   "src/extensions/trident/index.ts",
   "src/storm/transport/zeromq/library.ts",
   "src/zookeeper/client/package-library.ts",
@@ -98,11 +99,11 @@ describe("the files of the repository", () => {
       assert.ok(Object.hasOwn(packageFile.devDependencies, name), name);
   });
 
-  it("load zod only for cluster.yaml and in the ui daemon, never in a worker or in the page", () => {
+  it("load zod only for cluster.yaml, for homework and in the ui daemon, never in a worker or in the page", () => {
     const program = codeFiles.filter(({ path }) => /^(src|provision)\//.test(path));
     const importers = mapPackageUsers(program).get("zod") ?? [];
     assert.deepEqual(
-      importers.filter((path) => !/^src\/(storm\/client\/ui-api|web\/ui\/rest)\//.test(path)),
+      importers.filter((path) => !/^src\/(storm\/client\/ui-api|web\/ui\/rest|teaching\/homework)\//.test(path)),
       ["provision/cluster/cluster-schema.ts"],
     );
     for (const entry of [

@@ -56,8 +56,16 @@ export const classCommand = defineCommand({
           "class serve --new",
           { en: "begin an empty class; the last one is archived", zh: "重新开始；上次的课堂另存起来" },
         ],
+        ["class serve --lab my-lab", { en: "hand out a lab of your own", zh: "分发你自己的实验" }],
       ],
       options: [
+        {
+          flags: "--lab <folder>",
+          summary: {
+            en: "offer this lab to the students, without its solution and hidden inputs",
+            zh: "把这个实验提供给学生，不含答案和隐藏输入",
+          },
+        },
         { flags: "--new", summary: { en: "begin a new class", zh: "开始新的课堂" } },
         {
           flags: "--address <address>",
@@ -119,6 +127,17 @@ export const classCommand = defineCommand({
         },
       ],
       run: async (context, input): Promise<void> => (await import("./class/membership.ts")).runJoin(context, input),
+    }),
+    defineCommand({
+      name: "fetch",
+      summary: { en: "get the lab that your teacher hands out", zh: "接收老师分发的实验" },
+      description: {
+        en: "A lab has code that runs on your computer. So this shows its fingerprint, and asks. Your own files stay as they are.",
+        zh: "实验里有会在你的电脑上运行的代码，所以这条命令先显示它的指纹，再询问你。你自己的文件不会改动。",
+      },
+      examples: [["class fetch", { en: "asks first", zh: "会先询问" }]],
+      options: [yesOption],
+      run: async (context, input): Promise<void> => (await import("./class/fetch-lab.ts")).runFetch(context, input),
     }),
     defineCommand({
       name: "leave",

@@ -11,7 +11,10 @@ type Run<I> = (labContext: LabContext, input: I) => Promise<number> | Promise<vo
 
 const lab = {
   name: "[lab]",
-  summary: { en: "its number or name", zh: "实验的编号或名字" },
+  summary: {
+    en: "its number or name; or a teacher's lab, as a folder or a zip",
+    zh: "实验的编号或名字；或老师的实验的文件夹或 zip",
+  },
 } as const satisfies ArgumentSpec;
 
 const examples = {
@@ -19,6 +22,7 @@ const examples = {
   start: [
     ["lab start 1", { en: "begin lab 1; it takes five minutes", zh: "开始实验 1，需要五分钟" }],
     ["lab start 2 --in java", { en: "with the tutorial's Maven project", zh: "使用教程里的 Maven 项目" }],
+    ["lab start my-lab.zip", { en: "a lab from your teacher", zh: "老师给的实验" }],
     ["lab start", { en: "go on where you were", zh: "从上次停下的地方继续" }],
     ["lab start 1 --lang zh --manual", { en: "in Chinese, one command at a time", zh: "用中文，一次一条命令" }],
   ],
@@ -37,7 +41,9 @@ const examples = {
     ["lab report", { en: "as Markdown", zh: "以 Markdown 显示" }],
     ["lab report 1 --write", { en: "three files in the lab's folder", zh: "在实验的文件夹里写三个文件" }],
   ],
+  export: [["lab export my-lab", { en: "writes a zip for your students", zh: "生成给学生的 zip" }]],
   verify: [
+    ["lab verify my-lab", { en: "prove the lab in this folder", zh: "验证这个文件夹里的实验" }],
     ["lab verify", { en: "prove all labs on a temporary cluster", zh: "在临时集群上验证所有实验" }],
     ["lab verify --static", { en: "check only the texts, without a cluster", zh: "只做静态检查，不启动集群" }],
   ],
@@ -138,7 +144,7 @@ export const labCommand = defineCommand({
         zh: "你做了什么：用时、提示、预测与实际结果",
       },
       async () => (await import("./lab/other-commands.ts")).runReport,
-      [lab],
+      [{ name: "[lab]", summary: { en: "its number or name", zh: "实验的编号或名字" } }],
       [
         {
           flags: "--write",
@@ -150,10 +156,28 @@ export const labCommand = defineCommand({
       ],
     ),
     createLabSubcommand(
+      "export",
+      {
+        en: "for teachers: pack a lab without its solution and hidden inputs",
+        zh: "供老师使用：打包实验，不含答案和隐藏输入",
+      },
+      async () => (await import("./lab/export.ts")).runExport,
+      [{ name: "<folder>", summary: { en: "the lab's folder", zh: "实验的文件夹" }, completes: "file" }],
+      [{ flags: "--to <file>", summary: { en: "the zip to write; default: ID.zip", zh: "要写的 zip；默认为 ID.zip" } }],
+    ),
+    createLabSubcommand(
       "verify",
       { en: "for authors: prove every check on a real cluster", zh: "供作者使用：在真实的集群上验证每个检查" },
       async () => (await import("./lab/verify-run.ts")).runVerify,
-      [{ name: "[labs...]", summary: { en: "the labs to verify; default: all", zh: "哪些实验；默认为全部" } }],
+      [
+        {
+          name: "[labs...]",
+          summary: {
+            en: "numbers, names or folders; default: all of storm-lab's",
+            zh: "编号、名字或文件夹；默认为自带的全部实验",
+          },
+        },
+      ],
       [
         {
           flags: "--in <language>",

@@ -1,7 +1,8 @@
-/** `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it is. */
+/** `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it is; `new lab` a lab. */
 
-import { formatCdCommand } from "../../platform/base/index.ts";
+import { formatCdCommand, quoteTypedArg } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
+import { localize } from "../../platform/i18n/index.ts";
 import { getPackageFolder, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext, CommandSpec } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
@@ -16,8 +17,8 @@ const namePattern = /^[a-z0-9][a-z0-9._-]*$/;
 export const newCommand = defineCommand({
   name: "new",
   summary: {
-    en: "write a project with a word count, a test and a README, to begin with",
-    zh: "生成一个可以直接使用的项目：词频统计、测试和 README",
+    en: "write a project with a word count, a test and a README, to begin with; or a lab",
+    zh: "生成一个可以直接使用的项目：词频统计、测试和 README；或一个实验",
   },
   subcommands: [
     createProjectCommand("java", {
@@ -28,8 +29,42 @@ export const newCommand = defineCommand({
       en: "a project in TypeScript; needs nothing else",
       zh: "TypeScript 项目；不需要别的软件",
     }),
+    defineCommand({
+      name: "lab",
+      summary: {
+        en: "for teachers: a small lab with text, starter, solution, inputs and checks",
+        zh: "供老师使用：一个小实验，有文本、起始代码、答案、输入和检查",
+      },
+      examples: [["new lab my-lab", { en: "in a new folder my-lab", zh: "放在新文件夹 my-lab 里" }]],
+      args: [{ name: "<folder>", summary: { en: "a new folder", zh: "一个新文件夹" } }],
+      options: [{ flags: "--project", summary: { en: "begin with a copy of lab 20", zh: "以实验 20 的副本为起点" } }],
+      run: (context, { args, options }) =>
+        writeLab(context, args.folder, options.project ? "20-project" : "projects/lab"),
+    }),
   ],
 });
+
+async function writeLab(context: CommandContext, folder: string, template: string): Promise<void> {
+  await requireNewFile(folder);
+  const { createLab } = await import("../../teaching/homework/index.ts");
+  const { getLabsRoot, openLabCatalog } = await import("./lab/open-catalog.ts");
+  const { builtIn } = await openLabCatalog(context.openRuntime({ name: "new" }));
+  const id = await createLab(
+    realFileSystem,
+    join(getLabsRoot(), template),
+    folder,
+    builtIn.map((lab) => lab.id),
+  );
+  const message = localize(context.globals.language, {
+    en: `wrote the lab ${folder}. Its lab.yaml explains the files. Prove it after each change:`,
+    zh: `已生成实验 ${folder}。各个文件的作用见其中的 lab.yaml。每次修改后请验证：`,
+  });
+  printResult(
+    context,
+    { folder, id },
+    `${message}\n\n  ${context.formatHint(`storm-lab lab verify ${quoteTypedArg(folder)}`)}\n`,
+  );
+}
 
 function createProjectCommand(language: "java" | "typescript", summary: CommandSpec["summary"]): CommandSpec {
   return defineCommand({

@@ -1,5 +1,6 @@
 /** This module holds what every other room needs. Nothing here knows Storm. */
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
+export { formatCsv } from "./csv.ts";
 export { getErrorHeadline } from "./error-headline.ts";
 export {
   type ErrorCodes,

@@ -73,7 +73,7 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
     !isSelf || spawnOptions.detached === true ? null : spawnOptions.channel === true ? "channel" : "pipe";
   const env = {
     ...(isWindows ? stopFileEnvironment : isSelf ? oneArena : {}),
-    ...options.environment.inherited,
+    ...(spawnOptions.inheritsEnv === false ? {} : options.environment.inherited),
     ...spawnOptions.env,
     ...(lifeline === null ? {} : { [lifelineVariable]: lifeline }),
   };

@@ -4,4 +4,5 @@ export { diagramColumns, renderDiagram, toAsciiDiagram } from "./diagram.ts";
 export { type Label, mistake, type Part, type RunEvent, type Violation, violation } from "./part.ts";
 export { type CheckerRequest, createPartSteps, listPartMistakes, runFile } from "./part-steps.ts";
 export { shrinkList } from "./shrink-list.ts";
+export { renderSvg } from "./svg-diagram.ts";
 export { type Run, Trial, type Verdict, withVariable } from "./trial.ts";

@@ -7,6 +7,7 @@ import { isSameSecret } from "../../platform/base/index.ts";
 import { FsError, type RequestHandler, type Runtime } from "../../runtime/index.ts";
 import { Attendance } from "./attendance.ts";
 import type { ClassStore } from "./class-store.ts";
+import { createOffer, type LabOffer, pieceBytes, type ServedLab } from "./handout.ts";
 import { type ClassRequest, encodeMessage, parseRequest, type RefusalReason, type Reply } from "./messages.ts";
 import type { SentNote } from "./note.ts";
 import { shortenText, toSharedEvent } from "./shared-event.ts";
@@ -28,6 +29,8 @@ export interface ClassHandlerOptions {
   readonly onJoin?: (student: Student) => void;
   /** The most rows of one address, so that one machine cannot take them all. Behind a router, a whole class may have the same address. */
   readonly perAddress?: number;
+  /** The lab that students of the class may fetch. */
+  readonly lab?: ServedLab | null;
   /** Until this ends, students whose machines fall silent are marked in the book. */
   readonly whileServed?: AbortSignal;
 }
@@ -37,14 +40,15 @@ export function createClassHandler(
   store: ClassStore,
   options: ClassHandlerOptions = {},
 ): RequestHandler {
-  const { onJoin, perAddress = 60, whileServed } = options;
+  const { onJoin, perAddress = 60, whileServed, lab = null } = options;
+  const handout = { offer: lab && createOffer(lab), zip: Buffer.from(lab?.zip ?? []) };
   const attendance = new Attendance(runtime, store);
   if (whileServed !== undefined) void attendance.watch(whileServed);
   return async (frame, from) => {
     const question = parseRequest(frame);
     if (question === null) return encodeMessage(createRefusal("unreadable"));
     const isNew = store.findStudent(question.id) === null;
-    const respond = () => handleRequest(runtime, store, question, { address: from, perAddress });
+    const respond = () => handleRequest(runtime, store, question, { address: from, perAddress }, handout);
     const reply = await attendance.track(question.id, respond).catch((error: unknown) => {
       // A full disk must not end the class. Events that were not stored are sent again.
       if (!(error instanceof FsError)) throw error;
@@ -67,6 +71,7 @@ async function handleRequest(
   store: ClassStore,
   question: ClassRequest,
   requester: Requester,
+  { offer, zip }: { readonly offer: LabOffer | null; readonly zip: Buffer },
 ): Promise<Reply> {
   await store.readNotes();
   const { id, key } = question;
@@ -83,6 +88,10 @@ async function handleRequest(
       return takeEvents(runtime, store, student, question);
     case "data":
       return createDataReply(await store.readLines(id), question.from);
+    case "offer":
+      return { v: 1, said: "offer", offer };
+    case "lab":
+      return { v: 1, said: "lab", piece: zip.subarray(question.from, question.from + pieceBytes).toString("base64") };
     case "leave":
       if (question.forget) await store.forget(id);
       else await store.add(id, [{ v: 1, line: "left", atMs: runtime.clock.nowMs() }]);

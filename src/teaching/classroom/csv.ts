@@ -1,4 +1,5 @@
-/** Writes the class as comma-separated values (RFC 4180). This code is pure. */
+/** Writes the class as comma-separated values. This code is pure. */
+import { formatCsv } from "../../platform/base/index.ts";
 import type { BoardLab } from "./board.ts";
 import type { Student } from "./student.ts";
 
@@ -42,7 +43,7 @@ export function formatResultsCsv(
       ];
     }),
   ]);
-  return toCsv([["student", ...begun.flatMap(getTitles)], ...rows]);
+  return formatCsv([["student", ...begun.flatMap(getTitles)], ...rows]);
 }
 
 /** Has a line for each step that a student has begun. */
@@ -64,16 +65,5 @@ export function formatStepsCsv(
       }),
     ),
   );
-  return toCsv([head, ...rows]);
-}
-
-function toCsv(rows: readonly (readonly (string | number)[])[]): string {
-  return rows.map((row) => `${row.map(formatCell).join(",")}\r\n`).join("");
-}
-
-/** A spreadsheet would run a text that begins like a formula. */
-function formatCell(value: string | number): string {
-  const text = String(value);
-  const safe = typeof value === "string" && /^[=+\-@\t]/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+  return formatCsv([head, ...rows]);
 }

@@ -26,6 +26,14 @@ export const classErrorCodes: ErrorCodes = {
       hint: "storm-lab class join CODE --name ANOTHER",
     },
   },
+  "SL-CLASS-LAB": {
+    meaning: "The class hands out no lab, the lab is too large, or it has changed on its way.",
+    hint: "The teacher runs `storm-lab class serve --lab DIR`. Then the student runs `storm-lab class fetch` again.",
+    zh: {
+      meaning: "课堂没有分发实验、实验太大，或实验在传输中变了。",
+      hint: "老师运行 storm-lab class serve --lab 文件夹，然后学生再运行一次 storm-lab class fetch。",
+    },
+  },
   "SL-CLASS-NONE": {
     meaning: "The command needs a class, but this machine neither serves one nor has joined one.",
     hint: "Teachers: storm-lab class serve. Students: storm-lab class join CODE.",

@@ -7,6 +7,7 @@ import { exitCodes, isRecord, quoteTypedArg, StormLabError } from "../../platfor
 import { FsError, type RequestLink, type Runtime } from "../../runtime/index.ts";
 import { LineFile } from "../lab-engine/index.ts";
 import { generateId } from "./class-store.ts";
+import { downloadOffer, type LabOffer } from "./handout.ts";
 import type { ClassAddress } from "./join-code.ts";
 import {
   type ClassRequest,
@@ -165,6 +166,24 @@ export class ClassMember implements AsyncDisposable {
       from = reply.next;
     }
     return lines;
+  }
+
+  /** Returns the lab that the class hands out, or null. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
+  async fetchOffer(): Promise<LabOffer | null> {
+    const reply = await this.#request({ ask: "offer" }, joinMs);
+    if (reply?.said === "offer") return reply.offer;
+    // An older storm-lab does not know the question.
+    if (reply?.said === "refused" && reply.why === "unreadable") return null;
+    throw this.#toError(reply);
+  }
+
+  /** Returns the zip of the offered lab. Throws SL-CLASS-AWAY, SL-CLASS-REFUSED and SL-CLASS-LAB. */
+  fetchLab(offer: LabOffer): Promise<Uint8Array> {
+    return downloadOffer(offer, async (from) => {
+      const reply = await this.#request({ ask: "lab", from }, joinMs);
+      if (reply?.said !== "lab") throw this.#toError(reply);
+      return Buffer.from(reply.piece, "base64");
+    });
   }
 
   /**

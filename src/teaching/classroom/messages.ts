@@ -3,6 +3,7 @@
  * network can send. This code is pure.
  */
 import { isRecord } from "../../platform/base/index.ts";
+import { type LabOffer, parseOffer } from "./handout.ts";
 import { parseNote, type SentNote } from "./note.ts";
 import { parseCount, parseToken } from "./shared-event.ts";
 import { parseJson } from "./student.ts";
@@ -25,6 +26,10 @@ export type ClassRequest = { readonly v: 1; readonly id: string; readonly key: s
     }
   /** Asks for what the class stores of the student, a few lines at a time. */
   | { readonly ask: "data"; readonly from: number }
+  /** Asks which lab the class hands out. */
+  | { readonly ask: "offer" }
+  /** Asks for a piece of that lab, from this byte on. */
+  | { readonly ask: "lab"; readonly from: number }
   | { readonly ask: "leave"; readonly forget: boolean }
 );
 
@@ -36,6 +41,9 @@ export type Reply = { readonly v: 1 } & (
   | { readonly said: "heard"; readonly next: number; readonly note: number; readonly notes: readonly SentNote[] }
   /** `next`: the line to continue with. Null: these were the last lines. */
   | { readonly said: "data"; readonly lines: readonly string[]; readonly next: number | null }
+  | { readonly said: "offer"; readonly offer: LabOffer | null }
+  /** `piece` is in Base64. */
+  | { readonly said: "lab"; readonly piece: string }
   | { readonly said: "bye" }
   | { readonly said: "refused"; readonly why: RefusalReason }
 );
@@ -60,7 +68,10 @@ export function parseRequest(frame: Uint8Array): ClassRequest | null {
         ? null
         : { ...head, ask: "events", nowMs, log, from, events: value.events, note };
     case "data":
-      return from === null ? null : { ...head, ask: "data", from };
+    case "lab":
+      return from === null ? null : { ...head, ask: value.ask, from };
+    case "offer":
+      return { ...head, ask: "offer" };
     case "leave":
       return { ...head, ask: "leave", forget: value.forget === true };
     default:
@@ -84,6 +95,10 @@ export function parseReply(frame: Uint8Array): Reply | null {
       const lines = Array.isArray(value.lines) ? value.lines.filter((line) => typeof line === "string") : [];
       return { v: 1, said: "data", lines, next };
     }
+    case "offer":
+      return { v: 1, said: "offer", offer: parseOffer(value.offer) };
+    case "lab":
+      return typeof value.piece === "string" ? { v: 1, said: "lab", piece: value.piece } : null;
     case "bye":
       return { v: 1, said: "bye" };
     case "refused":

@@ -6,6 +6,7 @@ import { isLoopback, listFolderIfExists, NetError, pause, type ReplyLink, type R
 import { listReachableAddresses } from "./addresses.ts";
 import { type ClassHandlerOptions, createClassHandler } from "./class-handler.ts";
 import { ClassStore } from "./class-store.ts";
+import type { ServedLab } from "./handout.ts";
 import { toJoinCode, usualPort } from "./join-code.ts";
 import { messageBytes } from "./messages.ts";
 
@@ -23,6 +24,8 @@ export interface ServeOptions {
   readonly address: string | null;
   /** The maximum number of students from one address. */
   readonly perAddress: number;
+  /** The lab that students may fetch. Default: none. */
+  readonly lab?: ServedLab | null;
   /** Reads the network interfaces of this machine. */
   readonly networkInterfaces: () => NodeJS.Dict<NetworkInterfaceInfo[]>;
   /** Ends the serving. */
@@ -58,6 +61,7 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
   const link = await listen(runtime, store, address ?? "0.0.0.0", options.port, {
     onJoin: ({ name }) => options.onJoin(name, store.students.length),
     perAddress,
+    lab: options.lab ?? null,
     whileServed: served.signal,
   });
   try {

@@ -43,10 +43,10 @@ export const labErrorCodes: ErrorCodes = {
     },
   },
   "SL-LAB-SOLUTION": {
-    meaning: "You asked for the solution, but the step is not done yet.",
+    meaning: "You asked for the solution, but the step is not done yet, or your teacher has kept the solution.",
     hint: "Try `storm-lab lab hint` first. `storm-lab lab solution --anyway` shows the solution now.",
     zh: {
-      meaning: "这一步还没有完成，所以暂不显示答案。",
+      meaning: "这一步还没有完成，或者答案在老师那里，所以不显示答案。",
       hint: "先试试 storm-lab lab hint；storm-lab lab solution --anyway 可以直接看答案。",
     },
   },

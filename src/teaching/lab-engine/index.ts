@@ -16,6 +16,7 @@ export type {
   FolderCheckContext,
   FolderLab,
   Lab,
+  LabDefinition,
   LabStep,
   Mistake,
   Mistakes,

@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { exitCodes, isWindows, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
-import { dirname } from "../../platform/base/paths.ts";
+import { basename, dirname } from "../../platform/base/paths.ts";
 import { type Language, languages } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { applyEdit } from "./apply-edit.ts";
@@ -25,11 +25,22 @@ export function textFileName(lab: Lab, language: Language): string {
 /** `root`: the folder `labs/` of the installed package. `move`: how far the lab's ports have moved. */
 export async function readLabTexts(runtime: Runtime, root: string, lab: Lab, move = 0): Promise<LabTexts> {
   const read = async (language: Language) => {
-    const bytes = await runtime.fs.readFile(`${root}/${getLabFolderName(lab)}/${textFileName(lab, language)}`);
+    const bytes = await readTextFile(runtime, root, lab, language);
     const markdown = new TextDecoder().decode(withMovedPorts(bytes, lab, move));
     return [language, parseLabText(selectShellLines(markdown, isWindows ? "windows" : "posix"))] as const;
   };
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
+}
+
+/** A teacher may write a lab in one language. Every student then reads that text. */
+async function readTextFile({ fs }: Runtime, root: string, lab: Lab, language: Language): Promise<Uint8Array> {
+  const getPath = (each: Language) => `${getLabFolder(root, lab)}/${textFileName(lab, each)}`;
+  const isMissing = lab.folder !== undefined && (await fs.stat(getPath(language))) === null;
+  return fs.readFile(getPath(isMissing ? (language === "en" ? "zh" : "en") : language));
+}
+
+function getLabFolder(root: string, lab: Lab): string {
+  return lab.folder ?? `${root}/${getLabFolderName(lab)}`;
 }
 
 /** Returns the files of the starter or the solution, by their paths in the student's folder. */
@@ -48,12 +59,13 @@ export async function readLabFiles(
     if (kind === "directory") for (const each of await fs.list(path)) await add(from, `${name}/${each}`);
     else if (kind === "file") files.set(movePorts(name, lab, move), withMovedPorts(await fs.readFile(path), lab, move));
   };
-  const getFolder = (kind: typeof which) => `${root}/${lab[kind] ?? `${getLabFolderName(lab)}/${kind}`}`;
+  const base = lab.folder ?? root;
+  const getFolder = (kind: typeof which) =>
+    lab[kind] === undefined ? `${getLabFolder(root, lab)}/${kind}` : `${base}/${lab[kind]}`;
   for (const folder of edits === undefined ? [getFolder(which)] : [getFolder("starter"), getFolder(which)])
     for (const name of (await fs.stat(folder)) === null ? [] : await fs.list(folder)) await add(folder, name);
   for (const path of which === "starter" ? (lab.files ?? []) : []) {
-    const slash = path.lastIndexOf("/");
-    await add(`${root}/${path.slice(0, slash)}`, path.slice(slash + 1));
+    await add(dirname(`${base}/${path}`), basename(path));
   }
   for (const edit of (which === "starter" ? lab.starterEdits : edits) ?? []) {
     const text = new TextDecoder().decode(files.get(edit.edit));
@@ -69,8 +81,7 @@ function withMovedPorts(bytes: Uint8Array, lab: Lab, move: number): Uint8Array {
 /** Returns a hash of everything that a student sees of the lab, to tell its versions apart. */
 export async function hashLabContent(runtime: Runtime, root: string, lab: Lab): Promise<string> {
   const hash = createHash("sha256");
-  for (const language of languages)
-    hash.update(await runtime.fs.readFile(`${root}/${getLabFolderName(lab)}/${textFileName(lab, language)}`));
+  for (const language of languages) hash.update(await readTextFile(runtime, root, lab, language));
   for (const which of ["starter", "solution"] as const)
     for (const [name, bytes] of await readLabFiles(runtime, root, lab, which))
       hash.update(`${which} ${name}\n`).update(bytes);

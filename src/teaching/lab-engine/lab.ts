@@ -6,6 +6,9 @@ import type { LabCluster } from "./lab-cluster.ts";
 
 export type Lab = ClusterLab | FolderLab;
 
+/** What the `lab.ts` of a teacher's folder exports as `lab`. storm-lab gives it a number. */
+export type LabDefinition = Omit<ClusterLab, "number" | "folder"> | Omit<FolderLab, "number" | "folder">;
+
 /** A lab whose checks need a Storm cluster. */
 export interface ClusterLab extends LabParts<CheckContext> {
   /** What must exist before the first step. */
@@ -23,6 +26,8 @@ interface LabParts<Given extends FolderCheckContext> {
   /** The lab's folder in `labs/` has its number and this id: `02-word-count`. */
   readonly id: string;
   readonly number: number;
+  /** The absolute path of a lab that was loaded from its folder. The paths below then count from there, not from `labs/`. */
+  readonly folder?: string;
   /** The time that a student needs for the first time. */
   readonly minutes: number;
   /** The student's files at the beginning, and the finished ones, as folders in `labs/`. Default: those of these names in the lab's own. */
@@ -110,6 +115,7 @@ export interface LabStep<Given extends FolderCheckContext = CheckContext> {
 export type Check<Given extends FolderCheckContext = CheckContext> = (context: Given) => Promise<Evidence>;
 
 export interface FolderCheckContext {
+  /** Files, sockets, processes and time. */
   readonly runtime: Runtime;
   /** The student's working folder. */
   readonly folder: string;
@@ -122,8 +128,11 @@ export interface CheckContext extends FolderCheckContext {
 }
 
 export interface Evidence {
+  /** True: the step is done. */
   readonly met: boolean;
+  /** What the step asks for, in English and Chinese. */
   readonly expected: Text;
+  /** What the check has found. */
   readonly seen: Text;
   /** A command, a path or an address where the student can see the same. */
   readonly where: string;
@@ -140,6 +149,8 @@ export interface Proof {
   readonly starter?: readonly Action[];
   /** Must match what the check then reports, in English. The lab's ports have moved in it. */
   readonly fails: RegExp;
+  /** True: the check reads only files, so it is asked once. Default: it is asked until it reports what is intended, for two minutes. */
+  readonly once?: boolean;
   /** Does the step. */
   readonly solution: readonly Action[];
   /** A more thorough check than the step's own, which the solution must pass, too. It is asked once. */

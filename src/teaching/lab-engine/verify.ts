@@ -3,6 +3,7 @@
  * the step is done it must succeed. In between, it must refuse each half-right answer.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
+import { dirname, join } from "../../platform/base/paths.ts";
 import { languages } from "../../platform/i18n/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { type ActionContext, ActionRunner } from "./action-runner.ts";
@@ -59,7 +60,10 @@ export function listForeignImports(files: ReadonlyMap<string, Uint8Array>): stri
       ...new TextDecoder().decode(bytes).matchAll(/^(?:import|export)\s+(?:[^"';()]*?\sfrom\s+)?["']([^"']+)["']/gm),
     ];
     return found.flatMap(([, from = ""]) =>
-      /^(storm-lab(\/(trident|zeromq|zookeeper))?$|node:|\.\/)/.test(from) ? [] : [`${name} imports ${from}`],
+      /^(storm-lab(\/(trident|zeromq|zookeeper))?$|node:|\.\/)/.test(from) ||
+      (from.startsWith("../") && !join(dirname(name), from).startsWith("../"))
+        ? []
+        : [`${name} imports ${from}`],
     );
   });
 }
@@ -82,7 +86,8 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
     baselines.set(step.id, await step.baseline?.(await getContext()));
     if (proof === undefined) continue;
     const isIntended = (evidence: Evidence) => !evidence.met && proof.fails.test(evidence.seen.en);
-    if (!(await runStage(proving, step, getContext, "starter", isIntended))) return false;
+    const limitMs = proof.once === true ? 0 : stageTimeoutMs;
+    if (!(await runStage(proving, step, getContext, "starter", isIntended, limitMs))) return false;
     const mistakes = lab.mistakes[step.id] ?? [];
     for (const mistake of "none" in mistakes ? [] : mistakes) {
       const restore = await acts.snapshot(mistake.actions);
@@ -93,7 +98,7 @@ export async function proveLab(proving: ProofContext): Promise<boolean> {
       if (mistake.resetsStep === true) baselines.set(step.id, await step.baseline?.(await getContext()));
     }
     for (const each of proof.solution) await runAction(each);
-    if (!(await runStage(proving, step, getContext, "solution", ({ met }) => met))) return false;
+    if (!(await runStage(proving, step, getContext, "solution", ({ met }) => met, limitMs))) return false;
     if (proof.thorough === undefined) continue;
     const ok = await runStage(proving, { ...step, check: proof.thorough }, getContext, "solution", ({ met }) => met, 0);
     if (!ok || proving.interrupted.aborted) return false;
@@ -130,7 +135,7 @@ async function runStage(
   given: () => Promise<CheckContext>,
   name: StageReport["stage"],
   isExpected: (evidence: Evidence) => boolean,
-  limitMs = stageTimeoutMs,
+  limitMs: number,
 ): Promise<boolean> {
   const { clock, timers } = runtime;
   const deadlineMs = clock.monotonicMs() + limitMs;
@@ -203,8 +208,8 @@ function stepFaults({ steps }: Lab): string[] {
   ];
 }
 
-/** Read steps and predictions are not judged, so they need no mistakes. */
-function findMistakeFaults({ steps, mistakes }: Lab): string[] {
+/** Read steps and predictions are not judged, so they need no mistakes. In a teacher's own lab, no step needs them. */
+function findMistakeFaults({ steps, mistakes, folder }: Lab): string[] {
   const checked = steps.filter(({ check }) => check !== undefined);
   const count = (id: string) => {
     const entry = mistakes[id] ?? [];
@@ -219,7 +224,7 @@ function findMistakeFaults({ steps, mistakes }: Lab): string[] {
   return [
     ...(worlds.length > 0 && ofPart < mistakesMin ? [`it proves ${ofPart} typical mistakes of ${mistakesMin}`] : []),
     ...checked
-      .filter(({ id }) => count(id) === 0 && !hasReason(id))
+      .filter(({ id }) => folder === undefined && count(id) === 0 && !hasReason(id))
       .map(({ id }) => `${id}: it has no half-right answer in mistakes, and no reason for that`),
     ...Object.keys(mistakes)
       .filter((id) => !checked.some((step) => step.id === id))
@@ -242,7 +247,9 @@ function validateTexts(lab: Lab, texts: LabTexts | undefined): string[] {
         if (text === undefined || text.title === "" || text.body === "")
           return [`${file} does not describe step ${id}`];
         const { length } = text.hints.filter((hint) => hint !== "");
-        return length === hintsPerStep ? [] : [`${file}: step ${id} has ${length} hints of ${hintsPerStep}`];
+        // A teacher's own lab may have fewer hints.
+        const isEnough = lab.folder === undefined ? length === hintsPerStep : length <= hintsPerStep;
+        return isEnough ? [] : [`${file}: step ${id} has ${length} hints of ${hintsPerStep}`];
       }),
     ];
   });

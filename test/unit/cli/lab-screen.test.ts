@@ -30,7 +30,7 @@ async function collectScreens(runtime: Runtime, promises: object, saves: readonl
   await session.start({ folder: "/lab", cluster: null, content: "", move: 0 });
   const [stdout, quit, t] = [createRecordedTerminal(), new AbortController(), createTranslator(labMessages, "en")];
   const context = { stdout, interrupted: quit.signal, globals: { language: "en" } };
-  const labContext = { context, runtime, file, t } as unknown as LabContext;
+  const labContext = { context, runtime, file, t, catalog: { labs: labTable } } as unknown as LabContext;
   const text = { title: "", about: "", goals: [], steps: new Map() };
   const watching = watchLab(labContext, { context: labContext.context, t, text }, session);
   const shown: string[] = [];
@@ -75,6 +75,7 @@ it("the end of a lab suggests no lab that is finished", () => {
     const labContext = {
       t: createTranslator(labMessages, "en"),
       file: { progress: { labs } },
+      catalog: { labs: labTable },
     } as unknown as LabContext;
     return /lab start (\d+)/.exec(endText(labContext, { lab: { number } } as LabSession))?.[1];
   };

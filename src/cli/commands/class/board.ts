@@ -5,7 +5,7 @@ import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
 import type { classCommand } from "../class.ts";
-import { requireLab } from "../lab/lab-context.ts";
+import { openLabCatalog } from "../lab/open-catalog.ts";
 import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
 
 const minuteMs = 60_000;
@@ -29,7 +29,8 @@ export async function runBoard(
   const store = await requireServedClass(runtime);
   const labs = await loadBoardLabs(runtime, language);
   const stuckMs = input.options.stuck * minuteMs;
-  const lab = input.options.lab === undefined ? null : requireLab(input.options.lab).id;
+  const lab =
+    input.options.lab === undefined ? null : (await (await openLabCatalog(runtime)).resolve(input.options.lab)).id;
   const isAnonymous = input.options.anonymous;
   const start = createBoardState({ lab, order: input.options.sort, isAnonymous });
   if (globals.output === "text" && canUseFullScreen(context)) {

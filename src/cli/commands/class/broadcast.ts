@@ -5,7 +5,7 @@ import { type BoardLab, findBusiestLab, type NewNote } from "../../../teaching/c
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
 import type { classCommand } from "../class.ts";
-import { requireLab } from "../lab/lab-context.ts";
+import { openLabCatalog } from "../lab/open-catalog.ts";
 import { badOptionError } from "../option-values.ts";
 import { printResult } from "../texts.ts";
 import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
@@ -21,8 +21,8 @@ export async function runBroadcast(
   const text = input.args.words.join(" ").trim();
   const { unlock, fault, lab } = input.options;
   const labs = await loadBoardLabs(runtime, globals.language);
-  const meant =
-    lab === undefined ? findBusiestLab(store.students, labs) : labs.find(({ id }) => id === requireLab(lab).id);
+  const named = lab === undefined ? null : (await openLabCatalog(runtime)).require(lab).id;
+  const meant = named === null ? findBusiestLab(store.students, labs) : labs.find(({ id }) => id === named);
   const notes: NewNote[] = [
     ...(text === "" ? [] : [{ kind: "text", text } as const]),
     ...(unlock === undefined ? [] : [{ kind: "unlock", ...findStep(meant as BoardLab, unlock) } as const]),

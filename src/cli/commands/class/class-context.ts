@@ -1,5 +1,4 @@
 /** Finds the files of a class on this machine, for the teacher and for a student, and the labs for the board. */
-import { labTable } from "../../../../labs/lab-table.ts";
 import type { Language } from "../../../platform/i18n/index.ts";
 import { getHomeFolder, type Runtime } from "../../../runtime/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
@@ -14,7 +13,7 @@ import {
 } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getClusterHome } from "../cluster/provision-context.ts";
-import { getLabsRoot } from "../lab/lab-context.ts";
+import { getLabsRoot, openLabCatalog } from "../lab/open-catalog.ts";
 
 export function openClassRuntime(context: CommandContext): Runtime {
   return context.openRuntime({ name: "class", level: "warn", keepsFilesPrivate: true, links: createZeromqLinks() });
@@ -40,6 +39,6 @@ export function requireJoinedClass(runtime: Runtime): Promise<ClassMember> {
   return openJoinedClass(createMemberContext(runtime));
 }
 
-export function loadBoardLabs(runtime: Runtime, language: Language): Promise<BoardLab[]> {
-  return readBoardLabs(runtime, getLabsRoot(), labTable, language);
+export async function loadBoardLabs(runtime: Runtime, language: Language): Promise<BoardLab[]> {
+  return readBoardLabs(runtime, getLabsRoot(), (await openLabCatalog(runtime)).labs, language);
 }

@@ -8,8 +8,9 @@ import type { SubcommandInput } from "../../define-command.ts";
 import type { classCommand } from "../class.ts";
 import { confirm, notConfirmedError, promptLine } from "../cluster/confirm.ts";
 import { canRunWizard } from "../cluster/wizard.ts";
-import { printResult } from "../texts.ts";
+import { printResult, printText } from "../texts.ts";
 import { createMemberContext, openClassRuntime, requireJoinedClass } from "./class-context.ts";
+import { fetchIfAgreed } from "./fetch-lab.ts";
 import { type ClassTranslator, getClassTranslator } from "./texts.ts";
 
 const syncMs = 5_000;
@@ -32,6 +33,9 @@ export async function runJoin(
   await using member = await ClassMember.join(createMemberContext(runtime), { meeting, name, takesFaults });
   await member.sync(syncMs);
   printResult(context, { v: 1, type: "class-joined", name, takesFaults }, `${t("welcome", { name })}\n`);
+  const offer = await member.fetchOffer();
+  if (offer !== null && !(await fetchIfAgreed(context, runtime, member, offer, false)))
+    printText(context, `${t("notFetched")}\n`);
 }
 
 export async function runLeave(

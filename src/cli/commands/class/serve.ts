@@ -1,10 +1,13 @@
 /** `storm-lab class serve` shows the join code and the students who join, until Ctrl-C. */
 
 import { networkInterfaces } from "node:os";
-import { serveClass } from "../../../teaching/classroom/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { createOffer, formatFingerprint, serveClass } from "../../../teaching/classroom/index.ts";
+import { packHandout } from "../../../teaching/homework/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
 import type { classCommand } from "../class.ts";
+import { openLabCatalog } from "../lab/open-catalog.ts";
 import { printResult } from "../texts.ts";
 import { getServedClassFolder, openClassRuntime } from "./class-context.ts";
 import { renderQrCode } from "./qr.ts";
@@ -16,7 +19,10 @@ export async function runServe(
 ): Promise<void> {
   const t = getClassTranslator(context.globals.language);
   const runtime = openClassRuntime(context);
+  const lab = options.lab === undefined ? null : await prepareLab(runtime, options.lab);
+  const handsOut = lab === null ? "" : `\n${t("handsOut", { ...lab.offer, paths: lab.paths.join(", ") })}\n`;
   await serveClass(runtime, {
+    lab,
     folder: getServedClassFolder(),
     startNew: options.new,
     port: options.port ?? null,
@@ -26,8 +32,16 @@ export async function runServe(
     signal: context.interrupted,
     onOpen: ({ joinCodes, port, isAlone, hasMoved }) => {
       const warning = isAlone ? t("alone") : hasMoved ? t("moved") : null;
-      const event = { v: 1, type: "class-open", word: joinCodes[0], words: joinCodes, port, isAlone };
-      printResult(context, event, openText(context, t, joinCodes, warning));
+      const event = {
+        v: 1,
+        type: "class-open",
+        word: joinCodes[0],
+        words: joinCodes,
+        port,
+        isAlone,
+        ...(lab && { lab: lab.offer }),
+      };
+      printResult(context, event, `${openText(context, t, joinCodes, warning)}${handsOut}`);
     },
     onJoin: (name, count) => {
       const time = new Date(runtime.clock.nowMs()).toTimeString().slice(0, 5);
@@ -35,6 +49,16 @@ export async function runServe(
     },
   });
   printResult(context, { v: 1, type: "class-closed" }, `${t("closed")}\n`);
+}
+
+/** The lab joins this machine's labs, so that the board knows its steps. */
+async function prepareLab(runtime: Runtime, folder: string) {
+  const catalog = await openLabCatalog(runtime);
+  const lab = await catalog.resolve(folder);
+  const handout = await packHandout(runtime, lab);
+  const offer = createOffer(handout);
+  await catalog.add(lab);
+  return { ...handout, offer: { id: lab.id, title: offer.title, fingerprint: formatFingerprint(offer) } };
 }
 
 function openText(

@@ -42,6 +42,25 @@ const classMessages = {
     en: "You are in, as {name}. storm-lab lab start goes on as always.",
     zh: "已加入，名字是 {name}。照常使用 storm-lab lab start。",
   },
+  handsOut: {
+    en: 'Students who agree get the lab "{title}". Its fingerprint is {fingerprint}\nThey get only: {paths}',
+    zh: "同意的学生会收到实验“{title}”。它的指纹是 {fingerprint}\n他们只会收到：{paths}",
+  },
+  offer: {
+    en:
+      'The class hands out the lab "{title}". It has code that will run on your computer.\n' +
+      "Take it only if your teacher's screen shows the same fingerprint: {fingerprint}",
+    zh: "课堂在分发实验“{title}”。其中的代码会在你的电脑上运行。\n只有老师的屏幕上显示同样的指纹时才接收：{fingerprint}",
+  },
+  askLab: { en: "Take this lab?", zh: "接收这个实验吗？" },
+  notFetched: {
+    en: "You have not taken it. To get it: storm-lab class fetch",
+    zh: "你还没有接收它。要接收：storm-lab class fetch",
+  },
+  fetched: {
+    en: "You have the lab. Begin with: storm-lab lab start {id}",
+    zh: "已收到实验。开始：storm-lab lab start {id}",
+  },
   left: { en: "You have left the class. It gets nothing more.", zh: "你已离开课堂，不再发送任何内容。" },
   forgotten: {
     en: "You have left the class, and it has deleted your data.",

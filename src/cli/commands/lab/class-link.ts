@@ -3,7 +3,6 @@
  * the student gets the teacher's messages. A student without a class notices nothing, and nobody waits long for a teacher who is away.
  */
 
-import { labTable } from "../../../../labs/lab-table.ts";
 import { runTool } from "../../../../provision/index.ts";
 import { isStormLabError } from "../../../platform/base/index.ts";
 import { pause } from "../../../runtime/index.ts";
@@ -109,7 +108,7 @@ async function applyUnlock(
   { lab: id, step }: Note & { readonly kind: "unlock" },
   formatNote: (text: string) => string,
 ): Promise<string | null> {
-  const lab = labTable.find((each) => each.id === id);
+  const lab = labContext.catalog.labs.find((each) => each.id === id);
   const number = (lab?.steps.findIndex((each) => each.id === step) ?? -1) + 1;
   if (lab === undefined || number === 0 || labContext.file.progress.unlocked.has(`${id}/${step}`)) return null;
   await labContext.file.add({ lab: id, event: "unlocked", step });

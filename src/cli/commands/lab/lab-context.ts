@@ -1,14 +1,13 @@
 /** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
 
-import { labTable } from "../../../../labs/lab-table.ts";
 import { listClusterNames, loadCluster, type ProvisionContext, requireProgram } from "../../../../provision/index.ts";
 import { exitCodes, formatCdCommand, formatSetCommand, StormLabError } from "../../../platform/base/index.ts";
-import { join, resolve } from "../../../platform/base/paths.ts";
+import { resolve } from "../../../platform/base/paths.ts";
 import { createTranslator, type Translate } from "../../../platform/i18n/index.ts";
-import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import type { LabCatalog } from "../../../teaching/homework/index.ts";
 import {
   findJavaLab,
-  findLab,
   findLabAt,
   isLabSupported,
   type Lab,
@@ -25,6 +24,7 @@ import type { ClusterInput } from "../cluster/provision-context.ts";
 import { openProvisionContext, resolveCluster, resolveClusterName } from "../cluster/provision-context.ts";
 import { badOptionError } from "../option-values.ts";
 import { printResult } from "../texts.ts";
+import { getLabsRoot, openLabCatalog } from "./open-catalog.ts";
 import type { Page } from "./pages.ts";
 import { type LabMessageKey, labMessages } from "./texts.ts";
 
@@ -37,6 +37,7 @@ export interface LabContext {
   readonly t: Translate<LabMessageKey>;
   /** The package's folder `labs/`. */
   readonly root: string;
+  readonly catalog: LabCatalog;
   readonly file: ProgressFile;
 }
 
@@ -53,18 +54,14 @@ export async function openLabContext(context: CommandContext, input?: ClusterInp
     runtime,
     t,
     root: getLabsRoot(),
+    catalog: await openLabCatalog(runtime),
     file,
   };
 }
 
-/** Throws SL-LAB-UNKNOWN. */
-export function requireLab(arg: string): Lab {
-  return findLab(labTable, arg);
-}
-
 /** `language`: the value of --in. Throws SL-COMMAND-VALUE and SL-LAB-UNKNOWN. */
-export function selectLabVariant(lab: Lab, language: string): Lab {
-  return parseLabLanguage(language) === "java" ? findJavaLab(labTable, lab) : lab;
+export function selectLabVariant({ catalog }: LabContext, lab: Lab, language: string): Lab {
+  return parseLabLanguage(language) === "java" ? findJavaLab(catalog.labs, lab) : lab;
 }
 
 /** Throws SL-COMMAND-VALUE. */
@@ -73,11 +70,10 @@ export function parseLabLanguage(value: string): LabLanguage {
   throw badOptionError("--in", value, { en: "java or typescript", zh: " java 或 typescript" });
 }
 
-/** Returns the session of the lab that the student means in the working directory. Throws SL-LAB-NONE. */
+/** Returns the session of the lab that the student means in the working directory. Throws SL-LAB-NONE and SL-LAB-DEFINITION. */
 export function getCurrentSession(labContext: LabContext): LabSession {
   const current = findLabAt(labContext.file.progress, resolve());
-  const lab = labTable.find(({ id }) => id === current);
-  if (lab !== undefined) return createSession(labContext, lab);
+  if (current !== null) return createSession(labContext, labContext.catalog.require(current));
   throw new StormLabError({
     code: "SL-LAB-NONE",
     what: { en: "no lab is under way", zh: "没有正在进行的实验" },
@@ -88,8 +84,8 @@ export function getCurrentSession(labContext: LabContext): LabSession {
 }
 
 /** Returns the first lab with a higher number that the student has not finished. */
-export function findNextUnfinishedLab({ file }: LabContext, after: number): Lab | undefined {
-  return labTable
+export function findNextUnfinishedLab({ file, catalog }: LabContext, after: number): Lab | undefined {
+  return catalog.labs
     .filter(isLabSupported)
     .find(({ id, number }) => number > after && file.progress.labs.get(id)?.finishedMs == null);
 }
@@ -146,8 +142,4 @@ export function printLabResult({ context }: LabContext, text: string, data: Read
 export function createMutedContext({ context }: LabContext): CommandContext {
   const silence = { write: { value: () => {} }, interactive: { value: false } };
   return { ...context, stdout: Object.create(context.stdout, silence) };
-}
-
-export function getLabsRoot(): string {
-  return join(getPackageFolder(), "labs");
 }

@@ -1,6 +1,5 @@
 /** Provides the labs to the dashboard, which has its own screen. */
 
-import { labTable } from "../../../../labs/lab-table.ts";
 import { type Lab, type LabText, ProgressFile } from "../../../teaching/lab-engine/index.ts";
 import type { LabSource } from "../../../tui/dashboard/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -16,12 +15,12 @@ export async function openLabSource(context: CommandContext, input: ClusterInput
     return text;
   };
   return {
-    labs: labTable,
+    labs: labContext.catalog.labs,
     loadText,
     read: async () => {
       const file = await ProgressFile.open(labContext.runtime, `${labContext.provisionContext.home}/labs`);
       const { current } = file.progress;
-      const lab = labTable.find(({ id }) => id === current);
+      const lab = labContext.catalog.labs.find(({ id }) => id === current);
       return {
         current: lab === undefined ? null : createSession({ ...labContext, file }, lab),
         getSession: (each) => createSession({ ...labContext, file }, each),

@@ -1,6 +1,5 @@
 /** `storm-lab lab list|reset|undo|solution|report` shows where a student is, and offers ways back. */
 
-import { labTable } from "../../../../labs/lab-table.ts";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import {
@@ -25,7 +24,6 @@ import {
   loadPage,
   openCluster,
   printLabResult,
-  requireLab,
 } from "./lab-context.ts";
 import { stepPage } from "./pages.ts";
 import { renderAction } from "./render-action.ts";
@@ -34,7 +32,7 @@ import { describeNextAction, stepData } from "./step-commands.ts";
 export async function runList(labContext: LabContext): Promise<void> {
   const { t, context, file } = labContext;
   const rows = await Promise.all(
-    labTable.map(async (lab) => {
+    labContext.catalog.labs.map(async (lab) => {
       const { title } = (await loadLabTexts(labContext, lab))[context.globals.language];
       const { isFinished, number, progress } = createSession(labContext, lab);
       const steps = lab.steps.length;
@@ -120,9 +118,11 @@ export async function runSolution(
   const { t, runtime, root, context } = labContext;
   const session = getCurrentSession(labContext);
   const { lab, step, progress, isDone, isUnlocked } = session;
+  const files = await readLabFiles(runtime, root, lab, "solution", progress?.move);
+  if (lab.folder !== undefined && files.size === 0) throw noSolutionError();
   if (!isDone && !isUnlocked && !input.options.anyway) throw tooEarlyError();
   const folder = `${progress?.folder}/solution`;
-  await installFiles(runtime, await readLabFiles(runtime, root, lab, "solution", progress?.move), folder);
+  await installFiles(runtime, files, folder);
   await session.showSolution();
   const commands = (step.proof?.solution ?? []).flatMap((action) =>
     renderAction(action, t, context.globals.language).map((line) => movePorts(line, lab, progress?.move ?? 0)),
@@ -150,7 +150,7 @@ export async function runReport(
   const session =
     input.args.lab === undefined
       ? getCurrentSession(labContext)
-      : createSession(labContext, requireLab(input.args.lab));
+      : createSession(labContext, await labContext.catalog.resolve(input.args.lab));
   const { lab, progress } = session;
   if (progress === null) throw notStartedError(lab.number);
   const { version } = await import("../version.ts");
@@ -177,6 +177,16 @@ export async function runReport(
 
 function createClusterOpener(context: LabContext, { lab }: LabSession): () => Promise<LabCluster> {
   return () => openCluster(context, lab);
+}
+
+function noSolutionError(): StormLabError {
+  return new StormLabError({
+    code: "SL-LAB-SOLUTION",
+    what: { en: "this lab comes without a solution", zh: "这个实验不附带答案" },
+    why: { en: "your teacher has kept it", zh: "答案在老师那里" },
+    hint: "storm-lab lab hint",
+    exitCode: exitCodes.usage,
+  });
 }
 
 function tooEarlyError(): StormLabError {

@@ -79,7 +79,7 @@ export function renderExplanation(page: Page, session: LabSession): string {
 }
 
 export function renderHint({ context, t, text }: Page, session: LabSession, hint: number, hints: number): string {
-  const body = text.steps.get(session.step.id)?.hints[hint - 1] ?? "";
+  const body = text.steps.get(session.step.id)?.hints[hint - 1] ?? t("noHint");
   return `\n${context.stdout.style("cyan", t("hintOf", { hint, hints }))}\n${renderMarkdown(body, context.stdout)}\n`;
 }
 

@@ -1,8 +1,8 @@
 /** `storm-lab lab start` writes the files, starts or borrows a cluster, and shows the first step. On a terminal it stays and watches. */
 
-import { labTable } from "../../../../labs/lab-table.ts";
 import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../../provision/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
+import { readLimitedFile, unpackHandout } from "../../../teaching/homework/index.ts";
 import { type Lab, LabCluster, LabSession, requireCapacity, startLab } from "../../../teaching/lab-engine/index.ts";
 import { resolveCluster } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
@@ -14,9 +14,9 @@ import {
   loadPage,
   openCluster,
   printLabResult,
-  requireLab,
   selectLabVariant,
 } from "./lab-context.ts";
+import { getLabsHome } from "./open-catalog.ts";
 import { renderIntroPage, stepPage } from "./pages.ts";
 import { describeNextAction, stepData } from "./step-commands.ts";
 import { watchLab } from "./watch.ts";
@@ -33,8 +33,9 @@ export async function runStart(
   },
 ): Promise<void> {
   const { context, t } = labContext;
-  const [wanted, language] = [resolveLab(labContext, input.args.lab), input.options.in];
-  const lab = language === undefined ? createSession(labContext, wanted).lab : selectLabVariant(wanted, language);
+  const [wanted, language] = [await resolveLab(labContext, input.args.lab), input.options.in];
+  const lab =
+    language === undefined ? createSession(labContext, wanted).lab : selectLabVariant(labContext, wanted, language);
   const session = new LabSession(labContext.runtime, lab, labContext.file, () => openCluster(labContext, lab));
   const { folder } = input.options;
   const { resumed: goesOn } = await startLab(labContext.provisionContext, session, {
@@ -57,12 +58,20 @@ export async function runStart(
 }
 
 /** Returns the lab that the user names, or else the current one, or else the first unfinished one. */
-function resolveLab(labContext: LabContext, named: string | undefined): Lab {
-  if (named !== undefined) return requireLab(named);
-  const under = labTable.find(
+async function resolveLab(labContext: LabContext, named: string | undefined): Promise<Lab> {
+  const { catalog, runtime } = labContext;
+  if (named !== undefined) {
+    const isZip = /\.zip$/i.test(named) && (await runtime.fs.stat(named))?.kind === "file";
+    const lab = await catalog.resolve(
+      isZip ? await unpackHandout(runtime, await readLimitedFile(runtime.fs, named), named, getLabsHome()) : named,
+    );
+    await catalog.add(lab);
+    return lab;
+  }
+  const under = catalog.labs.find(
     (lab) => lab.id === labContext.file.progress.current && !createSession(labContext, lab).isFinished,
   );
-  return under ?? findNextUnfinishedLab(labContext, 0) ?? (labTable[0] as Lab);
+  return under ?? findNextUnfinishedLab(labContext, 0) ?? (catalog.labs[0] as Lab);
 }
 
 /** Null: starting the cluster is part of the lab, or the lab needs none. */

@@ -71,6 +71,11 @@ export const labMessages = {
   edits: { en: "in {file}:", zh: "在 {file} 里：" },
   byHand: { en: "by hand: {what}", zh: "动手：{what}" },
   wrote: { en: "wrote {file}", zh: "已写入 {file}" },
+  noHint: { en: "This step has no further hint.", zh: "这一步没有更多提示了。" },
+  exported: {
+    en: "wrote {file}. It has only: {paths}\nStudents type: storm-lab lab start {name}",
+    zh: "已写入 {file}。里面只有：{paths}\n学生输入：storm-lab lab start {name}",
+  },
   verified: { en: "{count} stages came out as intended", zh: "{count} 个阶段的结果都符合预期" },
   unproven: {
     en: "{lab} was not proven: it needs {needs}, and proves itself when it is named",

@@ -3,7 +3,6 @@
  * again, unless the user names one.
  */
 
-import { labTable } from "../../../../labs/lab-table.ts";
 import {
   converge,
   defaultSpec,
@@ -15,7 +14,7 @@ import { exitCodes } from "../../../platform/base/index.ts";
 import { type Lab, lintLabs, verifyLabs } from "../../../teaching/lab-engine/index.ts";
 import { removeCluster } from "../cluster/down.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
-import { createMutedContext, type LabContext, parseLabLanguage, printLabResult, requireLab } from "./lab-context.ts";
+import { createMutedContext, type LabContext, parseLabLanguage, printLabResult } from "./lab-context.ts";
 
 export async function runVerify(
   labContext: LabContext,
@@ -24,15 +23,15 @@ export async function runVerify(
     readonly options: { readonly in: string | undefined; readonly static: boolean };
   },
 ): Promise<number> {
-  const { context, root } = labContext;
-  const named = input.args.labs.map(requireLab);
-  const faults = await lintLabs(labContext.runtime, root, named.length === 0 ? labTable : named);
+  const { context, root, catalog } = labContext;
+  const named = await Promise.all(input.args.labs.map((arg) => catalog.resolve(arg)));
+  const faults = await lintLabs(labContext.runtime, root, named.length === 0 ? catalog.builtIn : named);
   for (const fault of faults) printLabResult(labContext, `✗ ${fault}\n`, { type: "lab-fault", fault });
   if (faults.length > 0 || input.options.static) return faults.length === 0 ? exitCodes.done : exitCodes.labNotMet;
   const language = input.options.in === undefined ? undefined : parseLabLanguage(input.options.in);
   const options = {
     root,
-    allLabs: labTable,
+    allLabs: catalog.builtIn,
     named,
     language,
     cluster: labContext.namedCluster,

@@ -17,6 +17,7 @@ const entryPoints = new Map<string, () => URL>([
     "storm-lab/trident",
     () => new URL(bundled ? "./trident.js" : "../../../extensions/trident/index.ts", import.meta.url),
   ],
+  ["storm-lab/lab", () => new URL(bundled ? "./lab.js" : "../../../lab.ts", import.meta.url)],
   ["storm-lab/zeromq", () => new URL(bundled ? "./zeromq.js" : "../../transport/zeromq/library.ts", import.meta.url)],
   [
     "storm-lab/zookeeper",

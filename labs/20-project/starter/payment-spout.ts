@@ -1,0 +1,35 @@
+/** The source of the ledger. */
+import { readFileSync } from "node:fs";
+import {
+  BaseRichSpout,
+  type Conf,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  type TopologyContext,
+} from "storm-lab";
+
+/** Emits the lines of the file of payments. */
+export class PaymentSpout extends BaseRichSpout {
+  private readonly file: string;
+  private collector!: SpoutOutputCollector;
+  private lines: readonly string[] = [];
+  private waiting: number[] = [];
+
+  constructor(file: string) {
+    super();
+    this.file = file;
+  }
+  override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
+    this.collector = collector;
+    this.lines = readFileSync(this.file, "utf8").trimEnd().split(/\r?\n/);
+    this.waiting = [...this.lines.keys()];
+  }
+  override nextTuple(): void {
+    const index = this.waiting.shift();
+    if (index === undefined) this.collector.exhausted();
+    else this.collector.emit([this.lines[index]]);
+  }
+  override declareOutputFields(declarer: OutputFieldsDeclarer) {
+    return declarer.declare(["line"]);
+  }
+}

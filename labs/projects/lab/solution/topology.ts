@@ -1,0 +1,69 @@
+/** Finds the large orders in a file. The first argument is its path. */
+import { readFileSync } from "node:fs";
+import {
+  BaseBasicBolt,
+  BaseRichSpout,
+  type BasicOutputCollector,
+  type Conf,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  TopologyBuilder,
+  type TopologyContext,
+  type TopologyDefinition,
+  type Tuple,
+} from "storm-lab";
+
+/** Emits the lines of the file of orders. A line that fails is emitted again. */
+class OrderSpout extends BaseRichSpout {
+  private readonly file: string;
+  private collector!: SpoutOutputCollector;
+  private lines: readonly string[] = [];
+  private waiting: number[] = [];
+
+  constructor(file: string) {
+    super();
+    this.file = file;
+  }
+  override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
+    this.collector = collector;
+    this.lines = readFileSync(this.file, "utf8").trimEnd().split(/\r?\n/);
+    this.waiting = [...this.lines.keys()];
+  }
+  override nextTuple(): void {
+    const index = this.waiting.shift();
+    if (index === undefined) this.collector.exhausted();
+    else this.collector.emit([this.lines[index]], index);
+  }
+  override fail(index: number): void {
+    this.waiting.push(index);
+  }
+  override declareOutputFields(declarer: OutputFieldsDeclarer) {
+    return declarer.declare(["line"]);
+  }
+}
+
+/** Passes on the orders of 100 or more. */
+class FilterBolt extends BaseBasicBolt {
+  override execute(tuple: Tuple, collector: BasicOutputCollector): void {
+    const [order, customer, amount] = tuple.getString(0).split(",");
+    if (Number(amount) >= 100) collector.emit([order, customer, Number(amount)]);
+  }
+  override declareOutputFields(declarer: OutputFieldsDeclarer) {
+    return declarer.declare(["order", "customer", "amount"]);
+  }
+}
+
+/** The tuples that reach this bolt are the result. */
+class AlertBolt extends BaseBasicBolt {
+  override execute(tuple: Tuple): void {
+    console.log("large order", tuple.getString(0));
+  }
+}
+
+export default ([file = "inputs/monday.txt"]: readonly string[]): TopologyDefinition => {
+  const builder = new TopologyBuilder();
+  builder.setSpout("orders", new OrderSpout(file));
+  builder.setBolt("filter", new FilterBolt(), 2).shuffleGrouping("orders");
+  builder.setBolt("alerts", new AlertBolt()).shuffleGrouping("filter");
+  return { name: "large-orders", topology: builder.createTopology() };
+};

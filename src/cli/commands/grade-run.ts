@@ -1,0 +1,117 @@
+/** Runs `storm-lab grade`, and prints a line for each submission. */
+
+import { availableParallelism, totalmem } from "node:os";
+import { escapeControls } from "../../platform/base/index.ts";
+import { join, resolve } from "../../platform/base/paths.ts";
+import { type Catalogue, createTranslator, padEnd, truncateLine } from "../../platform/i18n/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import {
+  describeIsolation,
+  getPoints,
+  getStatus,
+  getSummary,
+  gradeSubmissions,
+} from "../../teaching/homework/grading/index.ts";
+import type { CommandContext } from "../command.ts";
+import type { CommandInput } from "../define-command.ts";
+import { getClusterHome } from "./cluster/provision-context.ts";
+import type { gradeCommand } from "./grade.ts";
+import { openLabCatalog } from "./lab/open-catalog.ts";
+import { printResult, printText, renderStatusMark } from "./texts.ts";
+import { version } from "./version.ts";
+
+/** The default limit of a submission in Java. */
+const jobMb = 4096;
+
+const messages = {
+  start: { en: "{all|submission}, {inputs} hidden {noun}.", zh: "共 {all} 份作业，{inputs} 份隐藏输入。" },
+  known: { en: " {known} have their grade from an earlier run.", zh: "其中 {known} 份沿用上次的成绩。" },
+  solution: { en: "running your solution on {input}", zh: "正在用 {input} 运行你的答案" },
+  kept: {
+    en: "You had changed grades.csv. Your version is now {file}",
+    zh: "你改过 grades.csv，你的版本现在是 {file}",
+  },
+  unfinished: {
+    en: "The same command goes on with the pending ones.",
+    zh: "再运行同一条命令，会继续批改尚未评分（pending）的作业。",
+  },
+  files: {
+    en: "table     {csv}\npage      {html}\nstudents  {students}",
+    zh: "表格      {csv}\n网页      {html}\n学生报告  {students}",
+  },
+} as const satisfies Catalogue<string>;
+
+export async function runGrade(
+  context: CommandContext,
+  { args, options }: CommandInput<typeof gradeCommand>,
+): Promise<void> {
+  const { language } = context.globals;
+  const t = createTranslator(messages, language);
+  const runtime = context.openRuntime({ name: "grade", level: "warn" });
+  const { timeout: timeoutSecs, memory: memoryMb, sandbox, to } = options;
+  const { homework, grades, keptTable } = await gradeSubmissions(
+    runtime,
+    {
+      ...{
+        lab: await (await openLabCatalog(runtime)).resolve(args.lab),
+        submissions: resolve(args.submissions),
+        output: resolve(to),
+      },
+      ...{ labHome: getClusterHome(), version, sandbox, language, signal: context.interrupted },
+      limits: {
+        ...(timeoutSecs === undefined ? {} : { timeoutSecs }),
+        ...(memoryMb === undefined ? {} : { memoryMb }),
+      },
+      jobs:
+        options.jobs ??
+        Math.max(1, Math.floor(Math.min(availableParallelism() / 2, totalmem() / 2 ** 20 / (memoryMb ?? jobMb)))),
+    },
+    {
+      installStorm: () => installStormForJava(context, runtime),
+      onStart: (counts) => {
+        const start = t("start", { ...counts, noun: counts.inputs === 1 ? "input" : "inputs" });
+        printText(
+          context,
+          `${start}${counts.known === 0 ? "" : t("known", counts)}\n${describeIsolation(sandbox)[language]}\n\n`,
+        );
+      },
+      onSolution: (input) => printText(context, `${context.stdout.style("dim", t("solution", { input }))}\n`),
+      onGrade: (lab, grade, { done, all }) => {
+        const [{ total, max }, status] = [getPoints(lab, grade), getStatus(grade)];
+        const position = `${String(done).padStart(String(all).length)}/${all}`;
+        const cells = [padEnd(escapeControls(grade.student), 16), `${total}/${max}`.padStart(5), status.padEnd(10)];
+        const line = `${cells.join("  ")} ${getSummary(grade)[language]}`.trimEnd();
+        const shown = context.stdout.interactive
+          ? truncateLine(line, context.stdout.columns - position.length - 5)
+          : line;
+        printText(context, `${position} ${renderStatusMark(context, status === "passed")} ${shown}\n`);
+      },
+    },
+  );
+  const files = { csv: join(to, "grades.csv"), html: join(to, "index.html"), students: join(to, "students") };
+  const counts = [...Map.groupBy(grades, getStatus)].map(([status, { length }]) => `${length} ${status}`).join(", ");
+  const lines = [
+    ...["", counts, t("files", files)],
+    ...(keptTable === null ? [] : [t("kept", { file: keptTable })]),
+    ...(grades.some(({ judgement }) => judgement === null) ? [t("unfinished")] : []),
+  ];
+  const rows = grades.map((grade) => {
+    const { total: points, max: maxPoints } = getPoints(homework, grade);
+    const checks = (grade.judgement?.checks ?? []).map(({ run: _run, ...check }) => check);
+    return { student: grade.student, status: getStatus(grade), points, maxPoints, checks };
+  });
+  printResult(
+    context,
+    { v: 1, type: "grades", lab: homework.id, sandbox, ...files, grades: rows },
+    `${lines.join("\n")}\n`,
+  );
+}
+
+async function installStormForJava(context: CommandContext, runtime: Runtime): Promise<void> {
+  const { installStorm, resolveStorm } = await import("../../storm/java/index.ts");
+  const { apacheStormVersion } = await import("../../../provision/index.ts");
+  const { printBuildEvent } = await import("./java-output.ts");
+  const labHome = getClusterHome();
+  const software = resolveStorm(labHome, process.env.STORM_HOME || apacheStormVersion);
+  await installStorm({ runtime, labHome, onEvent: (event) => printBuildEvent(context, event) }, software);
+}

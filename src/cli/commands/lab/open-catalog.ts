@@ -1,0 +1,22 @@
+/** Finds the labs of this machine. */
+
+import { labFolders, labTable } from "../../../../labs/lab-table.ts";
+import { join } from "../../../platform/base/paths.ts";
+import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
+import { LabCatalog } from "../../../teaching/homework/index.ts";
+import { getClusterHome } from "../cluster/provision-context.ts";
+
+export function openLabCatalog(runtime: Runtime): Promise<LabCatalog> {
+  const shipped = new Map(labFolders.map((name) => [Number.parseInt(name, 10), join(getLabsRoot(), name)]));
+  return LabCatalog.open(runtime, { compiled: labTable, shipped, home: getLabsHome() });
+}
+
+/** The package's folder `labs/`. */
+export function getLabsRoot(): string {
+  return join(getPackageFolder(), "labs");
+}
+
+/** The folder of the user's progress, and of the labs that they have received. */
+export function getLabsHome(): string {
+  return join(getClusterHome(), "labs");
+}

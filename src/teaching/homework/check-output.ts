@@ -1,0 +1,115 @@
+/** Reads what `storm-lab check --output json` has printed. The student's code has run in that process, so nothing is trusted. */
+import { z } from "zod";
+import { escapeControls, truncateText } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { Run } from "../checker/index.ts";
+import type { CheckReport, Finding, Outcome, PropertyResult } from "../topology-check/index.ts";
+import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processesMax } from "./limited-run.ts";
+
+/** The part of a `CheckReport` that homework is judged by. */
+export interface JudgedReport extends Pick<CheckReport, "notes"> {
+  readonly outcome: Omit<Outcome, "printed">;
+  readonly properties: readonly (Omit<PropertyResult, "findings"> & {
+    readonly findings: readonly (Pick<Finding, "sentence" | "seed"> & { readonly run: Run | null })[];
+  })[];
+}
+
+/** Why there is no report. `files`: the submission could not be read. `error`: the topology does not load, or throws. */
+export interface Failure {
+  readonly kind: "files" | "error" | ExceededLimit;
+  readonly sentence: Text;
+  /** The last lines of standard error. */
+  readonly output: readonly string[];
+}
+
+const lineLengthMax = 600;
+/** A longer run is not drawn. */
+const rowsMax = 1000;
+
+const line = z.string().transform(shorten);
+const text = z.object({ en: line, zh: line });
+const label = z.union([line, text]);
+const printed = z.array(line).max(rowsMax).exactOptional();
+const run = z.object({
+  processes: z.array(line).max(20),
+  rows: z
+    .array(
+      z.union([
+        z.object({
+          kind: z.enum(["message", "lost"]),
+          from: line,
+          to: line,
+          text: label,
+          sent: z.number().exactOptional(),
+          printed,
+        }),
+        z.object({ kind: z.enum(["note", "death", "start"]), at: line, text: label, printed }),
+      ]),
+    )
+    .max(rowsMax),
+  broken: z.object({ promise: line, at: line, sentence: text }),
+});
+const reportSchema: z.ZodType<JudgedReport> = z.object({
+  notes: z.array(text),
+  outcome: z.object({
+    published: z.record(z.string(), z.json()),
+    tuples: z.record(z.string(), z.array(z.array(z.json()))),
+    fields: z.record(z.string(), z.json()),
+  }),
+  properties: z.array(
+    z.object({
+      name: z.enum(["same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice"]),
+      verdict: z.enum(["holds", "fails", "unknown"]),
+      runs: z.number(),
+      reason: text.nullable(),
+      findings: z.array(z.object({ sentence: text, seed: z.number(), run: run.nullable().catch(null) })),
+    }),
+  ),
+});
+
+export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limits: Limits): JudgedReport | Failure {
+  const limit = exceeded ?? (stderr.some((each) => each.includes("heap out of memory")) ? "memory" : null);
+  if (limit !== null) return { kind: limit, sentence: describeLimit(limit, limits), output: [] };
+  const report = parseReport(stdout);
+  if (report !== null) return report;
+  const at = stderr.findLastIndex((each) => /^\S+ SL-[A-Z-]+ /.test(each));
+  const output = stderr.slice(Math.max(0, at)).map(shorten);
+  const [what, why] = at < 0 ? [] : [output[0]?.replace(/^\S+ /, ""), output[1]?.trim().replace(/^\S+ +/, "")];
+  const sentence =
+    what === undefined
+      ? { en: "The check ended without a report.", zh: "检查结束了，但没有给出报告。" }
+      : { en: `${what}: ${why}`, zh: `${what}：${why}` };
+  return { kind: "error", sentence, output };
+}
+
+/** The report is the last line, and a very long line arrives in pieces. */
+function parseReport(stdout: readonly string[]): JudgedReport | null {
+  const start = stdout.findLastIndex((each) => /^\{("(v|type|topology)":|$)/.test(each));
+  try {
+    return reportSchema.parse(JSON.parse(stdout.slice(Math.max(0, start)).join("")));
+  } catch {
+    return null;
+  }
+}
+
+function describeLimit(limit: ExceededLimit, { timeoutSecs, memoryMb }: Limits): Text {
+  return {
+    time: {
+      en: `The check did not end in ${timeoutSecs} s. Look for a loop without an end.`,
+      zh: `检查在 ${timeoutSecs} 秒内没有结束。找找有没有死循环。`,
+    },
+    memory: {
+      en: `The code took more than ${memoryMb} MB of memory. Look for a loop that adds or prints without end.`,
+      zh: `代码用了超过 ${memoryMb} MB 内存。找找哪个循环在不停地添加或打印。`,
+    },
+    output: { en: `The code printed more than ${outputMbMax} MB.`, zh: `代码打印了超过 ${outputMbMax} MB。` },
+    processes: {
+      en: `The code started more than ${processesMax} processes.`,
+      zh: `代码启动了超过 ${processesMax} 个进程。`,
+    },
+  }[limit];
+}
+
+function shorten(value: string): string {
+  return escapeControls(truncateText(value, lineLengthMax));
+}

@@ -1,0 +1,135 @@
+/** Reads other people's files into memory, from a folder or a zip, within limits. No path and no link leads out of them. */
+import { createHash } from "node:crypto";
+import { inflateRawSync } from "node:zlib";
+import { escapeControls, exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { FileSystem } from "../../runtime/index.ts";
+
+/** Contents by their relative path, with slashes. */
+export type FileTree = ReadonlyMap<string, Uint8Array>;
+
+/** A jar with its libraries fits. */
+const mbMax = 64;
+const bytesMax = mbMax * 1024 * 1024;
+const entriesMax = 10_000;
+/** Editors, Git and the zip tool of macOS write these. */
+const ignored = /(^|\/)(\.[^/]*|__MACOSX|Thumbs\.db)(\/|$)/;
+
+/** Returns the files below `folder` whose path `accepts`. It is asked for folders, too. Links are left out. Throws SL-LAB-FILES. */
+export async function readFolder(
+  fs: FileSystem,
+  folder: string,
+  accepts: (path: string) => boolean = () => true,
+): Promise<FileTree> {
+  const files = new Map<string, Uint8Array>();
+  const root = await fs.realPath(folder);
+  if (root === null) return files;
+  const count = createCounter(folder);
+  const add = async (prefix: string): Promise<void> => {
+    for (const path of (await fs.list(join(root, prefix))).map((name) => `${prefix}${name}`)) {
+      const full = join(root, path);
+      if (ignored.test(path) || !accepts(path)) continue;
+      if (toSlashes((await fs.realPath(full).catch(() => null)) ?? "") !== full) continue;
+      const stat = await fs.stat(full);
+      count(stat?.kind === "file" ? stat.size : 0);
+      if (stat?.kind === "directory") await add(`${path}/`);
+      else if (stat?.kind === "file") files.set(path, await fs.readFile(full));
+    }
+  };
+  await add("");
+  return files;
+}
+
+/** Throws SL-LAB-FILES if the file is too large. */
+export async function readLimitedFile(fs: FileSystem, path: string): Promise<Uint8Array> {
+  createCounter(path)((await fs.stat(path))?.size ?? 0);
+  return fs.readFile(path);
+}
+
+/**
+ * Reads by the central directory, since a reader of streams mistakes a jar inside the zip for further entries. `name` is for errors. Throws
+ * SL-LAB-FILES. Source: PKWARE's APPNOTE.TXT, 4.3.7, 4.3.12 and 4.3.16.
+ */
+export function readZip(archive: Uint8Array, name: string): FileTree {
+  const bytes = Buffer.from(archive.buffer, archive.byteOffset, archive.length);
+  const files = new Map<string, Uint8Array>();
+  const count = createCounter(name);
+  try {
+    const end = bytes.lastIndexOf("PK\x05\x06", undefined, "latin1");
+    let at = bytes.readUInt32LE(end < 0 ? -1 : end + 16);
+    for (let left = bytes.readUInt16LE(end + 10); left > 0; left--) {
+      const [packedSize, size] = [bytes.readUInt32LE(at + 20), bytes.readUInt32LE(at + 24)];
+      const [method, header] = [bytes.readUInt16LE(at + 10), bytes.readUInt32LE(at + 42)];
+      const nameEnd = at + 46 + bytes.readUInt16LE(at + 28);
+      // Windows PowerShell 5.1 writes backslashes.
+      const path = bytes
+        .toString("utf8", at + 46, nameEnd)
+        .replaceAll("\\", "/")
+        .replace(/^\.\//, "");
+      at = nameEnd + bytes.readUInt16LE(at + 30) + bytes.readUInt16LE(at + 32);
+      if (/^\/|[:\0]|(^|\/)\.\.(\/|$)/.test(path)) throw badPathError(name, path);
+      if (path === "" || path.endsWith("/") || ignored.test(path)) continue;
+      count(Math.max(size, packedSize));
+      const start = header + 30 + bytes.readUInt16LE(header + 26) + bytes.readUInt16LE(header + 28);
+      const packed = bytes.subarray(start, start + packedSize);
+      files.set(path, method === 0 ? packed : inflateRawSync(packed, { maxOutputLength: Math.max(1, size) }));
+    }
+  } catch (error) {
+    if (error instanceof StormLabError) throw error;
+    throw filesError(name, { en: "it is not a zip, is damaged, or has a password", zh: "它不是 zip、已损坏或有密码" });
+  }
+  return files;
+}
+
+export async function writeFolder(fs: FileSystem, files: FileTree, folder: string): Promise<void> {
+  await fs.makeDirectory(folder);
+  for (const [path, bytes] of files) {
+    await fs.makeDirectory(dirname(join(folder, path)));
+    await fs.writeFile(join(folder, path), bytes);
+  }
+}
+
+/** Returns the files whose path begins with `prefix`, without it. */
+export function selectSubtree(files: FileTree, prefix: string): FileTree {
+  return new Map(
+    [...files].flatMap(([path, bytes]) => (path.startsWith(prefix) ? [[path.slice(prefix.length), bytes]] : [])),
+  );
+}
+
+/** Returns the SHA-256 of all paths and contents, in hexadecimal. */
+export function hashFiles(files: FileTree): string {
+  const hash = createHash("sha256");
+  for (const [path, bytes] of files) hash.update(`${path}\0${bytes.length}\0`).update(bytes);
+  return hash.digest("hex");
+}
+
+export function filesError(name: string, why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-LAB-FILES",
+    what: { en: `${name} cannot be used`, zh: `无法使用 ${name}` },
+    why,
+    hint: { en: "pack only the files that are needed into a new zip", zh: "只把需要的文件打包成新的 zip" },
+    exitCode: exitCodes.refused,
+  });
+}
+
+function createCounter(name: string): (size: number) => void {
+  let [entries, bytes] = [0, 0];
+  return (size) => {
+    bytes += size;
+    if (++entries <= entriesMax && bytes <= bytesMax) return;
+    throw filesError(name, {
+      en: `it has more than ${entriesMax} files or ${mbMax} MB`,
+      zh: `它超过了 ${entriesMax} 个文件或 ${mbMax} MB`,
+    });
+  };
+}
+
+function badPathError(name: string, path: string): StormLabError {
+  const shown = escapeControls(path);
+  return filesError(name, {
+    en: `its path ${shown} may lead out of its folder`,
+    zh: `它的路径 ${shown} 可能指向文件夹之外`,
+  });
+}

@@ -1,0 +1,119 @@
+/** Writes grades as a CSV table, an HTML table, and a page for each student. This code is pure. */
+import { escapeMarkup, formatCsv } from "../../../platform/base/index.ts";
+import { type Catalogue, createTranslator, type Language, type Text } from "../../../platform/i18n/index.ts";
+import { renderSvg } from "../../checker/index.ts";
+import type { Homework } from "../homework-file.ts";
+import { checkTitles, describeCheck } from "../judge.ts";
+import { type Grade, getPoints, getStatus, getSummary } from "./grade.ts";
+
+export interface PageContext {
+  readonly homework: Pick<Homework, "checks">;
+  readonly title: string;
+  readonly language: Language;
+}
+
+const messages = {
+  student: { en: "student", zh: "学生" },
+  status: { en: "status", zh: "状态" },
+  points: { en: "points", zh: "得分" },
+  reason: { en: "reason", zh: "原因" },
+  total: { en: "{total} of {max} points", zh: "{total} 分，满分 {max}" },
+  count: {
+    en: "{count|submission}; {passed} with all {max} points.",
+    zh: "共 {count} 份作业，{passed} 份得到满分 {max}。",
+  },
+  run: { en: "The shortest run that shows it:", zh: "能说明问题的最短运行：" },
+  output: { en: "The error:", zh: "错误信息：" },
+  passed: { en: "passed", zh: "通过" },
+  failed: { en: "failed", zh: "未通过" },
+  review: { en: "review", zh: "需要人工判断" },
+  pending: { en: "pending", zh: "尚未评分" },
+  error: { en: "error", zh: "出错" },
+  unreadable: { en: "unreadable", zh: "无法读取" },
+  timeout: { en: "timeout", zh: "超时" },
+  memory: { en: "memory", zh: "内存超限" },
+  processes: { en: "processes", zh: "进程过多" },
+  tooMuchOutput: { en: "output", zh: "输出过多" },
+} as const satisfies Catalogue<string>;
+
+const style = `body{font:16px/1.5 system-ui,sans-serif;color:#1f2937;margin:2em auto;max-width:70em;padding:0 1em}
+table{border-collapse:collapse}th,td{border-bottom:1px solid #d1d5db;padding:.3em .7em;text-align:left;vertical-align:top}
+th,td:not(:last-child){white-space:nowrap}pre{background:#f3f4f6;padding:1em;white-space:pre-wrap}svg{max-width:100%;height:auto}
+.good{color:#166534}.bad{color:#b91c1c}.open{color:#92400e}`;
+
+/** The heads and statuses are the same in every language, for programs. The byte order mark lets Excel read Chinese names. */
+export function renderCsv({ homework, language }: PageContext, grades: readonly Grade[]): string {
+  const rows = grades.map((grade) => {
+    const { earned, total, max } = getPoints(homework, grade);
+    const points = [grade.judgement === null ? "" : total, max, ...earned.map((each) => each ?? "")];
+    return [grade.student, getStatus(grade), ...points, getSummary(grade)[language]];
+  });
+  const head = ["student", "status", "points", "max_points", ...homework.checks.map(({ name }) => name), "reason"];
+  return `\ufeff${formatCsv([head, ...rows])}`;
+}
+
+/** `isolation` says how the submissions ran. */
+export function renderTablePage(context: PageContext, grades: readonly Grade[], isolation: Text): string {
+  const { homework, title, language } = context;
+  const t = createTranslator(messages, language);
+  const renderRow = (tag: string, cells: readonly unknown[]) =>
+    `<tr>${cells.map((cell) => `<${tag}>${cell}</${tag}>`).join("")}</tr>`;
+  const rows = grades.map((grade) => {
+    const { earned, total } = getPoints(homework, grade);
+    const name = escapeMarkup(grade.student);
+    if (grade.judgement === null)
+      return renderRow("td", [name, renderStatus(grade, language), "", ...earned.map(() => ""), ""]);
+    const link = `<a href="students/${encodeURIComponent(grade.student)}.html">${name}</a>`;
+    const reason = escapeMarkup(getSummary(grade)[language]);
+    return renderRow("td", [link, renderStatus(grade, language), total, ...earned.map((each) => each ?? "?"), reason]);
+  });
+  const passed = grades.filter((grade) => getStatus(grade) === "passed").length;
+  const { max } = getPoints(homework, { student: "", judgement: null });
+  const head = [t("student"), t("status"), t("points"), ...homework.checks.map(({ name }) => name), t("reason")];
+  return renderPage(title, language, [
+    `<p>${t("count", { count: grades.length, passed, max })}</p>`,
+    ...["<table>", renderRow("th", head), ...rows, "</table>"],
+    `<p>${escapeMarkup(isolation[language])}</p>`,
+  ]);
+}
+
+/** The page stands alone, and has nothing of other students. */
+export function renderStudentPage({ homework, title, language }: PageContext, grade: Grade): string {
+  const t = createTranslator(messages, language);
+  const { earned, total, max } = getPoints(homework, grade);
+  const { checks = [], failure = null } = grade.judgement ?? {};
+  const sections = checks.flatMap((check, index) => {
+    const points = t("total", { total: earned[index] ?? "?", max: homework.checks[index]?.points ?? 0 });
+    const promise = checkTitles[check.name][language];
+    const isRepeated = checks[index - 1]?.sentence.en === check.sentence.en;
+    return [
+      `<h2 class="${{ holds: "good", fails: "bad", unknown: "open" }[check.verdict]}">${check.name}: ${promise} (${points})</h2>`,
+      `<p>${escapeMarkup(describeCheck(check)[language])}</p>`,
+      ...(check.run === null || isRepeated ? [] : [`<p>${t("run")}</p>`, renderSvg(check.run, promise, language)]),
+    ];
+  });
+  const output = failure?.output ?? [];
+  return renderPage(`${title}: ${grade.student}`, language, [
+    `<p><strong>${t("total", { total, max })}</strong>, ${renderStatus(grade, language)}</p>`,
+    ...sections,
+    ...(output.length === 0 ? [] : [`<p>${t("output")}</p>`, `<pre>${escapeMarkup(output.join("\n"))}</pre>`]),
+  ]);
+}
+
+function renderStatus(grade: Grade, language: Language): string {
+  const status = getStatus(grade);
+  const colour = status === "passed" ? "good" : status === "review" || status === "pending" ? "open" : "bad";
+  return `<span class="${colour}">${messages[status === "output" ? "tooMuchOutput" : status][language]}</span>`;
+}
+
+/** Students have written some of these texts. The policy forbids scripts and requests, in case one of them were not escaped. */
+function renderPage(title: string, language: Language, body: readonly string[]): string {
+  return `<!doctype html>
+<html lang="${language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<title>${escapeMarkup(title)}</title><style>${style}</style></head>
+<body><h1>${escapeMarkup(title)}</h1>
+${body.join("\n")}
+</body></html>
+`;
+}

@@ -1,0 +1,209 @@
+/** Grades all submissions of a folder. Whatever one of them does, it costs only its own row. */
+import { escapeControls, exitCodes, isStormLabError, StormLabError, settleAll } from "../../../platform/base/index.ts";
+import { type Language, localize, type Text } from "../../../platform/i18n/index.ts";
+import { FsError, type Runtime, toShortageError } from "../../../runtime/index.ts";
+import type { ResultValue } from "../../../storm/results/values.ts";
+import { type Lab, readLabTexts } from "../../lab-engine/index.ts";
+import { type FileTree, hashFiles } from "../file-tree.ts";
+import { definitionError, type Homework, readHomework, readInputs, readSolution } from "../homework-file.ts";
+import { type Judgement, judgeTopology, toFailedJudgement } from "../judge.ts";
+import type { Limits } from "../limited-run.ts";
+import { type CheckOptions, createInputChecker, runSolution, solutionError } from "../run-check.ts";
+import type { Grade } from "./grade.ts";
+import { GradeFolder } from "./grade-folder.ts";
+import { createPlainLauncher, describeIsolation, openSandbox } from "./sandbox.ts";
+import { listSubmissions, readSubmission, type Submission } from "./submissions.ts";
+
+export interface GradeOptions {
+  readonly lab: Lab;
+  /** The absolute path of the folder with the submissions. */
+  readonly submissions: string;
+  /** The absolute path of the folder for the grades. */
+  readonly output: string;
+  /** storm-lab's home and version. Another version grades everything again. */
+  readonly labHome: string;
+  readonly version: string;
+  /** The limits of one check. Default: those for the submission's language. */
+  readonly limits: Partial<Limits>;
+  /** How many submissions run at the same time. */
+  readonly jobs: number;
+  readonly sandbox: boolean;
+  readonly language: Language;
+  /** Ends the grading. The tables are still written. */
+  readonly signal: AbortSignal;
+}
+
+export interface GradeCallbacks {
+  /** `known` submissions have their grade from an earlier run. */
+  onStart(counts: { readonly all: number; readonly known: number; readonly inputs: number }): void;
+  /** Gets Apache Storm, which a sandbox cannot download. Called if the lab takes Java. */
+  installStorm(): Promise<void>;
+  onSolution(input: string): void;
+  onGrade(homework: Homework, grade: Grade, progress: { readonly done: number; readonly all: number }): void;
+}
+
+export interface GradeResult {
+  readonly homework: Homework;
+  readonly grades: readonly Grade[];
+  /** The new name of a table that the teacher had changed. */
+  readonly keptTable: string | null;
+}
+
+/** Throws SL-LAB-DEFINITION, SL-GRADE-FOLDER, SL-GRADE-SANDBOX and SL-GRADE-SOLUTION. */
+export async function gradeSubmissions(
+  runtime: Runtime,
+  options: GradeOptions,
+  callbacks: GradeCallbacks,
+): Promise<GradeResult> {
+  const { fs } = runtime;
+  const { lab, output, labHome, limits, language, signal } = options;
+  const homework = await requireHomework(runtime, lab);
+  const [inputs, solution] = [await readInputs(fs, homework, "hidden"), await readSolution(fs, homework)];
+  const submissions = await requireSubmissions(runtime, options, homework);
+  const takesJava = homework.mainClass !== null;
+  if (takesJava) await callbacks.installStorm();
+  const sandbox = { labHome, takesJava, secretFolders: [homework.folder, options.submissions, output] };
+  const launcher = options.sandbox
+    ? await openSandbox(runtime, sandbox, signal)
+    : createPlainLauncher(runtime, sandbox);
+  const folder = await GradeFolder.open(fs, output, lab.id);
+  // Points and texts are not part of it, so a teacher can change them and get new tables at once.
+  const { topology, mainClass, result, checks } = homework;
+  const task = [
+    options.version,
+    topology,
+    mainClass,
+    result,
+    checks.map(({ name }) => name),
+    hashFiles(inputs),
+    hashFiles(solution),
+  ];
+  const checkOptions = { launcher, limits, language, signal };
+  const context = { runtime, homework, inputs, folder, checkOptions, task: JSON.stringify(task) };
+  const judgements = new Map<Submission, Judgement>();
+  for (const submission of submissions) {
+    const known = await gradeOne(context, submission, null);
+    if (known !== null) judgements.set(submission, known);
+  }
+  callbacks.onStart({ all: submissions.length, known: judgements.size, inputs: inputs.size });
+  const waiting = submissions.filter((submission) => !judgements.has(submission));
+  const gradeWaiting = async (expected: ReadonlyMap<string, ResultValue>): Promise<void> => {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      const judgement = (await gradeOne(context, next, expected)) as Judgement;
+      judgements.set(next, judgement);
+      callbacks.onGrade(
+        homework,
+        { student: next.student, judgement },
+        { done: judgements.size, all: submissions.length },
+      );
+    }
+  };
+  try {
+    const expected = waiting.length === 0 ? new Map() : await solveHidden(context, solution, callbacks.onSolution);
+    await settleAll(Array.from({ length: options.jobs }, () => gradeWaiting(expected)));
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  }
+  const grades = submissions.map((each) => ({ student: each.student, judgement: judgements.get(each) ?? null }));
+  const { title } = (await readLabTexts(runtime, "", lab))[language];
+  const keptTable = await folder.write({ homework, title, language }, grades, describeIsolation(options.sandbox));
+  return { homework, grades, keptTable };
+}
+
+interface GradeContext {
+  readonly runtime: Runtime;
+  readonly homework: Homework;
+  readonly inputs: FileTree;
+  readonly folder: GradeFolder;
+  readonly checkOptions: CheckOptions;
+  /** All that decides a judgement, besides the submission and the limits. */
+  readonly task: string;
+}
+
+/** The solution runs just like a submission, and must get all points. So a fault of the lab or of this machine blames no student. */
+async function solveHidden(
+  { runtime, homework, inputs, checkOptions }: GradeContext,
+  solution: FileTree,
+  onSolution: (input: string) => void,
+): Promise<ReadonlyMap<string, ResultValue>> {
+  const checkSolution = createInputChecker(runtime, homework, solution, inputs, checkOptions);
+  const { expected, checkInput } = await runSolution(homework, inputs.keys(), (input) => {
+    onSolution(input);
+    return checkSolution(input);
+  });
+  const failed = (await judgeTopology(homework, expected, checkInput)).checks.find(
+    ({ verdict }) => verdict !== "holds",
+  );
+  if (failed !== undefined) throw solutionError(homework, failed.input ?? "", failed.sentence);
+  return expected;
+}
+
+/** Without `expected` it only looks for a saved judgement, and returns null if there is none. */
+async function gradeOne(
+  { runtime, homework, inputs, folder, checkOptions, task }: GradeContext,
+  submission: Submission,
+  expected: ReadonlyMap<string, ResultValue> | null,
+): Promise<Judgement | null> {
+  let files: FileTree;
+  try {
+    files = await readSubmission(runtime.fs, homework, submission);
+  } catch (error) {
+    return expected === null ? null : toUnreadable(homework, error);
+  }
+  const key = JSON.stringify([task, submission.student, hashFiles(files)]);
+  // Other limits give a new chance only to those who have met a limit.
+  const limitedKey = JSON.stringify([key, checkOptions.limits]);
+  if (expected === null) return (await folder.load(key)) ?? folder.load(limitedKey);
+  const checkInput = createInputChecker(runtime, homework, files, inputs, checkOptions);
+  const judgement = await judgeTopology(homework, expected, checkInput).catch((error) => toUnreadable(homework, error));
+  const kind = judgement.failure?.kind;
+  await folder.save(kind === "time" || kind === "memory" ? limitedKey : key, judgement);
+  return judgement;
+}
+
+/** A submission may have a file that cannot be read, or a name that cannot be written. A full disk is not its fault, and is thrown. */
+function toUnreadable(homework: Homework, error: unknown): Judgement {
+  let sentence: Text;
+  if (isStormLabError(error, "SL-LAB-FILES")) {
+    const { what, why } = error.messages;
+    sentence = {
+      en: `${localize("en", what)}: ${localize("en", why)}.`,
+      zh: `${localize("zh", what)}：${localize("zh", why)}。`,
+    };
+  } else if (error instanceof FsError && toShortageError(error) === null)
+    sentence = { en: `A file cannot be copied: ${error.message}`, zh: `无法复制文件：${error.message}` };
+  else throw error;
+  const shown = { en: escapeControls(sentence.en), zh: escapeControls(sentence.zh) };
+  return toFailedJudgement(homework, { kind: "files", sentence: shown, output: [] }, null);
+}
+
+async function requireHomework({ fs }: Runtime, { folder, id }: Lab): Promise<Homework> {
+  const homework = folder === undefined ? null : await readHomework(fs, folder);
+  if (homework !== null) return homework;
+  throw definitionError(folder ?? id, {
+    en: "only a lab with a lab.yaml can be graded",
+    zh: "只有带 lab.yaml 的实验才能评分",
+  });
+}
+
+async function requireSubmissions(
+  { fs }: Runtime,
+  { submissions, output }: GradeOptions,
+  homework: Homework,
+): Promise<Submission[]> {
+  const isFolder = (await fs.stat(submissions))?.kind === "directory";
+  const found = isFolder ? await listSubmissions(fs, submissions, [output, homework.folder]) : [];
+  if (found.length > 0) return found;
+  throw new StormLabError({
+    code: "SL-GRADE-FOLDER",
+    what: { en: `there are no submissions in ${submissions}`, zh: `${submissions} 里没有作业` },
+    why: isFolder
+      ? { en: "the folder is empty", zh: "这个文件夹是空的" }
+      : { en: "it is not a folder", zh: "它不是文件夹" },
+    hint: {
+      en: "name a folder that has one folder, zip or jar for each student; unpack a zip of all submissions first",
+      zh: "指定一个文件夹，每名学生在里面有一个文件夹、zip 或 jar；所有作业打成的一个 zip 要先解压",
+    },
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,240 @@
+/**
+ * Starts storm-lab for other people's code. On Linux it gets namespaces of its own, which need no root: it sees the system's programs and
+ * storm-lab, a copy of one submission, one input, and no network. Decision 082 gives the reasons. Source: user_namespaces(7),
+ * pivot_root(2), and util-linux 2.38.
+ */
+import { findLocalJava } from "../../../../provision/index.ts";
+import { exitCodes, getErrorMessage, isWindows, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { dirname, join } from "../../../platform/base/paths.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import {
+  createTemporaryFolder,
+  getPackageFolder,
+  getSelfCommand,
+  isSingleFile,
+  listFolderIfExists,
+  platform,
+  type Runtime,
+} from "../../../runtime/index.ts";
+import { runLimited } from "../limited-run.ts";
+import type { Launcher } from "../run-check.ts";
+
+export interface SandboxOptions {
+  /** The command that starts storm-lab. Default: this program. */
+  readonly command?: readonly string[];
+  /** storm-lab's home. A submission in Java gets Storm's jars from it. */
+  readonly labHome: string;
+  readonly takesJava: boolean;
+  /** These folders stay invisible even if they lie among the system's programs. */
+  readonly secretFolders: readonly string[];
+}
+
+/** Everything that a submission writes stays in this much memory. Storm's jars are not copied. */
+const diskMb = 512;
+/** /etc also holds passwords of services, so only what programs need to start is visible. */
+const systemPaths = [
+  "/usr",
+  "/bin",
+  "/sbin",
+  "/lib",
+  "/lib64",
+  "/nix/store",
+  "/etc/alternatives",
+  "/etc/ld.so.cache",
+  "/etc/localtime",
+];
+const systemPath = "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin";
+const sandboxHome = "/tmp/home";
+/** The variables that programs need to start, and that hold no secret. */
+const keptVariables = /^(PATH|PATHEXT|SYSTEMROOT|SYSTEMDRIVE|WINDIR|COMSPEC|LANG|LC_\w+|TZ|JAVA_HOME|STORM_HOME)$/;
+const probeLimits = { timeoutSecs: 60, memoryMb: 1024 };
+
+/** Tries the sandbox once. Throws SL-GRADE-SANDBOX if this machine has none. */
+export async function openSandbox(runtime: Runtime, options: SandboxOptions, signal: AbortSignal): Promise<Launcher> {
+  if (platform !== "linux")
+    throw noSandboxError({ en: "storm-lab has a sandbox only on Linux", zh: "storm-lab 只在 Linux 上有沙箱" });
+  const { command = getSelfCommand() } = options;
+  const java = options.takesJava ? await findLocalJava(runtime) : "";
+  const javaHome = typeof java === "string" ? null : java.home;
+  const mounts = await listMounts(runtime, options, command, javaHome);
+  const env = {
+    ...selectVariables(runtime),
+    PATH: javaHome === null ? systemPath : `${javaHome}/bin:${systemPath}`,
+    ...(javaHome === null ? {} : { JAVA_HOME: javaHome }),
+    HOME: sandboxHome,
+  };
+  const launcher: Launcher = async (folder, args) => {
+    await runtime.fs.makeDirectory(join(folder, "root"));
+    // A session of its own keeps its signals from this process. The kernel ends all its processes when this one dies.
+    const wrappers = [
+      "setpriv",
+      "--pdeathsig",
+      "KILL",
+      "unshare",
+      "--map-root-user",
+      "--mount",
+      "--net",
+      "--ipc",
+      "--pid",
+      "--kill-child",
+    ];
+    const script = buildScript(folder, mounts);
+    return {
+      program: "setsid",
+      args: [...wrappers, "sh", "-c", script, "sh", ...command, ...args],
+      env,
+      inheritsEnv: false,
+    };
+  };
+  await probe(runtime, launcher, signal);
+  return launcher;
+}
+
+/** Without a sandbox, a submission still has its own folder and home, and none of the teacher's variables. */
+export function createPlainLauncher(runtime: Runtime, { labHome, takesJava }: SandboxOptions): Launcher {
+  return async (folder, args, { memoryMb }) => {
+    const home = join(folder, "home");
+    await runtime.fs.makeDirectory(home);
+    const env = {
+      ...selectVariables(runtime),
+      ...Object.fromEntries(["HOME", "USERPROFILE", "TMPDIR", "TEMP", "TMP"].map((name) => [name, home])),
+      ...(takesJava ? { STORM_LAB_HOME: labHome } : {}),
+      // Windows does not tell which processes are children, so each limits its own heap.
+      ...(isWindows ? { NODE_OPTIONS: `--max-old-space-size=${memoryMb}` } : {}),
+    };
+    return { program: "storm-lab", args, cwd: join(folder, "submission"), env, inheritsEnv: false };
+  };
+}
+
+/** Says what is prevented, and what is not. */
+export function describeIsolation(isSandboxed: boolean): Text {
+  if (isSandboxed)
+    return {
+      en:
+        "Each submission runs in a sandbox. It sees the system's programs and one input, but none of your files and no network. " +
+        "This does not prevent code that forges the report on itself, or that attacks the kernel.",
+      zh: "每份作业都在沙箱里运行。它能看到系统程序和一份输入，看不到你的文件，也没有网络。这挡不住伪造自己检查报告的代码，也挡不住攻击内核的代码。",
+    };
+  return {
+    en:
+      "There is no sandbox. Time, memory and output are limited. Nothing keeps a submission from reading or changing your files, " +
+      "the solution and the grades, from using the network, or from leaving a process behind.",
+    zh: "没有沙箱。时间、内存和输出有限制，但作业可以读写你的文件、答案和成绩，可以使用网络，也可以留下进程。",
+  };
+}
+
+interface Mounts {
+  /** They can be read at `to`, and not be changed. */
+  readonly visible: readonly { readonly from: string; readonly to: string; readonly isFolder: boolean }[];
+  /** An empty folder lies over each. */
+  readonly covered: readonly string[];
+}
+
+async function listMounts(
+  { fs, processes }: Runtime,
+  { labHome, takesJava, secretFolders }: SandboxOptions,
+  command: readonly string[],
+  javaHome: string | null,
+): Promise<Mounts> {
+  const javaSettings = (await listFolderIfExists(fs, "/etc")).filter((name) => /^(java|crypto-policies)/.test(name));
+  const forJava = [
+    javaHome ?? "",
+    processes.environment.STORM_HOME ?? "",
+    ...javaSettings.map((name) => `/etc/${name}`),
+  ];
+  const paths = [...systemPaths, command[0] ?? "", ...listPackagePaths(), ...(takesJava ? forJava : [])];
+  const wanted = paths.filter((path) => path.startsWith("/")).map((path) => ({ from: path, to: path }));
+  // The rest of storm-lab's home has the secrets of clusters, and the jar of the solution.
+  if (takesJava) wanted.push({ from: join(labHome, "apache"), to: `${sandboxHome}/.storm-lab/apache` });
+  const isBelow = (path: string, folder: string) => `${path}/`.startsWith(`${folder}/`);
+  const visible: Mounts["visible"][number][] = [];
+  for (const { from, to } of wanted) {
+    const kind = (await fs.stat(from))?.kind;
+    if (kind !== undefined && !visible.some((each) => isBelow(to, each.to)))
+      visible.push({ from, to, isFolder: kind === "directory" });
+  }
+  const secrets = await Promise.all(
+    [...secretFolders, labHome, join(getPackageFolder(), "labs")].map((path) => fs.realPath(path)),
+  );
+  const covered = secrets.filter((path) => path !== null).filter((path) => visible.some(({ to }) => isBelow(path, to)));
+  return { visible, covered };
+}
+
+/** A teacher may keep files in a clone of storm-lab, so only the program is visible. npm may put its packages into any folder above. */
+function listPackagePaths(): string[] {
+  if (isSingleFile()) return [];
+  const paths = ["bin", "dist", "src", "package.json"].map((name) => join(getPackageFolder(), name));
+  for (let folder = getPackageFolder(); folder !== dirname(folder); folder = dirname(folder))
+    paths.unshift(join(folder, "node_modules"));
+  return paths;
+}
+
+/** The script is the first process of the new namespaces. It builds a root folder, gives up all rights, and runs its arguments. */
+function buildScript(folder: string, { visible, covered }: Mounts): string {
+  const inRoot = (path: string) => quoteShellArg(`.${path}`);
+  return [
+    "set -e",
+    `cd ${quoteShellArg(folder)}`,
+    `mount -t tmpfs -o size=${diskMb}m,nr_inodes=50k,mode=755,nosuid sandbox root`,
+    "cd root",
+    `mkdir -p dev/shm etc proc old .${sandboxHome} ${visible.map(({ to, isFolder }) => inRoot(isFolder ? to : dirname(to))).join(" ")}`,
+    ...visible.flatMap(({ from, to, isFolder }) => [
+      ...(isFolder ? [] : [`: > ${inRoot(to)}`]),
+      `mount --rbind ${quoteShellArg(from)} ${inRoot(to)}`,
+      `mount -o remount,bind,ro ${inRoot(to)}`,
+    ]),
+    ...covered.map((path) => `if [ -d ${inRoot(path)} ]; then mount -t tmpfs -o ro empty ${inRoot(path)}; fi`),
+    'for name in null zero random urandom; do : > "dev/$name"; mount --bind "/dev/$name" "dev/$name"; done',
+    "cp -R ../submission ../input .",
+    `echo "student:x:0:0::${sandboxHome}:/bin/sh" > etc/passwd`,
+    'echo "127.0.0.1 localhost $(uname -n)" > etc/hosts',
+    // Java's workers talk over loopback. TypeScript needs none, so a machine without `ip` can still grade it.
+    "ip link set lo up 2>/dev/null || true",
+    "mount -t proc proc proc",
+    // The kernel ends these processes first when memory runs out. They cannot make namespaces, in which they would have rights again.
+    "echo 1000 > proc/self/oom_score_adj",
+    "echo 0 > proc/sys/user/max_user_namespaces",
+    "mount -o remount,bind,ro proc",
+    "pivot_root . old",
+    "umount -l /old",
+    "cd /submission",
+    // The first process of a namespace ignores signals and adopts orphans, so a shell stays in that place.
+    `exec setpriv --no-new-privs --inh-caps=-all --bounding-set=-all sh -c '"$@"; exit $?' sh "$@"`,
+  ].join("\n");
+}
+
+function selectVariables({ processes }: Runtime): Record<string, string> {
+  return Object.fromEntries(Object.entries(processes.environment).filter(([name]) => keptVariables.test(name)));
+}
+
+async function probe(runtime: Runtime, launcher: Launcher, signal: AbortSignal): Promise<void> {
+  await using folder = await createTemporaryFolder(runtime, "storm-lab-homework-");
+  for (const name of ["submission", "input"]) await runtime.fs.makeDirectory(join(folder.path, name));
+  const command = await launcher(folder.path, ["--version"], probeLimits);
+  const { stdout, stderr } = await runLimited(runtime, command, probeLimits, signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    return { stdout: [], stderr: [getErrorMessage(error)] };
+  });
+  if (stdout.length > 0) return;
+  const [error = "?"] = stderr;
+  throw noSandboxError({
+    en: `the sandbox needs util-linux and user namespaces, which containers and Ubuntu 24.04 often forbid: ${error}`,
+    zh: `沙箱需要 util-linux 和 user namespace，容器和 Ubuntu 24.04 常常禁止后者：${error}`,
+  });
+}
+
+function noSandboxError(why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-GRADE-SANDBOX",
+    what: {
+      en: "this machine cannot keep submissions away from your files and the network",
+      zh: "本机无法把学生的作业同你的文件和网络隔开",
+    },
+    why,
+    hint: {
+      en: "grade on a Linux with user namespaces, such as WSL 2; or use an account without private files, and add --no-sandbox",
+      zh: "换一个允许沙箱的 Linux（比如 WSL 2）来评分；或者使用没有私人文件的账户，并加上 --no-sandbox",
+    },
+    exitCode: exitCodes.preflight,
+  });
+}

@@ -1,0 +1,57 @@
+/** Packs the students' copy of a lab into a zip, and unpacks it on their machines. */
+import { createHash } from "node:crypto";
+import { join } from "../../platform/base/paths.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { ResultValue } from "../../storm/results/values.ts";
+import type { Lab } from "../lab-engine/index.ts";
+import { filesError, readFolder, readZip, selectSubtree, writeFolder } from "./file-tree.ts";
+import { definitionError, idPattern, readHomework, readInputs } from "./homework-file.ts";
+import { getExpectedPath, loadExpected } from "./homework-lab.ts";
+import { readMainText } from "./lab-folder.ts";
+
+export interface Handout {
+  readonly title: string;
+  /** The paths of its files. */
+  readonly paths: readonly string[];
+  /** It has one folder, with the lab's id as its name. The same lab always gives the same bytes. */
+  readonly zip: Uint8Array;
+}
+
+/** Only these names leave the teacher's machine. A list of secret ones would miss a copy of the solution, or last year's grades. */
+const handedOut = /^(lab\.(yaml|ts)|(en|zh)\.md|(starter|inputs|checks)(\/.*)?)$/;
+
+/** It runs the solution to get the right results of `inputs/`. Throws SL-LAB-DEFINITION, SL-LAB-FILES and SL-GRADE-SOLUTION. */
+export async function packHandout(runtime: Runtime, { id, folder }: Lab): Promise<Handout> {
+  if (folder === undefined)
+    throw definitionError(id, { en: "every storm-lab has this lab already", zh: "每个 storm-lab 都自带这个实验" });
+  const { fs } = runtime;
+  const files = new Map(await readFolder(fs, folder, (path) => handedOut.test(path)));
+  const homework = await readHomework(fs, folder);
+  if (homework !== null)
+    for (const [input, result] of await loadExpected(runtime, homework, await readInputs(fs, homework, "inputs")))
+      files.set(getExpectedPath(input), Buffer.from(formatResult(result)));
+  const { zip } = await import("../../platform/base/zip.ts");
+  const { title } = await readMainText(fs, folder);
+  return {
+    title,
+    paths: [...files.keys()],
+    zip: zip(new Map([...files].map(([path, bytes]) => [`${id}/${path}`, bytes]))),
+  };
+}
+
+/** Unpacks a handout below `home`, and returns the lab's folder. Each version has its own. `name` is for errors. Throws SL-LAB-FILES. */
+export async function unpackHandout({ fs }: Runtime, zip: Uint8Array, name: string, home: string): Promise<string> {
+  const all = readZip(zip, name);
+  const [id = ""] = ([...all.keys()].find((path) => /^[^/]+\/lab\.(yaml|ts)$/.test(path)) ?? "").split("/");
+  if (!idPattern.test(id))
+    throw filesError(name, { en: "storm-lab lab export has not written it", zh: "它不是 storm-lab lab export 生成的" });
+  const folder = join(home, "received", `${id}-${createHash("sha256").update(zip).digest("hex").slice(0, 16)}`);
+  await writeFolder(fs, selectSubtree(all, `${id}/`), folder);
+  return folder;
+}
+
+/** Students read it, so each entry of a list has one line. */
+function formatResult(result: ResultValue): string {
+  if (!Array.isArray(result)) return `${JSON.stringify(result, null, 2)}\n`;
+  return `[\n${result.map((item) => `  ${JSON.stringify(item)}`).join(",\n")}\n]\n`;
+}

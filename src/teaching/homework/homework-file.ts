@@ -1,0 +1,146 @@
+/** Reads a lab that needs no code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/class.md describes them. */
+import { z } from "zod";
+import { exitCodes, findNearest, StormLabError } from "../../platform/base/index.ts";
+import { join } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
+import { parseYaml } from "../../storm/conf/index.ts";
+import { type FileTree, readFolder } from "./file-tree.ts";
+
+/** From the weakest to the strongest. Each includes those before it. */
+export const checkNames = ["result", "at-least-once", "exactly-once"] as const;
+export type CheckName = (typeof checkNames)[number];
+
+/** The task "your topology, on this input, gives this result, with this guarantee". */
+export interface Homework {
+  /** The absolute path of the lab's folder. */
+  readonly folder: string;
+  readonly id: string;
+  readonly minutes: number;
+  /** The student's topology file. Null: only Java is taken. */
+  readonly topology: string | null;
+  /** The Java class with `main`. Null: Java is not taken. */
+  readonly mainClass: string | null;
+  /** A name that the topology publishes, or the id of a last bolt. */
+  readonly result: string;
+  /** In the order of `checkNames`. */
+  readonly checks: readonly { readonly name: CheckName; readonly points: number }[];
+}
+
+/** An id is also a folder's name and a command's argument. A letter comes first, so that it is not a lab's number. */
+export const idPattern = /^[a-z][a-z0-9-]{0,39}$/;
+
+const homeworkShape = {
+  id: z.string().regex(idPattern),
+  minutes: z.int().positive().default(60),
+  topology: z
+    .string()
+    .regex(/^(\w[\w.-]*\/)*\w[\w.-]*$/)
+    .optional(),
+  class: z
+    .string()
+    .regex(/^[\w$]+(\.[\w$]+)*$/)
+    .optional(),
+  result: z.string().min(1),
+  checks: z
+    .partialRecord(z.enum(checkNames), z.number().nonnegative())
+    .refine((checks) => Object.keys(checks).length > 0),
+};
+
+const expectedValues: Readonly<Record<string, Text>> = {
+  id: { en: "small letters, digits and -, with a letter first", zh: "小写字母、数字和 -，以字母开头" },
+  minutes: { en: "a whole number above 0", zh: "大于 0 的整数" },
+  topology: { en: "a file in the student's folder, such as topology.ts", zh: "学生文件夹里的文件，比如 topology.ts" },
+  class: { en: "a Java class, such as org.example.Main", zh: "Java 类名，比如 org.example.Main" },
+  result: { en: "a published name, or the id of a last bolt", zh: "发布的名字，或最后一个 bolt 的 id" },
+  checks: {
+    en: `the points for one or more of ${checkNames.join(", ")}`,
+    zh: `${checkNames.join("、")} 中一项或几项的分数`,
+  },
+};
+
+const mistakesSchema = z.partialRecord(
+  z.enum(checkNames),
+  z.array(z.strictObject({ name: z.string(), edit: z.string(), from: z.string(), to: z.string(), fails: z.string() })),
+);
+
+/** Returns null if the folder has no `lab.yaml`. Throws SL-LAB-DEFINITION. */
+export async function readHomework(fs: FileSystem, folder: string): Promise<Homework | null> {
+  const path = join(folder, "lab.yaml");
+  const yaml = await readYaml(fs, path);
+  if (yaml === null) return null;
+  const parsed = z.strictObject(homeworkShape).safeParse(yaml.value ?? {});
+  if (!parsed.success) {
+    // A misspelled key also makes its right form missing.
+    const unknown = parsed.error.issues.find((issue) => issue.code === "unrecognized_keys" && issue.path.length === 0);
+    const key = String(
+      (unknown?.code === "unrecognized_keys" ? unknown.keys : parsed.error.issues[0]?.path)?.[0] ?? "id",
+    );
+    throw definitionError(`${path}:${yaml.locate([key]).line}`, describeKey(key));
+  }
+  const { id, minutes, topology = null, class: mainClass = null, result, checks } = parsed.data;
+  if (topology === null && mainClass === null) throw definitionError(path, describeKey("topology"));
+  const listed = checkNames.flatMap((name) => (checks[name] === undefined ? [] : [{ name, points: checks[name] }]));
+  return { folder, id, minutes, topology, mainClass, result, checks: listed };
+}
+
+/** Returns the wrong edits of the solution for each check. Throws SL-LAB-DEFINITION. */
+export async function readMistakes(fs: FileSystem, folder: string): Promise<z.infer<typeof mistakesSchema>> {
+  const path = join(folder, "mistakes.yaml");
+  const yaml = await readYaml(fs, path);
+  const parsed = mistakesSchema.safeParse(yaml?.value ?? {});
+  if (parsed.success) return parsed.data;
+  const line = yaml?.locate((parsed.error.issues[0]?.path ?? []).filter((part) => typeof part !== "symbol")).line;
+  throw definitionError(`${path}:${line}`, {
+    en: "each key must be a check, with a list of mistakes; a mistake has name, edit, from, to and fails",
+    zh: "每个键必须是一项检查，值是错误做法的列表；每种做法有 name、edit、from、to 和 fails",
+  });
+}
+
+/** Returns the files of `inputs/` or `hidden/`. Each is the input of one check. Throws SL-LAB-DEFINITION if there is none. */
+export async function readInputs(fs: FileSystem, { folder }: Homework, kind: "inputs" | "hidden"): Promise<FileTree> {
+  const inputs = await readFolder(fs, join(folder, kind), (path) => !path.includes("/"));
+  if (inputs.size > 0) return inputs;
+  throw definitionError(join(folder, kind), {
+    en: "this folder needs at least one input file",
+    zh: "这个文件夹里至少要有一个输入文件",
+  });
+}
+
+/** Returns the starter's files, with those of the solution in their place. Throws SL-LAB-DEFINITION if there is no solution. */
+export async function readSolution(fs: FileSystem, { folder }: Homework): Promise<FileTree> {
+  const solution = await readFolder(fs, join(folder, "solution"));
+  if (solution.size > 0) return new Map([...(await readFolder(fs, join(folder, "starter"))), ...solution]);
+  throw definitionError(join(folder, "solution"), {
+    en: "this folder needs your solution, since that gives the right results; the students' copy of a lab has none",
+    zh: "这个文件夹里要有你的答案，正确结果由它得出；学生拿到的实验里没有答案",
+  });
+}
+
+export function definitionError(path: string, why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-LAB-DEFINITION",
+    what: { en: `the lab cannot be used because of ${path}`, zh: `无法使用这个实验，问题在 ${path}` },
+    why,
+    hint: {
+      en: "correct it; this writes a working lab to compare with: storm-lab new lab example",
+      zh: "请改正；这条命令会生成一个可以对照的实验：storm-lab new lab example",
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+async function readYaml(fs: FileSystem, path: string) {
+  const text = await readTextIfExists(fs, path);
+  const yaml = text === null ? null : parseYaml(text);
+  const [fault] = yaml?.faults ?? [];
+  if (fault === undefined) return yaml;
+  throw definitionError(`${path}:${fault.line}`, { en: fault.message, zh: `YAML 有误：${fault.message}` });
+}
+
+function describeKey(key: string): Text {
+  const value = Object.hasOwn(expectedValues, key) ? expectedValues[key] : undefined;
+  if (value !== undefined) return { en: `${key} must be ${value.en}`, zh: `${key} 必须是：${value.zh}` };
+  const known = findNearest(key, Object.keys(homeworkShape), 2) ?? Object.keys(homeworkShape).join(", ");
+  return { en: `there is no key ${key}; did you mean ${known}?`, zh: `没有 ${key} 这个键；是不是想写 ${known}？` };
+}

@@ -1,0 +1,143 @@
+/** Makes a lab from a `lab.yaml`. Each of its checks is a step, and every other heading of the text is a step to read. */
+import { getErrorMessage, quoteTypedArg } from "../../platform/base/index.ts";
+import { join } from "../../platform/base/paths.ts";
+import type { Language } from "../../platform/i18n/index.ts";
+import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import type { ResultValue } from "../../storm/results/values.ts";
+import { type Run, renderDiagram } from "../checker/index.ts";
+import type { Evidence, FolderCheckContext, FolderLab, LabStep } from "../lab-engine/index.ts";
+import { type FileTree, hashFiles, readFolder } from "./file-tree.ts";
+import {
+  type CheckName,
+  definitionError,
+  type Homework,
+  readInputs,
+  readMistakes,
+  readSolution,
+} from "./homework-file.ts";
+import { type CheckResult, checkTitles, describeCheck, type Judgement, judgeTopology } from "./judge.ts";
+import { createInputChecker, findProgram, getGuarantee, runSolution } from "./run-check.ts";
+
+/** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
+const generatedFolders = /^(solution|before-reset(-\d+)?|target)$/;
+/** A terminal shows the end of a longer run. */
+const rowsMax = 40;
+
+/** `headings` are the ids of the steps in the lab's text. Throws SL-LAB-DEFINITION. */
+export async function createHomeworkLab(
+  { fs }: Runtime,
+  homework: Homework,
+  headings: readonly string[],
+): Promise<Omit<FolderLab, "number">> {
+  const { id, minutes, folder, checks } = homework;
+  const has = async (name: string) => (await fs.stat(join(folder, name))) !== null;
+  const [judgeVisible, judgeHidden] = [createJudge(homework, "inputs"), createJudge(homework, "hidden")];
+  const thorough = (await has("hidden")) ? { thorough: createCheck(homework, checks.length - 1, judgeHidden) } : {};
+  const steps = [...new Set([...headings, ...checks.map(({ name }) => name)])].map(
+    (step): LabStep<FolderCheckContext> => {
+      const index = checks.findIndex(({ name }) => name === step);
+      if (index < 0) return { id: step, kind: "read" };
+      const proof = { starter: ["starter"], fails: /./, once: true, solution: ["solution"] } as const;
+      const check = createCheck(homework, index, judgeVisible);
+      return { id: step, kind: "do", check, proof: index === checks.length - 1 ? { ...proof, ...thorough } : proof };
+    },
+  );
+  const mistakes = Object.entries(await readMistakes(fs, folder)).map(([step, list]) => [
+    step,
+    list.map(({ name, fails, ...edit }) => ({ name, actions: ["solution", edit], fails: toPattern(fails), holdMs: 0 })),
+  ]);
+  return {
+    ...{
+      id,
+      minutes,
+      folder,
+      needs: null,
+      steps,
+      files: ["inputs", "expected"],
+      mistakes: Object.fromEntries(mistakes),
+    },
+    // With `edits`, the solution needs no copies of the starter's files.
+    ...((await has("solution")) ? { edits: [] } : {}),
+  };
+}
+
+/** Returns the right result of each input: that in `expected/`, or else the solution's. Throws SL-LAB-DEFINITION and SL-GRADE-SOLUTION. */
+export async function loadExpected(
+  runtime: Runtime,
+  homework: Homework,
+  inputs: FileTree,
+): Promise<Map<string, ResultValue>> {
+  const written = new Map<string, ResultValue>();
+  for (const input of inputs.keys()) {
+    const path = join(homework.folder, getExpectedPath(input));
+    const text = await readTextIfExists(runtime.fs, path);
+    try {
+      if (text !== null) written.set(input, JSON.parse(text));
+    } catch (error) {
+      throw definitionError(path, { en: getErrorMessage(error), zh: `JSON 有误：${getErrorMessage(error)}` });
+    }
+  }
+  const missing = [...inputs.keys()].filter((input) => !written.has(input));
+  return missing.length === 0 ? written : new Map([...written, ...(await solve(runtime, homework, inputs, missing))]);
+}
+
+export function getExpectedPath(input: string): string {
+  return `expected/${input}.json`;
+}
+
+async function solve(runtime: Runtime, homework: Homework, inputs: FileTree, names: Iterable<string>) {
+  const checkInput = createInputChecker(runtime, homework, await readSolution(runtime.fs, homework), inputs);
+  return (await runSolution(homework, names, checkInput)).expected;
+}
+
+type Judge = (context: FolderCheckContext) => Promise<{ readonly judgement: Judgement; readonly files: FileTree }>;
+
+/** Checks come every two seconds, and all steps share one judgement. So the same files are judged once. */
+function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
+  const judgements = new Map<string, Judgement>();
+  let expected: Map<string, ResultValue> | null = null;
+  return async ({ runtime, folder }) => {
+    const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path));
+    const key = hashFiles(files);
+    const known = judgements.get(key);
+    if (known !== undefined) return { judgement: known, files };
+    const inputs = await readInputs(runtime.fs, homework, kind);
+    expected ??= await (kind === "inputs"
+      ? loadExpected(runtime, homework, inputs)
+      : solve(runtime, homework, inputs, inputs.keys()));
+    const judgement = await judgeTopology(homework, expected, createInputChecker(runtime, homework, files, inputs));
+    judgements.set(key, judgement);
+    return { judgement, files };
+  };
+}
+
+function createCheck(
+  homework: Homework,
+  index: number,
+  judge: Judge,
+): (context: FolderCheckContext) => Promise<Evidence> {
+  return async (context) => {
+    const { judgement, files } = await judge(context);
+    const result = judgement.checks[index] as CheckResult;
+    const { name, verdict, input, run } = result;
+    const program = findProgram(homework, files);
+    const guarantee = getGuarantee({ checks: homework.checks.slice(0, index + 1) });
+    const where =
+      program === null || input === null
+        ? context.folder
+        : `storm-lab check --expect ${guarantee} ${[...program, `inputs/${input}`].map(quoteTypedArg).join(" ")}`;
+    const diagram = run === null ? {} : { diagram: { en: draw(run, name, "en"), zh: draw(run, name, "zh") } };
+    return { met: verdict === "holds", expected: checkTitles[name], seen: describeCheck(result), where, ...diagram };
+  };
+}
+
+function draw(run: Run, check: CheckName, language: Language): string {
+  const [names = [], ...rows] = renderDiagram(run, checkTitles[check][language], language);
+  return [...names, ...(rows.length > rowsMax ? ["    ..."] : []), ...rows.slice(-rowsMax).flat()].join("\n");
+}
+
+function toPattern(text: string): RegExp {
+  return new RegExp(
+    text.replaceAll(/[^\w ]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`),
+  );
+}

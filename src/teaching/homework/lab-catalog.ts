@@ -1,0 +1,127 @@
+/**
+ * All labs of this machine: storm-lab's own, and the folders that the user has started or served. A folder gets a number from 101 on, and
+ * keeps it, so every command takes it like any other lab.
+ */
+import { isRecord, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
+import { join, resolve } from "../../platform/base/paths.ts";
+import { type Runtime, readTextIfExists, replaceFile } from "../../runtime/index.ts";
+import { findLab, type Lab } from "../lab-engine/index.ts";
+import { definitionError } from "./homework-file.ts";
+import { loadLabFolder } from "./lab-folder.ts";
+
+export interface CatalogOptions {
+  /** storm-lab's labs that are compiled into it. */
+  readonly compiled: readonly Lab[];
+  /** storm-lab's labs that are folders, by their number. */
+  readonly shipped: ReadonlyMap<number, string>;
+  /** The folder of the user's progress. */
+  readonly home: string;
+}
+
+interface Entry {
+  readonly id: string;
+  readonly folder: string;
+}
+
+/** storm-lab's own labs stay below it. */
+const firstNumber = 101;
+const listFile = "folders.json";
+
+export class LabCatalog {
+  readonly #runtime: Runtime;
+  readonly #home: string;
+  readonly #labs: Lab[];
+  readonly #entries: Entry[];
+  /** Why a known folder does not load, by the lab's id and number. Only a command that needs this lab fails. */
+  readonly #errors = new Map<string, StormLabError>();
+
+  private constructor(runtime: Runtime, home: string, labs: Lab[], entries: Entry[]) {
+    this.#runtime = runtime;
+    this.#home = home;
+    this.#labs = labs;
+    this.#entries = entries;
+  }
+
+  static async open(runtime: Runtime, { compiled, shipped, home }: CatalogOptions): Promise<LabCatalog> {
+    const own = await Promise.all([...shipped].map(([number, folder]) => loadLabFolder(runtime, folder, number)));
+    const entries = parseEntries(await readTextIfExists(runtime.fs, join(home, listFile)));
+    const catalog = new LabCatalog(runtime, home, [...compiled, ...own], entries);
+    for (const [index, { id, folder }] of entries.entries()) {
+      const number = firstNumber + index;
+      try {
+        const lab = await loadLabFolder(runtime, folder, number);
+        if (lab.id === id) catalog.#labs.push(lab);
+      } catch (error) {
+        if (!isStormLabError(error)) throw error;
+        catalog.#errors.set(id, error).set(String(number), error);
+      }
+    }
+    return catalog;
+  }
+
+  /** Sorted by number. */
+  get labs(): readonly Lab[] {
+    return this.#labs.toSorted((a, b) => a.number - b.number);
+  }
+
+  /** storm-lab's own labs. */
+  get builtIn(): readonly Lab[] {
+    return this.#labs.filter(({ number }) => number < firstNumber);
+  }
+
+  /** `key` is a number or an id. Throws SL-LAB-UNKNOWN and SL-LAB-DEFINITION. */
+  require(key: string): Lab {
+    const error = this.#errors.get(key);
+    if (error !== undefined) throw error;
+    return findLab(this.labs, key);
+  }
+
+  /**
+   * `arg` is a folder, a number or an id. A word without a slash means a folder only if that has a lab. The catalog stays as it is. Throws
+   * SL-LAB-UNKNOWN and SL-LAB-DEFINITION.
+   */
+  async resolve(arg: string): Promise<Lab> {
+    const { fs } = this.#runtime;
+    const folder = resolve(arg);
+    const isFolder = (await fs.stat(folder))?.kind === "directory";
+    const hasLab = isFolder && (await fs.list(folder)).some((name) => name === "lab.yaml" || name === "lab.ts");
+    const isKnown = this.#labs.some(({ id, number }) => id === arg || String(number) === arg);
+    if (!hasLab && !/[/\\]/.test(arg) && (isKnown || !isFolder)) return this.require(arg);
+    return this.builtIn.find((lab) => lab.folder === folder) ?? this.#load(folder);
+  }
+
+  /** Remembers a lab that `resolve` has returned. It takes the place of another folder with the same id. */
+  async add(lab: Lab): Promise<void> {
+    const { id, number, folder } = lab;
+    if (folder === undefined || number < firstNumber) return;
+    this.#entries[number - firstNumber] = { id, folder };
+    const at = this.#labs.findIndex((each) => each.id === id);
+    this.#labs.splice(at < 0 ? this.#labs.length : at, 1, lab);
+    this.#errors.delete(id);
+    this.#errors.delete(String(number));
+    await this.#runtime.fs.makeDirectory(this.#home);
+    await replaceFile(this.#runtime.fs, join(this.#home, listFile), Buffer.from(`${JSON.stringify(this.#entries)}\n`));
+  }
+
+  async #load(folder: string): Promise<Lab> {
+    const lab = await loadLabFolder(this.#runtime, folder, 0);
+    const own = this.builtIn.find(({ id }) => id === lab.id);
+    if (own !== undefined)
+      throw definitionError(folder, {
+        en: `lab ${own.number} has the id ${lab.id} already; give your lab another one`,
+        zh: `实验 ${own.number} 已经使用了 id ${lab.id}；请给你的实验换一个`,
+      });
+    const index = this.#entries.findIndex(({ id }) => id === lab.id);
+    return { ...lab, number: firstNumber + (index < 0 ? this.#entries.length : index) };
+  }
+}
+
+/** A damaged list is empty: `lab start DIR` adds a folder again, and its progress is still there. */
+function parseEntries(text: string | null): Entry[] {
+  try {
+    const isEntry = (each: unknown) => isRecord(each) && typeof each.id === "string" && typeof each.folder === "string";
+    return (JSON.parse(text ?? "[]") as Entry[]).filter(isEntry);
+  } catch {
+    return [];
+  }
+}

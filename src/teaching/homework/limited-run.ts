@@ -1,0 +1,81 @@
+/** Runs a command with limits on its time, memory, output and number of processes. It ends with all that it has started. */
+import { listProcessTree, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
+
+export interface Limits {
+  /** Time on the clock, not on the processor. */
+  readonly timeoutSecs: number;
+  /** The resident memory of all processes together. */
+  readonly memoryMb: number;
+}
+
+export type ExceededLimit = "time" | "memory" | "output" | "processes";
+
+export interface LimitedRun {
+  /** Null: the command has ended by itself. */
+  readonly exceeded: ExceededLimit | null;
+  readonly stdout: readonly string[];
+  /** The last lines. */
+  readonly stderr: readonly string[];
+}
+
+/** A report of `check` with its outcome fits many times. */
+export const outputMbMax = 16;
+/** A check of Java has a few workers, and each may have children in other languages. */
+export const processesMax = 64;
+const errorLinesMax = 40;
+/** A program fills some hundred MB in this time. */
+const pollIntervalMs = 200;
+
+/** Rejects with the signal's reason after it has aborted, since the command's end then says nothing about the command. */
+export async function runLimited(
+  { processes, timers }: Runtime,
+  command: Omit<SpawnOptions, "output">,
+  limits: Limits,
+  signal?: AbortSignal,
+): Promise<LimitedRun> {
+  signal?.throwIfAborted();
+  const child = await processes.spawn({ ...command, output: "pipe" });
+  const [stdout, stderr]: [string[], string[]] = [[], []];
+  /** The identities of all processes that were seen. A child may outlive its parent, and is then no longer in the tree. */
+  const seen = new Map<number, string | null>([[child.pid, processes.getIdentity(child.pid)]]);
+  let exceeded: ExceededLimit | null = null;
+  let outputBytes = 0;
+  const listLiving = (): number[] => {
+    for (const [pid, identity] of seen)
+      if (identity === null || processes.getIdentity(pid) !== identity) seen.delete(pid);
+    if (seen.has(child.pid)) for (const pid of listProcessTree(child.pid)) seen.set(pid, processes.getIdentity(pid));
+    return [...seen.keys()];
+  };
+  const kill = (): void => {
+    for (const pid of listLiving()) processes.signal(pid, "SIGKILL");
+    child.signal("SIGKILL");
+  };
+  const stop = (limit: ExceededLimit): void => {
+    if (exceeded !== null) return;
+    exceeded = limit;
+    kill();
+  };
+  child.onOutput((stream, line) => {
+    // An empty line costs memory, too.
+    outputBytes += line.length + 16;
+    if (outputBytes > outputMbMax * 2 ** 20) stop("output");
+    else if (stream === "stdout") stdout.push(line);
+    else if (stderr.push(line) > errorLinesMax) stderr.shift();
+  });
+  const deadline = timers.after(limits.timeoutSecs * 1000, () => stop("time"));
+  const poll = timers.every(pollIntervalMs, () => {
+    const pids = listLiving();
+    const bytes = pids.reduce((sum, pid) => sum + (processes.getResidentBytes(pid) ?? 0), 0);
+    if (pids.length > processesMax) stop("processes");
+    else if (bytes > limits.memoryMb * 2 ** 20) stop("memory");
+  });
+  signal?.addEventListener("abort", kill);
+  if (signal?.aborted === true) kill();
+  await child.exited;
+  signal?.removeEventListener("abort", kill);
+  deadline.cancel();
+  poll.cancel();
+  kill();
+  signal?.throwIfAborted();
+  return { exceeded, stdout, stderr };
+}

@@ -1,0 +1,131 @@
+/** Runs `storm-lab check` on a copy of a student's files, and gets the right results from the lab's solution. */
+import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { join } from "../../platform/base/paths.ts";
+import type { Language, Text } from "../../platform/i18n/index.ts";
+import { createTemporaryFolder, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
+import type { ResultValue } from "../../storm/results/values.ts";
+import { type Failure, type JudgedReport, parseCheckOutput } from "./check-output.ts";
+import { describeMissingResult, findResult } from "./compare-results.ts";
+import { type FileTree, writeFolder } from "./file-tree.ts";
+import type { Homework } from "./homework-file.ts";
+import type { CheckInput } from "./judge.ts";
+import { type Limits, runLimited } from "./limited-run.ts";
+
+/** Returns the command that runs storm-lab with `args` in `folder/submission`. The input is in `folder/input`. */
+export type Launcher = (
+  folder: string,
+  args: readonly string[],
+  limits: Limits,
+) => Promise<Omit<SpawnOptions, "output">>;
+
+export interface CheckOptions {
+  /** Default: those for the topology's language. */
+  readonly limits?: Partial<Limits>;
+  /** Default: the code is the user's own, and runs like any other command. */
+  readonly launcher?: Launcher;
+  /** The language of errors. Default: that of the environment. */
+  readonly language?: Language;
+  readonly signal?: AbortSignal;
+}
+
+/** A check should end within 30 s for TypeScript, and 3 minutes for Java. A busy machine needs several times that. */
+const defaultLimits = {
+  typescript: { timeoutSecs: 120, memoryMb: 2048 },
+  java: { timeoutSecs: 600, memoryMb: 4096 },
+} as const satisfies Record<string, Limits>;
+
+const launchDirectly: Launcher = async (folder, args) => ({
+  program: "storm-lab",
+  args,
+  cwd: join(folder, "submission"),
+});
+
+/** Returns the words of `storm-lab check` that name the topology in these files. Null: they have none. */
+export function findProgram({ topology, mainClass }: Homework, files: FileTree): string[] | null {
+  if (topology !== null && files.has(topology)) return [topology];
+  if (mainClass === null) return null;
+  const paths = [...files.keys()];
+  if (paths.some((path) => path.endsWith(".java"))) return [".", mainClass];
+  const jars = paths.filter((path) => path.endsWith(".jar"));
+  return jars.length === 1 ? [`./${jars[0]}`, mainClass] : null;
+}
+
+/** Each call of the result starts from a new copy of `files`, and sees only its own input. */
+export function createInputChecker(
+  runtime: Runtime,
+  homework: Homework,
+  files: FileTree,
+  inputs: FileTree,
+  { launcher = launchDirectly, language, signal, ...options }: CheckOptions = {},
+): CheckInput {
+  return async (input): Promise<JudgedReport | Failure> => {
+    const program = findProgram(homework, files);
+    if (program === null) return { kind: "files", sentence: describeMissingProgram(homework), output: [] };
+    const limits = { ...defaultLimits[program.length === 1 ? "typescript" : "java"], ...options.limits };
+    await using folder = await createTemporaryFolder(runtime, "storm-lab-homework-");
+    await writeFolder(runtime.fs, files, join(folder.path, "submission"));
+    await writeFolder(runtime.fs, new Map([...inputs].filter(([name]) => name === input)), join(folder.path, "input"));
+    const args = [
+      ...["check", "--yes", "--expect", getGuarantee(homework), "--output", "json", "--no-color"],
+      ...(language === undefined ? [] : ["--lang", language]),
+      ...[...program, `../input/${input}`],
+    ];
+    const run = await runLimited(runtime, await launcher(folder.path, args, limits), limits, signal);
+    // An error names files by their whole path, and the copy's folder means nothing to its reader.
+    const copy = join((await runtime.fs.realPath(folder.path)) ?? folder.path, "submission/");
+    return parseCheckOutput(
+      { ...run, stderr: run.stderr.map((line) => line.replaceAll(`file://${copy}`, "").replaceAll(copy, "")) },
+      limits,
+    );
+  };
+}
+
+/** Returns the guarantee that `storm-lab check` must try for this lab. */
+export function getGuarantee({ checks }: Pick<Homework, "checks">): string {
+  const strongest = checks.at(-1)?.name ?? "result";
+  return strongest === "result" ? "at-most-once" : strongest;
+}
+
+/** Returns the solution's report and result for each input. Throws SL-GRADE-SOLUTION. */
+export async function runSolution(
+  homework: Homework,
+  inputs: Iterable<string>,
+  checkInput: CheckInput,
+): Promise<{ readonly expected: Map<string, ResultValue>; readonly checkInput: CheckInput }> {
+  const expected = new Map<string, ResultValue>();
+  const reports = new Map<string, JudgedReport>();
+  for (const input of inputs) {
+    const report = await checkInput(input);
+    if ("kind" in report) throw solutionError(homework, input, report.sentence);
+    const result = findResult(report.outcome, homework.result);
+    if (result === undefined)
+      throw solutionError(homework, input, describeMissingResult(report.outcome, homework.result));
+    expected.set(input, result);
+    reports.set(input, report);
+  }
+  return { expected, checkInput: async (input) => reports.get(input) ?? checkInput(input) };
+}
+
+export function solutionError({ folder }: Homework, input: string, why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-GRADE-SOLUTION",
+    what: { en: `the lab's own solution fails on ${input}`, zh: `实验自己的答案在 ${input} 上没有通过` },
+    why,
+    hint: {
+      en: `correct the solution, the input or lab.yaml; then: storm-lab lab verify ${quoteTypedArg(folder)}`,
+      zh: `改正答案、输入或 lab.yaml，然后运行：storm-lab lab verify ${quoteTypedArg(folder)}`,
+    },
+    exitCode: exitCodes.labNotMet,
+  });
+}
+
+function describeMissingProgram({ topology, mainClass }: Homework): Text {
+  const list = (sources: string, jar: string) => [
+    ...(topology === null ? [] : [topology]),
+    ...(mainClass === null ? [] : [sources, jar]),
+  ];
+  return {
+    en: `The topology is missing. The lab takes ${list("Java sources", "one jar").join(" or ")}.`,
+    zh: `没有找到 topology。这个实验接受：${list("Java 源文件", "一个 jar").join("，或 ")}。`,
+  };
+}
