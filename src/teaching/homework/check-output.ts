@@ -1,7 +1,7 @@
 /** Reads what `storm-lab check --output json` has printed. The student's code has run in that process, so nothing is trusted. */
 import { z } from "zod";
-import { escapeControls, truncateText } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
+import { escapeControls, type StormLabError, truncateText } from "../../platform/base/index.ts";
+import { localize, type Text } from "../../platform/i18n/index.ts";
 import type { Run } from "../checker/index.ts";
 import type { CheckReport, Finding, Outcome, PropertyResult } from "../topology-check/index.ts";
 import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processesMax } from "./limited-run.ts";
@@ -80,6 +80,14 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
       ? { en: "The check ended without a report.", zh: "检查结束了，但没有给出报告。" }
       : { en: `${what}: ${why}`, zh: `${what}：${why}` };
   return { kind: "error", sentence, output };
+}
+
+/** Returns what happened and why, as one line. */
+export function describeError({ messages: { what, why } }: StormLabError): Text {
+  return {
+    en: escapeControls(`${localize("en", what)}: ${localize("en", why)}`),
+    zh: escapeControls(`${localize("zh", what)}：${localize("zh", why)}`),
+  };
 }
 
 /** The report is the last line, and a very long line arrives in pieces. */

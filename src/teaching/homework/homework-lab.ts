@@ -1,11 +1,12 @@
 /** Makes a lab from a `lab.yaml`. Each of its checks is a step, and every other heading of the text is a step to read. */
-import { getErrorMessage, quoteTypedArg } from "../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import { type Run, renderDiagram } from "../checker/index.ts";
 import type { Evidence, FolderCheckContext, FolderLab, LabStep } from "../lab-engine/index.ts";
+import { describeError } from "./check-output.ts";
 import { type FileTree, hashFiles, readFolder } from "./file-tree.ts";
 import {
   type CheckName,
@@ -20,6 +21,8 @@ import { createInputChecker, findProgram, getGuarantee, runSolution } from "./ru
 
 /** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
 const generatedFolders = /^(solution|before-reset(-\d+)?|target)$/;
+/** A check that fails because of the lab itself proves nothing about the starter. */
+const studentsFault = /^(?!the lab)/;
 /** A terminal shows the end of a longer run. */
 const rowsMax = 40;
 
@@ -37,7 +40,7 @@ export async function createHomeworkLab(
     (step): LabStep<FolderCheckContext> => {
       const index = checks.findIndex(({ name }) => name === step);
       if (index < 0) return { id: step, kind: "read" };
-      const proof = { starter: ["starter"], fails: /./, once: true, solution: ["solution"] } as const;
+      const proof = { starter: ["starter"], fails: studentsFault, once: true, solution: ["solution"] } as const;
       const check = createCheck(homework, index, judgeVisible);
       return { id: step, kind: "do", check, proof: index === checks.length - 1 ? { ...proof, ...thorough } : proof };
     },
@@ -117,7 +120,13 @@ function createCheck(
   judge: Judge,
 ): (context: FolderCheckContext) => Promise<Evidence> {
   return async (context) => {
-    const { judgement, files } = await judge(context);
+    const judged = await judge(context).catch((error: unknown) => {
+      if (isStormLabError(error)) return error;
+      throw error;
+    });
+    const expected = checkTitles[homework.checks[index]?.name ?? "result"];
+    if (isStormLabError(judged)) return { met: false, expected, seen: describeError(judged), where: judged.hint };
+    const { judgement, files } = judged;
     const result = judgement.checks[index] as CheckResult;
     const { name, verdict, input, run } = result;
     const program = findProgram(homework, files);
@@ -127,7 +136,7 @@ function createCheck(
         ? context.folder
         : `storm-lab check --expect ${guarantee} ${[...program, `inputs/${input}`].map(quoteTypedArg).join(" ")}`;
     const diagram = run === null ? {} : { diagram: { en: draw(run, name, "en"), zh: draw(run, name, "zh") } };
-    return { met: verdict === "holds", expected: checkTitles[name], seen: describeCheck(result), where, ...diagram };
+    return { met: verdict === "holds", expected, seen: describeCheck(result), where, ...diagram };
   };
 }
 

@@ -1,9 +1,10 @@
 /** Grades all submissions of a folder. Whatever one of them does, it costs only its own row. */
 import { escapeControls, exitCodes, isStormLabError, StormLabError, settleAll } from "../../../platform/base/index.ts";
-import { type Language, localize, type Text } from "../../../platform/i18n/index.ts";
+import type { Language, Text } from "../../../platform/i18n/index.ts";
 import { FsError, type Runtime, toShortageError } from "../../../runtime/index.ts";
 import type { ResultValue } from "../../../storm/results/values.ts";
 import { type Lab, readLabTexts } from "../../lab-engine/index.ts";
+import { describeError } from "../check-output.ts";
 import { type FileTree, hashFiles } from "../file-tree.ts";
 import { definitionError, type Homework, readHomework, readInputs, readSolution } from "../homework-file.ts";
 import { type Judgement, judgeTopology, toFailedJudgement } from "../judge.ts";
@@ -163,18 +164,11 @@ async function gradeOne(
 
 /** A submission may have a file that cannot be read, or a name that cannot be written. A full disk is not its fault, and is thrown. */
 function toUnreadable(homework: Homework, error: unknown): Judgement {
-  let sentence: Text;
-  if (isStormLabError(error, "SL-LAB-FILES")) {
-    const { what, why } = error.messages;
-    sentence = {
-      en: `${localize("en", what)}: ${localize("en", why)}.`,
-      zh: `${localize("zh", what)}：${localize("zh", why)}。`,
-    };
-  } else if (error instanceof FsError && toShortageError(error) === null)
-    sentence = { en: `A file cannot be copied: ${error.message}`, zh: `无法复制文件：${error.message}` };
-  else throw error;
-  const shown = { en: escapeControls(sentence.en), zh: escapeControls(sentence.zh) };
-  return toFailedJudgement(homework, { kind: "files", sentence: shown, output: [] }, null);
+  const fail = (sentence: Text) => toFailedJudgement(homework, { kind: "files", sentence, output: [] }, null);
+  if (isStormLabError(error, "SL-LAB-FILES")) return fail(describeError(error));
+  if (!(error instanceof FsError) || toShortageError(error) !== null) throw error;
+  const message = escapeControls(error.message);
+  return fail({ en: `A file cannot be copied: ${message}`, zh: `无法复制文件：${message}` });
 }
 
 async function requireHomework({ fs }: Runtime, { folder, id }: Lab): Promise<Homework> {

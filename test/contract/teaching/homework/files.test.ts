@@ -1,0 +1,136 @@
+/** Reads labs and submissions from real folders. */
+import assert from "node:assert/strict";
+import { symlink } from "node:fs/promises";
+import { after, describe, it } from "node:test";
+import type { StormLabError } from "../../../../src/platform/base/index.ts";
+import { zip } from "../../../../src/platform/base/zip.ts";
+import { createRealRuntime } from "../../../../src/runtime/index.ts";
+import { readFolder, readZip, writeFolder } from "../../../../src/teaching/homework/file-tree.ts";
+import { GradeFolder } from "../../../../src/teaching/homework/grading/grade-folder.ts";
+import { listSubmissions, readSubmission } from "../../../../src/teaching/homework/grading/submissions.ts";
+import { readHomework } from "../../../../src/teaching/homework/homework-file.ts";
+import { LabCatalog, packHandout, unpackHandout } from "../../../../src/teaching/homework/index.ts";
+import { createTemporaryDirectory, posixOnly } from "../../../kit/index.ts";
+
+const runtime = createRealRuntime({ name: "teacher", self: { command: [] }, sink: () => {} });
+const { fs } = runtime;
+const root = await createTemporaryDirectory();
+after(() => root[Symbol.asyncDispose]());
+
+type Files = Record<string, string | Uint8Array>;
+const toTree = (files: Files) => new Map(Object.entries(files).map(([path, content]) => [path, Buffer.from(content)]));
+const yaml = "id: sums\ntopology: topology.ts\nclass: a.Main\nresult: sum\nchecks:\n  result: 1\n";
+const labFiles = { "lab.yaml": yaml, "zh.md": "# 求和\n\n## rules: 规则\n\n## result: 结果\n", "starter/spout.ts": "spout" };
+let folders = 0;
+
+async function write(files: Files): Promise<string> {
+  const folder = root.join(String(folders++));
+  await writeFolder(fs, toTree(files), folder);
+  return folder;
+}
+
+const homework = (await readHomework(fs, await write(labFiles))) ?? assert.fail("there is a lab.yaml");
+
+describe("a folder of submissions", () => {
+  async function read(files: Files): Promise<Record<string, string>> {
+    const entries = (await listSubmissions(fs, await write(files), [])).map(async (submission) => [
+      submission.student,
+      await readSubmission(fs, homework, submission).then(
+        (tree) => [...tree.keys()].join(" "),
+        (error: StormLabError) => error.why,
+      ),
+    ]);
+    return Object.fromEntries(await Promise.all(entries));
+  }
+
+  it("gives each student's topology, however it is packed", async () => {
+    const packed = zip(toTree({ "lab\\topology.ts": "", "lab\\solution\\topology.ts": "", "__MACOSX/topology.ts": "" }));
+    const jar = zip(toTree({ "a/Main.class": "" }));
+    const found = await read({
+      ...{ "anna/work/topology.ts": "", "anna/work/a.ts": "", "anna/work/.git/b": "", "ben.zip": packed, "chen_file/work.zip": packed },
+      ...{ "dora.ts": "", "emil.jar": jar, "fang.zip": zip(toTree({ "p/pom.xml": "", "p/target/a.jar": jar })), ".DS_Store": "" },
+    });
+    assert.deepEqual(found, {
+      anna: "a.ts topology.ts",
+      ben: "topology.ts solution/topology.ts",
+      chen_file: "topology.ts solution/topology.ts",
+      dora: "spout.ts topology.ts",
+      emil: "emil.jar",
+      fang: "pom.xml target/a.jar",
+    });
+  });
+
+  it("leaves nobody out, and says why a submission cannot be read", async () => {
+    const tooLarge = Buffer.from(zip(toTree({ "topology.ts": "" })));
+    tooLarge.writeUInt32LE(2 ** 30, tooLarge.lastIndexOf("PK\x01\x02") + 24);
+    const found = await read({
+      ...{ "anna.rar": "", "ben.zip": "text", "Ben/a/topology.ts": "", "Ben/b/topology.ts": "", "dora.zip": tooLarge },
+      "chen.zip": zip(toTree({ "../topology.ts": "" })),
+    });
+    assert.deepEqual(found, {
+      "anna.rar": "a submission must be a folder, a zip, a jar or a source file",
+      Ben: "it has both a/topology.ts and b/topology.ts",
+      "ben.zip": "it is not a zip, is damaged, or has a password",
+      chen: "its path ../topology.ts may lead out of its folder",
+      dora: "it has more than 10000 files or 64 MB",
+    });
+  });
+
+  it("follows no link to the teacher's files", { skip: posixOnly("links without an administrator") }, async () => {
+    const folder = await write({ "topology.ts": "" });
+    await symlink(homework.folder, `${folder}/lab`);
+    await symlink(`${homework.folder}/lab.yaml`, `${folder}/a.ts`);
+    assert.deepEqual([...(await readFolder(fs, folder)).keys()], ["topology.ts"]);
+  });
+});
+
+describe("a lab's folder", () => {
+  const openCatalog = (home: string) => LabCatalog.open(runtime, { compiled: [], shipped: new Map(), home: root.join(home) });
+
+  it("is refused with the line and the key that is wrong", async () => {
+    const cases = [
+      [yaml.replace("result: sum", "reslt: sum"), /lab\.yaml:4$/, /did you mean result/],
+      [yaml.replace("  result: 1", "  twice: 1"), /lab\.yaml:5$/, /^checks must be the points/],
+      [yaml.replace("topology.ts", "../solution.ts"), /lab\.yaml:2$/, /^topology must be a file/],
+    ] as const;
+    for (const [text, message, why] of cases) await assert.rejects(readHomework(fs, await write({ "lab.yaml": text })), { message, why });
+  });
+
+  it("keeps its number, and spoils no other lab when it breaks", async () => {
+    const [first, second] = [await write(labFiles), await write({ ...labFiles, "lab.yaml": yaml.replace("sums", "more") })];
+    const catalog = await openCatalog("numbers");
+    for (const folder of [first, second, first]) await catalog.add(await catalog.resolve(folder));
+    await fs.remove(`${first}/lab.yaml`);
+    const later = await openCatalog("numbers");
+    assert.deepEqual(later.require("102").steps.map(({ id, kind }) => `${id} ${kind}`), ["rules read", "result do"]);
+    assert.throws(() => later.require("sums"), { code: "SL-LAB-DEFINITION" });
+  });
+
+  it("is handed out without the solution, the hidden inputs, or any file that storm-lab does not know", async () => {
+    const secrets = { "solution/topology.ts": "", "hidden/b.txt": "", "expected/b.txt.json": "2", "mistakes.yaml": "", "old/topology.ts": "" };
+    const catalog = await openCatalog("handout");
+    const lab = await catalog.resolve(await write({ ...labFiles, ...secrets, "inputs/a.txt": "", "expected/a.txt.json": "1" }));
+    const handout = await packHandout(runtime, lab);
+    const paths = ["expected/a.txt.json", "inputs/a.txt", "lab.yaml", "starter/spout.ts", "zh.md"];
+    assert.deepEqual([...readZip(handout.zip, "").keys()].sort(), paths.map((path) => `sums/${path}`));
+    assert.equal((await catalog.resolve(await unpackHandout(runtime, handout.zip, "", root.join("student")))).id, "sums");
+  });
+});
+
+describe("the folder of the grades", () => {
+  it("is never one with other files, or with the grades of another lab", async () => {
+    await assert.rejects(GradeFolder.open(fs, await write({ "grades.csv": "" }), "sums"), { code: "SL-GRADE-FOLDER" });
+    const folder = await write({});
+    await (await GradeFolder.open(fs, folder, "sums")).write({ homework, title: "", language: "en" }, [], { en: "", zh: "" });
+    await assert.rejects(GradeFolder.open(fs, folder, "more"), { code: "SL-GRADE-FOLDER" });
+  });
+
+  it("keeps a table that the teacher has edited", async () => {
+    const path = await write({});
+    const folder = await GradeFolder.open(fs, path, "sums");
+    const writeTables = () => folder.write({ homework, title: "", language: "en" }, [], { en: "", zh: "" });
+    assert.deepEqual([await writeTables(), await writeTables()], [null, null]);
+    await fs.writeFile(`${path}/grades.csv`, Buffer.from("mine"));
+    assert.equal(String(await fs.readFile((await writeTables()) ?? "")), "mine");
+  });
+});

@@ -1,0 +1,91 @@
+/** Follows "Homework" of docs/class.md: sets a task, hands it out, and marks submissions, some of them broken. */
+import assert from "node:assert/strict";
+import { appendFile, cp, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { after, before, describe, it } from "node:test";
+import { createTemporaryDirectory, findFreePort, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
+import { assertEveryStageHolds } from "./verified-lab.ts";
+
+const folder = await createTemporaryDirectory();
+after(() => folder[Symbol.asyncDispose]());
+
+function startAs(who: string, ...args: string[]) {
+  const env = { STORM_LAB_HOME: folder.join(`${who}-home`), STORM_LAB_LANG: "en", STORM_LAB_CLUSTER: undefined };
+  // A grade that is killed leaves its temporary folder.
+  return startStormLab(args, { cwd: folder.path, env: { ...env, TMPDIR: folder.path, TEMP: folder.path } });
+}
+
+async function runAs(who: string, args: readonly string[], exitCode = 0): Promise<string> {
+  await using command = startAs(who, ...args);
+  await command.assertExit(exitCode, timeouts.job);
+  return `${command.stdout}${command.stderr}`;
+}
+
+const read = (path: string) => readFile(folder.join(path), "utf8");
+
+describe("homework", () => {
+  before(() => runAs("teacher", ["new", "lab", "orders"]));
+
+  it("is proven as new lab writes it, and so is lab 20", async () => {
+    assertEveryStageHolds(await runAs("teacher", ["lab", "verify", "orders", "20"]));
+  });
+
+  it("may have its checks in code, as docs/labs.md shows it", async () => {
+    const [, code = ""] = /```ts\n(.*?)```/s.exec(await readFile(`${repositoryRoot}/docs/labs.md`, "utf8")) ?? [];
+    await mkdir(folder.join("notes"));
+    await writeFile(folder.join("notes/lab.ts"), `import { pause } from "storm-lab/lab";\nvoid pause;\n${code}`);
+    await writeFile(folder.join("notes/zh.md"), "# 笔记\n\n- 写笔记\n\n## write: 写\n\n写 notes.txt。\n");
+    assertEveryStageHolds(await runAs("teacher", ["lab", "verify", "notes"]));
+    await runAs("teacher", ["lab", "export", "notes"]);
+    assert.match(await runAs("ben", ["lab", "start", "notes.zip", "--folder", "ben"]), /Lab 101: 笔记/);
+  });
+
+  it("reaches a student only after they agree, is checked without the solution, and shows on the board", async () => {
+    const address = ["--address", "127.0.0.1", "--port", String(await findFreePort())];
+    await using serve = startAs("teacher", "class", "serve", "--lab", "orders", ...address, "-o", "json");
+    const [, code = "", fingerprint = ""] = await serve.waitForLine(/"word":"([^"]+)".*"fingerprint":"([^"]+)"/, timeouts.job);
+    assert.match(await runAs("anna", ["class", "join", code, "--name", "anna"]), new RegExp(`${fingerprint}\nYou have not taken it`));
+    await runAs("anna", ["class", "fetch"], 2);
+    assert.doesNotMatch((await readdir(folder.join("anna-home"), { recursive: true })).join(), /lab\.yaml/);
+    await runAs("anna", ["class", "fetch", "--yes"]);
+    assert.doesNotMatch((await readdir(folder.join("anna-home"), { recursive: true })).join(), /solution|hidden|tuesday/);
+    await runAs("anna", ["lab", "start", "101", "--folder", "anna"]);
+    assert.match(await runAs("anna", ["lab", "check"], 8), /is\s+one\s+too\s+many/);
+    assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /without a solution/);
+    await cp(folder.join("orders/solution/topology.ts"), folder.join("anna/topology.ts"));
+    await runAs("anna", ["lab", "next"]);
+    const board = JSON.parse(await runAs("teacher", ["class", "board", "-o", "json"]));
+    assert.deepEqual([board.lab, board.students[0].step], ["orders", "at-least-once"]);
+  });
+
+  it("is graded on hidden inputs; a broken submission costs its own row, and an interruption nothing", async () => {
+    const solution = await read("orders/solution/topology.ts");
+    const submissions = {
+      "a-right": solution,
+      "b-visible-only": solution.replace(">= 100", "> 100"),
+      "c-no-replay": solution.replace("this.waiting.push(index);", ""),
+      "d-syntax": `${solution}\n}`,
+      "e-memory": `const kept = [];\nfor (;;) kept.push(Buffer.alloc(1e8, 1));\n${solution}`,
+    };
+    await mkdir(folder.join("submissions"));
+    for (const [name, code] of Object.entries(submissions)) await writeFile(folder.join(`submissions/${name}.ts`), code);
+    await writeFile(folder.join("submissions/f-damaged.zip"), "text");
+    // test/contract has the sandbox, which not every system allows.
+    const grade = ["grade", "orders", "submissions", "--no-sandbox", "--jobs", "1", "--memory", "1000", "--timeout", "3000"];
+    await using first = startAs("teacher", ...grade);
+    await first.waitForLine(/^1\/6 /, timeouts.job);
+    await first.kill();
+    const second = await runAs("teacher", grade);
+    assert.doesNotMatch(second, /a-right/);
+    const rows = (await read("grades/grades.csv")).trim().split("\r\n").slice(1);
+    assert.deepEqual(
+      rows.map((row) => row.split(",").slice(0, 3).join(" ")),
+      ["a-right passed 10", "b-visible-only failed 0", "c-no-replay failed 4", "d-syntax error 0", "e-memory memory 0", "f-damaged unreadable 0"],
+    );
+    assert.match(await read("grades/students/c-no-replay.html"), /<svg /);
+    assert.match(await read("grades/students/d-syntax.html"), /SL-TOPOLOGY-PARSE topology\.ts/);
+    await writeFile(folder.join("submissions/d-syntax.ts"), solution);
+    assert.match(await runAs("teacher", grade), /4 have their grade.*d-syntax +10\/10/s);
+    await appendFile(folder.join("orders/solution/topology.ts"), "}");
+    assert.match(await runAs("teacher", grade, 8), /SL-GRADE-SOLUTION/);
+  });
+});

@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import type { ResultValue } from "../../../../src/storm/results/values.ts";
+import { parseCheckOutput } from "../../../../src/teaching/homework/check-output.ts";
+import { describeDifference } from "../../../../src/teaching/homework/compare-results.ts";
+import { renderCsv, renderStudentPage, renderTablePage } from "../../../../src/teaching/homework/grading/grade-pages.ts";
+import { judgeTopology } from "../../../../src/teaching/homework/judge.ts";
+
+const checks = [
+  { name: "result", points: 1 },
+  { name: "at-least-once", points: 2 },
+  { name: "exactly-once", points: 4 },
+] as const;
+const context = { homework: { checks }, title: "Sums", language: "en" } as const;
+const limits = { timeoutSecs: 1, memoryMb: 1 };
+
+/** Returns what `check` prints. `verdicts` has a letter for each property: holds, fails or unknown. */
+function printReport(sum: ResultValue, verdicts: string, words = "words"): string {
+  const sentence = { en: words, zh: words };
+  const run = { processes: [words], rows: [{ kind: "note", at: words, text: words }], broken: { promise: "", at: words, sentence } };
+  const properties = ["same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice"].map((name, index) => ({
+    ...{ name, runs: 10, reason: sentence, findings: [{ sentence, seed: 1, run }] },
+    verdict: { h: "holds", f: "fails", u: "unknown" }[verdicts.charAt(index)],
+  }));
+  return JSON.stringify({ topology: "t", notes: [], outcome: { published: { sum }, tuples: {}, fields: {} }, properties });
+}
+
+/** Each input has the right result 7. */
+async function grade(outputs: readonly string[], student = "anna") {
+  const expected = new Map(outputs.map((_, index) => [String(index), 7]));
+  const check = async (input: string) => parseCheckOutput({ exceeded: null, stdout: [outputs[Number(input)] ?? ""], stderr: [] }, limits);
+  return { student, judgement: await judgeTopology({ result: "sum", checks }, expected, check) };
+}
+
+const getRow = async (...outputs: string[]) => renderCsv(context, [await grade(outputs)]).split("\r\n")[1];
+
+describe("a grade", () => {
+  it("has the points of the checks that hold on every input", async () => {
+    assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhh")), "anna,passed,7,7,1,2,4,");
+    assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhf")), "anna,failed,3,7,1,2,0,1: words");
+    assert.equal(await getRow(printReport(7, "hhfh")), "anna,failed,1,7,1,0,0,0: words");
+    assert.equal(await getRow(printReport(7, "fhhh")), "anna,failed,0,7,0,0,0,0: words");
+  });
+
+  it("gives nothing for a guarantee with a wrong result", async () => {
+    assert.equal(await getRow(printReport(0, "hhhh")), 'anna,failed,0,7,0,0,0,"0: sum is 0, but 7 is right."');
+  });
+
+  it("leaves a check that cannot tell to the teacher, unless another input fails it", async () => {
+    assert.equal(await getRow(printReport(7, "hhhu")), "anna,review,3,7,1,2,,0: words");
+    assert.equal(await getRow(printReport(7, "hhhu"), printReport(7, "hhhf")), "anna,failed,3,7,1,2,0,1: words");
+  });
+
+  it("is an error when the output is no whole report", async () => {
+    for (const output of ["", "null", '{"topology":"t","properties":[]}'])
+      assert.equal(await getRow(output), "anna,error,0,7,0,0,0,0: The check ended without a report.");
+  });
+
+  it("shows a student's words as text, in pages and in a spreadsheet", async () => {
+    const graded = await grade([printReport(7, "hhfh", "<b>bold\u001b")], '=1+"<b>');
+    const [page, table] = [renderStudentPage(context, graded), renderTablePage(context, [graded], { en: "", zh: "" })];
+    assert.match(page, /<svg .*&#60;b&#62;bold\\x1b/s);
+    assert.doesNotMatch(`${page}${table}`, /<b>/);
+    assert.match(table, /href="students\/%3D1%2B%22%3Cb%3E\.html"/);
+    assert.match(renderCsv(context, [graded]), /\n"'=1\+/);
+  });
+});
+
+describe("two results", () => {
+  const compare = (expected: ResultValue, actual: ResultValue) => describeDifference("r", expected, actual)?.en ?? null;
+
+  it("are equal in any order, and with fractions that were added in another order", () => {
+    assert.equal(compare([["a", 0.3], ["b", 1]], [["b", 1], ["a", 0.1 + 0.2]]), null);
+    assert.equal(compare({ a: 1, b: { c: 0.3 } }, { b: { c: 0.1 + 0.2 }, a: 1 }), null);
+  });
+
+  it("differ in a missing, a further or a wrong entry, and the first one is named", () => {
+    assert.equal(compare([1, 1], [1]), "r has 1 entries, and the right result has 2. It lacks 1.");
+    assert.equal(compare([1], [1, 1]), "r has 2 entries, and the right result has 1. 1 is one too many.");
+    assert.match(compare([[1, 2]], [[2, 1]]) ?? "", /It lacks \[1,2\]/);
+    assert.equal(compare({ constructor: 1 }, {}), 'r lacks "constructor".');
+    assert.equal(compare({}, { a: 0 }), 'r must not have "a".');
+    assert.equal(compare({ a: 1e12 }, { a: 1e12 + 1 }), 'r["a"] is 1000000000001, but 1000000000000 is right.');
+    assert.equal(compare(1, "1"), 'r is "1", but 1 is right.');
+  });
+});
