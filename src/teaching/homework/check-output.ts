@@ -83,7 +83,7 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
 }
 
 /** Returns what happened and why, as one line. */
-export function describeError({ messages: { what, why } }: StormLabError): Text {
+export function describeErrorAndCause({ messages: { what, why } }: StormLabError): Text {
   return {
     en: escapeControls(`${localize("en", what)}: ${localize("en", why)}`),
     zh: escapeControls(`${localize("zh", what)}：${localize("zh", why)}`),

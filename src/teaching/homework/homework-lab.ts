@@ -6,7 +6,7 @@ import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import { type Run, renderDiagram } from "../checker/index.ts";
 import type { Evidence, FolderCheckContext, FolderLab, LabStep } from "../lab-engine/index.ts";
-import { describeError } from "./check-output.ts";
+import { describeErrorAndCause } from "./check-output.ts";
 import { type FileTree, hashFiles, readFolder } from "./file-tree.ts";
 import {
   type CheckName,
@@ -125,7 +125,7 @@ function createCheck(
       throw error;
     });
     const expected = checkTitles[homework.checks[index]?.name ?? "result"];
-    if (isStormLabError(judged)) return { met: false, expected, seen: describeError(judged), where: judged.hint };
+    if (isStormLabError(judged)) return { met: false, expected, seen: describeErrorAndCause(judged), where: judged.hint };
     const { judgement, files } = judged;
     const result = judgement.checks[index] as CheckResult;
     const { name, verdict, input, run } = result;

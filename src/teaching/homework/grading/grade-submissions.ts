@@ -4,7 +4,7 @@ import type { Language, Text } from "../../../platform/i18n/index.ts";
 import { FsError, type Runtime, toShortageError } from "../../../runtime/index.ts";
 import type { ResultValue } from "../../../storm/results/values.ts";
 import { type Lab, readLabTexts } from "../../lab-engine/index.ts";
-import { describeError } from "../check-output.ts";
+import { describeErrorAndCause } from "../check-output.ts";
 import { type FileTree, hashFiles } from "../file-tree.ts";
 import { definitionError, type Homework, readHomework, readInputs, readSolution } from "../homework-file.ts";
 import { type Judgement, judgeTopology, toFailedJudgement } from "../judge.ts";
@@ -165,7 +165,7 @@ async function gradeOne(
 /** A submission may have a file that cannot be read, or a name that cannot be written. A full disk is not its fault, and is thrown. */
 function toUnreadable(homework: Homework, error: unknown): Judgement {
   const fail = (sentence: Text) => toFailedJudgement(homework, { kind: "files", sentence, output: [] }, null);
-  if (isStormLabError(error, "SL-LAB-FILES")) return fail(describeError(error));
+  if (isStormLabError(error, "SL-LAB-FILES")) return fail(describeErrorAndCause(error));
   if (!(error instanceof FsError) || toShortageError(error) !== null) throw error;
   const message = escapeControls(error.message);
   return fail({ en: `A file cannot be copied: ${message}`, zh: `无法复制文件：${message}` });
