@@ -36,6 +36,7 @@ import { classErrorCodes } from "../teaching/classroom/error-codes.ts";
 import { homeworkErrorCodes } from "../teaching/homework/error-codes.ts";
 import { labErrorCodes } from "../teaching/lab-engine/error-codes.ts";
 import { simulateErrorCodes } from "../teaching/simulation/error-codes.ts";
+import { checkErrorCodes } from "../teaching/topology-check/error-codes.ts";
 import { plotErrorCodes } from "../web/plot/error-codes.ts";
 import { uiErrorCodes } from "../web/ui/error-codes.ts";
 import { zooKeeperClientErrorCodes } from "../zookeeper/client/error-codes.ts";
@@ -82,6 +83,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     labErrorCodes,
     classErrorCodes,
     homeworkErrorCodes,
+    checkErrorCodes,
     plotErrorCodes,
   ]
     .flatMap((codes) => Object.entries(codes))
