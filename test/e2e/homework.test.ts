@@ -42,12 +42,21 @@ describe("homework", () => {
   it("reaches a student only after they agree, is checked without the solution, and shows on the board", async () => {
     const address = ["--address", "127.0.0.1", "--port", String(await findFreePort())];
     await using serve = startAs("teacher", "class", "serve", "--lab", "orders", ...address, "-o", "json");
-    const [, code = "", fingerprint = ""] = await serve.waitForLine(/"word":"([^"]+)".*"fingerprint":"([^"]+)"/, timeouts.job);
-    assert.match(await runAs("anna", ["class", "join", code, "--name", "anna"]), new RegExp(`${fingerprint}\nYou have not taken it`));
+    const [, code = "", fingerprint = ""] = await serve.waitForLine(
+      /"word":"([^"]+)".*"fingerprint":"([^"]+)"/,
+      timeouts.job,
+    );
+    assert.match(
+      await runAs("anna", ["class", "join", code, "--name", "anna"]),
+      new RegExp(`${fingerprint}\nYou have not taken it`),
+    );
     await runAs("anna", ["class", "fetch"], 2);
     assert.doesNotMatch((await readdir(folder.join("anna-home"), { recursive: true })).join(), /lab\.yaml/);
     await runAs("anna", ["class", "fetch", "--yes"]);
-    assert.doesNotMatch((await readdir(folder.join("anna-home"), { recursive: true })).join(), /solution|hidden|tuesday/);
+    assert.doesNotMatch(
+      (await readdir(folder.join("anna-home"), { recursive: true })).join(),
+      /solution|hidden|tuesday/,
+    );
     await runAs("anna", ["lab", "start", "101", "--folder", "anna"]);
     assert.match(await runAs("anna", ["lab", "check"], 8), /is\s+one\s+too\s+many/);
     assert.match(await runAs("anna", ["lab", "solution", "--anyway"], 2), /without a solution/);
@@ -67,10 +76,22 @@ describe("homework", () => {
       "e-memory": `const kept = [];\nfor (;;) kept.push(Buffer.alloc(1e8, 1));\n${solution}`,
     };
     await mkdir(folder.join("submissions"));
-    for (const [name, code] of Object.entries(submissions)) await writeFile(folder.join(`submissions/${name}.ts`), code);
+    for (const [name, code] of Object.entries(submissions))
+      await writeFile(folder.join(`submissions/${name}.ts`), code);
     await writeFile(folder.join("submissions/f-damaged.zip"), "text");
     // test/contract has the sandbox, which not every system allows.
-    const grade = ["grade", "orders", "submissions", "--no-sandbox", "--jobs", "1", "--memory", "1000", "--timeout", "3000"];
+    const grade = [
+      "grade",
+      "orders",
+      "submissions",
+      "--no-sandbox",
+      "--jobs",
+      "1",
+      "--memory",
+      "1000",
+      "--timeout",
+      "3000",
+    ];
     await using first = startAs("teacher", ...grade);
     await first.waitForLine(/^1\/6 /, timeouts.job);
     await first.kill();
@@ -79,7 +100,14 @@ describe("homework", () => {
     const rows = (await read("grades/grades.csv")).trim().split("\r\n").slice(1);
     assert.deepEqual(
       rows.map((row) => row.split(",").slice(0, 3).join(" ")),
-      ["a-right passed 10", "b-visible-only failed 0", "c-no-replay failed 4", "d-syntax error 0", "e-memory memory 0", "f-damaged unreadable 0"],
+      [
+        "a-right passed 10",
+        "b-visible-only failed 0",
+        "c-no-replay failed 4",
+        "d-syntax error 0",
+        "e-memory memory 0",
+        "f-damaged unreadable 0",
+      ],
     );
     assert.match(await read("grades/students/c-no-replay.html"), /<svg /);
     assert.match(await read("grades/students/d-syntax.html"), /SL-TOPOLOGY-PARSE topology\.ts/);

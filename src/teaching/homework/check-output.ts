@@ -3,13 +3,13 @@ import { z } from "zod";
 import { escapeControls, type StormLabError, truncateText } from "../../platform/base/index.ts";
 import { localize, type Text } from "../../platform/i18n/index.ts";
 import type { Run } from "../checker/index.ts";
-import type { CheckReport, Finding, Outcome, PropertyResult } from "../topology-check/index.ts";
+import type { CheckReport, Finding } from "../topology-check/index.ts";
 import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processesMax } from "./limited-run.ts";
 
 /** The part of a `CheckReport` that homework is judged by. */
 export interface JudgedReport extends Pick<CheckReport, "notes"> {
-  readonly outcome: Omit<Outcome, "printed">;
-  readonly properties: readonly (Omit<PropertyResult, "findings"> & {
+  readonly outcome: Omit<CheckReport["outcome"], "printed">;
+  readonly properties: readonly (Omit<CheckReport["properties"][number], "findings"> & {
     readonly findings: readonly (Pick<Finding, "sentence" | "seed"> & { readonly run: Run | null })[];
   })[];
 }

@@ -100,7 +100,8 @@ export function selectSubtree(files: FileTree, prefix: string): FileTree {
 /** Returns the SHA-256 of all paths and contents, in hexadecimal. */
 export function hashFiles(files: FileTree): string {
   const hash = createHash("sha256");
-  for (const [path, bytes] of files) hash.update(`${path}\0${bytes.length}\0`).update(bytes);
+  for (const [path, bytes] of [...files].sort(([a], [b]) => (a < b ? -1 : 1)))
+    hash.update(`${path}\0${bytes.length}\0`).update(bytes);
   return hash.digest("hex");
 }
 

@@ -23,6 +23,8 @@ export interface Homework {
   readonly mainClass: string | null;
   /** A name that the topology publishes, or the id of a last bolt. */
   readonly result: string;
+  /** The number of runs with faults for each input. Null: the default for the topology's language. */
+  readonly seeds: number | null;
   /** In the order of `checkNames`. */
   readonly checks: readonly { readonly name: CheckName; readonly points: number }[];
 }
@@ -42,6 +44,7 @@ const homeworkShape = {
     .regex(/^[\w$]+(\.[\w$]+)*$/)
     .optional(),
   result: z.string().min(1),
+  seeds: z.int().min(1).max(100_000).optional(),
   checks: z
     .partialRecord(z.enum(checkNames), z.number().nonnegative())
     .refine((checks) => Object.keys(checks).length > 0),
@@ -53,6 +56,7 @@ const expectedValues: Readonly<Record<string, Text>> = {
   topology: { en: "a file in the student's folder, such as topology.ts", zh: "学生文件夹里的文件，比如 topology.ts" },
   class: { en: "a Java class, such as org.example.Main", zh: "Java 类名，比如 org.example.Main" },
   result: { en: "a published name, or the id of a last bolt", zh: "发布的名字，或最后一个 bolt 的 id" },
+  seeds: { en: "a whole number, 1 to 100000", zh: "1 到 100000 的整数" },
   checks: {
     en: `the points for one or more of ${checkNames.join(", ")}`,
     zh: `${checkNames.join("、")} 中一项或几项的分数`,
@@ -78,10 +82,10 @@ export async function readHomework(fs: FileSystem, folder: string): Promise<Home
     );
     throw definitionError(`${path}:${yaml.locate([key]).line}`, describeKey(key));
   }
-  const { id, minutes, topology = null, class: mainClass = null, result, checks } = parsed.data;
+  const { id, minutes, topology = null, class: mainClass = null, result, seeds = null, checks } = parsed.data;
   if (topology === null && mainClass === null) throw definitionError(path, describeKey("topology"));
   const listed = checkNames.flatMap((name) => (checks[name] === undefined ? [] : [{ name, points: checks[name] }]));
-  return { folder, id, minutes, topology, mainClass, result, checks: listed };
+  return { folder, id, minutes, topology, mainClass, result, seeds, checks: listed };
 }
 
 /** Returns the wrong edits of the solution for each check. Throws SL-LAB-DEFINITION. */

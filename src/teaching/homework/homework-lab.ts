@@ -16,11 +16,18 @@ import {
   readMistakes,
   readSolution,
 } from "./homework-file.ts";
-import { type CheckResult, checkTitles, describeCheck, type Judgement, judgeTopology } from "./judge.ts";
-import { createInputChecker, findProgram, getGuarantee, runSolution } from "./run-check.ts";
+import {
+  type CheckInput,
+  type CheckResult,
+  checkTitles,
+  describeCheck,
+  type Judgement,
+  judgeTopology,
+} from "./judge.ts";
+import { createInputChecker, findProgram, getTupleLimit, runSolution } from "./run-check.ts";
 
 /** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
-const generatedFolders = /^(solution|before-reset(-\d+)?|target)$/;
+const generatedFolders = /^(solution|before-reset(-\d+)?|target|inputs|expected)$/;
 /** A check that fails because of the lab itself proves nothing about the starter. */
 const studentsFault = /^(?!the lab)/;
 /** A terminal shows the end of a longer run. */
@@ -69,9 +76,10 @@ export async function loadExpected(
   runtime: Runtime,
   homework: Homework,
   inputs: FileTree,
+  { createChecker = (files: FileTree) => createInputChecker(runtime, homework, files, inputs), isHidden = false } = {},
 ): Promise<Map<string, ResultValue>> {
   const written = new Map<string, ResultValue>();
-  for (const input of inputs.keys()) {
+  for (const input of isHidden ? [] : inputs.keys()) {
     const path = join(homework.folder, getExpectedPath(input));
     const text = await readTextIfExists(runtime.fs, path);
     try {
@@ -81,36 +89,35 @@ export async function loadExpected(
     }
   }
   const missing = [...inputs.keys()].filter((input) => !written.has(input));
-  return missing.length === 0 ? written : new Map([...written, ...(await solve(runtime, homework, inputs, missing))]);
+  if (missing.length === 0) return written;
+  const { expected } = await runSolution(homework, missing, createChecker(await readSolution(runtime.fs, homework)));
+  return new Map([...written, ...expected]);
 }
 
 export function getExpectedPath(input: string): string {
   return `expected/${input}.json`;
 }
 
-async function solve(runtime: Runtime, homework: Homework, inputs: FileTree, names: Iterable<string>) {
-  const checkInput = createInputChecker(runtime, homework, await readSolution(runtime.fs, homework), inputs);
-  return (await runSolution(homework, names, checkInput)).expected;
-}
+type Judge = (
+  context: FolderCheckContext,
+) => Promise<{ readonly judgement: Judgement; readonly files: FileTree; readonly inputs: FileTree }>;
 
-type Judge = (context: FolderCheckContext) => Promise<{ readonly judgement: Judgement; readonly files: FileTree }>;
-
-/** Checks come every two seconds, and all steps share one judgement. So the same files are judged once. */
+/** Checks come every two seconds, and all steps share their reports. So the same files are checked once on each input. */
 function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
-  const judgements = new Map<string, Judgement>();
-  let expected: Map<string, ResultValue> | null = null;
+  const reports = new Map<string, Awaited<ReturnType<CheckInput>>>();
   return async ({ runtime, folder }) => {
-    const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path));
-    const key = hashFiles(files);
-    const known = judgements.get(key);
-    if (known !== undefined) return { judgement: known, files };
     const inputs = await readInputs(runtime.fs, homework, kind);
-    expected ??= await (kind === "inputs"
-      ? loadExpected(runtime, homework, inputs)
-      : solve(runtime, homework, inputs, inputs.keys()));
-    const judgement = await judgeTopology(homework, expected, createInputChecker(runtime, homework, files, inputs));
-    judgements.set(key, judgement);
-    return { judgement, files };
+    const createChecker = (files: FileTree): CheckInput => {
+      const [hash, checkInput] = [hashFiles(files), createInputChecker(runtime, homework, files, inputs)];
+      return async (input) => {
+        const report = reports.get(`${hash} ${input}`) ?? (await checkInput(input));
+        reports.set(`${hash} ${input}`, report);
+        return report;
+      };
+    };
+    const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path));
+    const expected = await loadExpected(runtime, homework, inputs, { createChecker, isHidden: kind === "hidden" });
+    return { judgement: await judgeTopology(homework, expected, createChecker(files)), files, inputs };
   };
 }
 
@@ -125,16 +132,17 @@ function createCheck(
       throw error;
     });
     const expected = checkTitles[homework.checks[index]?.name ?? "result"];
-    if (isStormLabError(judged)) return { met: false, expected, seen: describeErrorAndCause(judged), where: judged.hint };
-    const { judgement, files } = judged;
+    if (isStormLabError(judged))
+      return { met: false, expected, seen: describeErrorAndCause(judged), where: judged.hint };
+    const { judgement, files, inputs } = judged;
     const result = judgement.checks[index] as CheckResult;
     const { name, verdict, input, run } = result;
     const program = findProgram(homework, files);
-    const guarantee = getGuarantee({ checks: homework.checks.slice(0, index + 1) });
+    const options = [...(name === "exactly-once" ? ["--expect", name] : []), ...getTupleLimit(inputs.get(input ?? ""))];
     const where =
       program === null || input === null
         ? context.folder
-        : `storm-lab check --expect ${guarantee} ${[...program, `inputs/${input}`].map(quoteTypedArg).join(" ")}`;
+        : `storm-lab check ${[...options, ...program, `inputs/${input}`].map(quoteTypedArg).join(" ")}`;
     const diagram = run === null ? {} : { diagram: { en: draw(run, name, "en"), zh: draw(run, name, "zh") } };
     return { met: verdict === "holds", expected, seen: describeCheck(result), where, ...diagram };
   };

@@ -2,7 +2,7 @@
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import type { Run } from "../checker/index.ts";
-import type { PropertyName, Verdict } from "../topology-check/index.ts";
+import type { CheckReport, PropertyName } from "../topology-check/index.ts";
 import type { Failure, JudgedReport } from "./check-output.ts";
 import { describeDifference, describeMissingResult, findResult } from "./compare-results.ts";
 import type { CheckName, Homework } from "./homework-file.ts";
@@ -17,7 +17,7 @@ export interface Judgement {
 export interface CheckResult {
   readonly name: CheckName;
   /** A check holds only if it holds on every input. */
-  readonly verdict: Verdict;
+  readonly verdict: CheckReport["verdict"];
   /** The input that the sentence is about. Null: all of them. */
   readonly input: string | null;
   readonly sentence: Text;

@@ -1,6 +1,6 @@
 /** Runs `storm-lab check` on a copy of a student's files, and gets the right results from the lab's solution. */
 import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
-import { join } from "../../platform/base/paths.ts";
+import { join, toSlashes } from "../../platform/base/paths.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
@@ -34,6 +34,11 @@ const defaultLimits = {
   java: { timeoutSecs: 600, memoryMb: 4096 },
 } as const satisfies Record<string, Limits>;
 
+/** Without `--seeds`, a busy machine would make fewer runs, and a grade would depend on it. */
+const defaultSeeds = { typescript: 50, java: 8 } as const;
+/** `check` stops a spout after `usualTuples`. A spout may emit more than one tuple for a line. */
+const [usualTuples, tuplesPerLine] = [500, 2];
+
 const launchDirectly: Launcher = async (folder, args) => ({
   program: "storm-lab",
   args,
@@ -61,29 +66,39 @@ export function createInputChecker(
   return async (input): Promise<JudgedReport | Failure> => {
     const program = findProgram(homework, files);
     if (program === null) return { kind: "files", sentence: describeMissingProgram(homework), output: [] };
-    const limits = { ...defaultLimits[program.length === 1 ? "typescript" : "java"], ...options.limits };
+    const kind = program.length === 1 ? "typescript" : "java";
+    const limits = { ...defaultLimits[kind], ...options.limits };
+    const needsFaults = homework.checks.some(({ name }) => name !== "result");
+    const seeds = needsFaults ? (homework.seeds ?? defaultSeeds[kind]) : 1;
     await using folder = await createTemporaryFolder(runtime, "storm-lab-homework-");
     await writeFolder(runtime.fs, files, join(folder.path, "submission"));
     await writeFolder(runtime.fs, new Map([...inputs].filter(([name]) => name === input)), join(folder.path, "input"));
     const args = [
-      ...["check", "--yes", "--expect", getGuarantee(homework), "--output", "json", "--no-color"],
+      ...[
+        "check",
+        "--yes",
+        "--seeds",
+        String(seeds),
+        "--output",
+        "json",
+        "--no-color",
+        ...getTupleLimit(inputs.get(input)),
+      ],
       ...(language === undefined ? [] : ["--lang", language]),
       ...[...program, `../input/${input}`],
     ];
     const run = await runLimited(runtime, await launcher(folder.path, args, limits), limits, signal);
     // An error names files by their whole path, and the copy's folder means nothing to its reader.
-    const copy = join((await runtime.fs.realPath(folder.path)) ?? folder.path, "submission/");
-    return parseCheckOutput(
-      { ...run, stderr: run.stderr.map((line) => line.replaceAll(`file://${copy}`, "").replaceAll(copy, "")) },
-      limits,
-    );
+    const copy = (await runtime.fs.realPath(folder.path)) ?? folder.path;
+    const stderr = run.stderr.map((line) => line.replaceAll(toSlashes(copy), "").replaceAll(/(?<![\w.])(file:\/*)?\/submission\//g, ""));
+    return parseCheckOutput({ ...run, stderr }, limits);
   };
 }
 
-/** Returns the guarantee that `storm-lab check` must try for this lab. */
-export function getGuarantee({ checks }: Pick<Homework, "checks">): string {
-  const strongest = checks.at(-1)?.name ?? "result";
-  return strongest === "result" ? "at-most-once" : strongest;
+/** Returns the option that lets the spout read all of a long input. */
+export function getTupleLimit(input: Uint8Array = new Uint8Array()): string[] {
+  const tuples = Math.min(100_000, tuplesPerLine * input.filter((byte) => byte === 0x0a).length);
+  return tuples > usualTuples ? ["--tuples", String(tuples)] : [];
 }
 
 /** Returns the solution's report and result for each input. Throws SL-GRADE-SOLUTION. */

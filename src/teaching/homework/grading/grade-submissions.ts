@@ -69,12 +69,13 @@ export async function gradeSubmissions(
     : createPlainLauncher(runtime, sandbox);
   const folder = await GradeFolder.open(fs, output, lab.id);
   // Points and texts are not part of it, so a teacher can change them and get new tables at once.
-  const { topology, mainClass, result, checks } = homework;
+  const { topology, mainClass, result, seeds, checks } = homework;
   const task = [
     options.version,
     topology,
     mainClass,
     result,
+    seeds,
     checks.map(({ name }) => name),
     hashFiles(inputs),
     hashFiles(solution),

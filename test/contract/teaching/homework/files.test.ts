@@ -20,7 +20,11 @@ after(() => root[Symbol.asyncDispose]());
 type Files = Record<string, string | Uint8Array>;
 const toTree = (files: Files) => new Map(Object.entries(files).map(([path, content]) => [path, Buffer.from(content)]));
 const yaml = "id: sums\ntopology: topology.ts\nclass: a.Main\nresult: sum\nchecks:\n  result: 1\n";
-const labFiles = { "lab.yaml": yaml, "zh.md": "# 求和\n\n## rules: 规则\n\n## result: 结果\n", "starter/spout.ts": "spout" };
+const labFiles = {
+  "lab.yaml": yaml,
+  "zh.md": "# 求和\n\n## rules: 规则\n\n## result: 结果\n",
+  "starter/spout.ts": "spout",
+};
 let folders = 0;
 
 async function write(files: Files): Promise<string> {
@@ -44,11 +48,24 @@ describe("a folder of submissions", () => {
   }
 
   it("gives each student's topology, however it is packed", async () => {
-    const packed = zip(toTree({ "lab\\topology.ts": "", "lab\\solution\\topology.ts": "", "__MACOSX/topology.ts": "" }));
+    const packed = zip(
+      toTree({ "lab\\topology.ts": "", "lab\\solution\\topology.ts": "", "__MACOSX/topology.ts": "" }),
+    );
     const jar = zip(toTree({ "a/Main.class": "" }));
     const found = await read({
-      ...{ "anna/work/topology.ts": "", "anna/work/a.ts": "", "anna/work/.git/b": "", "ben.zip": packed, "chen_file/work.zip": packed },
-      ...{ "dora.ts": "", "emil.jar": jar, "fang.zip": zip(toTree({ "p/pom.xml": "", "p/target/a.jar": jar })), ".DS_Store": "" },
+      ...{
+        "anna/work/topology.ts": "",
+        "anna/work/a.ts": "",
+        "anna/work/.git/b": "",
+        "ben.zip": packed,
+        "chen_file/work.zip": packed,
+      },
+      ...{
+        "dora.ts": "",
+        "emil.jar": jar,
+        "fang.zip": zip(toTree({ "p/pom.xml": "", "p/target/a.jar": jar })),
+        ".DS_Store": "",
+      },
     });
     assert.deepEqual(found, {
       anna: "a.ts topology.ts",
@@ -85,7 +102,8 @@ describe("a folder of submissions", () => {
 });
 
 describe("a lab's folder", () => {
-  const openCatalog = (home: string) => LabCatalog.open(runtime, { compiled: [], shipped: new Map(), home: root.join(home) });
+  const openCatalog = (home: string) =>
+    LabCatalog.open(runtime, { compiled: [], shipped: new Map(), home: root.join(home) });
 
   it("is refused with the line and the key that is wrong", async () => {
     const cases = [
@@ -93,27 +111,48 @@ describe("a lab's folder", () => {
       [yaml.replace("  result: 1", "  twice: 1"), /lab\.yaml:5$/, /^checks must be the points/],
       [yaml.replace("topology.ts", "../solution.ts"), /lab\.yaml:2$/, /^topology must be a file/],
     ] as const;
-    for (const [text, message, why] of cases) await assert.rejects(readHomework(fs, await write({ "lab.yaml": text })), { message, why });
+    for (const [text, message, why] of cases)
+      await assert.rejects(readHomework(fs, await write({ "lab.yaml": text })), { message, why });
   });
 
   it("keeps its number, and spoils no other lab when it breaks", async () => {
-    const [first, second] = [await write(labFiles), await write({ ...labFiles, "lab.yaml": yaml.replace("sums", "more") })];
+    const [first, second] = [
+      await write(labFiles),
+      await write({ ...labFiles, "lab.yaml": yaml.replace("sums", "more") }),
+    ];
     const catalog = await openCatalog("numbers");
     for (const folder of [first, second, first]) await catalog.add(await catalog.resolve(folder));
     await fs.remove(`${first}/lab.yaml`);
     const later = await openCatalog("numbers");
-    assert.deepEqual(later.require("102").steps.map(({ id, kind }) => `${id} ${kind}`), ["rules read", "result do"]);
+    assert.deepEqual(
+      later.require("102").steps.map(({ id, kind }) => `${id} ${kind}`),
+      ["rules read", "result do"],
+    );
     assert.throws(() => later.require("sums"), { code: "SL-LAB-DEFINITION" });
   });
 
   it("is handed out without the solution, the hidden inputs, or any file that storm-lab does not know", async () => {
-    const secrets = { "solution/topology.ts": "", "hidden/b.txt": "", "expected/b.txt.json": "2", "mistakes.yaml": "", "old/topology.ts": "" };
+    const secrets = {
+      "solution/topology.ts": "",
+      "hidden/b.txt": "",
+      "expected/b.txt.json": "2",
+      "mistakes.yaml": "",
+      "old/topology.ts": "",
+    };
     const catalog = await openCatalog("handout");
-    const lab = await catalog.resolve(await write({ ...labFiles, ...secrets, "inputs/a.txt": "", "expected/a.txt.json": "1" }));
+    const lab = await catalog.resolve(
+      await write({ ...labFiles, ...secrets, "inputs/a.txt": "", "expected/a.txt.json": "1" }),
+    );
     const handout = await packHandout(runtime, lab);
     const paths = ["expected/a.txt.json", "inputs/a.txt", "lab.yaml", "starter/spout.ts", "zh.md"];
-    assert.deepEqual([...readZip(handout.zip, "").keys()].sort(), paths.map((path) => `sums/${path}`));
-    assert.equal((await catalog.resolve(await unpackHandout(runtime, handout.zip, "", root.join("student")))).id, "sums");
+    assert.deepEqual(
+      [...readZip(handout.zip, "").keys()].sort(),
+      paths.map((path) => `sums/${path}`),
+    );
+    assert.equal(
+      (await catalog.resolve(await unpackHandout(runtime, handout.zip, "", root.join("student")))).id,
+      "sums",
+    );
   });
 });
 
@@ -121,7 +160,10 @@ describe("the folder of the grades", () => {
   it("is never one with other files, or with the grades of another lab", async () => {
     await assert.rejects(GradeFolder.open(fs, await write({ "grades.csv": "" }), "sums"), { code: "SL-GRADE-FOLDER" });
     const folder = await write({});
-    await (await GradeFolder.open(fs, folder, "sums")).write({ homework, title: "", language: "en" }, [], { en: "", zh: "" });
+    await (await GradeFolder.open(fs, folder, "sums")).write({ homework, title: "", language: "en" }, [], {
+      en: "",
+      zh: "",
+    });
     await assert.rejects(GradeFolder.open(fs, folder, "more"), { code: "SL-GRADE-FOLDER" });
   });
 

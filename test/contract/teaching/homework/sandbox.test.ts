@@ -6,7 +6,14 @@ import { describe, it } from "node:test";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { createPlainLauncher, openSandbox } from "../../../../src/teaching/homework/grading/sandbox.ts";
 import { runLimited } from "../../../../src/teaching/homework/limited-run.ts";
-import { createTemporaryDirectory, eventually, linuxOnly, posixOnly, repositoryRoot, timeouts } from "../../../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  linuxOnly,
+  posixOnly,
+  repositoryRoot,
+  timeouts,
+} from "../../../kit/index.ts";
 
 process.env.TEACHERS_TOKEN = "secret";
 const runtime = createRealRuntime({ name: "grade", self: { command: [process.execPath] }, sink: () => {} });
@@ -27,7 +34,9 @@ describe("a limited run", () => {
 
   it("counts the memory of a child, and ends that child too", { skip: posixOnly("a tree of processes") }, async () => {
     const child = `globalThis.kept = Buffer.alloc(300e6, 1); ${idle}`;
-    const { exceeded, stdout } = await runNode(`console.log(child_process.spawn(process.execPath, ["-e", "${child}"]).pid + "")`);
+    const { exceeded, stdout } = await runNode(
+      `console.log(child_process.spawn(process.execPath, ["-e", "${child}"]).pid + "")`,
+    );
     assert.equal(exceeded, "memory");
     const hasEnded = async () => (runtime.processes.getIdentity(Number(stdout[0])) === null ? true : undefined);
     await eventually(hasEnded, timeouts.reaction, "the end of the child");
@@ -41,7 +50,8 @@ describe("a limited run", () => {
   });
 });
 
-const hasNamespaces = () => spawnSync("unshare", ["--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "true"]).status === 0;
+const hasNamespaces = () =>
+  spawnSync("unshare", ["--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "true"]).status === 0;
 const skip = linuxOnly("namespaces") || (!hasNamespaces() && "it needs user namespaces");
 
 /** Returns what a submission can do. Each attempt is an ordinary call. */
@@ -50,7 +60,12 @@ async function tryAccess(isSandboxed: boolean): Promise<Record<string, boolean>>
   for (const name of ["run/submission", "run/input"]) await mkdir(teacher.join(name), { recursive: true });
   for (const name of ["solution.ts", "run/input/a.txt"]) await writeFile(teacher.join(name), "text");
   const listener = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, (socket) => socket.destroy());
-  const options = { command: [process.execPath], labHome: teacher.path, takesJava: false, secretFolders: [`${repositoryRoot}/src/cli`] };
+  const options = {
+    command: [process.execPath],
+    labHome: teacher.path,
+    takesJava: false,
+    secretFolders: [`${repositoryRoot}/src/cli`],
+  };
   const code = `
     const can = (attempt) => { try { attempt(); return true; } catch { return false; } };
     const found = {
@@ -67,8 +82,14 @@ async function tryAccess(isSandboxed: boolean): Promise<Record<string, boolean>>
     const end = (connect) => { console.log(JSON.stringify({ ...found, connect })); process.exit(); };
     net.connect(${listener.port}, "127.0.0.1").on("connect", () => end(true)).on("error", () => end(false));`;
   try {
-    const launcher = isSandboxed ? await openSandbox(runtime, options, new AbortController().signal) : createPlainLauncher(runtime, options);
-    const { stdout, stderr } = await runLimited(runtime, await launcher(teacher.join("run"), ["-e", code], limits), limits);
+    const launcher = isSandboxed
+      ? await openSandbox(runtime, options, new AbortController().signal)
+      : createPlainLauncher(runtime, options);
+    const { stdout, stderr } = await runLimited(
+      runtime,
+      await launcher(teacher.join("run"), ["-e", code], limits),
+      limits,
+    );
     assert.deepEqual(await readdir(teacher.join("run/submission")), isSandboxed ? [] : ["own.txt"]);
     return JSON.parse(stdout[0] ?? assert.fail(stderr.join("\n")));
   } finally {
@@ -85,6 +106,9 @@ describe("a submission", () => {
 
   it("without the sandbox lacks only the teacher's variables, as docs/class.md says", async () => {
     const access = await tryAccess(false);
-    assert.deepEqual(Object.keys(access).filter((name) => !access[name]), ["readVariable"]);
+    assert.deepEqual(
+      Object.keys(access).filter((name) => !access[name]),
+      ["readVariable"],
+    );
   });
 });

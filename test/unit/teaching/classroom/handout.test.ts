@@ -15,7 +15,10 @@ describe("a lab that the class hands out", () => {
     const run = async () => {
       const answer = createClassHandler(runtime, await ClassStore.create(runtime, "/class", 7800), { lab });
       const ask = async (question: object) => {
-        const frame = await answer(Buffer.from(JSON.stringify({ v: 1, id: "00112233445566aa", key: "k", ...question })), "10.0.0.2");
+        const frame = await answer(
+          Buffer.from(JSON.stringify({ v: 1, id: "00112233445566aa", key: "k", ...question })),
+          "10.0.0.2",
+        );
         assert.ok(frame.length <= messageBytes);
         return parseReply(frame);
       };
@@ -33,6 +36,9 @@ describe("a lab that the class hands out", () => {
 
   it("is refused when other bytes arrive than the student has agreed to", async () => {
     const offer = createOffer({ title: "", zip: Buffer.from("right") });
-    await assert.rejects(downloadOffer(offer, async () => Buffer.from("wrong")), { code: "SL-CLASS-LAB" });
+    await assert.rejects(
+      downloadOffer(offer, async () => Buffer.from("wrong")),
+      { code: "SL-CLASS-LAB" },
+    );
   });
 });

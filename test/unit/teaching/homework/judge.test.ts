@@ -3,7 +3,11 @@ import { describe, it } from "node:test";
 import type { ResultValue } from "../../../../src/storm/results/values.ts";
 import { parseCheckOutput } from "../../../../src/teaching/homework/check-output.ts";
 import { describeDifference } from "../../../../src/teaching/homework/compare-results.ts";
-import { renderCsv, renderStudentPage, renderTablePage } from "../../../../src/teaching/homework/grading/grade-pages.ts";
+import {
+  renderCsv,
+  renderStudentPage,
+  renderTablePage,
+} from "../../../../src/teaching/homework/grading/grade-pages.ts";
 import { judgeTopology } from "../../../../src/teaching/homework/judge.ts";
 
 const checks = [
@@ -17,18 +21,28 @@ const limits = { timeoutSecs: 1, memoryMb: 1 };
 /** Returns what `check` prints. `verdicts` has a letter for each property: holds, fails or unknown. */
 function printReport(sum: ResultValue, verdicts: string, words = "words"): string {
   const sentence = { en: words, zh: words };
-  const run = { processes: [words], rows: [{ kind: "note", at: words, text: words }], broken: { promise: "", at: words, sentence } };
+  const run = {
+    processes: [words],
+    rows: [{ kind: "note", at: words, text: words }],
+    broken: { promise: "", at: words, sentence },
+  };
   const properties = ["same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice"].map((name, index) => ({
     ...{ name, runs: 10, reason: sentence, findings: [{ sentence, seed: 1, run }] },
     verdict: { h: "holds", f: "fails", u: "unknown" }[verdicts.charAt(index)],
   }));
-  return JSON.stringify({ topology: "t", notes: [], outcome: { published: { sum }, tuples: {}, fields: {} }, properties });
+  return JSON.stringify({
+    topology: "t",
+    notes: [],
+    outcome: { published: { sum }, tuples: {}, fields: {} },
+    properties,
+  });
 }
 
 /** Each input has the right result 7. */
 async function grade(outputs: readonly string[], student = "anna") {
   const expected = new Map(outputs.map((_, index) => [String(index), 7]));
-  const check = async (input: string) => parseCheckOutput({ exceeded: null, stdout: [outputs[Number(input)] ?? ""], stderr: [] }, limits);
+  const check = async (input: string) =>
+    parseCheckOutput({ exceeded: null, stdout: [outputs[Number(input)] ?? ""], stderr: [] }, limits);
   return { student, judgement: await judgeTopology({ result: "sum", checks }, expected, check) };
 }
 
@@ -70,7 +84,19 @@ describe("two results", () => {
   const compare = (expected: ResultValue, actual: ResultValue) => describeDifference("r", expected, actual)?.en ?? null;
 
   it("are equal in any order, and with fractions that were added in another order", () => {
-    assert.equal(compare([["a", 0.3], ["b", 1]], [["b", 1], ["a", 0.1 + 0.2]]), null);
+    assert.equal(
+      compare(
+        [
+          ["a", 0.3],
+          ["b", 1],
+        ],
+        [
+          ["b", 1],
+          ["a", 0.1 + 0.2],
+        ],
+      ),
+      null,
+    );
     assert.equal(compare({ a: 1, b: { c: 0.3 } }, { b: { c: 0.1 + 0.2 }, a: 1 }), null);
   });
 
