@@ -30,6 +30,8 @@ import { createInputChecker, findProgram, getTupleLimit, runSolution } from "./r
 const generatedFolders = /^(solution|before-reset(-\d+)?|target|inputs|expected)$/;
 /** A check that fails because of the lab itself proves nothing about the starter. */
 const studentsFault = /^(?!the lab)/;
+/** `check` itself finds a call that does not return. This limit must not stop a right answer on a slow laptop. */
+const ownCode = { limits: { timeoutSecs: 900 } };
 /** A terminal shows the end of a longer run. */
 const rowsMax = 40;
 
@@ -76,7 +78,7 @@ export async function loadExpected(
   runtime: Runtime,
   homework: Homework,
   inputs: FileTree,
-  { createChecker = (files: FileTree) => createInputChecker(runtime, homework, files, inputs), isHidden = false } = {},
+  { createChecker = (files: FileTree) => createInputChecker(runtime, homework, files, inputs, ownCode), isHidden = false } = {},
 ): Promise<Map<string, ResultValue>> {
   const written = new Map<string, ResultValue>();
   for (const input of isHidden ? [] : inputs.keys()) {
@@ -108,7 +110,7 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
   return async ({ runtime, folder }) => {
     const inputs = await readInputs(runtime.fs, homework, kind);
     const createChecker = (files: FileTree): CheckInput => {
-      const [hash, checkInput] = [hashFiles(files), createInputChecker(runtime, homework, files, inputs)];
+      const [hash, checkInput] = [hashFiles(files), createInputChecker(runtime, homework, files, inputs, ownCode)];
       return async (input) => {
         const report = reports.get(`${hash} ${input}`) ?? (await checkInput(input));
         reports.set(`${hash} ${input}`, report);
