@@ -10,15 +10,15 @@ at-least-once:
     edit: payment-spout.ts
     from: "this.waiting.push(index);"
     to: ""
-    fails: payments
+    fails: does not emit a tuple again
   - name: keeps the state in memory
     edit: topology.ts
     from: '"sqlite"'
     to: '"memory"'
-    fails: ledger
+    fails: only in memory
 exactly-once:
   - name: remembers no ids
     edit: ledger-bolt.ts
     from: "this.state.put(payment, 1);"
     to: ""
-    fails: twice
+    fails: takes a replayed tuple for a new one

@@ -23,10 +23,13 @@ async function runAs(who: string, args: readonly string[], exitCode = 0): Promis
 const read = (path: string) => readFile(folder.join(path), "utf8");
 
 describe("homework", () => {
-  before(() => runAs("teacher", ["new", "lab", "orders"]));
+  before(async () => {
+    await runAs("teacher", ["new", "lab", "orders"]);
+    await appendFile(folder.join("orders/lab.yaml"), "seeds: 8\n");
+  });
 
-  it("is proven as new lab writes it, and so is lab 20", async () => {
-    assertEveryStageHolds(await runAs("teacher", ["lab", "verify", "orders", "20"]));
+  it("is proven as new lab writes it", async () => {
+    assertEveryStageHolds(await runAs("teacher", ["lab", "verify", "orders"]));
   });
 
   it("may have its checks in code, as docs/labs.md shows it", async () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { labTable } from "../../labs/lab-table.ts";
+import { labFolders, labTable } from "../../labs/lab-table.ts";
 import { assertEvery, eventually, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { assertEveryStageHolds } from "./verified-lab.ts";
@@ -25,6 +25,14 @@ describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
       assertEveryStageHolds(run.stdout);
     });
   }
+
+  for (const name of labFolders)
+    it(`verifies ${name}, which is a lab.yaml`, async () => {
+      await using lab = await createClusterHome();
+      await using run = lab.start(["lab", "verify", String(Number.parseInt(name, 10))]);
+      await run.assertExit(0, timeouts.job);
+      assertEveryStageHolds(run.stdout);
+    });
 });
 
 describe("storm-lab lab", () => {

@@ -31,7 +31,7 @@ export const classErrorCodes: ErrorCodes = {
     hint: "The teacher runs `storm-lab class serve --lab DIR`. Then the student runs `storm-lab class fetch` again.",
     zh: {
       meaning: "课堂没有分发实验、实验太大，或实验在传输中变了。",
-      hint: "老师运行 storm-lab class serve --lab 文件夹，然后学生再运行一次 storm-lab class fetch。",
+      hint: "老师运行 storm-lab class serve --lab DIR，然后学生再运行一次 storm-lab class fetch。",
     },
   },
   "SL-CLASS-NONE": {

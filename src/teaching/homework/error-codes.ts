@@ -24,7 +24,7 @@ export const homeworkErrorCodes: ErrorCodes = {
     hint: "`storm-lab lab verify DIR` shows what is wrong with it.",
     zh: {
       meaning: "实验自己的答案没有通过，所以无法得知正确结果。",
-      hint: "storm-lab lab verify 文件夹 会显示问题所在。",
+      hint: "storm-lab lab verify DIR 会显示问题所在。",
     },
   },
   "SL-GRADE-SANDBOX": {

@@ -78,7 +78,10 @@ export async function loadExpected(
   runtime: Runtime,
   homework: Homework,
   inputs: FileTree,
-  { createChecker = (files: FileTree) => createInputChecker(runtime, homework, files, inputs, ownCode), isHidden = false } = {},
+  {
+    createChecker = (files: FileTree) => createInputChecker(runtime, homework, files, inputs, ownCode),
+    isHidden = false,
+  } = {},
 ): Promise<Map<string, ResultValue>> {
   const written = new Map<string, ResultValue>();
   for (const input of isHidden ? [] : inputs.keys()) {

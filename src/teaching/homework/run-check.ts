@@ -90,7 +90,9 @@ export function createInputChecker(
     const run = await runLimited(runtime, await launcher(folder.path, args, limits), limits, signal);
     // An error names files by their whole path, and the copy's folder means nothing to its reader.
     const copy = (await runtime.fs.realPath(folder.path)) ?? folder.path;
-    const stderr = run.stderr.map((line) => line.replaceAll(toSlashes(copy), "").replaceAll(/(?<![\w.])(file:\/*)?\/submission\//g, ""));
+    const stderr = run.stderr.map((line) =>
+      line.replaceAll(toSlashes(copy), "").replaceAll(/(?<![\w.])(file:\/*)?\/submission\//g, ""),
+    );
     return parseCheckOutput({ ...run, stderr }, limits);
   };
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { labTable } from "../../../labs/lab-table.ts";
+import { labFolders, labTable } from "../../../labs/lab-table.ts";
 import {
   getLabFolderName,
   parseLabText,
@@ -13,7 +13,9 @@ import { repositoryRoot } from "../../kit/index.ts";
 
 const texts = labTable
   .filter(({ posixOnly }) => posixOnly === undefined)
-  .map((lab) => `${repositoryRoot}/labs/${getLabFolderName(lab)}`)
+  .map(getLabFolderName)
+  .concat(labFolders, "projects/lab")
+  .map((name) => `${repositoryRoot}/labs/${name}`)
   .flatMap((folder) => readdirSync(folder).flatMap((name) => (name.endsWith(".md") ? [`${folder}/${name}`] : [])))
   .map((path) => readFileSync(path, "utf8"));
 
