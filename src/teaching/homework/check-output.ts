@@ -8,7 +8,7 @@ import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processe
 
 /** The part of a `CheckReport` that homework is judged by. */
 export interface JudgedReport extends Pick<CheckReport, "notes"> {
-  readonly outcome: Omit<CheckReport["outcome"], "printed">;
+  readonly outcome: Pick<CheckReport["outcome"], "published" | "tuples" | "fields">;
   readonly properties: readonly (Omit<CheckReport["properties"][number], "findings"> & {
     readonly findings: readonly (Pick<Finding, "sentence" | "seed"> & { readonly run: Run | null })[];
   })[];

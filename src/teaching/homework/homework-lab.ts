@@ -24,7 +24,7 @@ import {
   type Judgement,
   judgeTopology,
 } from "./judge.ts";
-import { createInputChecker, findProgram, getTupleLimit, runSolution } from "./run-check.ts";
+import { createInputChecker, findProgram, runSolution } from "./run-check.ts";
 
 /** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
 const generatedFolders = /^(solution|before-reset(-\d+)?|target|inputs|expected)$/;
@@ -105,7 +105,7 @@ export function getExpectedPath(input: string): string {
 
 type Judge = (
   context: FolderCheckContext,
-) => Promise<{ readonly judgement: Judgement; readonly files: FileTree; readonly inputs: FileTree }>;
+) => Promise<{ readonly judgement: Judgement; readonly files: FileTree }>;
 
 /** Checks come every two seconds, and all steps share their reports. So the same files are checked once on each input. */
 function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
@@ -122,7 +122,7 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
     };
     const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path));
     const expected = await loadExpected(runtime, homework, inputs, { createChecker, isHidden: kind === "hidden" });
-    return { judgement: await judgeTopology(homework, expected, createChecker(files)), files, inputs };
+    return { judgement: await judgeTopology(homework, expected, createChecker(files)), files };
   };
 }
 
@@ -139,11 +139,11 @@ function createCheck(
     const expected = checkTitles[homework.checks[index]?.name ?? "result"];
     if (isStormLabError(judged))
       return { met: false, expected, seen: describeErrorAndCause(judged), where: judged.hint };
-    const { judgement, files, inputs } = judged;
+    const { judgement, files } = judged;
     const result = judgement.checks[index] as CheckResult;
     const { name, verdict, input, run } = result;
     const program = findProgram(homework, files);
-    const options = [...(name === "exactly-once" ? ["--expect", name] : []), ...getTupleLimit(inputs.get(input ?? ""))];
+    const options = name === "exactly-once" ? ["--expect", name] : [];
     const where =
       program === null || input === null
         ? context.folder

@@ -97,10 +97,10 @@ export function createInputChecker(
   };
 }
 
-/** Returns the option that lets the spout read all of a long input. */
-export function getTupleLimit(input: Uint8Array = new Uint8Array()): string[] {
+/** Returns the option that lets the spout read the whole input. Without it, `check` gives a slow topology fewer tuples. */
+function getTupleLimit(input: Uint8Array = new Uint8Array()): string[] {
   const tuples = Math.min(100_000, tuplesPerLine * input.filter((byte) => byte === 0x0a).length);
-  return tuples > usualTuples ? ["--tuples", String(tuples)] : [];
+  return ["--tuples", String(Math.max(tuples, usualTuples))];
 }
 
 /** Returns the solution's report and result for each input. Throws SL-GRADE-SOLUTION. */
