@@ -103,9 +103,7 @@ export function getExpectedPath(input: string): string {
   return `expected/${input}.json`;
 }
 
-type Judge = (
-  context: FolderCheckContext,
-) => Promise<{ readonly judgement: Judgement; readonly files: FileTree }>;
+type Judge = (context: FolderCheckContext) => Promise<{ readonly judgement: Judgement; readonly files: FileTree }>;
 
 /** Checks come every two seconds, and all steps share their reports. So the same files are checked once on each input. */
 function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {

@@ -97,7 +97,7 @@ export function createInputChecker(
   };
 }
 
-/** Returns the option that lets the spout read the whole input. Without it, `check` gives a slow topology fewer tuples. */
+/** Returns the option that lets the spout read the whole input. */
 function getTupleLimit(input: Uint8Array = new Uint8Array()): string[] {
   const tuples = Math.min(100_000, tuplesPerLine * input.filter((byte) => byte === 0x0a).length);
   return ["--tuples", String(Math.max(tuples, usualTuples))];

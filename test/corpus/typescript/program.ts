@@ -2,7 +2,15 @@
 // check: holds at-least-once
 import { createReadStream } from "node:fs";
 import { createInterface } from "node:readline";
-import { BaseRichSpout, type Conf, type OutputFieldsDeclarer, type SpoutOutputCollector, StormSubmitter, TopologyBuilder, type TopologyContext } from "storm-lab";
+import {
+  BaseRichSpout,
+  type Conf,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  StormSubmitter,
+  TopologyBuilder,
+  type TopologyContext,
+} from "storm-lab";
 import { ordersFile, print } from "./parts.ts";
 
 class LineSpout extends BaseRichSpout {
@@ -31,5 +39,5 @@ class LineSpout extends BaseRichSpout {
 
 const builder = new TopologyBuilder();
 builder.setSpout("lines", new LineSpout());
-builder.setBolt("print", print(), 2).shuffleGrouping("lines");
+builder.setBolt("print", print, 2).shuffleGrouping("lines");
 await StormSubmitter.submitTopology("orders", {}, builder.createTopology());

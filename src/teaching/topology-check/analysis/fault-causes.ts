@@ -3,7 +3,6 @@
  * proof of a loss, since a replay lowers an average, too: then the trace must show a tuple or a memory that is gone. This code is pure.
  */
 import { listSpouts, listUpstream } from "../graph.ts";
-import type { Cause } from "../report.ts";
 import { type Baseline, type Diagnosis, findWitnesses } from "./diagnosis.ts";
 import { countTuples, formatValue, isLower } from "./entries.ts";
 import type { RunSummary } from "./run-summary.ts";
@@ -65,7 +64,9 @@ class FaultAnalysis {
     }
     // A replay may differ from the first tuple: it may have a new time, or the number of its attempt in Trident.
     const countEmits = (each: RunSummary, spout: string) => each.get(spout).emitted.length;
-    this.#hasMoreEmits = listSpouts(run.nodes).some((spout) => countEmits(run, spout) > countEmits(baseline.reference, spout));
+    this.#hasMoreEmits = listSpouts(run.nodes).some(
+      (spout) => countEmits(run, spout) > countEmits(baseline.reference, spout),
+    );
     this.hasReplays = baseline.isTransactional || this.#hasMoreEmits || this.#replayed.size > 0;
   }
 
@@ -79,7 +80,7 @@ class FaultAnalysis {
       : [...differences].sort((a, b) => +isLower(b) - +isLower(a));
     for (const [view, [difference]] of Map.groupBy(suspects, (each) => each.view)) {
       if (difference === undefined) continue;
-      const isCertain = !this.hasReplays || ["tuples", "totals", "output"].includes(view.kind);
+      const isCertain = !this.hasReplays || view.onlyGrows;
       const evidence =
         this.#findDroppedTuple(view.component) ??
         this.#findIgnoredReplay(difference) ??
@@ -118,7 +119,11 @@ class FaultAnalysis {
     const component =
       (isTotal ? (this.#listKeepers(view.component)[0] ?? listUpstream(nodes, view.component)[1]) : null) ??
       view.component;
-    const evidence = { cause: "replay-counted", component, listWitnesses: () => findWitnesses(this.#trace, difference) } as const;
+    const evidence = {
+      cause: "replay-counted",
+      component,
+      listWitnesses: () => findWitnesses(this.#trace, difference),
+    } as const;
     return this.#diagnose("nothing-twice", evidence, describeReplay(component, describeDifference(difference)));
   }
 

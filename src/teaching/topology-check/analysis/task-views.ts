@@ -1,16 +1,18 @@
 /** The views of what each task holds: published values, totals in fields, and totals that it prints. This code is pure. */
 import { mergeByName, type ResultValue } from "../../../storm/results/values.ts";
-import { type Entries, flatten, round } from "./entries.ts";
+import { compareEntries, type Entries, flatten, round } from "./entries.ts";
 import type { RunSummary, Snapshot } from "./run-summary.ts";
 import type { View } from "./view.ts";
 
+/** An average may rise a few times in a row by chance. */
+const increasesMin = 6;
 /** A word or a phrase, and the number behind it. */
 const labelledNumber = /(?<label>.*?)(?<![\p{L}\p{N}.])(?<number>-?\d+(?:\.\d+)?)(?![\p{L}\p{N}])/gu;
 
 /** A value that is empty without faults, such as the number of duplicates, is a metric. */
 export function listPublishedViews(reference: RunSummary, component: string): View[] {
   const names = Object.keys(reference.get(component).snapshots.at(-1)?.published ?? {});
-  const views = names.map((name) => createSnapshotView(component, "published", name));
+  const views = names.map((name) => createSnapshotView(reference, component, "published", name));
   return views.filter((view) => [...view.read(reference).values()].some((value) => value !== 0));
 }
 
@@ -19,9 +21,11 @@ export function listFieldViews(reference: RunSummary, component: string): View[]
   const { snapshots } = reference.get(component);
   const last = snapshots.at(-1)?.fields ?? {};
   const hasChanged = (name: string, { fields }: Snapshot) =>
-    Object.entries(fields[name] ?? {}).some(([key, value]) => Object.hasOwn(last[name] ?? {}, key) && last[name]?.[key] !== value);
+    Object.entries(fields[name] ?? {}).some(
+      ([key, value]) => Object.hasOwn(last[name] ?? {}, key) && last[name]?.[key] !== value,
+    );
   const names = Object.keys(last).filter((name) => snapshots.some((snapshot) => hasChanged(name, snapshot)));
-  return names.map((name) => createSnapshotView(component, "fields", name));
+  return names.map((name) => createSnapshotView(reference, component, "fields", name));
 }
 
 /**
@@ -29,17 +33,35 @@ export function listFieldViews(reference: RunSummary, component: string): View[]
  * or if `cleanup` prints it.
  */
 export function listPrintedViews(reference: RunSummary, component: string, others: readonly RunSummary[]): View[] {
-  const [first = new Map<string, Series>(), ...rest] = [reference, ...others].map((run) => [...readSeries(run, component).values()][0] ?? new Map());
+  const [first = new Map<string, Series>(), ...rest] = [reference, ...others].map(
+    (run) => [...readSeries(run, component).values()][0] ?? new Map(),
+  );
   const [task] = reference.get(component).finals.keys();
   const isTotal = ([label, { first: start, last, grows, isFinal }]: [string, Series]): boolean =>
-    grows && (start !== last || (isFinal && last !== task && last !== 0)) && rest.every((each) => each.get(label)?.grows && each.get(label)?.last === last);
+    grows &&
+    (start !== last || (isFinal && last !== task && last !== 0)) &&
+    rest.every((each) => each.get(label)?.grows && each.get(label)?.last === last);
   const labels = new Set([...first].filter(isTotal).map(([label]) => label));
   const readTasks = (run: RunSummary) => {
-    const pick = (all: Map<string, Series>) => [...all].filter(([label]) => labels.has(label)).map(([label, { last }]) => [label, last]);
-    return new Map([...readSeries(run, component)].map(([id, all]): [number, ResultValue] => [id, Object.fromEntries(pick(all))]));
+    const pick = (all: Map<string, Series>) =>
+      [...all].filter(([label]) => labels.has(label)).map(([label, { last }]) => [label, last]);
+    return new Map(
+      [...readSeries(run, component)].map(([id, all]): [number, ResultValue] => [id, Object.fromEntries(pick(all))]),
+    );
   };
   const read = (run: RunSummary) => mergeTasks([...readTasks(run).values()], "printed");
-  return labels.size === 0 ? [] : [{ component, kind: "printed", name: "printed", read, readTasks }];
+  return labels.size === 0
+    ? []
+    : [
+        {
+          component,
+          kind: "printed",
+          name: "printed",
+          onlyGrows: [...labels].every((label) => first.get(label)?.isFinal === false),
+          read,
+          readTasks,
+        },
+      ];
 }
 
 /** Merges the values of tasks as storm-lab's results do. */
@@ -48,12 +70,23 @@ export function mergeTasks(values: readonly ResultValue[], name: string): Entrie
   return value === undefined ? new Map() : flatten(value, name);
 }
 
-function createSnapshotView(component: string, kind: "published" | "fields", name: string): View {
+function createSnapshotView(
+  reference: RunSummary,
+  component: string,
+  kind: "published" | "fields",
+  name: string,
+): View {
   const readTasks = (run: RunSummary) => {
     const finals = [...run.get(component).finals].filter(([, snapshot]) => Object.hasOwn(snapshot[kind], name));
     return new Map(finals.map(([task, snapshot]) => [task, snapshot[kind][name] ?? null]));
   };
-  return { component, kind, name, readTasks, read: (run) => mergeTasks([...readTasks(run).values()], name) };
+  const history = reference.get(component).snapshots.map((snapshot) => flatten(snapshot[kind][name] ?? {}, name));
+  const changes = history
+    .flatMap((entries, at) => compareEntries(history[at - 1] ?? entries, entries))
+    .filter(({ expected }) => expected !== undefined);
+  const onlyGrows =
+    changes.length >= increasesMin && changes.every(({ expected, actual }) => Number(actual) > Number(expected));
+  return { component, kind, name, onlyGrows, readTasks, read: (run) => mergeTasks([...readTasks(run).values()], name) };
 }
 
 interface Series {
@@ -77,7 +110,8 @@ function readSeries(run: RunSummary, component: string): Map<number, Map<string,
       const key = label.match(/[\p{L}\p{N}]+/gu)?.join(".") ?? "";
       const [last, before] = [round(Number(number)), all.get(key)];
       const fresh = { first: last, last, grows: true, isFinal: run.isInCleanup(at) };
-      if (key !== "") all.set(key, before === undefined ? fresh : { ...before, last, grows: before.grows && last >= before.last });
+      if (key !== "")
+        all.set(key, before === undefined ? fresh : { ...before, last, grows: before.grows && last >= before.last });
     }
   }
   return byTask;

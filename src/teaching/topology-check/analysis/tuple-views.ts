@@ -8,16 +8,21 @@ import type { View } from "./view.ts";
 export function listTupleViews(reference: RunSummary, component: string, others: readonly RunSummary[]): View[] {
   const getTuples = (run: RunSummary) => run.get(component).executed;
   const createView = (kind: View["kind"], read: (tuples: readonly Values[]) => Entries): View => {
-    return { component, kind, name: component, read: (run) => read(getTuples(run)) };
+    return { component, kind, name: component, onlyGrows: kind !== "latest", read: (run) => read(getTuples(run)) };
   };
   const agrees = (run: RunSummary, read: (tuples: readonly Values[]) => Entries) =>
     compareEntries(read(getTuples(reference)), read(getTuples(run))).length === 0;
   const listSeries = (run: RunSummary) => [...groupNumbers(getTuples(run)).values()];
   const changes = listSeries(reference).some((numbers) => new Set(numbers).size > 1);
-  const grows = [reference, ...others].flatMap(listSeries).every((numbers) => numbers.every((each, at) => each >= (numbers[at - 1] ?? each)));
-  const isStable = (getTuples(reference)[0] ?? []).map((_, at) => others.every((run) => agrees(run, (all) => countColumns(all, (column) => column === at))));
+  const grows = [reference, ...others]
+    .flatMap(listSeries)
+    .every((numbers) => numbers.every((each, at) => each >= (numbers[at - 1] ?? each)));
+  const isStable = (getTuples(reference)[0] ?? []).map((_, at) =>
+    others.every((run) => agrees(run, (all) => countColumns(all, (column) => column === at))),
+  );
   // A field that changes from run to run is an extra, such as a time. One that only the order changes is a result.
-  const hasExtras = isStable.includes(true) && others.some((run) => run.scenario.input !== "reversed" && !agrees(run, countTuples));
+  const hasExtras =
+    isStable.includes(true) && others.some((run) => run.scenario.input !== "reversed" && !agrees(run, countTuples));
   const partial = createView("tuples", (all) => countColumns(all, (column) => isStable[column] === true));
   return [
     ...(changes && grows ? [createView("totals", readGreatest)] : []),
@@ -32,7 +37,15 @@ export function listOutputViews(reference: RunSummary, component: string): View[
   const { written, executed } = reference.get(component);
   const name = written.length > 0 ? "written" : "printed";
   if (executed.length === 0 || reference.get(component)[name].length !== executed.length) return [];
-  return [{ component, kind: "output", name, read: (run) => new Map([[name, run.get(component)[name].length]]) }];
+  return [
+    {
+      component,
+      kind: "output",
+      name,
+      onlyGrows: true,
+      read: (run) => new Map([[name, run.get(component)[name].length]]),
+    },
+  ];
 }
 
 function countColumns(tuples: readonly Values[], isKept: (column: number) => boolean): Entries {
@@ -40,7 +53,9 @@ function countColumns(tuples: readonly Values[], isKept: (column: number) => boo
 }
 
 function readGreatest(tuples: readonly Values[]): Entries {
-  return new Map([...groupNumbers(tuples)].map(([key, numbers]) => [key, round(numbers.reduce((a, b) => Math.max(a, b)))]));
+  return new Map(
+    [...groupNumbers(tuples)].map(([key, numbers]) => [key, round(numbers.reduce((a, b) => Math.max(a, b)))]),
+  );
 }
 
 function readLatest(tuples: readonly Values[]): Entries {

@@ -45,7 +45,10 @@ export function chooseViews(
     const published = kind === "spout" ? [] : listPublishedViews(reference, id);
     // The state of a stateful bolt also has what it only needs for itself, such as the ids that it has seen.
     const showsState = isTransactional || (isLast && published.length === 0);
-    const values = [...published, ...listStoredViews(reference, id).filter(({ name }) => showsState || !name.startsWith("state of "))];
+    const values = [
+      ...published,
+      ...listStoredViews(reference, id).filter(({ name }) => showsState || !name.startsWith("state of ")),
+    ];
     if (values.length > 0 || !isLast || isTransactional) return values.map(toCompared);
     const fields = listFieldViews(reference, id);
     if (fields.length > 0) return fields.map(toCompared);
@@ -62,9 +65,21 @@ export function rebaseViews(views: readonly ComparedView[], reference: RunSummar
   return views.map((view) => ({ ...view, expected: view.read(reference) }));
 }
 
-/** A field that gets other keys in parallel is the bolt's own bookkeeping, such as a count for each task that feeds it. */
+/**
+ * Leaves out what a bolt keeps for each task, such as a count for each task that feeds it. Such a field gets further keys in parallel, and
+ * such a published map gets keys with the task's number in them.
+ */
 export function omitBookkeeping(views: readonly ComparedView[], parallel: RunSummary): ComparedView[] {
-  return views.filter((view) => view.kind !== "fields" || [...view.read(parallel).keys()].every((key) => view.expected.has(key)));
+  return views.filter((view) => {
+    if (view.kind !== "fields" && view.kind !== "published") return true;
+    const isNew = (key: string) => !view.expected.has(key) && !key.includes(" ∋ ");
+    const added = [...(view.readTasks?.(parallel) ?? [])].flatMap(([id, value]) => {
+      const { index } = parallel.record.tasks.find((task) => task.id === id) ?? {};
+      const numbered = new RegExp(`(?<!\\d)(${id}|${index})(?!\\d)`);
+      return [...flatten(value, view.name).keys()].filter(isNew).map((key) => numbered.test(key));
+    });
+    return added.length === 0 || (view.kind === "published" && added.includes(false));
+  });
 }
 
 export function listDifferences(views: readonly ComparedView[], run: RunSummary): ViewDifference[] {
@@ -72,7 +87,9 @@ export function listDifferences(views: readonly ComparedView[], run: RunSummary)
     let differences = compareEntries(view.expected, view.read(run));
     if (differences.length > 0 && (view.kind === "fields" || view.kind === "printed")) {
       // A static field is the same map in all tasks of a worker.
-      const byWorker = [...(view.readTasks?.(run) ?? [])].map(([task, value]) => [`${run.getWorker(task)} ${JSON.stringify(value)}`, value] as const);
+      const byWorker = [...(view.readTasks?.(run) ?? [])].map(
+        ([task, value]) => [`${run.getWorker(task)} ${JSON.stringify(value)}`, value] as const,
+      );
       const shared = compareEntries(view.expected, mergeTasks([...new Map(byWorker).values()], view.name));
       if (shared.length < differences.length) differences = shared;
       // The totals may be a cache of a database, which a new task fills again only for the keys that it meets.
@@ -89,6 +106,7 @@ function listStoredViews(reference: RunSummary, component: string): View[] {
   return [...names].map((name) => ({
     component,
     kind: "stored",
+    onlyGrows: false,
     name,
     read: ({ record }) =>
       new Map([...flatten(record.stored[name] ?? {}, "")].map(([key, value]) => [key.slice(1), value])),

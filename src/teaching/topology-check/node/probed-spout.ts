@@ -26,6 +26,8 @@ interface Emit {
 const triesMax = 20;
 /** After a failure, a spout at its limit may try this many new tuples before it replays. */
 const droppedMax = 1000;
+/** Values that a spout has emitted more often than this are no sign of a replay. */
+const repeatsMax = 4;
 
 export class ProbedSpout extends BaseRichSpout {
   readonly #spout: IRichSpout;
@@ -46,7 +48,7 @@ export class ProbedSpout extends BaseRichSpout {
   #emitted = 0;
   #dropped = 0;
   #isExhausted = false;
-  #releasedMs = 0;
+  #heldMs = 0;
   #pausedUntilMs = 0;
 
   constructor(spout: IRichSpout, probe: TaskProbe, options: { scenario: Scenario; runtime: Runtime; timing: Timing }) {
@@ -75,7 +77,7 @@ export class ProbedSpout extends BaseRichSpout {
         this.#isExhausted = true;
       },
     });
-    this.#releasedMs = this.#runtime.clock.monotonicMs();
+    this.#heldMs = this.#runtime.clock.monotonicMs();
     this.#probe.record({ kind: "start" });
   }
 
@@ -94,11 +96,8 @@ export class ProbedSpout extends BaseRichSpout {
   nextTuple(): MaybeAsync {
     const nowMs = this.#runtime.clock.monotonicMs();
     if (this.#probe.listener.isDying || nowMs < this.#pausedUntilMs) return;
-    // A long silence would end the run, so a slow spout's tuples are reversed in several parts.
-    if (this.#held !== null && nowMs - this.#releasedMs > this.#timing.silenceMs / 2) {
-      this.#releasedMs = nowMs;
+    if (this.#held !== null && nowMs - this.#heldMs > this.#timing.silenceMs / 2)
       for (const emit of this.#held.splice(0).reverse()) this.#send(emit);
-    }
     if (this.#dropped > (this.#failed.size === 0 ? 0 : droppedMax)) return;
     const before = this.#emitted;
     for (let tries = 0; tries < triesMax && this.#emitted === before; tries++) {
@@ -129,6 +128,8 @@ export class ProbedSpout extends BaseRichSpout {
     }
     if (this.#held === null || isReplay) return this.#send(emit);
     this.#held.push(emit);
+    this.#heldMs = this.#runtime.clock.monotonicMs();
+    this.#probe.listener.onHeld();
     return [];
   }
 
@@ -137,7 +138,13 @@ export class ProbedSpout extends BaseRichSpout {
     if (this.#failed.delete(this.#formatId(messageId))) return true;
     const text = JSON.stringify(toResultValue(values));
     const id = [...this.#failed.keys()].find((each) => this.#failed.get(each) === text);
+    // A spout that repeats a few tuples comes to the failed one again without replaying it.
+    if (this.#dropped > 1 && id !== undefined && this.#repeats(text)) return false;
     return id !== undefined && this.#failed.delete(id);
+  }
+
+  #repeats(text: string): boolean {
+    return [...this.#valuesById.values()].filter((values) => JSON.stringify(values) === text).length > repeatsMax;
   }
 
   #send(emit: Emit): readonly number[] {
@@ -167,7 +174,9 @@ export class ProbedSpout extends BaseRichSpout {
   #formatId(messageId: unknown): string {
     if (typeof messageId !== "object" || messageId === null) return String(messageId);
     const isData = Array.isArray(messageId) || Object.getPrototypeOf(messageId) === Object.prototype;
-    const own = isData ? inspect(messageId, { depth: 1, breakLength: Number.POSITIVE_INFINITY }) : (messageId as { toJSON?: () => unknown }).toJSON?.();
+    const own = isData
+      ? inspect(messageId, { depth: 1, breakLength: Number.POSITIVE_INFINITY })
+      : (messageId as { toJSON?: () => unknown }).toJSON?.();
     const id = this.#ids.get(messageId) ?? (typeof own === "string" ? own : `#${this.#ids.size + 1}`);
     this.#ids.set(messageId, id);
     return id;
