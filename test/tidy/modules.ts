@@ -317,18 +317,8 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/teaching/homework",
-    mayImport: [
-      "base",
-      "runtime",
-      "i18n",
-      "conf",
-      "results",
-      "user-code",
-      "provision",
-      "lab-engine",
-      "checker",
-      "topology-check",
-    ],
+    // biome-ignore format: a line for each name would make this file too long
+    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "provision", "lab-engine", "checker", "topology-check"],
     entryPoints: ["index.ts", "grading/index.ts"],
   },
   { path: "src/lab.ts", mayImport: ["lab-engine"], entryPoints: ["lab.ts"] },

@@ -56,7 +56,7 @@ async function writeLab(context: CommandContext, folder: string, template: strin
     builtIn.map((lab) => lab.id),
   );
   const message = localize(context.globals.language, {
-    en: `wrote the lab ${folder}. Its lab.yaml explains the files. Prove it after each change:`,
+    en: `wrote the lab ${folder}. lab.yaml explains its files. Prove it after each change:`,
     zh: `已生成实验 ${folder}。各个文件的作用见其中的 lab.yaml。每次修改后请验证：`,
   });
   printResult(

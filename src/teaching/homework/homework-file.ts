@@ -8,7 +8,7 @@ import { parseYaml } from "../../storm/conf/index.ts";
 import { type FileTree, readFolder } from "./file-tree.ts";
 
 /** From the weakest to the strongest. Each includes those before it. */
-export const checkNames = ["result", "at-least-once", "exactly-once"] as const;
+const checkNames = ["result", "at-least-once", "exactly-once"] as const;
 export type CheckName = (typeof checkNames)[number];
 
 /** The task "your topology, on this input, gives this result, with this guarantee". */

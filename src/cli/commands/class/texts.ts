@@ -43,7 +43,7 @@ const classMessages = {
     zh: "已加入，名字是 {name}。照常使用 storm-lab lab start。",
   },
   handsOut: {
-    en: 'Students who agree get the lab "{title}". Its fingerprint is {fingerprint}\nThey get only: {paths}',
+    en: 'Students who agree get the lab "{title}". The fingerprint is {fingerprint}\nThey get only: {paths}',
     zh: "同意的学生会收到实验“{title}”。它的指纹是 {fingerprint}\n他们只会收到：{paths}",
   },
   offer: {
