@@ -316,18 +316,15 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts"],
   },
   {
+    path: "src/teaching/homework",
+    // biome-ignore format: a line for each name would make this file too long
+    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "provision", "lab-engine", "checker", "topology-check"],
+    entryPoints: ["index.ts", "grading/index.ts"],
+  },
+  { path: "src/lab.ts", mayImport: ["lab-engine"], entryPoints: ["lab.ts"] },
+  {
     path: "labs",
-    mayImport: [
-      "index.ts",
-      "trident",
-      "conf",
-      "client",
-      "scheduler",
-      "simulation",
-      "zookeeper",
-      "lab-engine",
-      "checker",
-    ],
+    mayImport: ["index.ts", "trident", "conf", "client", "scheduler", "simulation", "zookeeper", "lab.ts", "checker"],
     entryPoints: ["lab-table.ts", "part-table.ts"],
   },
   {
@@ -376,6 +373,7 @@ export const modules: readonly Module[] = [
       "tui",
       "plot",
       "lab-engine",
+      "homework",
       "classroom",
       "checker",
       "topology-check",

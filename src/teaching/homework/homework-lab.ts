@@ -1,0 +1,163 @@
+/** Makes a lab from a `lab.yaml`. Each of its checks is a step, and every other heading of the text is a step to read. */
+import { getErrorMessage, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
+import { join } from "../../platform/base/paths.ts";
+import type { Language } from "../../platform/i18n/index.ts";
+import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import type { ResultValue } from "../../storm/results/values.ts";
+import { type Run, renderDiagram } from "../checker/index.ts";
+import type { Evidence, FolderCheckContext, FolderLab, LabStep } from "../lab-engine/index.ts";
+import { describeErrorAndCause } from "./check-output.ts";
+import { type FileTree, hashFiles, readFolder } from "./file-tree.ts";
+import {
+  type CheckName,
+  definitionError,
+  type Homework,
+  readInputs,
+  readMistakes,
+  readSolution,
+} from "./homework-file.ts";
+import {
+  type CheckInput,
+  type CheckResult,
+  checkTitles,
+  describeCheck,
+  type Judgement,
+  judgeTopology,
+} from "./judge.ts";
+import { createInputChecker, findProgram, runSolution } from "./run-check.ts";
+
+/** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
+const generatedFolders = /^(solution|before-reset(-\d+)?|target|inputs|expected)$/;
+/** A check that fails because of the lab itself proves nothing about the starter. */
+const studentsFault = /^(?!the lab)/;
+/** `check` itself finds a call that does not return. This limit must not stop a right answer on a slow laptop. */
+const ownCode = { limits: { timeoutSecs: 900 } };
+/** A terminal shows the end of a longer run. */
+const rowsMax = 40;
+
+/** `headings` are the ids of the steps in the lab's text. Throws SL-LAB-DEFINITION. */
+export async function createHomeworkLab(
+  { fs }: Runtime,
+  homework: Homework,
+  headings: readonly string[],
+): Promise<Omit<FolderLab, "number">> {
+  const { id, minutes, folder, checks } = homework;
+  const has = async (name: string) => (await fs.stat(join(folder, name))) !== null;
+  const [judgeVisible, judgeHidden] = [createJudge(homework, "inputs"), createJudge(homework, "hidden")];
+  const thorough = (await has("hidden")) ? { thorough: createCheck(homework, checks.length - 1, judgeHidden) } : {};
+  const steps = [...new Set([...headings, ...checks.map(({ name }) => name)])].map(
+    (step): LabStep<FolderCheckContext> => {
+      const index = checks.findIndex(({ name }) => name === step);
+      if (index < 0) return { id: step, kind: "read" };
+      const proof = { starter: ["starter"], fails: studentsFault, once: true, solution: ["solution"] } as const;
+      const check = createCheck(homework, index, judgeVisible);
+      return { id: step, kind: "do", check, proof: index === checks.length - 1 ? { ...proof, ...thorough } : proof };
+    },
+  );
+  const mistakes = Object.entries(await readMistakes(fs, folder)).map(([step, list]) => [
+    step,
+    list.map(({ name, fails, ...edit }) => ({ name, actions: ["solution", edit], fails: toPattern(fails), holdMs: 0 })),
+  ]);
+  return {
+    ...{
+      id,
+      minutes,
+      folder,
+      needs: null,
+      steps,
+      files: ["inputs", "expected"],
+      mistakes: Object.fromEntries(mistakes),
+    },
+    // With `edits`, the solution needs no copies of the starter's files.
+    ...((await has("solution")) ? { edits: [] } : {}),
+  };
+}
+
+/** Returns the right result of each input: that in `expected/`, or else the solution's. Throws SL-LAB-DEFINITION and SL-GRADE-SOLUTION. */
+export async function loadExpected(
+  runtime: Runtime,
+  homework: Homework,
+  inputs: FileTree,
+  {
+    createChecker = (files: FileTree) => createInputChecker(runtime, homework, files, inputs, ownCode),
+    isHidden = false,
+  } = {},
+): Promise<Map<string, ResultValue>> {
+  const written = new Map<string, ResultValue>();
+  for (const input of isHidden ? [] : inputs.keys()) {
+    const path = join(homework.folder, getExpectedPath(input));
+    const text = await readTextIfExists(runtime.fs, path);
+    try {
+      if (text !== null) written.set(input, JSON.parse(text));
+    } catch (error) {
+      throw definitionError(path, { en: getErrorMessage(error), zh: `JSON 有误：${getErrorMessage(error)}` });
+    }
+  }
+  const missing = [...inputs.keys()].filter((input) => !written.has(input));
+  if (missing.length === 0) return written;
+  const { expected } = await runSolution(homework, missing, createChecker(await readSolution(runtime.fs, homework)));
+  return new Map([...written, ...expected]);
+}
+
+export function getExpectedPath(input: string): string {
+  return `expected/${input}.json`;
+}
+
+type Judge = (context: FolderCheckContext) => Promise<{ readonly judgement: Judgement; readonly files: FileTree }>;
+
+/** Checks come every two seconds, and all steps share their reports. So the same files are checked once on each input. */
+function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
+  const reports = new Map<string, Awaited<ReturnType<CheckInput>>>();
+  return async ({ runtime, folder }) => {
+    const inputs = await readInputs(runtime.fs, homework, kind);
+    const createChecker = (files: FileTree): CheckInput => {
+      const [hash, checkInput] = [hashFiles(files), createInputChecker(runtime, homework, files, inputs, ownCode)];
+      return async (input) => {
+        const report = reports.get(`${hash} ${input}`) ?? (await checkInput(input));
+        reports.set(`${hash} ${input}`, report);
+        return report;
+      };
+    };
+    const files = await readFolder(runtime.fs, folder, (path) => !generatedFolders.test(path));
+    const expected = await loadExpected(runtime, homework, inputs, { createChecker, isHidden: kind === "hidden" });
+    return { judgement: await judgeTopology(homework, expected, createChecker(files)), files };
+  };
+}
+
+function createCheck(
+  homework: Homework,
+  index: number,
+  judge: Judge,
+): (context: FolderCheckContext) => Promise<Evidence> {
+  return async (context) => {
+    const judged = await judge(context).catch((error: unknown) => {
+      if (isStormLabError(error)) return error;
+      throw error;
+    });
+    const expected = checkTitles[homework.checks[index]?.name ?? "result"];
+    if (isStormLabError(judged))
+      return { met: false, expected, seen: describeErrorAndCause(judged), where: judged.hint };
+    const { judgement, files } = judged;
+    const result = judgement.checks[index] as CheckResult;
+    const { name, verdict, input, run } = result;
+    const program = findProgram(homework, files);
+    const options = name === "exactly-once" ? ["--expect", name] : [];
+    const where =
+      program === null || input === null
+        ? context.folder
+        : `storm-lab check ${[...options, ...program, `inputs/${input}`].map(quoteTypedArg).join(" ")}`;
+    const diagram = run === null ? {} : { diagram: { en: draw(run, name, "en"), zh: draw(run, name, "zh") } };
+    return { met: verdict === "holds", expected, seen: describeCheck(result), where, ...diagram };
+  };
+}
+
+function draw(run: Run, check: CheckName, language: Language): string {
+  const [names = [], ...rows] = renderDiagram(run, checkTitles[check][language], language);
+  return [...names, ...(rows.length > rowsMax ? ["    ..."] : []), ...rows.slice(-rowsMax).flat()].join("\n");
+}
+
+function toPattern(text: string): RegExp {
+  return new RegExp(
+    text.replaceAll(/[^\w ]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`),
+  );
+}
