@@ -1,6 +1,6 @@
 /**
- * Gives other people's code the time and the chance of a simulated process: its timers, `Date`, `performance.now`, `process.hrtime.bigint` and
- * `Math.random`. That holds within `run`, and for all that such code leaves behind. Other code keeps Node's own.
+ * Gives other people's code the time and the chance of a simulated process: its timers, `Date`, `performance.now`,
+ * `process.hrtime.bigint` and `Math.random`. That holds within `run`, and for all that such code leaves behind. Other code keeps Node's.
  */
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 import { syncBuiltinESMExports } from "node:module";

@@ -52,8 +52,9 @@ export function explainOutsideWriter(bolt: string): Text {
 }
 
 export function explainUnfinishedRuns(runs: number, seed: number, error: string | undefined): Text {
+  const subject = runs === 1 ? "One run" : `${runs} runs`;
   return {
-    en: `${runs === 1 ? "One run" : `${runs} runs`} did not recover from the faults, first with seed ${seed}${error === undefined ? "" : `: ${error}`}.`,
+    en: `${subject} did not recover from the faults, first with seed ${seed}${error === undefined ? "" : `: ${error}`}.`,
     zh: `有 ${runs} 次运行没能从故障中恢复，第一次的种子是 ${seed}${error === undefined ? "" : `：${error}`}。`,
   };
 }

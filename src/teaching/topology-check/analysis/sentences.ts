@@ -127,7 +127,7 @@ export function describeMissingAck({ component, event }: Execution, isAfterFault
   const tuple = shorten(formatValue(event.values));
   if (isAfterFault)
     return {
-      en: `After a fault, "${component}" keeps ${tuple} at each replay, and never acks it: it may wait for a tuple that will not come again.`,
+      en: `After a fault, "${component}" never acks ${tuple}: it may be waiting for a tuple that will not come again.`,
       zh: `故障之后，"${component}" 每次收到重发的 ${tuple} 都留着不 ack：它可能在等一个不会再来的 tuple。`,
     };
   return {
