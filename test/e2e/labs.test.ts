@@ -30,7 +30,8 @@ describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
     it(`verifies ${name}, which is a lab.yaml`, async () => {
       await using lab = await createClusterHome();
       await using run = lab.start(["lab", "verify", String(Number.parseInt(name, 10))]);
-      await run.assertExit(0, timeouts.job);
+      // It checks five topologies with 50 seeds each, which takes two minutes of processor time.
+      await run.assertExit(0, timeouts.test);
       assertEveryStageHolds(run.stdout);
     });
 });
