@@ -145,8 +145,9 @@ class FaultAnalysis {
       ({ component, diedAt, hasReturned, isSettled }) =>
         upstream.includes(component) && diedAt !== null && !(hasReturned && isSettled),
     );
+    const spouts = listSpouts(this.#run.nodes);
     const lastEmits = new Map(
-      emits.filter(({ event }) => event.messageId !== null).map((emit) => [toMessageKey(emit), emit.at]),
+      emits.filter(({ component }) => spouts.includes(component)).map((emit) => [toMessageKey(emit), emit.at]),
     );
     for (const victim of [...unreached, ...unfinished]) {
       const emit = "parents" in victim ? victim : victim.emit;
@@ -154,10 +155,10 @@ class FaultAnalysis {
       if (emit === null || ("emit" in victim && victim.hasReturned && !victim.event.isTracked)) continue;
       const path = listPath(emit);
       const [root = emit] = path;
-      const isFromSpout = listSpouts(this.#run.nodes).includes(root.component);
+      const isFromSpout = spouts.includes(root.component);
       const isReplayed =
         (lastEmits.get(toMessageKey(root)) ?? 0) > root.at ||
-        this.#replayed.has(`${root.component} ${formatValue(root.event.values)}`);
+        (root.event.messageId !== null && this.#replayed.has(`${root.component} ${formatValue(root.event.values)}`));
       const found = isReplayed || (needsRoot && !isFromSpout) ? null : this.#explainDrop(victim, path, isFromSpout);
       if (found !== null) return { ...found, listWitnesses: () => [victim] };
     }
@@ -205,7 +206,7 @@ class FaultAnalysis {
       : { cause: "replay-ignored", component: lost.component, listWitnesses: () => [lost, again] };
   }
 
-  /** `isCertain`: something is lost for sure, so any bolt that died may have held it. */
+  /** `isCertain`: something is lost for sure, so a bolt that died may have held it. */
   #findLostMemory(difference: ViewDifference, isCertain: boolean): Evidence | null {
     const { view } = difference;
     const hasDied = (id: string) => this.#run.get(id).died.size > 0;
@@ -216,10 +217,12 @@ class FaultAnalysis {
     const deferring = upstream.find(
       (id) => this.#trace.deferring.has(id) && this.#baseline.reference.get(id).written.length === 0,
     );
-    const others = upstream.filter((id) => id !== view.component || view.kind === "output");
+    // A total comes from some bolt's memory. A missing tuple or line is no sign of one.
+    const others =
+      view.kind === "tuples" || view.kind === "output" ? [] : upstream.filter((id) => id !== view.component);
     const component = keeper ?? (isCertain ? (deferring ?? others[0]) : undefined);
     if (component === undefined) return this.#findUnreadInput(view.component);
-    const isEarly = keeper === undefined && (deferring !== undefined || view.kind === "output");
+    const isEarly = keeper === undefined && deferring !== undefined;
     const listWitnesses = () => findWitnesses(this.#trace, { key: difference.key, view: { ...view, component } });
     return { cause: isEarly ? "early-ack" : "state-in-memory", component, listWitnesses };
   }
@@ -248,5 +251,5 @@ class FaultAnalysis {
 }
 
 function toMessageKey({ component, event }: Emit): string {
-  return `${component} ${event.messageId}`;
+  return `${component} ${event.messageId ?? formatValue(event.values)}`;
 }

@@ -9,7 +9,7 @@ export type Snapshot = TaskEvent & { readonly kind: "snapshot" };
 
 export interface ComponentSummary {
   readonly emitted: Values[];
-  /** A tuple of an all grouping counts once. */
+  /** A tuple of an all grouping counts once, and so does what is printed or written for it. */
   readonly executed: Values[];
   /** What its tasks print and write between `prepare` and `cleanup`. */
   readonly printed: string[];
@@ -38,7 +38,7 @@ export class RunSummary {
     this.scenario = scenario;
     this.record = record;
     this.#tasks = new Map(record.tasks.map((task) => [task.id, task]));
-    const [started, busy] = [new Set<number>(), new Set<number>()];
+    const [started, busy, copying] = [new Set<number>(), new Set<number>(), new Set<number>()];
     const lastSnapshots = new Map<number, number>();
     for (const [at, { task, kind }] of record.events.entries()) if (kind === "snapshot") lastSnapshots.set(task, at);
     this.#lastSnapshots = lastSnapshots;
@@ -49,9 +49,13 @@ export class RunSummary {
       if (stepKinds.has(kind)) summary.steps++;
       if (kind === "execute") {
         busy.add(task);
-        if (!this.#isCopy(event)) summary.executed.push(event.values);
+        if (this.#isCopy(event)) copying.add(task);
+        else {
+          copying.delete(task);
+          summary.executed.push(event.values);
+        }
       } else if (kind === "emit") summary.emitted.push(event.values);
-      else if ((kind === "print" || kind === "write") && started.has(task))
+      else if ((kind === "print" || kind === "write") && started.has(task) && !copying.has(task))
         summary[kind === "print" ? "printed" : "written"].push(event.text);
       else if (kind === "snapshot") {
         summary.snapshots.push(event);
