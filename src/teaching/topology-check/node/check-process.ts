@@ -10,7 +10,7 @@ import { OutsideAccessError, SimulatedRunner } from "./simulated-runner.ts";
 import type { UserCodeHost } from "./user-code-host.ts";
 import { CheckWorkerProcess } from "./worker-process.ts";
 
-/** A call of the user's code that blocks this long ends the check. */
+/** A call of the user's code that blocks this long ends the check, unless the topology's conf has another limit. */
 const hangSecs = 10;
 const keepAliveMs = 60_000;
 
@@ -18,17 +18,13 @@ const keepAliveMs = 60_000;
 export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, host: UserCodeHost): Promise<void> {
   const send = (message: FromSimulator): void => parent.send(message);
   const fail = (error: StormLabError): void => send({ type: "error", error: toErrorData(error) });
-  host.watchLoop(
-    createHangDetector(
-      hangSecs,
-      (hang) => fail(hangError(hang)),
-      () => hangSecs,
-    ),
-  );
+  let simulator: SimulatedRunner | null = null;
+  let worker: CheckWorkerProcess | null = null;
+  const readLimit = () => (simulator ?? worker)?.conf["storm-lab.executor.hang.secs"] ?? hangSecs;
+  host.watchLoop(createHangDetector(hangSecs, (hang) => (hang.isFatal ? fail(hangError(hang)) : undefined), readLimit));
   // Waiting for a message does not keep a process alive. The simulator needs that, since it waits until nothing does.
   const keepAlive = () => runtime.timers.every(keepAliveMs, () => {});
   const alive = keepAlive();
-  let worker: CheckWorkerProcess | null = null;
   const simulate = async ({ options, ...source }: ToSimulator): Promise<void> => {
     const claimErrors: UserCodeHost["claimErrors"] = (claim) =>
       host.claimErrors((thrown) => {
@@ -36,6 +32,7 @@ export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, h
         return true;
       });
     const runner = await SimulatedRunner.open(runtime, source, { ...host, claimErrors });
+    simulator = runner;
     alive.cancel();
     const onProgress = (progress: CheckProgress) => send({ type: "progress", progress });
     const report = await runCheck(runner, options, {

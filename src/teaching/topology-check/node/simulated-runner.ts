@@ -9,6 +9,7 @@ import {
   waitForPendingWork,
 } from "../../../runtime/real/foreign-code.ts";
 import { runInModuleScope } from "../../../storm/executor/index.ts";
+import type { Conf } from "../../../storm/topology/index.ts";
 import { type LoadedTopology, loadTopology, loadTopologyCopy } from "../../../storm/user-code/index.ts";
 import { uncaughtError } from "../../../storm/worker/index.ts";
 import type { Runner, RunRecord, Scenario, TopologyGraph } from "../runner.ts";
@@ -59,6 +60,11 @@ export class SimulatedRunner implements Runner {
     host.claimErrors((thrown) => runner.#handleUncaught(thrown));
     await runner.#load();
     return runner;
+  }
+
+  /** The topology's own conf. */
+  get conf(): Conf {
+    return this.#loaded.conf;
   }
 
   async run(scenario: Scenario, signal: AbortSignal): Promise<RunRecord> {

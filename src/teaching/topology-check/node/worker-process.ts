@@ -3,6 +3,7 @@ import { toErrorData } from "../../../platform/base/index.ts";
 import type { ParentChannel, Runtime } from "../../../runtime/index.ts";
 import { observeOutsideAccess, readSharedClockMs } from "../../../runtime/real/foreign-code.ts";
 import { runInModuleScope } from "../../../storm/executor/index.ts";
+import type { Conf } from "../../../storm/topology/index.ts";
 import { loadTopology } from "../../../storm/user-code/index.ts";
 import { uncaughtError } from "../../../storm/worker/index.ts";
 import { toCheckError } from "../errors.ts";
@@ -35,6 +36,11 @@ export class CheckWorkerProcess {
       if (writes && this.#probed?.recordOutput("write", target || kind) === false)
         throw new Error("the worker is being killed");
     });
+  }
+
+  /** The topology's conf. Empty until it is loaded. */
+  get conf(): Conf {
+    return this.#probed?.worker.conf ?? {};
   }
 
   handle(message: ToWorker): void {
