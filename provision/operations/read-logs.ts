@@ -13,8 +13,8 @@ import { logSources } from "./log-sources.ts";
 const pollMs = 200;
 /** How often it looks for new logs while it follows them. */
 const newSourcesMs = 1000;
-/** A worker has opened its log this long after the submit at the latest. */
-const firstLogSecs = 60;
+/** `logs` waits for the first worker until a topology is this old. */
+const firstLogSecs = 30;
 const levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"];
 
 export interface LogQuery {
@@ -70,7 +70,7 @@ export async function readLogs(
   }
 }
 
-/** True: the query names a young topology that has workers. A single host does not wait, since they may all be elsewhere. */
+/** True: the query names a young topology. A single host does not wait, since the workers may all be elsewhere. */
 async function isStarting(
   { runtime }: ProvisionContext,
   layout: ClusterLayout,
@@ -79,8 +79,7 @@ async function isStarting(
   if (signal.aborted || (await runtime.fs.stat(getNodePartPath(layout.folder))) !== null) return false;
   const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
   return topologies.some(
-    ({ name, id, uptime_secs, num_workers }) =>
-      [name, id].includes(source ?? "") && uptime_secs < firstLogSecs && num_workers > 0,
+    ({ name, id, uptime_secs }) => [name, id].includes(source ?? "") && uptime_secs < firstLogSecs,
   );
 }
 
