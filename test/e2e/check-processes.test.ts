@@ -55,7 +55,10 @@ describe("storm-lab check on the simulator", () => {
   it("names the line of a call that does not return", async () => {
     await using folder = await createCheckFolder();
     await folder.writeTopology("for (;;);");
-    assert.match((await folder.run(11, "topology.mjs")).stderr, /SL-EXECUTOR-HANGS component "work".*topology\.mjs:5:/s);
+    assert.match(
+      (await folder.run(11, "topology.mjs")).stderr,
+      /SL-EXECUTOR-HANGS component "work".*topology\.mjs:5:/s,
+    );
   });
 
   it("does not take process.exit(0) for a success", async () => {
