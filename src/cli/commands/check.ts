@@ -1,10 +1,10 @@
 /** `storm-lab check FILE` finds out which guarantee a topology really has. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { captureOutput } from "../user-code-output.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { integer } from "./option-values.ts";
+import { startedManuallyError } from "./started-manually.ts";
 
 export const checkCommand = defineCommand({
   name: "check",
@@ -106,7 +106,7 @@ export const checkWorkerCommand = defineCommand({
     ]);
     const runtime = context.openRuntime({ name: "check-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
     const parent = runtime.processes.parentChannel();
-    if (parent === null) throw startedManuallyError();
+    if (parent === null) throw startedManuallyError("check", "storm-lab check TOPOLOGY.ts");
     await runCheckProcess(runtime, parent, {
       capturePrints: (onLine) =>
         captureOutput(process, (stream, line) => (stream === "stdout" ? onLine(line) : undefined)),
@@ -115,13 +115,3 @@ export const checkWorkerCommand = defineCommand({
     });
   },
 });
-
-function startedManuallyError(): StormLabError {
-  return new StormLabError({
-    code: "SL-WORKER-ALONE",
-    what: { en: "check-worker was started by hand", zh: "check-worker 是手工启动的" },
-    why: { en: "only storm-lab check can start and control it", zh: "只有 storm-lab check 能启动和控制它" },
-    hint: "storm-lab check TOPOLOGY.ts",
-    exitCode: exitCodes.usage,
-  });
-}

@@ -1,12 +1,12 @@
 /** `storm-lab local FILE` runs a topology to its end, without a cluster. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { integer } from "./option-values.ts";
 import { resolveProgramPath } from "./program-path.ts";
+import { startedManuallyError } from "./started-manually.ts";
 
 const workersMax = 64;
 
@@ -94,7 +94,11 @@ export const localWorkerCommand = defineCommand({
     ]);
     const runtime = context.openRuntime({ name: "local-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
     const parent = runtime.processes.parentChannel();
-    if (parent === null) throw startedManuallyError();
+    if (parent === null)
+      throw startedManuallyError("local", {
+        en: "to run a topology in several workers: storm-lab local TOPOLOGY.ts --workers 2",
+        zh: "用多个 worker 运行 topology：storm-lab local TOPOLOGY.ts --workers 2",
+      });
     // Ctrl-C reaches the whole process group, but the parent decides when its workers stop.
     await runWorkerProcess({
       runtime,
@@ -106,16 +110,3 @@ export const localWorkerCommand = defineCommand({
     });
   },
 });
-
-function startedManuallyError(): StormLabError {
-  return new StormLabError({
-    code: "SL-WORKER-ALONE",
-    what: { en: "local-worker was started by hand", zh: "local-worker 是手工启动的" },
-    why: { en: "only storm-lab local can start and control it", zh: "只有 storm-lab local 能启动和控制它" },
-    hint: {
-      en: "to run a topology in several workers: storm-lab local TOPOLOGY.ts --workers 2",
-      zh: "用多个 worker 运行 topology：storm-lab local TOPOLOGY.ts --workers 2",
-    },
-    exitCode: exitCodes.usage,
-  });
-}

@@ -1,10 +1,11 @@
 /** Answers questions about the components of a topology. This code is pure. */
 import { sortByFlow } from "../../storm/local/index.ts";
+import { isSystemId } from "../../storm/topology/index.ts";
 import type { ComponentNode, TopologyGraph } from "./runner.ts";
 
 /** True for the streams and components of Storm, of checkpoints and of Trident's coordination. */
 export function isInternalId(id: string): boolean {
-  return id.startsWith("__") || id.startsWith("$");
+  return isSystemId(id) || id.startsWith("$");
 }
 
 /** Returns the components that carry the user's data, each after those that feed it, and with only such inputs. */

@@ -41,14 +41,14 @@ export function listChosenScenarios(graph: TopologyGraph, reference: RunSummary)
     .filter(({ id, kind }) => kind === "spout" && !record.limitedSpouts.includes(id))
     .map(({ id }) => id);
   const trace = getTrace(reference);
-  const strike =
-    (kind: "loss" | "timeout", share: number) =>
+  const strikeMiddle =
+    (kind: "loss" | "timeout") =>
     (component: string): Fault => {
       return {
         kind,
         component,
         taskIndex: 0,
-        tuple: Math.floor((reference.get(component).executed.length - 1) * share),
+        tuple: Math.floor((reference.get(component).executed.length - 1) / 2),
       };
     };
   const kill =
@@ -60,8 +60,8 @@ export function listChosenScenarios(graph: TopologyGraph, reference: RunSummary)
     ...lastBolts.flatMap((id) => listLastLosses(trace, id)),
     ...[...lastBolts, ...others.toReversed(), ...spouts].map(kill("kill")),
     ...others.flatMap((id) => listLastLosses(trace, id)),
-    ...lastBolts.map(strike("loss", 0.5)),
-    ...lastBolts.map(strike("timeout", 0.5)),
+    ...lastBolts.map(strikeMiddle("loss")),
+    ...lastBolts.map(strikeMiddle("timeout")),
     ...(record.limitedSpouts.length > 0 ? [] : lastBolts.slice(0, 1).map(kill("rebalance"))),
   ];
   return faults.map((fault, at) => ({

@@ -29,6 +29,7 @@ export async function removeFaults(found: Diagnosis, { baseline, run, diagnose }
 
 /** Returns `found` itself if no smaller input shows it. */
 export async function shrinkInput(found: Diagnosis, { baseline, run, diagnose }: Shrinker): Promise<Diagnosis> {
+  if (baseline.isTransactional || found.cause === "input-read-twice") return found;
   const { scenario, nodes } = found.run;
   // The limit holds for each task, so several tasks of a spout would emit more than the reference.
   const isSingle = (id: string) =>
@@ -40,7 +41,6 @@ export async function shrinkInput(found: Diagnosis, { baseline, run, diagnose }:
   const placement = Object.fromEntries(
     Object.entries(scenario.placement).map(([id, all]) => [id, isSingle(id) ? keep(id, all) : all]),
   );
-  if (baseline.isTransactional || found.cause === "input-read-twice") return found;
   for (const tuplesMax of inputSizes) {
     const reference = await run({ ...baseline.reference.scenario, tuplesMax });
     if (reference.record.ending !== "complete") break;
