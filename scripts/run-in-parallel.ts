@@ -53,8 +53,9 @@ function createFreeCoreMeter(): () => number {
   };
 }
 
+/** The time of processes with a low priority, such as a soak under `nice`, counts as idle: they yield to the tests. */
 function readCpuTimes(): { readonly idle: number; readonly all: number } {
   const each = cpus().map((cpu) => cpu.times);
   const all = each.flatMap((one) => Object.values(one)).reduce((total, ms) => total + ms, 0);
-  return { idle: each.reduce((total, one) => total + one.idle, 0), all };
+  return { idle: each.reduce((total, one) => total + one.idle + one.nice, 0), all };
 }
