@@ -4,7 +4,7 @@ import { availableParallelism, totalmem } from "node:os";
 import { escapeControls } from "../../platform/base/index.ts";
 import { join, resolve } from "../../platform/base/paths.ts";
 import { type Catalogue, createTranslator, padEnd, truncateLine } from "../../platform/i18n/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { getLabHome, type Runtime } from "../../runtime/index.ts";
 import {
   describeIsolation,
   getPoints,
@@ -14,7 +14,6 @@ import {
 } from "../../teaching/homework/grading/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
-import { getClusterHome } from "./cluster/provision-context.ts";
 import type { gradeCommand } from "./grade.ts";
 import { openLabCatalog } from "./lab/open-catalog.ts";
 import { printResult, printText, renderStatusMark } from "./texts.ts";
@@ -57,7 +56,7 @@ export async function runGrade(
         submissions: resolve(args.submissions),
         output: resolve(to),
       },
-      ...{ labHome: getClusterHome(), version, sandbox, language, signal: context.interrupted },
+      ...{ labHome: getLabHome(), version, sandbox, language, signal: context.interrupted },
       limits: {
         ...(timeoutSecs === undefined ? {} : { timeoutSecs }),
         ...(memoryMb === undefined ? {} : { memoryMb }),
@@ -111,7 +110,7 @@ async function installStormForJava(context: CommandContext, runtime: Runtime): P
   const { installStorm, resolveStorm } = await import("../../storm/java/index.ts");
   const { apacheStormVersion } = await import("../../../provision/index.ts");
   const { printBuildEvent } = await import("./java-output.ts");
-  const labHome = getClusterHome();
+  const labHome = getLabHome();
   const software = resolveStorm(labHome, process.env.STORM_HOME || apacheStormVersion);
   await installStorm({ runtime, labHome, onEvent: (event) => printBuildEvent(context, event) }, software);
 }

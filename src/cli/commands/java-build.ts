@@ -2,11 +2,10 @@
 
 import { quoteTypedArg } from "../../platform/base/index.ts";
 import { relative, resolve } from "../../platform/base/paths.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { getLabHome, type Runtime } from "../../runtime/index.ts";
 import { type BuildOptions, buildJavaSources, findStaleJar } from "../../storm/java/sources/index.ts";
 import type { CommandContext } from "../command.ts";
 import { getShellCommand } from "../shell.ts";
-import { getClusterHome } from "./cluster/provision-context.ts";
 import { printBuildEvent } from "./java-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
@@ -27,7 +26,7 @@ export async function prepareJavaProgram(
   const { command, path, argv, jars = [] } = options;
   if (!path.endsWith(".jar")) {
     const built = await buildJavaSources(
-      { runtime, labHome: getClusterHome(), onEvent: (event) => printBuildEvent(context, event) },
+      { runtime, labHome: getLabHome(), onEvent: (event) => printBuildEvent(context, event) },
       options,
     );
     return { jar: built.jar, argv: [built.mainClass, ...built.args], jars: [...built.jars, ...jars] };

@@ -3,16 +3,11 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
-import { getHomeFolder, type Runtime } from "../../runtime/index.ts";
+import { getHomeFolder, getLabHome, type Runtime } from "../../runtime/index.ts";
 import type { CheckedConf, ReadConf, StormConf } from "../../storm/conf/index.ts";
 import type { CommandContext, OptionSpec } from "../command.ts";
 import type { OptionValues } from "../define-command.ts";
-import {
-  createProvisionContext,
-  getClusterHome,
-  resolveCluster,
-  resolveClusterName,
-} from "./cluster/provision-context.ts";
+import { createProvisionContext, resolveCluster, resolveClusterName } from "./cluster/provision-context.ts";
 import { warn } from "./texts.ts";
 
 const fileOption = {
@@ -157,7 +152,7 @@ export function findClusterByFile(file: string): string | null {
 }
 
 function getClusterFilePath(cluster: string): string {
-  return join(getClusterHome(), "clusters", cluster, "cluster.yaml");
+  return join(getLabHome(), "clusters", cluster, "cluster.yaml");
 }
 
 async function readConfFile(
@@ -203,7 +198,7 @@ async function findClientConfFile(
     existsSync,
   );
   if (named === null && storms !== undefined) return storms;
-  const clusters = join(getClusterHome(), "clusters");
+  const clusters = join(getLabHome(), "clusters");
   const names = named !== null ? [named] : existsSync(clusters) ? readdirSync(clusters) : [];
   const [only, ...others] = names.map(getClientYamlPath).filter(existsSync);
   if (only !== undefined && others.length === 0) return only;
@@ -231,5 +226,5 @@ function conflictingOptionsError(cluster: string, config: string): StormLabError
 const addressKeys = /^(nimbus\.seeds|drpc\.servers|storm\.zookeeper\.servers)=/;
 
 function getClientYamlPath(cluster: string): string {
-  return join(getClusterHome(), "clusters", cluster, "conf", "storm.yaml");
+  return join(getLabHome(), "clusters", cluster, "conf", "storm.yaml");
 }

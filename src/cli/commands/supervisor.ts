@@ -4,11 +4,10 @@ import { existsSync } from "node:fs";
 import { hostname } from "node:os";
 import { exitCodes } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
-import { thisSystem } from "../../runtime/index.ts";
+import { getLabHome, thisSystem } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { defineCommand, type OptionsInput } from "../define-command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
-import { getClusterHome } from "./cluster/provision-context.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
 import { confOptions, listDaemonConfFiles, parseConfSource, readConf } from "./storm-conf.ts";
@@ -37,7 +36,7 @@ export const supervisorCommand = defineCommand({
         system: thisSystem,
         workerArgs: buildWorkerArgs(input, isSecretKey),
         java: {
-          ...createNodeJava(runtime, getClusterHome(), conf.get("storm-lab.java.storm.version")?.toString()),
+          ...createNodeJava(runtime, getLabHome(), conf.get("storm-lab.java.storm.version")?.toString()),
           unzip: async (file, directory) =>
             (await import("../../storm/user-code/index.ts")).unpackZip(runtime.fs, file, directory),
         },

@@ -1,8 +1,9 @@
 /** Finds words that are not in the table of commands: existing clusters, their processes, running topologies and error codes. */
+
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "../../platform/base/paths.ts";
+import { getLabHome } from "../../runtime/index.ts";
 import type { CommandContext, CompletionKind } from "../command.ts";
-import { getClusterHome } from "../commands/cluster/provision-context.ts";
 
 /** A shell waits for the answer. */
 const nimbusTimeoutMs = 2000;
@@ -74,7 +75,7 @@ function findFlagValue(flag: string, argv: readonly string[]): string | undefine
 }
 
 function getClustersFolder(): string {
-  return join(getClusterHome(), "clusters");
+  return join(getLabHome(), "clusters");
 }
 
 function listDirectory(folder: string): string[] {

@@ -1,10 +1,10 @@
 /** Runs `storm-lab check` for a jar, a Java source file or a folder. */
+import { getLabHome } from "../../../runtime/index.ts";
 import { parseJavaOptions } from "../../../storm/java/program/index.ts";
 import type { CheckReport, FileCheckContext } from "../../../teaching/topology-check/index.ts";
 import { checkJar } from "../../../teaching/topology-check/java/index.ts";
 import type { CheckOptions } from "../../../teaching/topology-check/published.ts";
 import type { CommandContext } from "../../command.ts";
-import { getClusterHome } from "../cluster/provision-context.ts";
 import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
 
@@ -21,7 +21,7 @@ export async function checkJava(
   return checkJar({ ...built, stormHome, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) }, options, {
     ...checkContext,
     runtime,
-    labHome: getClusterHome(),
+    labHome: getLabHome(),
     onEvent: (event) => {
       // The line of the progress may stand there.
       if (event.type === "output" && context.stderr.interactive) context.stderr.write("\r\u001b[K");

@@ -2,7 +2,7 @@
 import { escapeControls, exitCodes, quoteTypedArg } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+import { getLabHome, type Runtime } from "../../../runtime/index.ts";
 import {
   type CheckProgress,
   type CheckReport,
@@ -15,7 +15,6 @@ import type { CommandInput } from "../../define-command.ts";
 import { getShellCommand } from "../../shell.ts";
 import type { checkCommand } from "../check.ts";
 import { canPrompt, confirm } from "../cluster/confirm.ts";
-import { getClusterHome } from "../cluster/provision-context.ts";
 import { isJavaProgram } from "../java-program.ts";
 import { resolveProgramPath } from "../program-path.ts";
 import { renderReport } from "./report-text.ts";
@@ -53,7 +52,7 @@ export async function runCheckCommand(context: CommandContext, input: Input): Pr
     progress.clear();
   }
   const isText = globals.output === "text";
-  const folder = input.options.svg ?? (isText ? join(getClusterHome(), "check") : null);
+  const folder = input.options.svg ?? (isText ? join(getLabHome(), "check") : null);
   const pictures = folder === null ? new Map() : await writePictures(runtime.fs, resolve(folder), report, t.language);
   const seconds = (runtime.clock.monotonicMs() - startedMs) / 1000;
   const formatRepeat = (seed: number) => formatCommand(input, report, seed);

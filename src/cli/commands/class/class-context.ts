@@ -1,6 +1,6 @@
 /** Finds the files of a class on this machine, for the teacher and for a student, and the labs for the board. */
 import type { Language } from "../../../platform/i18n/index.ts";
-import { getHomeFolder, type Runtime } from "../../../runtime/index.ts";
+import { getHomeFolder, getLabHome, type Runtime } from "../../../runtime/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import {
   type BoardLab,
@@ -12,7 +12,6 @@ import {
   readBoardLabs,
 } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { getClusterHome } from "../cluster/provision-context.ts";
 import { getLabsRoot, openLabCatalog } from "../lab/open-catalog.ts";
 
 export function openClassRuntime(context: CommandContext): Runtime {
@@ -21,7 +20,7 @@ export function openClassRuntime(context: CommandContext): Runtime {
 
 /** The folder of the class that this machine serves. */
 export function getServedClassFolder(): string {
-  return `${getClusterHome()}/class/served`;
+  return `${getLabHome()}/class/served`;
 }
 
 /** Throws SL-CLASS-NONE. */
@@ -30,7 +29,7 @@ export function requireServedClass(runtime: Runtime): Promise<ClassStore> {
 }
 
 export function createMemberContext(runtime: Runtime): MemberContext {
-  const home = getClusterHome();
+  const home = getLabHome();
   return { runtime, folder: `${home}/class/joined`, eventsPath: `${home}/labs/events.ndjson`, home: getHomeFolder() };
 }
 

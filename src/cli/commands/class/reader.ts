@@ -1,11 +1,10 @@
 /** Reads the class for the dashboard. The teacher's machine sees everybody, and a student's machine only the student's own row. */
 
 import type { Language } from "../../../platform/i18n/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+import { getLabHome, type Runtime } from "../../../runtime/index.ts";
 import { ClassMember, ClassStore, createLocalStudent, toJoinCode } from "../../../teaching/classroom/index.ts";
 import { ProgressFile } from "../../../teaching/lab-engine/index.ts";
 import { type ClassSnapshot, takeClassSnapshot } from "../../../tui/class/index.ts";
-import { getClusterHome } from "../cluster/provision-context.ts";
 import { createMemberContext, getServedClassFolder, loadBoardLabs } from "./class-context.ts";
 
 const stuckMs = 5 * 60_000;
@@ -23,7 +22,7 @@ export async function createClassReader(
     if (store !== null) return takeClassSnapshot(store, labs, stuckMs, nowMs);
     const membership = (await ClassMember.open(createMemberContext(runtime)))?.membership;
     if (membership === undefined) return null;
-    const { progress } = await ProgressFile.open(runtime, `${getClusterHome()}/labs`);
+    const { progress } = await ProgressFile.open(runtime, `${getLabHome()}/labs`);
     const joinCode = toJoinCode(membership.meeting) ?? "";
     return { students: [createLocalStudent(membership, progress)], labs, joinCode, isServed: true, nowMs, stuckMs };
   };

@@ -61,11 +61,6 @@ export const portsOption = {
   },
 } as const satisfies OptionSpec;
 
-/** Clusters are in `STORM_LAB_HOME`, or in `.storm-lab` in the user's home folder. */
-export function getClusterHome(): string {
-  return getLabHome();
-}
-
 /**
  * Returns the program as one file: this one, the result of `npm run build:binary`, or the one that a variable names. Null: there is none.
  */
@@ -116,7 +111,7 @@ export function createProvisionContext(
   };
   return {
     runtime: { ...own, net },
-    home: getClusterHome(),
+    home: getLabHome(),
     program: getSelfCommand(),
     executable: file,
     hosts,

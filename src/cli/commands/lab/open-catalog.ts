@@ -2,9 +2,8 @@
 
 import { labFolders, labTable } from "../../../../labs/lab-table.ts";
 import { join } from "../../../platform/base/paths.ts";
-import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
+import { getLabHome, getPackageFolder, type Runtime } from "../../../runtime/index.ts";
 import { LabCatalog } from "../../../teaching/homework/index.ts";
-import { getClusterHome } from "../cluster/provision-context.ts";
 
 export function openLabCatalog(runtime: Runtime): Promise<LabCatalog> {
   const shipped = new Map(labFolders.map((name) => [Number.parseInt(name, 10), join(getLabsRoot(), name)]));
@@ -18,5 +17,5 @@ export function getLabsRoot(): string {
 
 /** The folder of the user's progress, and of the labs that they have received. */
 export function getLabsHome(): string {
-  return join(getClusterHome(), "labs");
+  return join(getLabHome(), "labs");
 }

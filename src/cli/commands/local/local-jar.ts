@@ -1,4 +1,5 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
+import { getLabHome } from "../../../runtime/index.ts";
 import {
   type JavaProgram,
   type LocalStandby,
@@ -7,7 +8,6 @@ import {
   startLocalStandby,
 } from "../../../storm/java/local/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { getClusterHome } from "../cluster/provision-context.ts";
 import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
@@ -16,7 +16,7 @@ import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 export function startStandby(context: CommandContext): Promise<LocalStandby | null> {
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const options = { stormHome: process.env.STORM_HOME, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) };
-  return startLocalStandby({ runtime, labHome: getClusterHome() }, options).catch(() => null);
+  return startLocalStandby({ runtime, labHome: getLabHome() }, options).catch(() => null);
 }
 
 /**
@@ -36,7 +36,7 @@ export async function runLocalJar(
     const stormHome = process.env.STORM_HOME;
     const built = await prepareJavaProgram(context, runtime, { command: "local", path, argv, stormHome });
     const prepared = await prepareLocalJar(
-      { runtime, labHome: getClusterHome(), onEvent: (event) => printBuildEvent(context, event) },
+      { runtime, labHome: getLabHome(), onEvent: (event) => printBuildEvent(context, event) },
       {
         ...built,
         standby,
