@@ -1,6 +1,6 @@
 /** A worker process of a local run. It loads the same module as its parent, runs its share of the tasks, and obeys the parent. */
-import { getErrorMessage, isStormLabError, StormLabError, toErrorData } from "../../platform/base/index.ts";
-import { type ParentChannel, type Runtime, toShortageError } from "../../runtime/index.ts";
+import { toErrorData } from "../../platform/base/index.ts";
+import type { ParentChannel, Runtime } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { mergeConf } from "../topology/index.ts";
 import { createFrameTransport } from "../transport/index.ts";
@@ -11,6 +11,7 @@ import {
   type Hang,
   hangError,
   reportedError,
+  toWorkerError,
   uncaughtError,
   Worker,
 } from "../worker/index.ts";
@@ -76,7 +77,7 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
   };
   parent.onMessage((message) => {
     handleMessage(message as ToWorker).catch((thrown: unknown) =>
-      send({ type: "failed", error: toErrorData(toError(thrown)) }),
+      send({ type: "failed", error: toErrorData(toWorkerError(thrown)) }),
     );
   });
   // Waiting for a message of the parent does not keep a process alive.
@@ -118,18 +119,5 @@ async function loadWorker(
       onReportedError: (failure) => send({ type: "reported", error: toErrorData(reportedError(failure)) }),
       onProblem: (error) => send({ type: "reported", error: toErrorData(error) }),
     },
-  });
-}
-
-function toError(thrown: unknown): StormLabError {
-  const known = isStormLabError(thrown) ? thrown : toShortageError(thrown);
-  if (known !== null) return known;
-  const what = `a worker process failed: ${getErrorMessage(thrown)}`;
-  return new StormLabError({
-    code: "SL-BUG",
-    what,
-    why: "this is a mistake in storm-lab",
-    hint: "run the command again with --verbose, and report what it prints",
-    cause: thrown,
   });
 }

@@ -6,6 +6,7 @@ import {
   isStormLabError,
   StormLabError,
 } from "../../platform/base/index.ts";
+import { toShortageError } from "../../runtime/index.ts";
 import { type ComponentFailure, getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
 import { findErrorOrigin, findMistakeHint, listUserFrames } from "../user-code/index.ts";
 
@@ -35,6 +36,21 @@ export function uncaughtError(thrown: unknown): StormLabError | null {
       zh: "在抛出的地方捕获它：没有别的代码在等这个回调或 promise",
     },
   }));
+}
+
+/** Returns the error that ends a worker process. Anything but a StormLabError or a shortage is a mistake of storm-lab's. */
+export function toWorkerError(thrown: unknown): StormLabError {
+  const known = isStormLabError(thrown) ? thrown : toShortageError(thrown);
+  if (known !== null) return known;
+  const frames = thrown instanceof Error ? (thrown.stack ?? "").split("\n").slice(1, 6) : [];
+  return new StormLabError({
+    code: "SL-BUG",
+    what: `a worker process failed: ${getErrorMessage(thrown)}`,
+    why: "this is a mistake in storm-lab",
+    hint: "run the command again with --verbose, and report what it prints",
+    trace: frames.map((line) => line.trim()),
+    cause: thrown,
+  });
 }
 
 /** Returns the error that a component gave to `reportError`; the run goes on. */

@@ -1,6 +1,6 @@
 /** A worker is one process of a topology: its executors, connected to the transport, with back-pressure. */
 export type { ResultValue } from "../results/values.ts";
-export { componentError, describeScope, reportedError, uncaughtError } from "./component-error.ts";
+export { componentError, describeScope, reportedError, toWorkerError, uncaughtError } from "./component-error.ts";
 export { publishComponentResults } from "./component-results.ts";
 export { createHangDetector, type Hang, hangError } from "./hangs.ts";
 export { mergeReports, type TopologyReport, type WorkerReport } from "./results.ts";

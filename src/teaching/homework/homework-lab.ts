@@ -24,7 +24,7 @@ import {
   type Judgement,
   judgeTopology,
 } from "./judge.ts";
-import { createInputChecker, findProgram, runSolution } from "./run-check.ts";
+import { createInputChecker, findTopologyArgs, runSolution } from "./run-check.ts";
 
 /** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
 const generatedFolders = /^(solution|before-reset(-\d+)?|target|inputs|expected)$/;
@@ -140,7 +140,7 @@ function createCheck(
     const { judgement, files } = judged;
     const result = judgement.checks[index] as CheckResult;
     const { name, verdict, input, run } = result;
-    const program = findProgram(homework, files);
+    const program = findTopologyArgs(homework, files);
     const options = name === "exactly-once" ? ["--expect", name] : [];
     const where =
       program === null || input === null

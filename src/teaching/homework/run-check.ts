@@ -46,7 +46,7 @@ const launchDirectly: Launcher = async (folder, args) => ({
 });
 
 /** Returns the words of `storm-lab check` that name the topology in these files. Null: they have none. */
-export function findProgram({ topology, mainClass }: Homework, files: FileTree): string[] | null {
+export function findTopologyArgs({ topology, mainClass }: Homework, files: FileTree): string[] | null {
   if (topology !== null && files.has(topology)) return [topology];
   if (mainClass === null) return null;
   const paths = [...files.keys()];
@@ -64,7 +64,7 @@ export function createInputChecker(
   { launcher = launchDirectly, language, signal, ...options }: CheckOptions = {},
 ): CheckInput {
   return async (input): Promise<JudgedReport | Failure> => {
-    const program = findProgram(homework, files);
+    const program = findTopologyArgs(homework, files);
     if (program === null) return { kind: "files", sentence: describeMissingProgram(homework), output: [] };
     const kind = program.length === 1 ? "typescript" : "java";
     const limits = { ...defaultLimits[kind], ...options.limits };

@@ -77,37 +77,40 @@ class Check {
   async run(): Promise<CheckReport> {
     const { engine, topology } = this.#runner;
     const reference = await this.#runReference();
-    const { tuplesMax } = reference.scenario;
     if (await this.#judgeReference(reference)) {
       this.#progress = { ...this.#progress, stage: "parallel" };
       if (await this.#tryParallel()) await this.#tryFaults();
       else this.#findings.doubt(texts.reasons.workersDiffer, "nothing-lost", "nothing-twice");
     }
-    const partial =
-      this.#baseline?.views.filter(({ isPartial, instability }) => isPartial === true && instability === null) ?? [];
-    const comparesPrints = (id: string) =>
-      this.#baseline?.views.some(({ component, kind }) => component === id && !["tuples", "latest"].includes(kind));
-    const printing = listLastBolts(this.#nodes).filter(
-      ({ id }) => reference.get(id).printed.length > 0 && comparesPrints(id) === false,
-    );
-    const notes = [
-      ...printing.map(({ id }) => texts.noteUncomparedPrints(id)),
-      ...partial.map(({ component }) => texts.notePartialView(component)),
-      ...(topology.outside.length > 0 ? [texts.noteOutside(topology.outside)] : []),
-      ...(topology.isTransactional
-        ? []
-        : reference.record.limitedSpouts.map((spout) => texts.noteLimit(spout, tuplesMax))),
-    ];
     const verdicts = this.#findings.judge(this.#options.expect ?? "at-least-once");
     return {
       topology: topology.name,
       engine,
       ...verdicts,
       outcome: reference.toOutcome(),
-      notes,
-      tuples: tuplesMax,
+      notes: this.#listNotes(reference),
+      tuples: reference.scenario.tuplesMax,
       runs: this.#runs,
     };
+  }
+
+  /** Says what the check has left out. */
+  #listNotes(reference: RunSummary): CheckReport["notes"] {
+    const { outside, isTransactional } = this.#runner.topology;
+    const views = this.#baseline?.views;
+    const partial = views?.filter(({ isPartial, instability }) => isPartial === true && instability === null) ?? [];
+    const comparesPrints = (id: string) =>
+      views?.some(({ component, kind }) => component === id && !["tuples", "latest"].includes(kind));
+    const printing = listLastBolts(this.#nodes).filter(
+      ({ id }) => reference.get(id).printed.length > 0 && comparesPrints(id) === false,
+    );
+    const limited = isTransactional ? [] : reference.record.limitedSpouts;
+    return [
+      ...printing.map(({ id }) => texts.noteUncomparedPrints(id)),
+      ...partial.map(({ component }) => texts.notePartialView(component)),
+      ...(outside.length > 0 ? [texts.noteOutside(outside)] : []),
+      ...limited.map((spout) => texts.noteLimit(spout, reference.scenario.tuplesMax)),
+    ];
   }
 
   /** With the default options, a slow topology gets fewer tuples from a spout that is stopped anyway. */

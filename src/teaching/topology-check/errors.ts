@@ -1,5 +1,5 @@
 /** The errors of a check. */
-import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Child } from "../../runtime/index.ts";
 
 /** `status`: null if the process still runs, but does not answer. */
@@ -43,24 +43,5 @@ export function outsideRefusedError(outside: readonly string[]): StormLabError {
       zh: "让它使用测试用的数据库或文件，再在同一条命令后加上 --yes",
     },
     exitCode: exitCodes.usage,
-  });
-}
-
-/** An error that is no StormLabError is a mistake of storm-lab's. */
-export function toCheckError(thrown: unknown): StormLabError {
-  if (isStormLabError(thrown)) return thrown;
-  return new StormLabError({
-    code: "SL-BUG",
-    what: `the check failed: ${getErrorMessage(thrown)}`,
-    why: "this is a mistake in storm-lab",
-    hint: "run the command again with --verbose, and report what it prints",
-    trace:
-      thrown instanceof Error
-        ? (thrown.stack ?? "")
-            .split("\n")
-            .slice(1, 6)
-            .map((line) => line.trim())
-        : [],
-    cause: thrown,
   });
 }

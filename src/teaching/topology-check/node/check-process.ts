@@ -1,10 +1,9 @@
 /** The process in which a check runs the user's code: the simulator, or one real worker. The first message tells which. */
 import { type StormLabError, toErrorData } from "../../../platform/base/index.ts";
 import type { ParentChannel, Runtime } from "../../../runtime/index.ts";
-import { createHangDetector, hangError, uncaughtError } from "../../../storm/worker/index.ts";
+import { createHangDetector, hangError, toWorkerError, uncaughtError } from "../../../storm/worker/index.ts";
 import { type CheckProgress, runCheck } from "../check.ts";
 import type { FromSimulator, ToSimulator } from "../check-file.ts";
-import { toCheckError } from "../errors.ts";
 import type { ToWorker } from "./process-runner.ts";
 import { OutsideAccessError, SimulatedRunner } from "./simulated-runner.ts";
 import type { UserCodeHost } from "./user-code-host.ts";
@@ -28,7 +27,7 @@ export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, h
   const simulate = async ({ options, ...source }: ToSimulator): Promise<void> => {
     const claimErrors: UserCodeHost["claimErrors"] = (claim) =>
       host.claimErrors((thrown) => {
-        if (!claim(thrown)) fail(uncaughtError(thrown) ?? toCheckError(thrown));
+        if (!claim(thrown)) fail(uncaughtError(thrown) ?? toWorkerError(thrown));
         return true;
       });
     const runner = await SimulatedRunner.open(runtime, source, { ...host, claimErrors });
@@ -52,7 +51,7 @@ export async function runCheckProcess(runtime: Runtime, parent: ParentChannel, h
       .catch((thrown: unknown) =>
         thrown instanceof OutsideAccessError
           ? send({ type: "outside", outside: thrown.message })
-          : fail(toCheckError(thrown)),
+          : fail(toWorkerError(thrown)),
       )
       .finally(keepAlive);
   });

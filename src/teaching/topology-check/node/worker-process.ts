@@ -5,8 +5,7 @@ import { observeOutsideAccess, readSharedClockMs } from "../../../runtime/real/f
 import { runInModuleScope } from "../../../storm/executor/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { loadTopology } from "../../../storm/user-code/index.ts";
-import { uncaughtError } from "../../../storm/worker/index.ts";
-import { toCheckError } from "../errors.ts";
+import { toWorkerError, uncaughtError } from "../../../storm/worker/index.ts";
 import type { TaskEvent } from "../runner.ts";
 import { ProbedWorker, type WorkerListener } from "./probed-worker.ts";
 import type { FromWorker, ToWorker } from "./process-runner.ts";
@@ -28,7 +27,7 @@ export class CheckWorkerProcess {
     host.capturePrints((line) => this.#probed?.recordOutput("print", line));
     host.claimErrors((thrown) => {
       if (this.#probed?.isDying !== true)
-        this.#send({ type: "error", error: toErrorData(uncaughtError(thrown) ?? toCheckError(thrown)) });
+        this.#send({ type: "error", error: toErrorData(uncaughtError(thrown) ?? toWorkerError(thrown)) });
       if (this.#probed !== null) this.#probed.isDying = true;
       return true;
     });
@@ -45,7 +44,7 @@ export class CheckWorkerProcess {
 
   handle(message: ToWorker): void {
     this.#handle(message).catch((thrown: unknown) =>
-      this.#send({ type: "error", error: toErrorData(toCheckError(thrown)) }),
+      this.#send({ type: "error", error: toErrorData(toWorkerError(thrown)) }),
     );
   }
 
