@@ -14,7 +14,6 @@ export {
   findLastChangeMs,
   formatCopyCommand,
   getSpoutError,
-  isWindows,
   type JavaParts,
   javaEdit,
   type Lab,
@@ -27,6 +26,9 @@ export {
   pause,
   pythonProgram,
   quoteTypedArg,
+  type SystemFeatures,
+  systemFeatures,
+  textPrograms,
   translateScheduling,
   withJava,
 } from "./teaching/lab-engine/index.ts";

@@ -1,7 +1,7 @@
 /** Checks that saved runs are what their seeds give, and what happened in them. */
 
 import type { Evidence, FolderCheckContext } from "storm-lab/lab";
-import { isWindows } from "storm-lab/lab";
+import { textPrograms } from "storm-lab/lab";
 import { createMissingFileEvidence, memoize, readText } from "./replay.ts";
 
 const expectedLeaders = 2;
@@ -12,7 +12,7 @@ async function replayRun(name: string, text: string) {
 }
 
 export async function isReplayed(context: FolderCheckContext): Promise<Evidence> {
-  const where = `${isWindows ? "fc.exe" : "cmp"} one.txt two.txt`;
+  const where = `${textPrograms.compare} one.txt two.txt`;
   const expected = {
     en: "one.txt and two.txt are the same, and what their seed gives",
     zh: "one.txt 和 two.txt 完全相同，而且正是这个种子的结果",
@@ -35,7 +35,7 @@ export async function isReplayed(context: FolderCheckContext): Promise<Evidence>
 }
 
 export async function isFound(context: FolderCheckContext): Promise<Evidence> {
-  const where = `${isWindows ? "findstr" : "grep"} leader found.txt`;
+  const where = `${textPrograms.search} leader found.txt`;
   const expected = { en: "two nimbuses gain leadership, one after the other", zh: "先后有两个 nimbus 成为 leader" };
   const text = await readText(context, "found.txt");
   if (text === null) return createMissingFileEvidence("found.txt", expected, where);

@@ -1,5 +1,5 @@
 /** Says how to get a JDK on this machine. */
-import { isWindows } from "../../src/platform/base/index.ts";
+import { shellKind } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { isOnPath, type Runtime } from "../../src/runtime/index.ts";
 
@@ -18,9 +18,8 @@ const installers: readonly (readonly [program: string, formatCommand: (version: 
 export async function describeJdkInstall(runtime: Runtime, version: number): Promise<Text> {
   const isMac = (await runtime.fs.stat("/Library/Java").catch(() => null)) !== null;
   const page = `https://adoptium.net/temurin/releases/?version=${version}`;
-  const [system, folder] = isWindows
-    ? ["Windows", `${runtime.processes.environment.HOME}/.jdks`]
-    : ["Linux", "~/.jdks"];
+  const [system, folder] =
+    shellKind === "windows" ? ["Windows", `${runtime.processes.environment.HOME}/.jdks`] : ["Linux", "~/.jdks"];
   const byHand = isMac
     ? { en: `install the .pkg from ${page}`, zh: `安装 ${page} 上的 .pkg` }
     : {
@@ -32,7 +31,7 @@ export async function describeJdkInstall(runtime: Runtime, version: number): Pro
     zh: "storm-lab 会自己找到它，原有的 Java 可以保留",
   };
   for (const [program, formatCommand] of installers) {
-    if ((isWindows && program === "conda") || !(await isOnPath(runtime, program))) continue;
+    if ((shellKind === "windows" && program === "conda") || !(await isOnPath(runtime, program))) continue;
     const command = formatCommand(version);
     return { en: `${command}   or ${byHand.en}; ${found.en}`, zh: `${command}   或者${byHand.zh}；${found.zh}` };
   }

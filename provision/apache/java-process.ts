@@ -4,8 +4,8 @@
  */
 
 import { pathToFileURL } from "node:url";
-import { isWindows } from "../../src/platform/base/index.ts";
 import { basename, delimiter, dirname } from "../../src/platform/base/paths.ts";
+import { systemFeatures } from "../../src/runtime/index.ts";
 
 export interface JavaProcess {
   /** The arguments of `java`. */
@@ -102,7 +102,7 @@ export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }
 }
 
 /** The folder with the jars of workers. It is a link to `lib` in a Storm that storm-lab has installed, and Windows has no links. */
-export const workerLibrary = isWindows ? "lib" : "lib-worker";
+export const workerLibrary = systemFeatures.hasLinks ? "lib-worker" : "lib";
 
 /**
  * Returns the options that make Java use UTF-8 on Windows, as it does on the cluster's hosts. Storm reads storm.yaml in Java's default
@@ -110,12 +110,12 @@ export const workerLibrary = isWindows ? "lib" : "lib-worker";
  */
 export function listUtf8Options(isTerminal = false): string[] {
   const names = ["file", "stderr", "sun.stderr", ...(isTerminal ? [] : ["stdout", "sun.stdout"])];
-  return isWindows ? names.map((name) => `-D${name}.encoding=UTF-8`) : [];
+  return systemFeatures.hasCodePages ? names.map((name) => `-D${name}.encoding=UTF-8`) : [];
 }
 
 /** Returns the value of `log4j.configurationFile`. Log4j would take the drive of `C:/…` for the scheme of a URL. */
 export function formatLoggingFile(file: string): string {
-  return isWindows ? pathToFileURL(file).href : file;
+  return systemFeatures.hasDrives ? pathToFileURL(file).href : file;
 }
 
 /** Storm 3 keeps the jars that daemons and workers share in `lib-common`. Java skips a folder that is missing. */

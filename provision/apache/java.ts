@@ -1,6 +1,6 @@
 /** Finds the Java of a machine, for Apache's daemons. */
-import { isWindows, quoteShellArg } from "../../src/platform/base/index.ts";
-import type { Runtime } from "../../src/runtime/index.ts";
+import { quoteShellArg } from "../../src/platform/base/index.ts";
+import { type Runtime, systemFeatures } from "../../src/runtime/index.ts";
 import { runTool } from "../machine/tool.ts";
 import { type ApacheSoftware, parseStormMajorFromName } from "./software.ts";
 import { probeWindowsJava } from "./windows-java.ts";
@@ -119,7 +119,7 @@ export async function findLocalJava(runtime: Runtime): Promise<JavaLookup> {
 
 /** Returns this machine's Java for these programs. */
 export async function readLocalJavaFacts(runtime: Runtime, software: readonly ApacheSoftware[]): Promise<JavaFacts> {
-  if (isWindows) {
+  if (!systemFeatures.hasPosixTools) {
     const names = software.map(({ program, source }) => (program === "apache-storm" ? `storm-name ${source}\n` : ""));
     return parseJavaFacts(`${names.join("")}${await probeWindowsJava(runtime)}`);
   }

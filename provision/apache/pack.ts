@@ -1,8 +1,8 @@
 /** Packs one of Apache's programs into one file, for machines that get it from this one: hosts of a cluster, or readers of a bundle. */
-import { exitCodes, isWindows, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../src/platform/base/tar.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { listFiles, type Runtime } from "../../src/runtime/index.ts";
+import { listFiles, type Runtime, systemFeatures } from "../../src/runtime/index.ts";
 import { runTool } from "../machine/tool.ts";
 import { unpackTar } from "../machine/unpack-tar.ts";
 
@@ -11,7 +11,7 @@ const neededFolders = ["lib", "lib-common", "lib-worker", "extlib", "extlib-daem
 
 /** Writes `file`. Throws SL-HOST-FILE. */
 export async function packSoftware(runtime: Runtime, home: string, file: string): Promise<void> {
-  if (isWindows) return packFiles(runtime, home, file);
+  if (!systemFeatures.hasPosixTools) return packFiles(runtime, home, file);
   const folders: string[] = [];
   for (const name of neededFolders) if ((await runtime.fs.stat(`${home}/${name}`)) !== null) folders.push(name);
   // The jars are compressed already.
@@ -42,7 +42,7 @@ async function packFiles({ fs }: Runtime, home: string, file: string): Promise<v
 
 /** Unpacks `HOME.tar`, and removes it. Throws SL-HOST-FILE. */
 export async function unpackSoftware(runtime: Runtime, home: string): Promise<void> {
-  if (isWindows) return unpackFiles(runtime, home);
+  if (!systemFeatures.hasPosixTools) return unpackFiles(runtime, home);
   const run = await runTool(runtime, "sh", ["-c", unpackScript, "sh", home]);
   if (run?.code !== 0) throw unpackError(home, run?.output ?? "sh: not found");
 }

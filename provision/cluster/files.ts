@@ -1,6 +1,6 @@
 /** Lists every file and folder of a cluster that `up` writes. This code is pure. */
 
-import { formatBatchFile, isWindows, writeJson } from "../../src/platform/base/index.ts";
+import { formatBatchFile, shellKind, writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
 import { clusterLogging, workerLogging } from "../apache/log-files.ts";
 import type { DesiredFile } from "../machine/desired-file.ts";
@@ -43,7 +43,7 @@ export function buildClusterFiles(
 
 /** On Windows, each script has a `.cmd` file beside it, which lets storm-lab do the same. */
 function buildBatchFiles({ spec }: ClusterLayout, folder: string, program: readonly string[]): DesiredFile[] {
-  if (!isWindows) return [];
+  if (shellKind === "posix") return [];
   const build = (name: string, comment: string, args: readonly string[]) => ({
     path: `${folder}/${name}.cmd`,
     text: formatBatchFile(`${comment} storm-lab wrote this file.`, [...program, ...args, "--cluster", spec.name]),

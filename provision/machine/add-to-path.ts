@@ -1,6 +1,6 @@
 /** Lets other programs start `storm-lab` by its name, even where it is not installed. */
 
-import { formatBatchFile, isWindows, quoteShellArg } from "../../src/platform/base/index.ts";
+import { formatBatchFile, quoteShellArg, shellKind } from "../../src/platform/base/index.ts";
 import { delimiter, resolve } from "../../src/platform/base/paths.ts";
 import { getSelfCommand, type Runtime } from "../../src/runtime/index.ts";
 import { makeExecutable } from "./desired-file.ts";
@@ -18,7 +18,7 @@ export async function addStormLabToPath(
     Buffer.from(`#!/bin/sh\nexec ${getSelfCommand().map(quoteShellArg).join(" ")} "$@"\n`),
   );
   await makeExecutable(runtime, [file]);
-  if (isWindows)
+  if (shellKind === "windows")
     await runtime.fs.writeFile(`${file}.cmd`, Buffer.from(formatBatchFile("Starts storm-lab.", getSelfCommand())));
   return `${resolve(folder)}${delimiter}${path}`;
 }

@@ -1,6 +1,5 @@
 /** A file that a plan writes. */
-import { isWindows } from "../../src/platform/base/index.ts";
-import type { Runtime } from "../../src/runtime/index.ts";
+import { type Runtime, systemFeatures } from "../../src/runtime/index.ts";
 
 export interface DesiredFile {
   readonly path: string;
@@ -24,8 +23,7 @@ export function makeFolderPrivate(runtime: Runtime, path: string): Promise<void>
 }
 
 async function changeMode(runtime: Runtime, mode: string, paths: readonly string[]): Promise<void> {
-  // Windows has no modes. A user's home folder is closed to others there.
-  if (paths.length === 0 || isWindows) return;
+  if (paths.length === 0 || !systemFeatures.hasFileModes) return;
   const child = await runtime.processes.spawn({ program: "chmod", args: [mode, ...paths] });
   await child.exited;
 }

@@ -4,7 +4,7 @@
  * folder of the user that is on the PATH already.
  */
 
-import { exitCodes, formatBatchFile, isWindows, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, formatBatchFile, quoteShellArg, StormLabError, shellKind } from "../../src/platform/base/index.ts";
 import { dirname, join, resolve } from "../../src/platform/base/paths.ts";
 import { type FileSystem, listPathFolders } from "../../src/runtime/index.ts";
 
@@ -21,9 +21,10 @@ export interface UserCommandPlan {
   readonly startup: { readonly file: string; readonly line: string } | null;
 }
 
+const isBatchFile = shellKind === "windows";
 /** The script's second line begins so. A file without it belongs to somebody else. */
 const scriptNote = "storm-lab path remove deletes this file.";
-const scriptMark = isWindows ? `rem ${scriptNote}\r` : `# ${scriptNote}`;
+const scriptMark = isBatchFile ? `rem ${scriptNote}\r` : `# ${scriptNote}`;
 const lineMark = " # storm-lab path remove deletes this line";
 const scriptMode = 0o755;
 
@@ -37,7 +38,7 @@ export async function planUserCommand(
   const [usual, other] = listScripts(environment);
   const reachable = [usual, other].find((script) => onPath.includes(dirname(script)));
   const file = reachable ?? usual;
-  if (isWindows && reachable === undefined) throw noFolderError(dirname(usual));
+  if (isBatchFile && reachable === undefined) throw noFolderError(dirname(usual));
   if ((await exists(fs, file)) && !(await isOwnScript(fs, file))) throw takenError(file);
   return {
     file,
@@ -93,7 +94,8 @@ function listScripts({
   LOCALAPPDATA = "",
   APPDATA = "",
 }: ShellEnvironment): [usual: string, other: string] {
-  if (isWindows) return [join(LOCALAPPDATA, "Microsoft/WindowsApps/storm-lab.cmd"), join(APPDATA, "npm/storm-lab.cmd")];
+  if (isBatchFile)
+    return [join(LOCALAPPDATA, "Microsoft/WindowsApps/storm-lab.cmd"), join(APPDATA, "npm/storm-lab.cmd")];
   return [join(home, ".local", "bin", "storm-lab"), join(home, "bin", "storm-lab")];
 }
 
@@ -119,7 +121,7 @@ async function planStartup(fs: FileSystem, environment: ShellEnvironment, platfo
 }
 
 function formatScript(command: readonly string[], home: string | undefined): string {
-  if (isWindows) return formatBatchFile(scriptNote, command, home);
+  if (isBatchFile) return formatBatchFile(scriptNote, command, home);
   const quoted = command.map(quoteShellArg);
   return `#!/bin/sh
 ${scriptMark}
@@ -164,7 +166,7 @@ function takenError(file: string): StormLabError {
     code: "SL-PATH-TAKEN",
     what: { en: `${file} exists already`, zh: `${file} 已经存在` },
     why: { en: "storm-lab replaces only a file that it has written itself", zh: "storm-lab 只替换它自己写的文件" },
-    hint: isWindows
+    hint: isBatchFile
       ? { en: "rename that file; then: storm-lab path add", zh: "给那个文件改名，再运行：storm-lab path add" }
       : `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)} && storm-lab path add`,
     exitCode: exitCodes.conflict,

@@ -1,5 +1,5 @@
 /** Writes the folders, configurations and scripts of an ensemble. */
-import { isWindows } from "../../src/platform/base/index.ts";
+import { shellKind } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { zooKeeperLogging } from "../apache/log-files.ts";
 import { type DesiredFile, makeExecutable } from "../machine/desired-file.ts";
@@ -15,7 +15,9 @@ export function buildEnsembleFiles(
   return servers.flatMap((server) => [
     { path: `${server.dataDir}/myid`, text: `${server.id}\n` },
     { path: server.scriptFile, text: buildZkServerScript(server, program, layout.apacheHome), executable: true },
-    ...(isWindows ? [{ path: `${server.home}/bin/zkServer.cmd`, text: buildZkServerBatchFile(server, program) }] : []),
+    ...(shellKind === "windows"
+      ? [{ path: `${server.home}/bin/zkServer.cmd`, text: buildZkServerBatchFile(server, program) }]
+      : []),
     { path: server.configFile, text: formatZooConfig(layout, server) },
     ...(layout.apacheHome === null ? [] : [{ path: `${server.home}/conf/logback.xml`, text: zooKeeperLogging }]),
   ]);

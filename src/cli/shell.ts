@@ -1,6 +1,6 @@
 /** Finds out how the person's shell can call `storm-lab`. */
 import { existsSync } from "node:fs";
-import { formatAliasCommand, formatTypedCommand, isWindows, must } from "../platform/base/index.ts";
+import { formatAliasCommand, formatTypedCommand, must, shellKind } from "../platform/base/index.ts";
 import { join } from "../platform/base/paths.ts";
 import { getSelfCommand, listPathFolders, listProgramFiles } from "../runtime/index.ts";
 
@@ -32,6 +32,6 @@ export function buildAlias(file: string, path?: string): string | null {
 
 /** Windows does not start a script by its first line. The user of a bundle may have no Node on the PATH. */
 function listTypedCommand(file: string): string[] {
-  if (!isWindows) return [file];
+  if (shellKind === "posix") return [file];
   return onPath("node") === null ? getSelfCommand() : ["node", file];
 }

@@ -76,4 +76,5 @@ export type { SimulatedProcess } from "./simulated/process.ts";
 export type { ProfileOptions } from "./simulated/profile.ts";
 export { redisServer } from "./simulated/redis-database.ts";
 export { SimulatedWorld } from "./simulated/world.ts";
+export { type SystemFeatures, systemFeatures } from "./system-features.ts";
 export type { Thread, ThreadEnd, Threads } from "./threads.ts";

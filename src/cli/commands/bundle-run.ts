@@ -1,7 +1,7 @@
 /** Runs `storm-lab bundle export` and `storm-lab bundle import`, and prints their results. */
 
 import { exportBundle, type Installation, importBundle } from "../../../provision/bundle/index.ts";
-import { formatCdCommand, isWindows, joinCommands, quoteTypedArg } from "../../platform/base/index.ts";
+import { formatScriptCommand, quoteTypedArg } from "../../platform/base/index.ts";
 import { basename, resolve } from "../../platform/base/paths.ts";
 import { getHomeFolder, getPackageFolder, isSingleFile, realFileSystem, thisSystem } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
@@ -49,12 +49,8 @@ export async function runImport(
     ...(maven === null ? [] : [translate("mavenInstalled", { folder: maven })]),
     translate("unpacked", { count: files, folder }),
   ];
-  const text = `${lines.join("\n")}\n\n${translate("next")}  ${formatUpCommand(folder)}\n`;
+  const text = `${lines.join("\n")}\n\n${translate("next")}  ${formatScriptCommand(folder, "storm-lab", process.env)} up\n`;
   printResult(context, { v: 1, type: "bundle", ...result }, text);
-}
-
-function formatUpCommand(folder: string): string {
-  return isWindows ? joinCommands([formatCdCommand(folder), ".\\storm-lab up"], process.env) : `${folder}/storm-lab up`;
 }
 
 function describeInstallation(): Installation {

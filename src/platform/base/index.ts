@@ -39,6 +39,7 @@ export {
   formatKillCommand,
   formatMoveCommand,
   formatPermissionsCommand,
+  formatScriptCommand,
   formatSetCommand,
   formatTypedCommand,
   formatUnsetCommand,
@@ -50,5 +51,7 @@ export {
   quoteShellArg,
   quoteTypedArg,
   scriptExtension,
+  shellKind,
+  textPrograms,
 } from "./shell.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";

@@ -5,11 +5,17 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** True when this process runs on Windows. A browser has no `process`. */
 export const isWindows = globalThis.process?.platform === "win32";
 
+/** The shells of this machine: cmd and PowerShell, or those of POSIX. */
+export const shellKind: "windows" | "posix" = isWindows ? "windows" : "posix";
+
 /** The ending of the scripts that the user runs on this machine. */
 export const scriptExtension = isWindows ? ".cmd" : ".sh";
 
 /** The usual name of Python 3 on this machine. The installer of python.org makes no `python3` on Windows. */
 export const pythonProgram = isWindows ? "python" : "python3";
+
+/** The program that compares two files, and the one that finds lines in a file. In PowerShell, `fc` alone is another command. */
+export const textPrograms = isWindows ? { compare: "fc.exe", search: "findstr" } : { compare: "cmp", search: "grep" };
 
 /** The command that lists the listening ports of this machine with their processes. */
 export const listPortsCommand = isWindows ? "netstat -ano" : "ss -ltnp";
@@ -74,6 +80,12 @@ export function formatUnsetCommand(name: string, environment: Environment): stri
 export function formatCdCommand(folder: string): string {
   if (!isWindows) return `cd ${quoteShellArg(folder)}`;
   return `${/^[A-Z]:/i.test(folder) ? "pushd" : "cd"} ${quoteTypedPath(folder)}`;
+}
+
+/** Returns the command that runs the script `name` in `folder`. cmd and PowerShell start a path in quotes in different ways. */
+export function formatScriptCommand(folder: string, name: string, environment: Environment): string {
+  if (!isWindows) return quoteShellArg(`${folder}/${name}`);
+  return joinCommands([formatCdCommand(folder), `.\\${name}`], environment);
 }
 
 /** Returns the command that makes `name` stand for `command` in this terminal. */

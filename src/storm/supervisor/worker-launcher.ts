@@ -1,9 +1,9 @@
 /** Starts worker processes, finds them again after a restart of the supervisor, and ends them. */
 
-import { isWindows, must, writeJson } from "../../platform/base/index.ts";
+import { must, writeJson } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
-import type { Child, Runtime, SpawnOptions } from "../../runtime/index.ts";
+import { type Child, type Runtime, type SpawnOptions, systemFeatures } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
 import { devSessionKey, listMappedBlobs, type StormConf } from "../conf/index.ts";
 import {
@@ -157,8 +157,8 @@ export class WorkerLauncher {
       [shutdownKey]: worker.conf.getNumber(shutdownKey) + javaShutdownSecs,
     };
     await fs.writeFile(`${home}/storm.yaml`, Buffer.from(writeJson(conf)));
-    // Windows has no links. Java writes its gc.log into this folder.
-    if (isWindows) await fs.makeDirectory(`${home}/artifacts`);
+    // Java writes its gc.log into this folder.
+    if (!systemFeatures.hasLinks) await fs.makeDirectory(`${home}/artifacts`);
     else {
       await fs.link(resolve(artifacts), `${home}/artifacts`);
       await fs.link(resolve(codeDirectory, "resources"), `${home}/resources`);

@@ -1,6 +1,6 @@
 /** Does what a student would do, to prove a lab: types commands, keeps some of them running, and writes files. */
 
-import { buildShellArgv, formatKillCommand, isWindows } from "../../platform/base/index.ts";
+import { buildShellArgv, formatKillCommand, shellKind } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Child, pause, type Runtime } from "../../runtime/index.ts";
 import { actionFailedError, applyEdit } from "./apply-edit.ts";
@@ -100,7 +100,7 @@ export class ActionRunner implements AsyncDisposable {
   }
 
   #runInShell(line: string): Promise<void> {
-    return this.#finish(isWindows ? buildShellArgv(line, {}) : ["bash", "-c", line]);
+    return this.#finish(shellKind === "windows" ? buildShellArgv(line, {}) : ["bash", "-c", line]);
   }
 
   async #finish(command: readonly string[]): Promise<void> {

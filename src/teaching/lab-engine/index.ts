@@ -1,8 +1,8 @@
 /** Runs labs for students: describes them, keeps each student's progress, and checks the live cluster. */
 
-export { formatCopyCommand, isWindows, pythonProgram, quoteTypedArg } from "../../platform/base/index.ts";
+export { formatCopyCommand, pythonProgram, quoteTypedArg, textPrograms } from "../../platform/base/index.ts";
 export { translateScheduling } from "../../platform/i18n/index.ts";
-export { pause } from "../../runtime/index.ts";
+export { pause, type SystemFeatures, systemFeatures } from "../../runtime/index.ts";
 export { findJavaLab, findLab, type LabLanguage } from "./catalog.ts";
 export { describeError } from "./error-text.ts";
 export { type JavaParts, javaEdit, mavenBuild, withJava } from "./java-lab.ts";

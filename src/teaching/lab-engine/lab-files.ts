@@ -1,7 +1,7 @@
 /** Reads a lab's texts, and writes its files into the student's folder. */
 
 import { createHash } from "node:crypto";
-import { exitCodes, isWindows, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, shellKind } from "../../platform/base/index.ts";
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { type Language, languages } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -27,7 +27,7 @@ export async function readLabTexts(runtime: Runtime, root: string, lab: Lab, mov
   const read = async (language: Language) => {
     const bytes = await readTextFile(runtime, root, lab, language);
     const markdown = new TextDecoder().decode(withMovedPorts(bytes, lab, move));
-    return [language, parseLabText(selectShellLines(markdown, isWindows ? "windows" : "posix"))] as const;
+    return [language, parseLabText(selectShellLines(markdown, shellKind))] as const;
   };
   return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
 }

@@ -3,18 +3,18 @@ import { describeJdkInstall, javaMin, readLocalJavaFacts, runTool } from "../../
 import {
   exitCodes,
   formatSetCommand,
-  isWindows,
   pythonProgram,
   quoteTypedArg,
   StormLabError,
+  shellKind,
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { isOnPath, platform, type Runtime } from "../../runtime/index.ts";
+import { isOnPath, platform, type Runtime, systemFeatures } from "../../runtime/index.ts";
 import type { Lab } from "./lab.ts";
 
 /** False: the lab needs another system than this one. */
 export function isLabSupported(lab: Lab): boolean {
-  return !isWindows || lab.posixOnly === undefined;
+  return systemFeatures.hasPosixTools || lab.posixOnly === undefined;
 }
 
 /** Returns the missing programs that the lab needs besides storm-lab. */
@@ -29,13 +29,13 @@ export async function findMissingPrograms(runtime: Runtime, lab: Lab): Promise<s
 
 /** Windows has a `python.exe` without Python, too. It only points to the Microsoft Store, and fails. */
 async function isInstalled(runtime: Runtime, program: string): Promise<boolean> {
-  if (!isWindows || program !== pythonProgram) return isOnPath(runtime, program);
+  if (!systemFeatures.hasStoreAliases || program !== pythonProgram) return isOnPath(runtime, program);
   return (await runTool(runtime, program, ["--version"]))?.code === 0;
 }
 
 /** Throws SL-LAB-NEEDS. */
 export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void> {
-  if (isWindows && lab.posixOnly !== undefined) throw posixOnlyError(lab.number, lab.posixOnly);
+  if (!systemFeatures.hasPosixTools && lab.posixOnly !== undefined) throw posixOnlyError(lab.number, lab.posixOnly);
   const absent = await findMissingPrograms(runtime, lab);
   if (absent.length === 0) return;
   const packages = lab.programs?.includes("mvn") ? `openjdk-${javaMin}-jdk-headless maven` : absent.join(" ");
@@ -82,6 +82,6 @@ async function adviseJdk(runtime: Runtime): Promise<Text | null> {
   if (typeof java === "string" || java.version < javaMin) return describeJdkInstall(runtime, javaMin);
   if (isHidden !== true) return null;
   const setHome = formatSetCommand("JAVA_HOME", java.home, runtime.processes.environment);
-  const command = isWindows ? setHome : `${setHome} PATH=${quoteTypedArg(`${java.home}/bin`)}:"$PATH"`;
+  const command = shellKind === "windows" ? setHome : `${setHome} PATH=${quoteTypedArg(`${java.home}/bin`)}:"$PATH"`;
   return { en: `${command}   then the same command again`, zh: `${command}   然后再运行同一条命令` };
 }

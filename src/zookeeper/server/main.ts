@@ -2,10 +2,10 @@
  * Runs one server from its configuration to its end: database, client port, role, purge, admin port. The quorum's code is loaded only when
  * zoo.cfg describes an ensemble.
  */
-import { formatCopyCommand, getErrorMessage, isStormLabError, isWindows } from "../../platform/base/index.ts";
+import { formatCopyCommand, getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import { servePages } from "../../platform/http/index.ts";
 import { createMetricsPage } from "../../platform/metrics/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { type Runtime, systemFeatures } from "../../runtime/index.ts";
 import { openAdminServer } from "./admin/admin-server.ts";
 import { collectPrometheusFamilies } from "./admin/prometheus-families.ts";
 import { versionText } from "./admin/version.ts";
@@ -44,7 +44,7 @@ export async function readZooConfig(runtime: Runtime, path: string): Promise<Zoo
   runtime.log.info(`Reading configuration from: ${path}`);
   try {
     const text = Buffer.from(await runtime.fs.readFile(path)).toString("utf8");
-    return parseZooConfig(text, path, isWindows);
+    return parseZooConfig(text, path, systemFeatures.hasDrives);
   } catch (error) {
     throw isStormLabError(error) ? error : await unreadableConfigError(runtime, path, error);
   }

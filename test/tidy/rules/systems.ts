@@ -10,10 +10,19 @@ export const systemRules: readonly Rule[] = [
     name: "asks the Runtime or the module for shells which system this is",
     check: ({ path, text }) =>
       isProgram(path) && !knowsSystem.includes(path)
-        ? findMatchingLines(text, /\bprocess\??\.platform\b/, "use platform or isWindows")
+        ? findMatchingLines(text, /\bprocess\??\.platform\b/, "use systemFeatures or shellKind")
         : [],
     bad: [["src/cli/a.ts", 'if (process.platform === "win32") run();']],
     good: [["src/runtime/real/platform.ts", "export const platform = process.platform;"]],
+  },
+  {
+    name: "asks for a feature of the system or for its kind of shell, and not for Windows",
+    check: ({ path, text }) =>
+      (isProgram(path) || path.startsWith("labs/")) && !/^src\/(runtime|platform\/base)\//.test(path)
+        ? findMatchingLines(text, /\bisWindows\b/, "use systemFeatures or shellKind")
+        : [],
+    bad: [["provision/machine/a.ts", "if (!isWindows) await link();"]],
+    good: [["provision/machine/a.ts", "if (systemFeatures.hasLinks) await link();"]],
   },
   {
     name: "gets paths with slashes on every system",

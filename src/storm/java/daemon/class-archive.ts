@@ -4,8 +4,8 @@
  * checks it against its own version and Storm's jars, and starts without it if they differ.
  */
 import { runTool } from "../../../../provision/index.ts";
-import { getErrorMessage, isWindows } from "../../../platform/base/index.ts";
-import { pause, type Runtime, readTextIfExists } from "../../../runtime/index.ts";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { pause, type Runtime, readTextIfExists, systemFeatures } from "../../../runtime/index.ts";
 import { identifyJava, runningClass } from "../class-sharing.ts";
 
 /** The worker gets so long to start, and then so long for its first tuples. */
@@ -22,7 +22,7 @@ export function createClassArchive(runtime: Runtime, storm: string): (javaHome: 
   const tried = new Set<string>();
   return async (javaHome) => {
     // Making the archive needs `sh`.
-    if (isWindows) return [];
+    if (!systemFeatures.hasPosixTools) return [];
     // Options on the command line would override the archive that the user has named.
     if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:SharedArchiveFile=")) return [];
     const ofJava = await identifyJava(fs, javaHome);

@@ -16,9 +16,8 @@ import {
   unpackSoftware,
   workerLibrary,
 } from "../../../../provision/index.ts";
-import { isWindows } from "../../../platform/base/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
 import { launcherClass, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { createClassArchive } from "./class-archive.ts";
 
@@ -59,9 +58,9 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     await coming;
     const logging = formatLoggingFile(await writeWorkerLogging(runtime, storm.home));
     const options = [...listUtf8Options(), ...(java === null ? [] : await archiveOptions(java.home))];
-    const launcher = isWindows
-      ? { launcher: { folder: await writeLauncher(runtime, base), className: launcherClass } }
-      : {};
+    const launcher = systemFeatures.hasSignals
+      ? {}
+      : { launcher: { folder: await writeLauncher(runtime, base), className: launcherClass } };
     return {
       java: java === null ? "java" : `${java.home}/bin/java`,
       storm: storm.home,

@@ -2,9 +2,8 @@
  * Lets the local mode start from an archive of its classes (Java's class data sharing). The first run lists the classes that it loads.
  * After its end, Java makes the archive in the background, within seconds. The archive holds no class of the program.
  */
-import { isWindows } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
-import { createTemporaryFolder, type Runtime, readTextIfExists } from "../../../runtime/index.ts";
+import { createTemporaryFolder, type Runtime, readTextIfExists, systemFeatures } from "../../../runtime/index.ts";
 import { identifyJava, runningClass } from "../class-sharing.ts";
 
 export interface LocalArchive {
@@ -32,7 +31,7 @@ export async function openLocalArchive(
   const { fs, processes, clock } = runtime;
   const none = { flags: [], finish: async () => {} };
   // Making the archive needs `sh`.
-  if (isWindows) return none;
+  if (!systemFeatures.hasPosixTools) return none;
   // Whoever tunes Java may have an archive, or options that this one does not fit.
   if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true) return none;
   const key = await identifyJava(fs, dirname(dirname(java)), classPath);

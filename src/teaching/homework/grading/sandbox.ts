@@ -4,7 +4,7 @@
  * pivot_root(2), and util-linux 2.38.
  */
 import { findLocalJava } from "../../../../provision/index.ts";
-import { exitCodes, getErrorMessage, isWindows, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, getErrorMessage, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
 import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import {
@@ -15,6 +15,7 @@ import {
   listFolderIfExists,
   platform,
   type Runtime,
+  systemFeatures,
 } from "../../../runtime/index.ts";
 import { runLimited } from "../limited-run.ts";
 import type { Launcher } from "../run-check.ts";
@@ -99,8 +100,8 @@ export function createPlainLauncher(runtime: Runtime, { labHome, takesJava }: Sa
       ...selectVariables(runtime),
       ...Object.fromEntries(["HOME", "USERPROFILE", "TMPDIR", "TEMP", "TMP"].map((name) => [name, home])),
       ...(takesJava ? { STORM_LAB_HOME: labHome } : {}),
-      // Windows does not tell which processes are children, so each limits its own heap.
-      ...(isWindows ? { NODE_OPTIONS: `--max-old-space-size=${memoryMb}` } : {}),
+      // The memory of unknown children cannot be watched, so each limits its own heap.
+      ...(systemFeatures.hasProcessTree ? {} : { NODE_OPTIONS: `--max-old-space-size=${memoryMb}` }),
     };
     return { program: "storm-lab", args, cwd: join(folder, "submission"), env, inheritsEnv: false };
   };
