@@ -75,7 +75,7 @@ export { serveNode } from "./hosts/serve-node.ts";
 export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
 export { addStormLabToPath } from "./machine/add-to-path.ts";
 export { launchDaemon, probePort } from "./machine/launch-daemon.ts";
-export { removePidFile, writePidFile } from "./machine/managed-process.ts";
+export { writePidFile } from "./machine/managed-process.ts";
 export { runTool, type ToolRun } from "./machine/tool.ts";
 export {
   addUserCommand,

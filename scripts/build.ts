@@ -1,8 +1,4 @@
-/**
- * Bundles src/ into dist/: `cli.js` and `thread.js` (the program), `index.js`, `trident.js`, `lab.js`, `zeromq.js` and `zookeeper.js` (the
- * package), sharing chunks, so that a topology and the program that runs it meet in the same classes. Most packages stay outside; a role
- * that is imported lazily stays a chunk of its own.
- */
+/** Writes dist/: the program and the package (`program/build.ts`), the web page, the playground, and the types for projects. */
 import {
   chmodSync,
   mkdirSync,
@@ -18,9 +14,9 @@ import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { collectLicences, listPackageFolders } from "./binary/licences.ts";
-import { packagesOutside, wasmInside, withRequire } from "./bundled-packages.ts";
 import { buildPlayground } from "./playground/build.ts";
 import { buildInputsDigest } from "./prepare.mjs";
+import { buildProgram } from "./program/build.ts";
 import { buildProjectTypes } from "./project-types.ts";
 
 /** A program that runs during a build may still load a chunk of the previous one. */
@@ -30,35 +26,7 @@ const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const dist = join(root, "dist");
 
 const inputs = buildInputsDigest(root);
-const result = await build({
-  absWorkingDir: root,
-  entryPoints: {
-    cli: "src/cli/main.ts",
-    thread: "src/cli/thread.ts",
-    index: "src/index.ts",
-    trident: "src/extensions/trident/index.ts",
-    lab: "src/lab.ts",
-    zeromq: "src/storm/transport/zeromq/library.ts",
-    zookeeper: "src/zookeeper/client/package-library.ts",
-  },
-  outdir: "dist",
-  bundle: true,
-  splitting: true,
-  format: "esm",
-  platform: "node",
-  target: "node24",
-  // esbuild's own translation of `using` in a loop throws the error of an earlier turn again.
-  supported: { using: true },
-  // Our own labs import the package by its name.
-  alias: { "storm-lab/lab": "./src/lab.ts" },
-  external: packagesOutside,
-  plugins: [wasmInside],
-  metafile: true,
-  sourcemap: "linked",
-  chunkNames: "chunk-[hash]",
-  write: false,
-  logLevel: "warning",
-}).catch(() => process.exit(1)); // esbuild has already printed the error.
+const program = await buildProgram(root);
 
 const page = await build({
   absWorkingDir: root,
@@ -85,10 +53,7 @@ const pageFiles = ["page.html", "page.css"].map((name) => ({
 }));
 pageFiles.push({ path: join(dist, "playground.html"), contents: playground });
 pageFiles.push({ path: join(dist, "types.json.gz"), contents: buildProjectTypes(root) });
-const programFiles = result.outputFiles.map(({ path, contents }) => ({
-  path,
-  contents: path.endsWith(".js") ? withRequire(contents) : contents,
-}));
+const programFiles = [...program.files].map(([name, contents]) => ({ path: join(dist, name), contents }));
 const entriesLast = [...page.outputFiles, ...pageFiles, ...programFiles].sort(
   (a, b) => getRank(a.path) - getRank(b.path),
 );
@@ -96,7 +61,7 @@ for (const file of entriesLast) {
   replace(file.path, file.contents);
   written.add(basename(file.path));
 }
-const inside = listPackageFolders({ ...result.metafile.inputs, ...page.metafile.inputs });
+const inside = listPackageFolders({ ...program.metafile.inputs, ...page.metafile.inputs });
 replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
 written.add("LICENSES");
 // `bundle export` leaves out the chunks that this list does not name.
@@ -106,9 +71,10 @@ for (const name of readdirSync(dist)) {
   const path = join(dist, name);
   // Another build may rename or remove its files meanwhile.
   const modifiedMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
-  if (!written.has(name) && name !== ".inputs" && Date.now() - modifiedMs > keepOldChunksMs)
+  if (!written.has(name) && name !== ".inputs" && name !== "code-cache" && Date.now() - modifiedMs > keepOldChunksMs)
     rmSync(path, { force: true });
 }
+rmSync(join(dist, "code-cache"), { recursive: true, force: true, maxRetries: 3 });
 linkCommand();
 replace(join(dist, ".inputs"), Buffer.from(inputs));
 

@@ -3,6 +3,17 @@ import { createRequire } from "node:module";
 import type { Plugin } from "esbuild";
 import packageFile from "../package.json" with { type: "json" };
 
+/** The files of dist/ that others load, by their names without `.js`: `cli` and `thread` are the program, and the others the package. */
+export const programEntryPoints: Readonly<Record<string, string>> = {
+  cli: "src/cli/main.ts",
+  thread: "src/cli/thread.ts",
+  index: "src/index.ts",
+  trident: "src/extensions/trident/index.ts",
+  lab: "src/lab.ts",
+  zeromq: "src/storm/transport/zeromq/library.ts",
+  zookeeper: "src/zookeeper/client/package-library.ts",
+};
+
 /** Older packages load Node's modules with `require`, which an ES module has to create for itself. */
 export function withRequire(contents: Uint8Array): Uint8Array {
   const text = Buffer.from(contents).toString("latin1");
@@ -34,6 +45,4 @@ export const carriedPackages: readonly string[] = ["@platformatic/kafka", "cross
 const loadedByAll = ["commander", "yaml", "zod"];
 
 /** The program loads these packages from node_modules. */
-export const packagesOutside = [packageFile.name, ...Object.keys(packageFile.dependencies)].filter(
-  (name) => !loadedByAll.includes(name),
-);
+export const packagesOutside = Object.keys(packageFile.dependencies).filter((name) => !loadedByAll.includes(name));

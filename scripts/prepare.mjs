@@ -82,7 +82,7 @@ function build(root, node) {
 /** Changes whenever a file that the build reads is added, removed or written. */
 export function buildInputsDigest(root) {
   const hash = createHash("sha256");
-  const ofScripts = ["build.ts", "bundled-packages.ts", "playground", "prepare.mjs", "project-types.ts"].map(
+  const ofScripts = ["build.ts", "bundled-packages.ts", "playground", "prepare.mjs", "program", "project-types.ts"].map(
     (name) => `scripts/${name}`,
   );
   for (const top of ["src", "provision", "labs", ...ofScripts, "package.json"]) addToDigest(hash, root, top);

@@ -180,7 +180,7 @@ async function listBundleFiles(
   const found = new Map<string, string>();
   for (const part of parts) await addFiles(fs, found, join(root, part), part);
   for (const path of needed) if (!found.has(path)) throw bundleIncompleteError(path);
-  await removeOldChunks(fs, found, root);
+  await removeLocalFiles(fs, found, root);
   const packages = new Map<string, string>();
   await addPackages(fs, packages, root, root);
   for (const name of fetched === null ? listSystemPackages(system).keys() : []) {
@@ -192,13 +192,17 @@ async function listBundleFiles(
   return found;
 }
 
-/** A checkout keeps the chunks of earlier builds for a day. `dist/.chunks` names those of the last build. */
-async function removeOldChunks(fs: FileSystem, found: Map<string, string>, root: string): Promise<void> {
+/**
+ * A checkout keeps the chunks of earlier builds for a day; `dist/.chunks` names those of the last build. The code cache fits only this
+ * machine.
+ */
+async function removeLocalFiles(fs: FileSystem, found: Map<string, string>, root: string): Promise<void> {
   const list = "dist/.chunks";
   if (!found.has(list)) throw bundleIncompleteError(list);
   const current = new Set((await readTextIfExists(fs, join(root, list)))?.split("\n"));
   for (const path of found.keys())
-    if (path.startsWith("dist/chunk-") && !current.has(basename(path))) found.delete(path);
+    if (path.startsWith("dist/code-cache/") || (path.startsWith("dist/chunk-") && !current.has(basename(path))))
+      found.delete(path);
 }
 
 /** A package's own `node_modules` holds other packages, which are added by themselves. */

@@ -88,6 +88,7 @@ export async function prepareLayout(context: ProvisionContext, spec: ClusterSpec
 
 /** Returns whether nodes can have their own loopback addresses, such as 127.0.0.2. On Linux they always exist. */
 export async function hasLoopbackAliases(runtime: Runtime): Promise<boolean> {
+  if (platform === "linux") return true;
   return platform !== "darwin" && (await probePort(runtime, "127.0.0.2", 0)) === null;
 }
 

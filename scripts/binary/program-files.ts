@@ -2,7 +2,7 @@
 import { basename } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import * as zeromq from "storm-lab/zeromq";
-import { wasmInside, withRequire } from "../bundled-packages.ts";
+import { programEntryPoints, wasmInside, withRequire } from "../bundled-packages.ts";
 import { listPackageFolders } from "./licences.ts";
 
 const common: BuildOptions = {
@@ -27,16 +27,7 @@ export async function buildProgramFiles(root: string): Promise<ProgramFiles> {
   const { outputFiles = [], metafile } = await build({
     ...common,
     absWorkingDir: root,
-    entryPoints: {
-      cli: "src/cli/main.ts",
-      thread: "src/cli/thread.ts",
-      index: "src/index.ts",
-      trident: "src/extensions/trident/index.ts",
-      lab: "src/lab.ts",
-      zeromq: "src/storm/transport/zeromq/library.ts",
-      zookeeper: "src/zookeeper/client/package-library.ts",
-      "own-package": "scripts/binary/own-package.ts",
-    },
+    entryPoints: { ...programEntryPoints, "own-package": "scripts/binary/own-package.ts" },
     outdir: "dist",
     splitting: true,
     metafile: true,

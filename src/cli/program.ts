@@ -56,10 +56,14 @@ export async function parseCommandLine(
   const onSelect = (spec: CommandSpec, input: ParsedInput): void => {
     invocation = { spec, input, globals: toGlobalOptions(program.opts(), env) };
   };
-  for (const spec of table) program.addCommand(buildCommand(spec, onSelect, help), { hidden: spec.hidden ?? false });
+  const words = normalizeScriptArgs(argv);
+  // Only the general help and a mistyped name need all commands.
+  const named = table.filter(({ name }) => name === words[0]);
+  for (const spec of named.length > 0 ? named : table)
+    program.addCommand(buildCommand(spec, onSelect, help), { hidden: spec.hidden ?? false });
   try {
     if (argv.length === 0) program.help();
-    await program.parseAsync([...reorderArgs(normalizeScriptArgs(argv), table)], { from: "user" });
+    await program.parseAsync([...reorderArgs(words, table)], { from: "user" });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return undefined;

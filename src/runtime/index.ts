@@ -35,6 +35,7 @@ export { replaceProcess } from "./real/replace-process.ts";
 export { openRotatingFile, type RotatingFile } from "./real/rotating-file.ts";
 export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-command.ts";
 export { parseSubnet } from "./real/subnet.ts";
+export { releaseMemory } from "./real/v8-flags.ts";
 export { startLoopWatchdog } from "./real/watchdogs.ts";
 export { makeDurableDirectory, replaceFile } from "./replace-file.ts";
 export { RunningClock } from "./running-clock.ts";
@@ -71,10 +72,5 @@ export {
 } from "./runtime.ts";
 export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
 export { diskFullPrefix, notEnoughSlots, toShortageError } from "./shortage.ts";
-export type { Program } from "./simulated/kernel.ts";
-export type { SimulatedProcess } from "./simulated/process.ts";
-export type { ProfileOptions } from "./simulated/profile.ts";
-export { redisServer } from "./simulated/redis-database.ts";
-export { SimulatedWorld } from "./simulated/world.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";
 export type { Thread, ThreadEnd, Threads } from "./threads.ts";

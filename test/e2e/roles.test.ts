@@ -14,6 +14,12 @@ describe("the CLI, before it dispatches a command", () => {
     assert.ok(chunks.length > 1, "it is cut into chunks at all");
   });
 
+  it("has not loaded the simulated world", () => {
+    const hasWorld = (name: string) => readChunk(name).includes("// src/runtime/simulated/world.ts");
+    assert.ok(listAllChunks("cli.js").some(hasWorld));
+    assert.deepEqual(listLoadedModules("cli.js").chunks.filter(hasWorld), []);
+  });
+
   it("has loaded less than half of its code", () => {
     const loaded = listLoadedModules("cli.js").chunks;
     const all = listAllChunks("cli.js");
@@ -37,10 +43,8 @@ function listLoadedModules(entry: string): { packages: string[]; chunks: string[
     // esbuild names each bundled file in a comment.
     for (const [, bundled = ""] of readChunk(name).matchAll(/^\/\/ node_modules\/((?:@[^/]+\/)?[^/]+)/gm))
       packages.add(bundled);
-    for (const specifier of listStaticImports(name)) {
-      if (specifier.startsWith("./")) visit(specifier.slice(2));
-      else if (!specifier.startsWith("node:")) packages.add(specifier);
-    }
+    for (const specifier of listCalls(name, "loadPackage")) if (!specifier.startsWith("node:")) packages.add(specifier);
+    for (const next of listCalls(name, "loadChunk")) visit(next);
   };
   visit(entry);
   return { packages: [...packages].sort(), chunks: [...chunks] };
@@ -48,15 +52,14 @@ function listLoadedModules(entry: string): { packages: string[]; chunks: string[
 
 function listAllChunks(entry: string): string[] {
   const chunks = new Set([entry]);
-  for (const name of chunks) {
-    for (const [, next = ""] of readChunk(name).matchAll(/"\.\/((?:chunk-|[\w-]+-)[A-Z0-9]+\.js)"/g)) chunks.add(next);
-  }
+  for (const name of chunks) for (const next of listCalls(name, "(?:load|import)Chunk")) chunks.add(next);
   return [...chunks];
 }
 
-function listStaticImports(name: string): string[] {
-  return [...readChunk(name).matchAll(/^(?:import|export)\s*(?:[^"']*?\sfrom\s*)?["']([^"']+)["'];$/gm)].map(
-    ([, specifier = ""]) => specifier,
+/** Returns the argument of each call of a function of the loader. */
+function listCalls(name: string, pattern: string): string[] {
+  return [...readChunk(name).matchAll(new RegExp(`\\b${pattern}\\("([^"]+)"\\)`, "g"))].map(
+    ([, argument = ""]) => argument,
   );
 }
 

@@ -12,7 +12,8 @@ import {
   type SupervisorWorkerHeartbeat,
   type TopologyStatus,
 } from "../../src/platform/wire/thrift/index.ts";
-import type { Runtime, SimulatedProcess, SimulatedWorld } from "../../src/runtime/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import type { SimulatedProcess, SimulatedWorld } from "../../src/runtime/simulated/index.ts";
 import {
   BlobChecksum,
   type ClusterState,

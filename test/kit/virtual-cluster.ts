@@ -8,7 +8,8 @@ import {
   type TopologyReport,
 } from "../../src/index.ts";
 import { StormLabError } from "../../src/platform/base/index.ts";
-import { type Runtime, SimulatedWorld } from "../../src/runtime/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../src/runtime/simulated/index.ts";
 
 export interface VirtualClusterOptions {
   /** The default is 1. */

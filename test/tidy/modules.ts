@@ -18,7 +18,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/runtime",
     mayImport: ["base", "i18n"],
-    entryPoints: ["index.ts", "real/machine.ts", "real/foreign-code.ts"],
+    entryPoints: ["index.ts", "real/machine.ts", "real/foreign-code.ts", "simulated/index.ts"],
   },
   {
     path: "src/platform/wire",
@@ -267,7 +267,7 @@ export const modules: readonly Module[] = [
   {
     path: "provision",
     mayImport: ["base", "runtime", "i18n", "conf", "wire", "zookeeper", "rpc", "cluster-state"],
-    entryPoints: ["index.ts"],
+    entryPoints: ["index.ts", "machine/managed-process.ts"],
   },
   {
     path: "src/teaching/simulation",

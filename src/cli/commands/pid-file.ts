@@ -16,7 +16,7 @@ export const pidFileOption = {
 /** Runs a daemon with its pid file. The file is deleted when the daemon ends in an orderly way. */
 export async function withPidFile<T>(runtime: Runtime, { options }: PidFileInput, run: () => Promise<T>): Promise<T> {
   if (options.pidFile === undefined) return run();
-  const { writePidFile, removePidFile } = await import("../../../provision/index.ts");
+  const { writePidFile, removePidFile } = await import("../../../provision/machine/managed-process.ts");
   const file = resolve(options.pidFile);
   await writePidFile(runtime, file);
   try {

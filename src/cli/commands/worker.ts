@@ -2,7 +2,13 @@
 
 import { exitCodes } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
-import { openRotatingFile, type RotatingFile, startLoopWatchdog, waitForAbort } from "../../runtime/index.ts";
+import {
+  openRotatingFile,
+  type RotatingFile,
+  releaseMemory,
+  startLoopWatchdog,
+  waitForAbort,
+} from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
 import { captureOutput } from "../user-code-output.ts";
@@ -81,7 +87,6 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
     runtime.log.error(`Halting process: Worker died: ${userCode.userCodeExitError(exitCode).message}`);
     return exitCode;
   });
-  const releaseMemory = () => void globalThis.gc?.({ type: "major", flavor: "last-resort" });
   // Somebody waits for the first result of a standby.
   void worker.loaded.then(() => releaseMemoryWhenIdle(runtime, releaseMemory, !isStandby));
   try {

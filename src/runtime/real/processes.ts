@@ -138,16 +138,16 @@ function lowerPriority(pid: number): void {
 }
 
 /**
- * Flags for a process that mostly waits: a young generation of 1 MiB, small code rather than fast code, one helper thread. Measured on an
- * idle supervisor: 4 of 38 MB less.
+ * Flags for a process that mostly waits: a young generation of 1 MiB, and one helper thread. Unlike most flags, those of the heap's size
+ * leave cached bytecode valid; see v8-flags.ts.
  */
-const smallHeapFlags = ["--max-semi-space-size=1", "--optimize-for-size", "--v8-pool-size=1"];
+const smallHeapFlags = ["--max-semi-space-size=1", "--v8-pool-size=1"];
 
 /**
  * Flags for a busy process: half of Node's young generation. Measured on a worker at full speed: 40 of 140 MB less, and as fast. A worker
  * itself gives back the memory that loading has left.
  */
-const normalHeapFlags = ["--max-semi-space-size=8", "--expose-gc"];
+const normalHeapFlags = ["--max-semi-space-size=8"];
 
 function buildSelfCommand(
   { selfCommand: [executable, ...prefix] }: ProcessesOptions,

@@ -5,7 +5,8 @@ import { SeededRandom } from "../random.ts";
 import type { Random } from "../runtime.ts";
 
 export function createRealRandom(): Random {
-  const random = new SeededRandom([...crypto.getRandomValues(new Uint32Array(4))]);
+  // V8 seeds Math.random from the operating system. Loading `crypto` would cost each command 8 ms.
+  const random = new SeededRandom(Array.from({ length: 4 }, () => Math.floor(Math.random() * 2 ** 32)));
   return {
     uint32: () => random.uint32(),
     float: () => random.float(),

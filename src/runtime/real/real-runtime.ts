@@ -1,6 +1,5 @@
 /** The real Runtime is made of Node. */
 
-import { setFlagsFromString } from "node:v8";
 import { isMainThread } from "node:worker_threads";
 import { isWindows, StormLabError } from "../../platform/base/index.ts";
 import { createFaultyLinks, createFaultyNet } from "../faults/faulty-network.ts";
@@ -44,12 +43,6 @@ export interface RealRuntimeOptions {
 let isParentWatched = false;
 
 /**
- * V8 inlines this much bytecode into one optimized function; its default is 920 bytes. A tuple's path through an executor, the author's
- * component and its collector is longer. Inlined whole, it is a sixth faster (`npm run bench -- word-count`).
- */
-const inlinedBytes = 3000;
-
-/**
  * The first Runtime of a process watches the parent, if the process must end with it, and has the channel to it. An author's code may make
  * more of them, for its clients.
  */
@@ -58,7 +51,6 @@ export function createRealRuntime(options: RealRuntimeOptions): Runtime {
   const isFirst = !isParentWatched;
   isParentWatched = true;
   if (isFirst && isMainThread) {
-    setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`);
     watchParent(environment.lifeline);
     showUncaughtErrors();
     if (isWindows) listenForSignals();

@@ -7,7 +7,14 @@ import type { ParentChannel } from "../runtime.ts";
 import type { Thread, ThreadEnd, ThreadOptions, Threads } from "../threads.ts";
 import { watchMainThreadCalls } from "./main-thread-calls.ts";
 import { isSingleFile } from "./self-command.ts";
+import { setV8Flag } from "./v8-flags.ts";
 import { createPulse, watchThread } from "./watchdogs.ts";
+
+/**
+ * V8 inlines this much bytecode into one optimized function; its default is 920 bytes. A tuple's path through an executor, the author's
+ * component and its collector is longer. Inlined whole, it is a sixth faster (`npm run bench -- word-count`).
+ */
+const inlinedBytes = 3000;
 
 export const realThreads: Threads = {
   get cores() {
@@ -20,6 +27,7 @@ export const realThreads: Threads = {
     else setImmediate(woken);
   },
   notify: (cells, index) => void Atomics.notify(cells, index),
+  tuneCompiler: () => setV8Flag(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`),
   print: (stream, line) => void process[stream].write(`${line}\n`),
   watchMainThreadCalls,
 };

@@ -10,6 +10,7 @@ const wakeUs = { min: 5, max: 100 };
 
 export function createSimulatedThreads(kernel: Kernel, process: SimulatedProcess, start: StartProcess): Threads {
   return {
+    tuneCompiler: () => {},
     watchMainThreadCalls: () => () => {},
     get cores() {
       return process.host.cores;

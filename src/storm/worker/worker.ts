@@ -105,6 +105,7 @@ export class Worker {
 
   constructor(options: WorkerOptions) {
     const { runtime, plan, topology, listener } = options;
+    runtime.threads.tuneCompiler();
     this.#options = options;
     this.#peers = new Peers(options.worker, options.assignment, plan, () => this.runner, options.listener);
     const tasks = must(options.assignment.get(options.worker), `tasks of worker ${options.worker}`);

@@ -1,5 +1,5 @@
 /** Reads what `storm-lab check --output json` has printed. The student's code has run in that process, so nothing is trusted. */
-import { z } from "zod";
+import * as z from "zod";
 import { escapeControls, type StormLabError, truncateText } from "../../platform/base/index.ts";
 import { localize, type Text } from "../../platform/i18n/index.ts";
 import type { Run } from "../checker/index.ts";

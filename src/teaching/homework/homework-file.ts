@@ -1,5 +1,5 @@
 /** Reads a lab that needs no code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/class.md describes them. */
-import { z } from "zod";
+import * as z from "zod";
 import { exitCodes, findNearest, StormLabError } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";

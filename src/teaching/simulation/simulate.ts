@@ -3,7 +3,8 @@
  * Then the faults stop, and everything has to be right again in time. The same seed gives the same run, to the byte.
  */
 import { isStormLabError } from "../../platform/base/index.ts";
-import { type LogLine, SeededRandom, type SimulatedProcess } from "../../runtime/index.ts";
+import { type LogLine, SeededRandom } from "../../runtime/index.ts";
+import type { SimulatedProcess } from "../../runtime/simulated/index.ts";
 import type { Action } from "./actions.ts";
 import { getTiming, nimbuses, slotPorts, zooKeepers } from "./cluster-conf.ts";
 import { findDivergence } from "./convergence.ts";

@@ -2,7 +2,8 @@
  * A whole cluster in a simulated world: ZooKeeper servers, nimbuses, supervisors and their workers, all of them storm-lab's own daemons.
  * Use `world` to disturb it.
  */
-import { type LogLine, type Runtime, type SimulatedProcess, SimulatedWorld } from "../../runtime/index.ts";
+import type { LogLine, Runtime } from "../../runtime/index.ts";
+import { type SimulatedProcess, SimulatedWorld } from "../../runtime/simulated/index.ts";
 import { type RunningNimbus, startNimbus } from "../../storm/nimbus/index.ts";
 import { startSupervisor } from "../../storm/supervisor/index.ts";
 import { ClusterWorker } from "../../storm/worker/cluster/index.ts";

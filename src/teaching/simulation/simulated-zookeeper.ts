@@ -1,5 +1,6 @@
 /** Runs real ZooKeeper servers in a simulated world, on the hosts zk1, zk2, … They can be killed and started again. */
-import type { Runtime, SimulatedProcess, SimulatedWorld } from "../../runtime/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { SimulatedProcess, SimulatedWorld } from "../../runtime/simulated/index.ts";
 import { type ElectionStatus, loadZooKeeperServer, type RunningServer } from "../../zookeeper/index.ts";
 
 export interface SimulatedZooKeeperOptions {

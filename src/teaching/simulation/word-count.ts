@@ -2,7 +2,7 @@
  * The simulated cluster runs this topology: sentences → words → counts, with every sentence tracked. The executors are the real ones. Only
  * the code is not loaded from a file, since a simulated world cannot import any.
  */
-import type { SimulatedProcess } from "../../runtime/index.ts";
+import type { SimulatedProcess } from "../../runtime/simulated/index.ts";
 import {
   BaseRichBolt,
   BaseRichSpout,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { redisServer, SimulatedWorld } from "../../../src/runtime/index.ts";
+import { redisServer, SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { timeouts } from "../../kit/index.ts";
 import { getErrorCode, toBytes } from "./conversation.ts";
 import { type DatabaseHarness, defineDatabasesSuite } from "./databases-suite.ts";

@@ -4,7 +4,8 @@ import { fileURLToPath } from "node:url";
 import { join } from "../../../src/platform/base/paths.ts";
 import { createFaultyLinks, createFaultyNet } from "../../../src/runtime/faults/faulty-network.ts";
 import { Gates } from "../../../src/runtime/faults/gates.ts";
-import { createRealRuntime, type Links, type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
+import { createRealRuntime, type Links, type Runtime } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { createTemporaryDirectory, timeouts, withDeadline } from "../../kit/index.ts";
 import { runChildProgram } from "./child-program.ts";
 

@@ -11,7 +11,8 @@ import type { DownCallbacks } from "../../../provision/operations/down.ts";
 import { localize } from "../../../src/platform/i18n/index.ts";
 import { serveThrift } from "../../../src/platform/rpc/index.ts";
 import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
-import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 export class SimulatedMachine {
   readonly world = new SimulatedWorld({ seed: 1, logLevel: "error" });

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Runtime, redisServer, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { redisServer, SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { generateSeeds } from "../../kit/index.ts";
 
 const writes = 20;

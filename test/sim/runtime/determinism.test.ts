@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { echoServer, port, sleep, toBytes } from "./programs.ts";
 
 /** Clients that talk, write and log, with faults that the world's own random numbers decide. */

@@ -1,12 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import {
-  makeDurableDirectory,
-  type Program,
-  type Runtime,
-  replaceFile,
-  SimulatedWorld,
-} from "../../../src/runtime/index.ts";
+import { makeDurableDirectory, type Runtime, replaceFile } from "../../../src/runtime/index.ts";
+import { type Program, SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { toBytes, toText } from "./programs.ts";
 
 /** Runs a program to its end. */

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createFaultyLinks, createFaultyNet } from "../../../src/runtime/faults/faulty-network.ts";
 import { Gates } from "../../../src/runtime/faults/gates.ts";
-import { type FaultPlan, type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { FaultPlan, Runtime } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { Conversation, getErrorCode, toBytes } from "../../contract/runtime/conversation.ts";
 
 const planFile = "/cluster/faults.json";

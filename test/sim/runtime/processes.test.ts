@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { dial, echoServer, sleep, startEcho } from "./programs.ts";
 
 describe("the death of a simulated process", () => {

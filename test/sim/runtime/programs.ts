@@ -1,5 +1,6 @@
 /** Small programs for the tests of the simulated world. */
-import type { NetError, Runtime, SimulatedProcess, SimulatedWorld, Socket } from "../../../src/runtime/index.ts";
+import type { NetError, Runtime, Socket } from "../../../src/runtime/index.ts";
+import type { SimulatedProcess, SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 export const port = 7000;
 

@@ -1,7 +1,8 @@
 /** Checks that a reader always gets the beginning of what was written to a stream, whatever the network does. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SeededRandom, SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SeededRandom } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { generateSeeds } from "../../kit/index.ts";
 import { port, sleep } from "./programs.ts";
 

@@ -1,7 +1,8 @@
 /** Wine is kinder to open files than Windows. So the simulated disk gets Windows's rules here. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type FileSystem, FsError, pause, replaceFile, SimulatedWorld } from "../../../src/runtime/index.ts";
+import { type FileSystem, FsError, pause, replaceFile } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { adaptToWindows } from "../../../src/runtime/windows-file-system.ts";
 
 /** Windows refuses to rename, replace or remove an open file or a folder with one, and to replace any folder. */

@@ -1,5 +1,6 @@
 /** An ensemble in the simulated world. The servers are on the hosts zk1, zk2, …, and can be killed, lose power and come back. */
-import type { LogLine, Runtime, SimulatedProcess, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { LogLine, Runtime } from "../../../src/runtime/index.ts";
+import type { SimulatedProcess, SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import type { Host } from "../../../src/zookeeper/client/connect-string.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";

@@ -6,7 +6,8 @@ import {
   encodeQuorumPacket,
   packetType,
 } from "../../../src/platform/wire/zookeeper/quorum/index.ts";
-import { SeededRandom, SimulatedWorld, type Socket } from "../../../src/runtime/index.ts";
+import { SeededRandom, type Socket } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { openZooKeeper } from "../../../src/zookeeper/index.ts";
 import { SimulatedEnsemble } from "./ensemble.ts";
 

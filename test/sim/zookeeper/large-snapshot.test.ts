@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must } from "../../../src/platform/base/index.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { openZooKeeper } from "../../../src/zookeeper/index.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";
 import { type Member, SimulatedEnsemble } from "./ensemble.ts";

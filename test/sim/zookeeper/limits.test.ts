@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createMode, JuteWriter, opCode, writeAcls } from "../../../src/platform/wire/zookeeper/index.ts";
-import { SimulatedWorld, type Socket } from "../../../src/runtime/index.ts";
+import type { Socket } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import { type RunningServer, startServer } from "../../../src/zookeeper/server/main.ts";
 import { clientWrites } from "../../../src/zookeeper/server/requests/request.ts";

@@ -1,7 +1,8 @@
 /** Tests a ZooKeeper server's metrics for Prometheus: they are served where zoo.cfg says, and agree with `fetchMntr`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { openZooKeeper, ownSessionAdapter, sendFourLetterWord } from "../../../src/zookeeper/index.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import { startServer } from "../../../src/zookeeper/server/main.ts";

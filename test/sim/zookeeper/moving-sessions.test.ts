@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClientRequest, errorCode } from "../../../src/platform/wire/zookeeper/index.ts";
-import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { Connection } from "../../../src/zookeeper/index.ts";
 import { type Member, SimulatedEnsemble } from "./ensemble.ts";
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { openZooKeeper } from "../../../src/zookeeper/index.ts";
 import { runAdminCommand } from "../../../src/zookeeper/server/admin/admin-commands.ts";
 import { assertEvery } from "../../kit/index.ts";

@@ -1,6 +1,6 @@
 /** Runs one seed: an ensemble, clients and faults. In the end it checks whether every promise was kept. */
 import { getErrorMessage } from "../../../src/platform/base/index.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";
 import type { RoleHost } from "../../../src/zookeeper/server/role.ts";
 import { folders, lists, registers, SimulatedClient } from "./client.ts";

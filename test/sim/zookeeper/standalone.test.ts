@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { getErrorMessage } from "../../../src/platform/base/index.ts";
-import { SeededRandom, SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SeededRandom } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { openZooKeeper, ownSessionAdapter, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import { databaseDefaults, FileDatabase } from "../../../src/zookeeper/server/disk/file-database.ts";

@@ -15,6 +15,15 @@ const mayExportDefault = [
 
 export const languageRules: readonly Rule[] = [
   {
+    name: "exports no variable that can change",
+    check: (file) =>
+      /^(src|provision)\//.test(file.path) && /^export (let|var) /m.test(file.text)
+        ? ["an exported variable; other chunks of dist/ would keep its first value, so export a function that reads it"]
+        : [],
+    bad: [["src/platform/base/a.ts", "export let a = 1;"]],
+    good: [["src/platform/base/a.ts", "let a = 1;\nexport const getA = () => a;"]],
+  },
+  {
     name: "has no default export",
     check: (file) => (mayExportDefault.some((pattern) => pattern.test(file.path)) ? [] : findDefaultExports(file)),
     bad: [

@@ -6,7 +6,8 @@ import { endText } from "../../../src/cli/commands/lab/step-commands.ts";
 import { labMessages } from "../../../src/cli/commands/lab/texts.ts";
 import { watchLab } from "../../../src/cli/commands/lab/watch.ts";
 import { createTranslator } from "../../../src/platform/i18n/index.ts";
-import { pause, type Runtime, readTextIfExists, SimulatedWorld } from "../../../src/runtime/index.ts";
+import { pause, type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { type Evidence, type FolderLab, LabSession, ProgressFile } from "../../../src/teaching/lab-engine/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 

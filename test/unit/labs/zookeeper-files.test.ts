@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { areWritten } from "../../../labs/07-zookeeper/three-servers.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import type { FolderCheckContext } from "../../../src/teaching/lab-engine/index.ts";
 
 const folder = "/student";

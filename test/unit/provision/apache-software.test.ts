@@ -6,7 +6,7 @@ import { listArtifacts } from "../../../provision/apache/maven.ts";
 import { resolveSoftware } from "../../../provision/apache/software.ts";
 import { collectJavaFiles } from "../../../provision/hosts/containers/java-files.ts";
 import { dirname } from "../../../src/platform/base/paths.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 describe("an Apache distribution", () => {
   it("is used in place only if it is a folder on the same machine", () => {

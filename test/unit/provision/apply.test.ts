@@ -4,7 +4,8 @@ import type { Daemon } from "../../../provision/cluster/layout.ts";
 import { endProcess, readPidFile, writePidFile } from "../../../provision/machine/managed-process.ts";
 import type { Action, PlanStep } from "../../../provision/plan/actions.ts";
 import { applyPlan } from "../../../provision/processes/apply.ts";
-import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 /** Makes a machine with a program `storm-lab` that writes its pid file and runs until it is ended. */
 function createMachine() {

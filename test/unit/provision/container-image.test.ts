@@ -10,7 +10,7 @@ import {
   toTarContent,
   writeTar,
 } from "../../../src/platform/base/tar.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 
 const block = 512;

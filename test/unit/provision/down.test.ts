@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { loadSiteForRemoval, type ProvisionContext } from "../../../provision/index.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 describe("removing a cluster", () => {
   it("also stops a worker that was launched after the plan was made", async () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { findFreePortBlock } from "../../../provision/index.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 it("commands that choose free ports at the same time get different blocks", async () => {
   const world = new SimulatedWorld({ seed: 1 });

@@ -8,7 +8,7 @@ import { applyDownOnHosts } from "../../../provision/hosts/down.ts";
 import { defaultSpec, type ProvisionContext } from "../../../provision/index.ts";
 import { planDown } from "../../../provision/plan/make-plan.ts";
 import type { Host } from "../../../provision/site/host.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 const layout = layoutCluster(defaultSpec, "/lab/clusters/classroom", true);
 

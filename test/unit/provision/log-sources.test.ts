@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { layoutCluster } from "../../../provision/cluster/layout.ts";
 import { defaultSpec, logSources, type ProvisionContext } from "../../../provision/index.ts";
-import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 it("a topology's name selects the logs of its last submission, also after a restart of nimbus", async () => {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });

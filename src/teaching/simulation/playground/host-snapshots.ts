@@ -1,5 +1,5 @@
 /** Describes the hosts of a simulated cluster as they are now. */
-import type { SimulatedProcess } from "../../../runtime/index.ts";
+import type { SimulatedProcess } from "../../../runtime/simulated/index.ts";
 import { parseTopologyName } from "../../../storm/topology/index.ts";
 import type { FaultInjector } from "../fault-injector.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";

@@ -2,7 +2,8 @@
  * Sends one sentence through a topology, step by step. The spout, two bolts and the acker have a worker each, so everything that they tell
  * each other is a message that can be delivered or lost.
  */
-import { type Runtime, SimulatedWorld } from "../../../runtime/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { SimulatedWorld } from "../../../runtime/simulated/index.ts";
 import { ackerId, formatId, planTopology, type TopologyPlan } from "../../../storm/executor/index.ts";
 import type { Conf, TupleStep } from "../../../storm/topology/index.ts";
 import { type AddressedTuple, InprocessHub, type Transport } from "../../../storm/transport/index.ts";

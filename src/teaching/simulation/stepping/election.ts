@@ -2,7 +2,8 @@
  * Three ZooKeeper servers elect a leader, vote by vote. The seed decides which of them was away when the last transactions were written, so
  * their histories differ like those of real servers.
  */
-import { SeededRandom, SimulatedWorld } from "../../../runtime/index.ts";
+import { SeededRandom } from "../../../runtime/index.ts";
+import { SimulatedWorld } from "../../../runtime/simulated/index.ts";
 import { openZooKeeper } from "../../../zookeeper/index.ts";
 import { SimulatedZooKeeper } from "../simulated-zookeeper.ts";
 import { type Choice, choose, type Verb } from "./choice.ts";

@@ -1,6 +1,6 @@
 /** A scene is a part of a cluster in a simulated world. Time stands still in it between two choices. */
 import { isStormLabError } from "../../../platform/base/index.ts";
-import type { SimulatedWorld } from "../../../runtime/index.ts";
+import type { SimulatedWorld } from "../../../runtime/simulated/index.ts";
 import type { Choice } from "./choice.ts";
 
 export interface Scene<View, Event> {

@@ -1,13 +1,14 @@
 /** Runs scenarios in the simulated world. Each worker is a simulated process with its own copy of the user's modules. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { must } from "../../../platform/base/index.ts";
-import { pause, type Runtime, SeededRandom, SimulatedWorld } from "../../../runtime/index.ts";
+import { pause, type Runtime, SeededRandom } from "../../../runtime/index.ts";
 import {
   type OutsideAccess,
   observeOutsideAccess,
   VirtualGlobals,
   waitForPendingWork,
 } from "../../../runtime/real/foreign-code.ts";
+import { SimulatedWorld } from "../../../runtime/simulated/index.ts";
 import { runInModuleScope } from "../../../storm/executor/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { type LoadedTopology, loadTopology, loadTopologyCopy } from "../../../storm/user-code/index.ts";

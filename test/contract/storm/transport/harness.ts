@@ -1,7 +1,8 @@
 /** Defines where the contract runs: in each world with a transport there is a way to open workers and a way to wait. */
 
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
-import { type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { Runtime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import {
   type AddressedTuple,
   createFrameTransport,

@@ -1,4 +1,5 @@
-import { createRealRuntime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { createRealRuntime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { eventually, timeouts, withDeadline } from "../../../kit/index.ts";
 import { createRingHarness, createVirtualTimeControls } from "./harness.ts";
 import { defineTransportContract } from "./transport-suite.ts";

@@ -10,7 +10,7 @@ import {
   type KeyValueState,
   type TupleWindow,
 } from "../../../../src/extensions/stateful/index.ts";
-import type { SimulatedProcess } from "../../../../src/runtime/index.ts";
+import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
 import {
   type Conf,
   type OutputCollector,

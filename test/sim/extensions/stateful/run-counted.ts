@@ -1,6 +1,7 @@
 /** Counts items on several workers that are killed, and then checks the counts in the database. */
 import { getErrorMessage } from "../../../../src/platform/base/index.ts";
-import { type Database, redisServer, SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { type Database, SeededRandom } from "../../../../src/runtime/index.ts";
+import { redisServer, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { Coordinator } from "../../storm/executor/coordinator.ts";
 import { buildCountingTopology, countedConf, database, Items, timesByBolt } from "./counted-items.ts";
 

@@ -7,7 +7,8 @@ import {
   FileBatchSpout,
   TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
-import { SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { topologyDefaults } from "../../../../src/storm/topology/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
 import { Coordinator } from "../../storm/executor/coordinator.ts";

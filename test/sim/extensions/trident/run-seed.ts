@@ -5,7 +5,8 @@
 
 import { Count, DatabaseMapStateFactory, TridentTopology } from "../../../../src/extensions/trident/index.ts";
 import { getErrorMessage } from "../../../../src/platform/base/index.ts";
-import { redisServer, SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
+import { redisServer, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { type Conf, type StormTopology, topologyDefaults } from "../../../../src/storm/topology/index.ts";
 import { Coordinator } from "../../storm/executor/coordinator.ts";
 import { createRemoteState } from "./remote-state.ts";

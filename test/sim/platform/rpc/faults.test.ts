@@ -7,7 +7,8 @@ import { it } from "node:test";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
 import { connectThrift, serveThrift } from "../../../../src/platform/rpc/index.ts";
 import { DistributedRPC, DRPCExecutionException } from "../../../../src/platform/wire/thrift/index.ts";
-import { type Runtime, SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { type Runtime, SeededRandom } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
 
 const port = 3772;

@@ -6,7 +6,8 @@ import { checkServices } from "../../../../provision/doctor/storm/service-checks
 import { gatherServiceFacts } from "../../../../provision/doctor/storm/service-facts.ts";
 import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
 import { gatherServerFacts } from "../../../../provision/doctor/zookeeper/server-facts.ts";
-import { type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { Runtime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { openClusterState } from "../../../../src/storm/cluster-state/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";

@@ -1,7 +1,7 @@
 /** A machine in a simulated world, and callbacks that record a migration's steps. */
 import type { ProvisionContext } from "../../../../provision/index.ts";
 import type { MigrateCallbacks } from "../../../../provision/migrate/migrate.ts";
-import type { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 
 export function createContext(world: SimulatedWorld): ProvisionContext {
   const { runtime } = world.start({ host: "laptop", name: "migrate" });

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { parseClusterFile } from "../../../../provision/index.ts";
 import { type MigrateOptions, migrateCluster } from "../../../../provision/migrate/index.ts";
-import { listFiles, readTextIfExists, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { listFiles, readTextIfExists } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createCallbacks, createContext } from "./fixtures.ts";
 
 const clusterFile = "/labs/clusters/classroom/cluster.yaml";

@@ -12,7 +12,7 @@ import {
   StormBase,
   type SupervisorInfo,
 } from "../../../../src/platform/wire/thrift/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import {
   type ClusterState,
   type Leadership,

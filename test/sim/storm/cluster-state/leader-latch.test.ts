@@ -4,7 +4,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
-import { type Runtime, SeededRandom, type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { type Runtime, SeededRandom } from "../../../../src/runtime/index.ts";
+import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import {
   joinLeaderLatch,
   type LeaderLatch,

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { LSApprovedWorkers, LSSupervisorId } from "../../../../src/platform/wire/thrift/index.ts";
-import { SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { LocalState } from "../../../../src/storm/cluster-state/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { deriveTopologyLogin, type Leadership, openClusterState } from "../../../../src/storm/cluster-state/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../../src/zookeeper/index.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must } from "../../../../src/platform/base/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { TransactionalZnodes } from "../../../../src/storm/cluster-state/index.ts";
 import { MemoryTransactionalState, type TransactionalState } from "../../../../src/storm/topology/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";

@@ -1,7 +1,8 @@
 /** Tests which changes of files start a new run, in virtual time. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { pause, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { pause } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { FileWatcher } from "../../../../src/storm/dev/file-watcher.ts";
 
 async function setUp(listed = ["/a.ts"]) {

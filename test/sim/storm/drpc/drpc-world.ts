@@ -6,7 +6,8 @@ import {
   DRPCExecutionException,
   type DRPCRequest,
 } from "../../../../src/platform/wire/thrift/index.ts";
-import { type Runtime, SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { type Runtime, SeededRandom } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { DRPCClient } from "../../../../src/storm/client/index.ts";
 import { createServerProgram, requestTimeoutMs, type ServerKind } from "./server-kinds.ts";
 

@@ -9,7 +9,8 @@ import {
   DistributedRPCInvocations,
   DRPCExecutionException,
 } from "../../../../src/platform/wire/thrift/index.ts";
-import { pause, SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { pause, SeededRandom } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { DRPCClient } from "../../../../src/storm/client/index.ts";
 import { DRPC } from "../../../../src/storm/drpc/drpc.ts";
 import { createClientHandlers, createInvocationHandlers } from "../../../../src/storm/drpc/thrift-calls.ts";

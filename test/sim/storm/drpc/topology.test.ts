@@ -7,7 +7,7 @@ import { describe, it } from "node:test";
 import { type Conf, LocalCluster, type StormTopology } from "../../../../src/index.ts";
 import { type Handlers, serveThrift } from "../../../../src/platform/rpc/index.ts";
 import { DistributedRPC, DistributedRPCInvocations } from "../../../../src/platform/wire/thrift/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { DRPCClient } from "../../../../src/storm/client/index.ts";
 import { DRPC } from "../../../../src/storm/drpc/drpc.ts";
 import { createClientHandlers, createInvocationHandlers } from "../../../../src/storm/drpc/thrift-calls.ts";

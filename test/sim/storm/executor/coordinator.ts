@@ -1,6 +1,6 @@
 /** Does for simulated workers what a cluster does. It starts them, restarts dead ones, and tells all of them where the others are. */
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
-import type { SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { planTopology, type TopologyPlan } from "../../../../src/storm/executor/index.ts";
 import {
   type Conf,

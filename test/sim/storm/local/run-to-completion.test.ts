@@ -1,7 +1,8 @@
 /** Tests the life of a local run in virtual time, with a run that the test scripts. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { pause, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { pause } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { closeTimeoutError, type LocalRun, runToCompletion } from "../../../../src/storm/local/index.ts";
 
 const closeError = closeTimeoutError("a bolt", 1000);

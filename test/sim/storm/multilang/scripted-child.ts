@@ -7,7 +7,8 @@ import {
   jsonCodec,
   type TupleMessage,
 } from "../../../../src/platform/wire/multilang/index.ts";
-import type { Pipe, Program, Runtime } from "../../../../src/runtime/index.ts";
+import type { Pipe, Runtime } from "../../../../src/runtime/index.ts";
+import type { Program } from "../../../../src/runtime/simulated/index.ts";
 
 export type Trouble =
   | "none"

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { ShellSpout, TopologyBuilder } from "../../../../src/index.ts";
 import { type Handshake, jsonCodec, type SpoutCommand } from "../../../../src/platform/wire/multilang/index.ts";
-import type { Program } from "../../../../src/runtime/index.ts";
+import type { Program } from "../../../../src/runtime/simulated/index.ts";
 import { basicBolt } from "../../../kit/scripted-components.ts";
 import { WorkerFixture } from "../worker/worker-fixture.ts";
 

@@ -1,7 +1,8 @@
 /** Tests the calls of the blob store: sessions that end, expire or are too many, versions, copies on other nimbuses, and failing disks. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { BlobChecksum } from "../../../../src/storm/cluster-state/index.ts";
 import { BlobFiles } from "../../../../src/storm/nimbus/blobs/blob-files.ts";
 import { generateSeeds } from "../../../kit/index.ts";

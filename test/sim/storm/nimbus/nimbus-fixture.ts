@@ -9,7 +9,8 @@ import {
   Supervisor,
   type SupervisorWorkerHeartbeat,
 } from "../../../../src/platform/wire/thrift/index.ts";
-import { type LogLine, type Runtime, type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { LogLine, Runtime } from "../../../../src/runtime/index.ts";
+import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { type ClusterState, openClusterState } from "../../../../src/storm/cluster-state/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { type RunningNimbus, startNimbus } from "../../../../src/storm/nimbus/index.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Handlers, serveThrift } from "../../../../src/platform/rpc/index.ts";
 import { Nimbus } from "../../../../src/platform/wire/thrift/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { NimbusClient } from "../../../../src/storm/client/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { requireFreeName } from "../../../../src/storm/submit/free-name.ts";

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { listFolderIfExists, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { listFolderIfExists } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { StandbyWorkers } from "../../../../src/storm/supervisor/standby-workers.ts";
 
 const port = 6700;

@@ -10,7 +10,8 @@ import {
   Supervisor,
   type SupervisorWorkerHeartbeats,
 } from "../../../../src/platform/wire/thrift/index.ts";
-import { NetError, type Runtime, type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { NetError, type Runtime } from "../../../../src/runtime/index.ts";
+import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import {
   BlobChecksum,
   type ClusterState,

@@ -1,7 +1,7 @@
 /** Sends frames over simulated links with faults: killed and restarted peers, partitions, stopped readers and lost status messages. */
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { type ProfileOptions, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { type ProfileOptions, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import {
   type AddressedTuple,
   createFrameTransport,

@@ -4,7 +4,7 @@ import { describe, it } from "node:test";
 import { StormLabError } from "../../../../src/platform/base/index.ts";
 import { serveThrift } from "../../../../src/platform/rpc/index.ts";
 import { Supervisor, type SupervisorWorkerHeartbeat } from "../../../../src/platform/wire/thrift/index.ts";
-import type { SimulatedProcess } from "../../../../src/runtime/index.ts";
+import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
 import { TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 import type { ResultsFileContent } from "../../../../src/storm/worker/results-file.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";

@@ -1,7 +1,7 @@
 /** A worker writes its results on a timer, and at its end. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { ResultsFile, type ResultsFileContent } from "../../../../src/storm/worker/results-file.ts";
 
 describe("the file of a worker's results", () => {

@@ -1,7 +1,8 @@
 /** Tests a cluster's worker whose executors run on several threads, each a task of the scheduler. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { pause, SeededRandom, type SimulatedProcess } from "../../../../src/runtime/index.ts";
+import { pause, SeededRandom } from "../../../../src/runtime/index.ts";
+import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
 import { type Conf, TopologyBuilder, toSystemContext } from "../../../../src/storm/topology/index.ts";
 import type { ResultsFileContent } from "../../../../src/storm/worker/results-file.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";

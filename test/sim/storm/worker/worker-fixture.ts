@@ -1,7 +1,8 @@
 /** Workers of a cluster in a simulated world without a supervisor. The test writes the files that a supervisor would write. */
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
 import { LSWorkerHeartbeat } from "../../../../src/platform/wire/thrift/index.ts";
-import { type LogLine, type Runtime, type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { LogLine, Runtime } from "../../../../src/runtime/index.ts";
+import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { LocalState, localStateKeys, NodePaths } from "../../../../src/storm/cluster-state/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import type { Conf, StormTopology } from "../../../../src/storm/topology/index.ts";

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Program, SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
+import { type Program, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createClassHandler } from "../../../../src/teaching/classroom/class-handler.ts";
 import { ClassStore } from "../../../../src/teaching/classroom/index.ts";
 import { messageBytes } from "../../../../src/teaching/classroom/messages.ts";

@@ -2,7 +2,8 @@
  * A student in the simulated world. The student goes through a lab, which stores the events as always, and sometimes sends them to a class.
  */
 
-import { type Program, pause, type Runtime } from "../../../../src/runtime/index.ts";
+import { pause, type Runtime } from "../../../../src/runtime/index.ts";
+import type { Program } from "../../../../src/runtime/simulated/index.ts";
 import { ClassMember } from "../../../../src/teaching/classroom/index.ts";
 import type { ClassAddress } from "../../../../src/teaching/classroom/join-code.ts";
 import {

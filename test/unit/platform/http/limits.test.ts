@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { type HttpHandler, serveHttp } from "../../../../src/platform/http/index.ts";
 import type { HttpServerOptions } from "../../../../src/platform/http/server.ts";
-import { SimulatedWorld, type Socket } from "../../../../src/runtime/index.ts";
+import type { Socket } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { assertEvery } from "../../../kit/index.ts";
 
 interface Line {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type HttpBytes, serveHttp } from "../../../../src/platform/http/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 
 const length = 3_000_000;
 

@@ -9,7 +9,8 @@ import {
 } from "../../../../src/platform/rpc/index.ts";
 import type { ServeOptions } from "../../../../src/platform/rpc/serve.ts";
 import type { Methods } from "../../../../src/platform/wire/thrift/index.ts";
-import { type LogLine, type SimulatedProcess, SimulatedWorld, type Socket } from "../../../../src/runtime/index.ts";
+import type { LogLine, Socket } from "../../../../src/runtime/index.ts";
+import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 
 const port = 6627;
 const serverHost = "server";

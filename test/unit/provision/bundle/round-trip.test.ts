@@ -23,6 +23,7 @@ const installed: Readonly<Record<string, string>> = {
 const notBundled = [
   "test/a.test.ts",
   "dist/chunk-OLD.js",
+  "dist/code-cache/status-v24.21.0-x64",
   "node_modules/unused/package.json",
   "node_modules/a/node_modules/c/package.json",
 ];

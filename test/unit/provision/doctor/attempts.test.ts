@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Attempts } from "../../../../provision/doctor/attempts.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 
 describe("a probe of the doctor", () => {
   it("returns its result, or a fallback and a warning when it throws or times out", async () => {

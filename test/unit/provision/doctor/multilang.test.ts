@@ -8,7 +8,8 @@ import {
   type SpoutCommand,
   type TupleMessage,
 } from "../../../../src/platform/wire/multilang/index.ts";
-import { type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { Runtime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 
 type TopologyCode = Extract<Finding["code"], `SL-DOCTOR-SHELL-${string}`>;
 

@@ -2,7 +2,7 @@
 
 import { type Handlers, serveThrift } from "../../../../src/platform/rpc/index.ts";
 import { Nimbus } from "../../../../src/platform/wire/thrift/index.ts";
-import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { NimbusClient, type NimbusClientOptions } from "../../../../src/storm/client/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 

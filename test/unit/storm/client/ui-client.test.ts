@@ -9,7 +9,7 @@ import {
   serveHttp,
 } from "../../../../src/platform/http/index.ts";
 import type { HttpRequest } from "../../../../src/platform/wire/http/index.ts";
-import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { UiClient, type UiEventStream } from "../../../../src/storm/client/index.ts";
 
 type Responder = (request: HttpRequest) => HttpResponse | HttpStream | null;

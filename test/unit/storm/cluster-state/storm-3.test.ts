@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { gzipSync, zstdCompressSync } from "node:zlib";
 import { ClusterWorkerHeartbeat, gzipThrift } from "../../../../src/platform/wire/thrift/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { findUnreadableNodes, openClusterState, toDataJson } from "../../../../src/storm/cluster-state/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { openZooKeeper } from "../../../../src/zookeeper/index.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isSecretName, isStormLabError, type StormLabError } from "../../../../src/platform/base/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import {
   checkForOwnEngine,
   isSecretKey,

@@ -6,7 +6,8 @@ import {
   DistributedRPCInvocations,
   DRPCExecutionException,
 } from "../../../../src/platform/wire/thrift/index.ts";
-import { type LogLine, type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { LogLine, Runtime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import type { RunningDRPC } from "../../../../src/storm/drpc/drpc-server.ts";
 import { startDRPC } from "../../../../src/storm/drpc/index.ts";

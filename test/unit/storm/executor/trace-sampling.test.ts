@@ -1,7 +1,8 @@
 /** Tests how many roots a spout task traces. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { SeededRandom, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import type { TopologyPlan } from "../../../../src/storm/executor/index.ts";
 import { TupleTracer } from "../../../../src/storm/executor/tuple-tracer.ts";
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createClassArchive } from "../../../../src/storm/java/daemon/class-archive.ts";
 import { posixOnly } from "../../../kit/index.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { listJarClasses } from "../../../../src/storm/java/index.ts";
 import { zipFiles } from "../../../../src/storm/user-code/index.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { readBuiltFor } from "../../../../src/storm/java/link/built-for.ts";
 import { JarFile } from "../../../../src/storm/java/link/jar-file.ts";
 import { zipFiles } from "../../../../src/storm/user-code/index.ts";

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { Runtime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { completeTopology } from "../../../../src/storm/local/index.ts";
 import { type StormTopology, TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 import { basicBolt, bolt, spout } from "../../../kit/scripted-components.ts";

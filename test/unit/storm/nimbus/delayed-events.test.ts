@@ -1,7 +1,7 @@
 /** Tests the delays of kills and rebalances. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createEventDelay } from "../../../../src/storm/nimbus/delayed-events.ts";
 
 function setUp() {

@@ -1,7 +1,7 @@
 /** Tests what a supervisor reads in the files of a Java worker that has ended. test/interop has a real worker's. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { watchStart } from "../../../../src/storm/supervisor/start-error.ts";
 
 const logLine = (level: string, message: string) =>

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { findMainThreadCall, findModuleVariable } from "../../../../src/storm/user-code/index.ts";
 
 const lines: readonly (readonly [line: string, name: string | null])[] = [

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { planTopology } from "../../../../src/storm/executor/index.ts";
 import { TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 import { type Endpoint, InprocessHub, type Transport } from "../../../../src/storm/transport/index.ts";

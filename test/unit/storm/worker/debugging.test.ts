@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { Runtime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { parseTupleStep, type TupleStep } from "../../../../src/storm/cluster-state/index.ts";
 import { planTopology } from "../../../../src/storm/executor/index.ts";
 import { type StormTopology, TopologyBuilder } from "../../../../src/storm/topology/index.ts";

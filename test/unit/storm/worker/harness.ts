@@ -1,7 +1,7 @@
 /** Runs one worker alone. The test is the other side of its endpoint. */
 import assert from "node:assert/strict";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { type ComponentFailure, planTopology } from "../../../../src/storm/executor/index.ts";
 import { TopologyBuilder, type Tuple } from "../../../../src/storm/topology/index.ts";
 import type { AddressedTuple, Endpoint, Transport, TransportHandlers } from "../../../../src/storm/transport/index.ts";

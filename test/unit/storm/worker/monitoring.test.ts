@@ -1,7 +1,8 @@
 /** Tests what a worker offers to Prometheus, and which of its tuples it traces. test/interop/monitoring has the real tools. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { pause, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { pause } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { planTopology, readTracingConf, type TaskCounters } from "../../../../src/storm/executor/index.ts";
 import { type Conf, TopologyBuilder } from "../../../../src/storm/topology/index.ts";

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { pause, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { pause } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createClassHandler } from "../../../../src/teaching/classroom/class-handler.ts";
 import { ClassStore } from "../../../../src/teaching/classroom/index.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createClassHandler, studentsMax } from "../../../../src/teaching/classroom/class-handler.ts";
 import { ClassStore } from "../../../../src/teaching/classroom/index.ts";
 import { assertEvery } from "../../../kit/index.ts";

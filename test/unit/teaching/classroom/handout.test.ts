@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { createClassHandler } from "../../../../src/teaching/classroom/class-handler.ts";
 import { downloadOffer } from "../../../../src/teaching/classroom/handout.ts";
 import { ClassStore, createOffer } from "../../../../src/teaching/classroom/index.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { type FolderLab, installFiles, movePorts, readLabFiles } from "../../../../src/teaching/lab-engine/index.ts";
 import { clearFolder } from "../../../../src/teaching/lab-engine/lab-files.ts";
 import { findPortOffset } from "../../../../src/teaching/lab-engine/lab-ports.ts";

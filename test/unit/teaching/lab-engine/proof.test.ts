@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { pause, type Runtime, SimulatedWorld, waitForAbort } from "../../../../src/runtime/index.ts";
+import { pause, type Runtime, waitForAbort } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import type { FolderCheckContext, FolderLab } from "../../../../src/teaching/lab-engine/index.ts";
 import type { Mistake, Proof } from "../../../../src/teaching/lab-engine/lab.ts";
 import { proveLab, type StageReport } from "../../../../src/teaching/lab-engine/verify.ts";

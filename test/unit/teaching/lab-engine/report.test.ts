@@ -1,7 +1,8 @@
 /** Tests the language of `lab report`, from a check to the printed report. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { pause, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { pause } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import {
   buildLabReport,
   type FolderLab,

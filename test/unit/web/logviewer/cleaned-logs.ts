@@ -1,5 +1,6 @@
 /** Makes a node's logs in the simulated world, file by file on virtual time, and runs a cleaner on them. */
-import { pause, type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { pause, type Runtime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { type CleanerSettings, type LiveWorkers, LogCleaner } from "../../../../src/web/logviewer/index.ts";
 
 const root = "/logs/workers-artifacts";

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { ExecutorSummary, TopologyInfo } from "../../../../src/platform/wire/thrift/index.ts";
-import { pause, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { pause } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { CurveWatcher } from "../../../../src/web/ui/curves/curve-watcher.ts";
 import { TopologyCurves } from "../../../../src/web/ui/curves/topology-curves.ts";
 import { emptySnapshot, type TopologySnapshot } from "../../../../src/web/ui/events/cluster-snapshot.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { LSWorkerHeartbeat } from "../../../../src/platform/wire/thrift/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { LocalState } from "../../../../src/storm/cluster-state/index.ts";
 import { findLiveWorkers } from "../../../../src/web/ui/live-workers.ts";
 

@@ -1,7 +1,7 @@
 /** Tests which nodes the page calls by their names. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { listNodeNames } from "../../../../src/web/ui/log-folders.ts";
 
 it("only a node with a loopback address of its own has a name", async () => {

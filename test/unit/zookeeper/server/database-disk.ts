@@ -1,5 +1,6 @@
 /** Writes a database to a simulated disk by hand. */
-import { type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import type { Runtime } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import {
   databaseDefaults,
   FileDatabase,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { opCode, type TxnOf } from "../../../../src/platform/wire/zookeeper/index.ts";
-import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { listReapable, reapNodes } from "../../../../src/zookeeper/server/requests/node-reaper.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
 import { createProposal, createTxn, deleteTxn, setDataTxn } from "./proposals.ts";

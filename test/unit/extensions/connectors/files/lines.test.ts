@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import { endOfLines, type Line, markAt, readLines } from "../../../../../src/extensions/connectors/files/lines.ts";
-import { type FileHandle, SimulatedWorld } from "../../../../../src/runtime/index.ts";
+import type { FileHandle } from "../../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../../src/runtime/simulated/index.ts";
 
 const mebibyte = 1024 * 1024;
 

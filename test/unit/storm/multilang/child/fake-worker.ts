@@ -8,7 +8,8 @@ import {
   type Handshake,
   jsonCodec,
 } from "../../../../../src/platform/wire/multilang/index.ts";
-import { type Child, type Runtime, SimulatedWorld } from "../../../../../src/runtime/index.ts";
+import type { Child, Runtime } from "../../../../../src/runtime/index.ts";
+import { SimulatedWorld } from "../../../../../src/runtime/simulated/index.ts";
 import { ComponentProcess, type ErrorFormatter, Parent } from "../../../../../src/storm/multilang/child/index.ts";
 import type { AnyComponent } from "../../../../../src/storm/topology/index.ts";
 import { componentError, reportedError } from "../../../../../src/storm/worker/index.ts";

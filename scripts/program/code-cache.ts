@@ -1,0 +1,95 @@
+/**
+ * Keeps V8's bytecode of the chunks that a command has loaded, in one file for each command. It is taken after the command has run, so it
+ * includes the functions that were called; Node's own compile cache has only the top level of each file. The cache is optional: a folder
+ * that cannot be written, or a file that V8 rejects, costs only time.
+ */
+import type { Script } from "node:vm";
+
+const fs = process.getBuiltinModule("node:fs");
+const { basename, dirname, join } = process.getBuiltinModule("node:path");
+const vm = process.getBuiltinModule("node:vm");
+
+/** A daemon saves when it has been up for this long, since it may never exit in order. */
+const saveAfterMs = 5000;
+/** The file begins with the length of its index, in four bytes. */
+const headerBytes = 4;
+
+export class CodeCache {
+  readonly #file: string;
+  #saved: Map<string, Buffer>;
+  readonly #scripts = new Map<string, Script>();
+  #isOutdated = false;
+  #isClosed = false;
+
+  constructor(folder: string) {
+    const command = process.argv.slice(2).find((word) => /^[a-z][a-z-]*$/.test(word)) ?? "other";
+    // Only storm-lab itself gets a file of its own, since any other program may have any arguments.
+    const name = /^(storm-lab|cli\.js)/.test(basename(process.argv[1] ?? "")) ? command : "other";
+    this.#file = join(folder, `${name}-${process.version}-${process.arch}`);
+    this.#saved = readCacheFile(this.#file);
+    const close = () => this.#close();
+    setTimeout(close, saveAfterMs).unref();
+    // V8 accepts bytecode only with the flags under which it was saved. `setV8Flag` announces a change.
+    for (const event of ["exit", "storm-lab:v8-flag"]) process.once(event, close);
+  }
+
+  /** Returns `module.exports` of a file in ASCII that requires nothing. Another text needs another name. */
+  require(file: string): unknown {
+    const name = basename(file);
+    const cachedData = this.#saved.get(name);
+    const source = `(function (module) {${fs.readFileSync(file, "latin1")}\n})`;
+    const script = new vm.Script(source, { filename: file, cachedData });
+    if (cachedData === undefined || script.cachedDataRejected === true) this.#isOutdated = true;
+    if (!this.#isClosed) this.#scripts.set(name, script);
+    const module = { exports: undefined };
+    script.runInThisContext()(module);
+    return module.exports;
+  }
+
+  #close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    const entries = this.#saved;
+    if (this.#isOutdated && process.getBuiltinModule("node:worker_threads").isMainThread) {
+      for (const [name, script] of this.#scripts) entries.set(name, script.createCachedData());
+      writeCacheFile(this.#file, entries);
+    }
+    this.#saved = new Map();
+    this.#scripts.clear();
+  }
+}
+
+function readCacheFile(file: string): Map<string, Buffer> {
+  try {
+    const bytes = fs.readFileSync(file);
+    let end = headerBytes + bytes.readUInt32LE(0);
+    const index = JSON.parse(bytes.toString("latin1", headerBytes, end)) as [string, number][];
+    const entries = new Map<string, Buffer>();
+    for (const [name, length] of index) {
+      entries.set(name, bytes.subarray(end, end + length));
+      end += length;
+    }
+    return end === bytes.length ? entries : new Map();
+  } catch {
+    return new Map();
+  }
+}
+
+function writeCacheFile(file: string, entries: ReadonlyMap<string, Buffer>): void {
+  const index = Buffer.from(JSON.stringify([...entries].map(([name, { length }]) => [name, length])));
+  const header = Buffer.alloc(headerBytes);
+  header.writeUInt32LE(index.length);
+  const aside = `${file}.${process.pid}`;
+  try {
+    try {
+      fs.mkdirSync(dirname(file), { recursive: true });
+      // V8 trusts the bytes, so they are on the disk before the file has its name.
+      fs.writeFileSync(aside, Buffer.concat([header, index, ...entries.values()]), { flush: true });
+      fs.renameSync(aside, file);
+    } finally {
+      fs.rmSync(aside, { force: true });
+    }
+  } catch {
+    // The next run compiles again.
+  }
+}

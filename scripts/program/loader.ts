@@ -1,0 +1,44 @@
+/**
+ * Becomes dist/loader.js, which loads the chunks of the program. Node's own loaders spend more time on finding and compiling its many
+ * files than most commands spend on their work; see docs/decisions/085-a-code-cache.md.
+ */
+import { CodeCache } from "./code-cache.ts";
+
+type Exports = Record<string, unknown>;
+type ChunkFunction = (loader: typeof chunkLoader, require: NodeJS.Require) => Exports;
+
+const { join } = process.getBuiltinModule("node:path");
+const { fileURLToPath } = process.getBuiltinModule("node:url");
+const { isModuleNamespaceObject } = process.getBuiltinModule("node:util").types;
+const require = process.getBuiltinModule("node:module").createRequire(import.meta.url);
+
+const loaded = new Map<string, Exports>();
+// Only Node's own loader reads source maps.
+const cache = process.sourceMapsEnabled ? null : new CodeCache(join(import.meta.dirname, "code-cache"));
+
+/** Runs the chunk once, and returns its exports. A chunk that awaits at its top level returns a promise of them. */
+export function loadChunk(name: string): Exports {
+  let exports = loaded.get(name);
+  if (exports === undefined) {
+    const file = join(import.meta.dirname, name);
+    const run = (cache === null ? require(file) : cache.require(file)) as ChunkFunction;
+    exports = run(chunkLoader, require);
+    loaded.set(name, exports);
+  }
+  return exports;
+}
+
+/** Returns what a static `import` of a package or of Node's module gives. */
+function loadPackage(specifier: string): Exports {
+  const module = process.getBuiltinModule(specifier) ?? require(fileURLToPath(import.meta.resolve(specifier)));
+  return isModuleNamespaceObject(module) ? module : Object.create(module, { default: { value: module } });
+}
+
+/** `chunk-script.ts` replaces the imports of a chunk by these. */
+const chunkLoader = {
+  loadChunk,
+  loadPackage,
+  importChunk: (name: string) => Promise.resolve(name).then(loadChunk),
+  import: (specifier: string, options?: ImportCallOptions) => import(specifier, options),
+  meta: import.meta,
+};
