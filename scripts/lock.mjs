@@ -60,6 +60,6 @@ function isAlive(pid) {
   }
 }
 
-function sleep(ms) {
+export function sleep(ms) {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }

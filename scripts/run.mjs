@@ -9,7 +9,7 @@ import { prepare } from "./prepare.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const [name, ...args] = process.argv.slice(2);
-const node = prepare(root);
+const node = prepare(root, name);
 const file = join(root, name);
 if (node === process.execPath) {
   process.argv.splice(1, 2, file);

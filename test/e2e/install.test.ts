@@ -3,7 +3,7 @@
  * must work, and several at once must not disturb each other.
  */
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { describe, it } from "node:test";
 import {
@@ -21,6 +21,25 @@ const skip =
   process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:full, or set STORM_LAB_INSTALL=1";
 
 describe("a fresh clone", { skip }, () => {
+  it("builds the same without the tools, and adds them at the first test without replacing a package", async () => {
+    await using dir = await createFreshClone();
+    const run = (...args: string[]) => waitForOutput(startNpm(dir, args), timeouts.job);
+    const tools = ["@biomejs/biome", "oxlint", "playwright-core", "typescript"];
+    const listTools = () => tools.filter((name) => existsSync(dir.join("clone/node_modules", name)));
+    const readInode = () => statSync(dir.join("clone/node_modules/zeromq/package.json")).ino;
+    // The compiler does not fail if a package's types are missing. It writes other declarations.
+    const readTypes = () => readFileSync(dir.join("clone/dist/types.json.gz"));
+    await run("run", "build");
+    assert.deepEqual(listTools(), []);
+    const [inode, types] = [readInode(), readTypes()];
+
+    await run("test", "--", "test/unit/kit");
+    assert.deepEqual(listTools(), tools);
+    assert.equal(readInode(), inode);
+    await run("run", "build");
+    assert.ok(readTypes().equals(types));
+  });
+
   it("runs build, start and test concurrently as its first commands, with install scripts disabled", async () => {
     await using dir = await createFreshClone();
     await using build = startNpm(dir, ["run", "-s", "build"]);

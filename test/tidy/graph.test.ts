@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { carriedPackages } from "../../scripts/bundled-packages.ts";
+import { buildPackages } from "../../scripts/install.mjs";
 import { findFolderCycles, findImportCycles, findUnusedExports, listLoadedFiles, mapPackageUsers } from "./graph.ts";
 import { findModule } from "./modules.ts";
 import { codeFiles, parseSourceFile, read } from "./repository.ts";
@@ -98,6 +99,19 @@ describe("the files of the repository", () => {
     assert.deepEqual(installed.sort(), [...Object.keys(packageFile.dependencies), ...optional].sort());
     for (const name of [...ofPage.keys(), ...carriedPackages])
       assert.ok(Object.hasOwn(packageFile.devDependencies, name), name);
+  });
+
+  it("import in the program and its build only packages of the first install (scripts/install.mjs)", () => {
+    const ofBuild = listLoadedFiles(codeFiles, "scripts/build.ts");
+    const files = codeFiles.filter(
+      ({ path }) => /^(src|provision|scripts\/playground)\//.test(path) || ofBuild.includes(path),
+    );
+    const imported = [...mapPackageUsers(files).keys()].filter((name) => name in packageFile.devDependencies);
+    assert.ok(imported.includes("esbuild"));
+    assert.deepEqual(
+      imported.filter((name) => !buildPackages.includes(name)),
+      [],
+    );
   });
 
   it("load zod only for cluster.yaml, for homework and in the ui daemon, never in a worker or in the page", () => {

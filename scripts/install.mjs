@@ -1,0 +1,155 @@
+/**
+ * Installs the packages of a checkout in parts (docs/decisions/084). npm works in a staging folder, and complete packages are then moved
+ * into node_modules. So a cluster that runs from the checkout keeps its files, and an interrupted install leaves no half package. Plain
+ * JavaScript for any Node.
+ */
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import * as fs from "node:fs";
+import { join } from "node:path";
+import { sleep } from "./lock.mjs";
+
+/** The devDependencies that the build runs, reads or bundles. */
+export const buildPackages = [
+  "@dagrejs/dagre",
+  "@platformatic/kafka",
+  "@types/node",
+  "buffer",
+  "cross-spawn",
+  "esbuild",
+  "get-east-asian-width",
+  "path-browserify",
+  "preact",
+  "tar",
+  "typescript-7",
+];
+
+/** Its first line is the digest of the lockfile. The other lines name the devDependencies that were left out. */
+const stampName = ".storm-lab-installed";
+const stagingName = ".storm-lab-staging";
+/** npm writes package-lock.json and its hidden copy one after the other, in either order. */
+const sameWriteMs = 2000;
+/** On Windows, a virus scanner holds new files open for a moment, and their folder cannot be moved meanwhile. */
+const busyRetries = 100;
+const busyRetryMs = 100;
+
+/** Returns the devDependencies that a script needs. `script` is its path from the root. */
+export function listNeededPackages(root, script) {
+  if (script === "bin/storm-lab.mjs" || script === "scripts/build.ts") return buildPackages;
+  if (script === "scripts/binary.ts") return [...buildPackages, "postject"];
+  return Object.keys(readManifest(root).devDependencies);
+}
+
+/** True if the dependencies and the devDependencies in `needed` are those of the lockfile. */
+export function isInstalled(root, needed) {
+  return listLeftOut(root)?.every((name) => !needed.includes(name)) ?? false;
+}
+
+/** Adds what is missing. Only a changed lockfile makes it replace packages. Throws if npm fails. */
+export function install(root, needed) {
+  const modules = join(root, "node_modules");
+  const { dependencies, optionalDependencies, devDependencies } = readManifest(root);
+  const leftOut = listLeftOut(root);
+  const isFirst = leftOut === undefined;
+  const absent = leftOut ?? Object.keys(devDependencies);
+  const added = Object.entries(devDependencies).filter(([name]) => absent.includes(name) && needed.includes(name));
+  process.stderr.write(`storm-lab: installing ${isFirst ? "packages" : "development tools"} (once)\n`);
+  const digest = computeLockDigest(root);
+  // The npm of an interrupted call may still write, so each call has a folder of its own.
+  const staging = join(modules, stagingName, String(process.pid));
+  remove(join(modules, stagingName));
+  try {
+    runNpm(root, staging, {
+      ...(isFirst ? { dependencies, optionalDependencies } : {}),
+      devDependencies: Object.fromEntries(added),
+    });
+    if (isFirst) {
+      removeNodeHeaders(join(staging, "node_modules"), Object.keys(optionalDependencies));
+      removePackages(modules);
+    }
+    moveMissing(join(staging, "node_modules"), modules);
+  } finally {
+    remove(join(modules, stagingName));
+  }
+  // A stamp that is cut short would claim too much, so it is renamed into place.
+  const stamp = join(modules, stampName);
+  fs.writeFileSync(`${stamp}.new`, [digest, ...absent.filter((name) => !needed.includes(name))].join("\n"));
+  rename(`${stamp}.new`, stamp);
+}
+
+/** Returns the devDependencies that are not installed yet. Undefined: node_modules is missing, incomplete or of another lockfile. */
+function listLeftOut(root) {
+  const modules = join(root, "node_modules");
+  const stamp = join(modules, stampName);
+  const [digest, ...leftOut] = fs.existsSync(stamp) ? fs.readFileSync(stamp, "utf8").split("\n") : [];
+  if (digest === computeLockDigest(root)) return leftOut;
+  // Only an npm that somebody has run by hand leaves this file, when it has finished.
+  const hidden = fs.statSync(join(modules, ".package-lock.json"), { throwIfNoEntry: false });
+  if (hidden === undefined || hidden.mtimeMs + sameWriteMs < fs.statSync(join(root, "package-lock.json")).mtimeMs)
+    return undefined;
+  return Object.keys(readManifest(root).devDependencies).every((name) => fs.existsSync(join(modules, name)))
+    ? []
+    : undefined;
+}
+
+/** `npm ci` installs the part of the lockfile that `manifest` reaches. Install scripts stay off, whatever npm's settings are. */
+function runNpm(root, folder, manifest) {
+  fs.mkdirSync(folder, { recursive: true });
+  fs.writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
+  for (const name of ["package-lock.json", ".npmrc"])
+    if (fs.existsSync(join(root, name))) fs.copyFileSync(join(root, name), join(folder, name));
+  const words = "ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund --loglevel=error";
+  const npm = process.env.npm_execpath;
+  const options = { cwd: folder, stdio: ["ignore", 2, 2] };
+  // On Windows npm is a `.cmd` file, which only a shell starts.
+  const run = npm?.endsWith("js")
+    ? spawnSync(process.execPath, [npm, ...words.split(" ")], options)
+    : spawnSync(`npm ${words}`, { ...options, shell: true });
+  if (run.status !== 0) throw new Error("npm ci did not succeed; its own message is above");
+}
+
+/** A third of the carried Node is headers for C++, which nothing here compiles. */
+function removeNodeHeaders(modules, names) {
+  for (const name of names) if (name.startsWith("node-")) remove(join(modules, name, "include"));
+}
+
+/** The files that say "installed" go first, in case this is interrupted. */
+function removePackages(modules) {
+  for (const name of [stampName, ".package-lock.json", ...fs.readdirSync(modules)])
+    if (name !== stagingName) remove(join(modules, name));
+}
+
+/** A package that is there already is the same one, since both came from one lockfile. */
+function moveMissing(from, to) {
+  fs.mkdirSync(to, { recursive: true });
+  const present = new Set(fs.readdirSync(to));
+  for (const name of fs.readdirSync(from)) {
+    if (name === ".bin" || name.startsWith("@")) moveMissing(join(from, name), join(to, name));
+    else if (name !== ".package-lock.json" && !present.has(name)) rename(join(from, name), join(to, name));
+  }
+}
+
+function rename(from, to) {
+  for (let retries = 0; ; retries++) {
+    try {
+      return fs.renameSync(from, to);
+    } catch (error) {
+      if (retries === busyRetries || !["EPERM", "EACCES", "EBUSY"].includes(error.code)) throw error;
+      sleep(busyRetryMs);
+    }
+  }
+}
+
+function remove(path) {
+  fs.rmSync(path, { recursive: true, force: true, maxRetries: 5 });
+}
+
+function readManifest(root) {
+  return JSON.parse(fs.readFileSync(join(root, "package.json"), "utf8"));
+}
+
+function computeLockDigest(root) {
+  return createHash("sha256")
+    .update(fs.readFileSync(join(root, "package-lock.json")))
+    .digest("hex");
+}
