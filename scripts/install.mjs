@@ -27,6 +27,8 @@ export const buildPackages = [
 /** Its first line is the digest of the lockfile. The other lines name the devDependencies that were left out. */
 const stampName = ".storm-lab-installed";
 const stagingName = ".storm-lab-staging";
+/** npm puts the user's registry in its place. */
+const placeholderHost = "registry.invalid";
 /** npm writes package-lock.json and its hidden copy one after the other, in either order. */
 const sameWriteMs = 2000;
 /** On Windows, a virus scanner holds new files open for a moment, and their folder cannot be moved meanwhile. */
@@ -96,9 +98,11 @@ function listLeftOut(root) {
 function runNpm(root, folder, manifest) {
   fs.mkdirSync(folder, { recursive: true });
   fs.writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
-  for (const name of ["package-lock.json", ".npmrc"])
-    if (fs.existsSync(join(root, name))) fs.copyFileSync(join(root, name), join(folder, name));
-  const words = "ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund --loglevel=error";
+  fs.writeFileSync(join(folder, "package-lock.json"), JSON.stringify(readLockfileWithUrls(root)));
+  if (fs.existsSync(join(root, ".npmrc"))) fs.copyFileSync(join(root, ".npmrc"), join(folder, ".npmrc"));
+  const words =
+    "ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund --loglevel=error " +
+    `--replace-registry-host=${placeholderHost}`;
   const npm = process.env.npm_execpath;
   const options = { cwd: folder, stdio: ["ignore", 2, 2] };
   // On Windows npm is a `.cmd` file, which only a shell starts.
@@ -106,6 +110,17 @@ function runNpm(root, folder, manifest) {
     ? spawnSync(process.execPath, [npm, ...words.split(" ")], options)
     : spawnSync(`npm ${words}`, { ...options, shell: true });
   if (run.status !== 0) throw new Error("npm ci did not succeed; its own message is above");
+}
+
+/** Our lockfile has no URLs. Without them npm first downloads the list of all versions of each package, even if its cache has the package. */
+function readLockfileWithUrls(root) {
+  const lockfile = JSON.parse(fs.readFileSync(join(root, "package-lock.json"), "utf8"));
+  for (const [path, entry] of Object.entries(lockfile.packages)) {
+    if (entry.integrity === undefined) continue;
+    const name = entry.name ?? path.split("node_modules/").pop();
+    entry.resolved ??= `https://${placeholderHost}/${name}/-/${name.split("/").pop()}-${entry.version}.tgz`;
+  }
+  return lockfile;
 }
 
 /** A third of the carried Node is headers for C++, which nothing here compiles. */

@@ -31,7 +31,10 @@ function installOrFail(root, needed) {
   try {
     install(root, needed);
   } catch (error) {
-    fail(renderError("SL-INSTALL-FAILED", "the packages were not installed", error.message, "npm ci --ignore-scripts"), 3);
+    fail(
+      renderError("SL-INSTALL-FAILED", "the packages were not installed", error.message, "npm ci --ignore-scripts"),
+      3,
+    );
   }
 }
 

@@ -60,13 +60,22 @@ describe("the install of a checkout", () => {
 
   it("replaces the packages when the lockfile has changed, but only after npm has succeeded", async () => {
     await using dir = await createCheckout();
-    const readVersion = () => readFileSync(dir.join("node_modules/library/version"), "utf8");
+    const readVersion = () => readStagedPackages(dir)["node_modules/library"]?.version;
     await runInstall(dir, all);
-    writeFileSync(dir.join("package-lock.json"), "2");
+    writeLockfile(dir, "2");
     await runInstall(dir, small, "fail");
     assert.deepEqual([isInstalled(dir.path, small), readVersion()], [false, "1"]);
     await runInstall(dir, small);
     assert.deepEqual([isInstalled(dir.path, small), readVersion(), list(dir, "@scope")], [true, "2", ["bundler"]]);
+  });
+
+  it("gives npm the URL of each archive, also for an alias and for a nested package", async () => {
+    await using dir = await createCheckout();
+    await runInstall(dir, small);
+    assert.deepEqual(
+      Object.values(readStagedPackages(dir)).map(({ resolved }) => resolved && new URL(resolved).pathname),
+      [undefined, "/library/-/library-1.tgz", "/real/-/real-1.tgz", "/@scope/inner/-/inner-1.tgz"],
+    );
   });
 
   it("accepts an npm ci by hand, unless that has left out the devDependencies", async () => {
@@ -99,9 +108,25 @@ async function createCheckout(): Promise<TemporaryDirectory> {
     devDependencies: Object.fromEntries(all.map((name) => [name, "1"])),
   };
   writeFileSync(dir.join("package.json"), JSON.stringify(manifest));
-  writeFileSync(dir.join("package-lock.json"), "1");
+  writeLockfile(dir, "1");
   writeFileSync(dir.join("npm.cjs"), fakeNpm);
   return dir;
+}
+
+function writeLockfile(dir: TemporaryDirectory, version: string): void {
+  const entry = { version, integrity: "sha512-x" };
+  const packages = {
+    "": {},
+    "node_modules/library": entry,
+    "node_modules/alias": { ...entry, name: "real" },
+    "node_modules/library/node_modules/@scope/inner": entry,
+  };
+  writeFileSync(dir.join("package-lock.json"), JSON.stringify({ packages }));
+}
+
+/** Returns the packages of the lockfile from which `library` was installed. */
+function readStagedPackages(dir: TemporaryDirectory): Record<string, { version?: string; resolved?: string }> {
+  return JSON.parse(readFileSync(dir.join("node_modules/library/version"), "utf8")).packages;
 }
 
 async function runInstall(dir: TemporaryDirectory, needed: readonly string[], fault?: "kill" | "fail"): Promise<void> {
