@@ -14,6 +14,7 @@ export const buildPackages = [
   "@dagrejs/dagre",
   "@platformatic/kafka",
   "@types/node",
+  "@types/ssh2",
   "buffer",
   "cross-spawn",
   "esbuild",
