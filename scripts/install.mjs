@@ -25,11 +25,11 @@ export const buildPackages = [
   "typescript-7",
 ];
 
-/** Its first line is the digest of the lockfile. The other lines name the devDependencies that were left out. */
+/** The first line of the stamp is the digest of the lockfile. The other lines name the devDependencies that were left out. */
 const stampName = ".storm-lab-installed";
 const stagingName = ".storm-lab-staging";
 /** npm puts the user's registry in its place. */
-const placeholderHost = "registry.invalid";
+const reservedHost = "registry.invalid";
 /** npm writes package-lock.json and its hidden copy one after the other, in either order. */
 const sameWriteMs = 2000;
 /** On Windows, a virus scanner holds new files open for a moment, and their folder cannot be moved meanwhile. */
@@ -103,7 +103,7 @@ function runNpm(root, folder, manifest) {
   if (fs.existsSync(join(root, ".npmrc"))) fs.copyFileSync(join(root, ".npmrc"), join(folder, ".npmrc"));
   const words =
     "ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund --loglevel=error " +
-    `--replace-registry-host=${placeholderHost}`;
+    `--replace-registry-host=${reservedHost}`;
   const npm = process.env.npm_execpath;
   const options = { cwd: folder, stdio: ["ignore", 2, 2] };
   // On Windows npm is a `.cmd` file, which only a shell starts.
@@ -113,13 +113,13 @@ function runNpm(root, folder, manifest) {
   if (run.status !== 0) throw new Error("npm ci did not succeed; its own message is above");
 }
 
-/** Our lockfile has no URLs. Without them npm first downloads the list of all versions of each package, even if its cache has the package. */
+/** Our lockfile has no URLs. Without them npm first asks for the list of all versions of each package. */
 function readLockfileWithUrls(root) {
   const lockfile = JSON.parse(fs.readFileSync(join(root, "package-lock.json"), "utf8"));
   for (const [path, entry] of Object.entries(lockfile.packages)) {
     if (entry.integrity === undefined) continue;
     const name = entry.name ?? path.split("node_modules/").pop();
-    entry.resolved ??= `https://${placeholderHost}/${name}/-/${name.split("/").pop()}-${entry.version}.tgz`;
+    entry.resolved ??= `https://${reservedHost}/${name}/-/${name.split("/").pop()}-${entry.version}.tgz`;
   }
   return lockfile;
 }
