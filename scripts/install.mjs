@@ -17,6 +17,7 @@ export const buildPackages = [
   "@types/ssh2",
   "buffer",
   "cross-spawn",
+  "es-module-lexer",
   "esbuild",
   "get-east-asian-width",
   "path-browserify",
