@@ -4,17 +4,10 @@ import java.util.List;
 import org.apache.storm.tuple.Values;
 
 interface Rows {
-    int DISTINCT_WORDS = 1_000_000;
     int FAT_BYTES = 10_240;
     String LONG_TEXT = "x".repeat(200);
     List<Integer> NUMBERS = List.of(1, 2, 3, 4, 5);
-    String[] SENTENCES = {
-        "the cow jumped over the moon",
-        "an apple a day keeps the doctor away",
-        "four score and seven years ago",
-        "snow white and the seven dwarfs",
-        "i am at two with nature",
-    };
+    String[] SENTENCES = Sentences.FIVE;
 
     Values at(int index);
 
@@ -26,7 +19,7 @@ interface Rows {
                 return from(texts);
             }
             case "distinct":
-                return from(distinctSentences());
+                return from(Sentences.distinct());
             case "mixed":
                 return index -> new Values(
                         SENTENCES[index % SENTENCES.length], index, index / 3.0, index % 2 == 0, LONG_TEXT, new ArrayList<>(NUMBERS));
@@ -37,17 +30,5 @@ interface Rows {
 
     private static Rows from(String[] texts) {
         return index -> new Values(texts[index % texts.length]);
-    }
-
-    /** As many words a sentence as the five sentences have, each word once. */
-    private static String[] distinctSentences() {
-        List<String> texts = new ArrayList<>();
-        for (int word = 0; word < DISTINCT_WORDS; ) {
-            int length = SENTENCES[texts.size() % SENTENCES.length].split(" ").length;
-            StringBuilder text = new StringBuilder();
-            for (int i = 0; i < length; i++) text.append(i == 0 ? "word" : " word").append(word++);
-            texts.add(text.toString());
-        }
-        return texts.toArray(new String[0]);
     }
 }
