@@ -11,6 +11,7 @@ import {
   type TopologyContext,
   type Tuple,
 } from "storm-lab";
+import { onRequest, writeCounts, writeEmitted } from "./count-files.ts";
 import { Meter } from "./meter.ts";
 import type { TopologyOptions } from "./options.ts";
 import { createRows, type Rows } from "./rows.ts";
@@ -31,6 +32,7 @@ export class RowSpout extends BaseRichSpout {
   private meter!: Meter;
   private emitted = 0;
   private startMs = 0;
+  private isStopped = false;
 
   constructor(options: TopologyOptions) {
     super();
@@ -42,11 +44,15 @@ export class RowSpout extends BaseRichSpout {
     this.rows = createRows(this.options.shape);
     this.meter = new Meter(this.options.folder, `spout-${context.thisTaskId}`);
     this.startMs = performance.now();
+    onRequest(this.options.folder, "stop", () => {
+      this.isStopped = true;
+      writeEmitted(this.options.folder, context.thisTaskId, [{ first: 0, count: this.emitted }]);
+    });
   }
 
   override nextTuple(): void {
     const { acked, rate } = this.options;
-    if (rate > 0 && !this.isDue(rate)) return;
+    if (this.isStopped || (rate > 0 && !this.isDue(rate))) return;
     const index = this.emitted++;
     if (!acked) this.send(index, this.rows(index), undefined);
     else this.send(index, this.rows(index), rate > 0 || index % measuredOneIn === 0 ? performance.now() : 0);
@@ -162,7 +168,7 @@ export class ComputeBolt extends PassBolt {
 
 /** The last bolt of a topology. The meter counts the tuples that arrive. */
 export class SinkBolt extends PlainBolt {
-  private readonly folder: string;
+  protected readonly folder: string;
   private meter!: Meter;
 
   constructor(folder: string) {
@@ -187,6 +193,11 @@ export class SinkBolt extends PlainBolt {
 
 export class CountBolt extends SinkBolt {
   private readonly counts = new Map<string, number>();
+
+  override prepare(conf: unknown, context: TopologyContext, collector: OutputCollector): void {
+    super.prepare(conf, context, collector);
+    onRequest(this.folder, "report", () => writeCounts(this.folder, context.thisTaskId, this.counts));
+  }
 
   override execute(tuple: Tuple): void | Promise<void> {
     const word = tuple.getString(0);

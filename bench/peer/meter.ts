@@ -40,11 +40,15 @@ export class Meter {
     clearInterval(this.#timer);
   }
 
-  /** The file is written under another name first, so that a reader never sees half of it. */
   #write(file: string): void {
     const buckets = Object.fromEntries([...this.#buckets.entries()].filter(([, count]) => count > 0));
     const reading: Reading = { atMs: performance.now(), firstMs: this.#firstMs, count: this.#count, buckets };
-    writeFileSync(`${file}.new`, JSON.stringify(reading));
-    renameSync(`${file}.new`, file);
+    writeWhole(file, JSON.stringify(reading));
   }
+}
+
+/** The file is written under another name first, so that a reader never sees half of it. */
+export function writeWhole(file: string, text: string): void {
+  writeFileSync(`${file}.new`, text);
+  renameSync(`${file}.new`, file);
 }

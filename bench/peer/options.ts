@@ -34,12 +34,16 @@ export interface TopologyOptions {
   readonly shape: Shape;
   /** True: storm-lab runs the jar that Apache Storm runs, not the topology in TypeScript. */
   readonly isJar?: true;
+  /** Only for `words` and `distinct` on storm-lab: Trident does the counting, and keeps the counts there. */
+  readonly tridentState?: "memory" | "sqlite";
+  /** Only for word counts, and not on Apache Storm. True: count-check.ts checks the counts after the last turn. */
+  readonly isChecked?: true;
   readonly workers: number;
   /** Only for `compute`: the executors of the bolt. */
   readonly executors?: number;
   readonly acked: boolean;
   /** Tuples a second; 0: as many as the topology takes. */
   readonly rate: number;
-  /** Storm's keys; they override all others. */
+  /** Storm's keys, or Flink's; they override all others. */
   readonly conf: Readonly<Record<string, unknown>>;
 }

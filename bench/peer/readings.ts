@@ -8,11 +8,15 @@ export type Readings = ReadonlyMap<string, Reading>;
 
 /** Reads the files of all tasks whose names begin with `component`. */
 export async function readMeters(folder: string, component: string): Promise<Readings> {
-  const names = (await readdir(folder)).filter((name) => name.startsWith(component) && !name.endsWith(".new"));
+  const files = await readTaskFiles(folder, component);
+  return new Map([...files].map(([name, text]) => [name, JSON.parse(text) as Reading]));
+}
+
+/** Returns the texts of the finished files whose names begin with `prefix`, by name. */
+export async function readTaskFiles(folder: string, prefix: string): Promise<ReadonlyMap<string, string>> {
+  const names = (await readdir(folder)).filter((name) => name.startsWith(prefix) && !name.endsWith(".new"));
   return new Map(
-    await Promise.all(
-      names.map(async (name) => [name, JSON.parse(await readFile(join(folder, name), "utf8")) as Reading] as const),
-    ),
+    await Promise.all(names.map(async (name) => [name, await readFile(join(folder, name), "utf8")] as const)),
   );
 }
 

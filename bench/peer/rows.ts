@@ -11,10 +11,14 @@ const numbers = [1, 2, 3, 4, 5];
 
 export function createRows(shape: Shape): Rows {
   if (shape === "fat") return toRows(sentences.map((text) => text.repeat(fatBytes).slice(0, fatBytes)));
-  if (shape === "distinct") return toRows(createDistinctSentences());
   if (shape === "mixed")
     return (index) => [sentences[index % sentences.length], index, index / 3, index % 2 === 0, longText, numbers];
-  return toRows(sentences);
+  return toRows(createSentences(shape));
+}
+
+/** Returns the sentences that a word count emits again and again. */
+export function createSentences(shape: Shape): readonly string[] {
+  return shape === "distinct" ? createDistinctSentences() : sentences;
 }
 
 /** Every text is made from bytes, like the sentences of ./word-count; the reason is explained there. */

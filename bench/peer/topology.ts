@@ -35,14 +35,17 @@ export default function peerTopology([text = ""]: readonly string[]): TopologyDe
   if (options.acked) conf.setMaxSpoutPending(maxPending);
   else conf.setNumAckers(0);
   // This many batches may be open, and each begins right after the one before it.
-  if (options.shape === "trident")
-    conf.setMaxSpoutPending(batchesPending).put("topology.trident.batch.emit.interval.millis", 1);
+  if (isTrident(options)) conf.setMaxSpoutPending(batchesPending).put("topology.trident.batch.emit.interval.millis", 1);
   for (const [key, value] of Object.entries(options.conf)) conf.put(key, value);
   return { name: options.name, conf, topology: buildTopology(options) };
 }
 
+function isTrident({ shape, tridentState }: TopologyOptions): boolean {
+  return shape === "trident" || tridentState !== undefined;
+}
+
 function buildTopology(options: TopologyOptions): StormTopology {
-  if (options.shape === "trident") return buildTridentWordCount(options);
+  if (isTrident(options)) return buildTridentWordCount(options);
   return options.shape === "exclamation" ? buildExclamation() : buildStreaming(options);
 }
 

@@ -3,17 +3,26 @@ import type { FieldList, StormTopology, TopologyContext } from "storm-lab";
 import {
   type BatchCoordinator,
   Count,
+  DatabaseMapStateFactory,
   type Emitter,
   type ITridentSpout,
+  type MapState,
   MemoryMapStateFactory,
+  type StateFactory,
   type TridentCollector,
   TridentTopology,
 } from "storm-lab/trident";
+import { onRequest, writeCounts, writeEmitted } from "./count-files.ts";
 import { Meter } from "./meter.ts";
 import type { TopologyOptions } from "./options.ts";
-import { createRows } from "./rows.ts";
+import { createRows, createSentences } from "./rows.ts";
 
-const batchSize = 10_000;
+/** The sentences that each task of the spout emits in one batch. */
+export const batchSize = 10_000;
+/** The tasks of the spout begin this many rows apart, so that a batch has no distinct word twice. */
+const taskOffsetRows = 1_000_000;
+/** The counts are read in parts, so that the worker can send its heartbeats in between. */
+const wordsPerRead = 10_000;
 
 export function buildTridentWordCount(options: TopologyOptions): StormTopology {
   const topology = new TridentTopology();
@@ -28,9 +37,41 @@ export function buildTridentWordCount(options: TopologyOptions): StormTopology {
       ["word"],
     )
     .groupBy(["word"])
-    .persistentAggregate(new MemoryMapStateFactory<number>("counts"), ["word"], new Count(), ["count"])
+    .persistentAggregate(createStateFactory(options), ["word"], new Count(), ["count"])
     .parallelismHint(2);
   return topology.build();
+}
+
+/** Returns one of Trident's own states, which also reports its counts when the benchmark asks. */
+function createStateFactory({ folder, shape, tridentState }: TopologyOptions): StateFactory<MapState<number>> {
+  const isShared = tridentState === "sqlite";
+  const factory = isShared
+    ? new DatabaseMapStateFactory<number>(`sqlite:${folder}/state.db`, "counts")
+    : new MemoryMapStateFactory<number>("counts");
+  return {
+    guarantee: factory.guarantee,
+    makeState: async (conf, context) => {
+      const state = await factory.makeState(conf, context);
+      onRequest(folder, "report", async () => {
+        const words = [...new Set(createSentences(shape).flatMap((text) => text.split(" ")))];
+        const tasks = context.getComponentTasks(context.thisComponentId).length;
+        // Each task sees the whole database, so each reports a share of it.
+        const share = isShared ? words.filter((_, index) => index % tasks === context.thisTaskIndex) : words;
+        writeCounts(folder, context.thisTaskId, await readCounts(state, share));
+      });
+      return state;
+    },
+  };
+}
+
+async function readCounts(state: MapState<number>, words: readonly string[]): Promise<Map<string, number>> {
+  const counts = new Map<string, number>();
+  for (let start = 0; start < words.length; start += wordsPerRead) {
+    const part = words.slice(start, start + wordsPerRead);
+    const found = await state.multiGet(part.map((word) => [word]));
+    for (const [index, count] of found.entries()) if (count !== undefined) counts.set(part[index]!, count);
+  }
+  return counts;
 }
 
 class RowBatchSpout implements ITridentSpout<null> {
@@ -46,8 +87,26 @@ class RowBatchSpout implements ITridentSpout<null> {
     return ["row"];
   }
 
-  getCoordinator(): BatchCoordinator<null> {
-    return { initializeTransaction: () => null };
+  getCoordinator(_streamId: string, _conf: unknown, context: TopologyContext): BatchCoordinator<null> {
+    const { folder, workers } = this.options;
+    let [lastTxid, isStopped] = [0, false];
+    onRequest(folder, "stop", () => {
+      isStopped = true;
+      const toRange = (task: number) => ({ first: task * taskOffsetRows, count: lastTxid * batchSize });
+      writeEmitted(
+        folder,
+        context.thisTaskId,
+        Array.from({ length: workers }, (_, task) => toRange(task)),
+      );
+    });
+    return {
+      // The batch is noted here, since a stop may come between this call and the next.
+      isReady: (txid) => {
+        if (!isStopped) lastTxid = Math.max(lastTxid, txid);
+        return txid <= lastTxid;
+      },
+      initializeTransaction: () => null,
+    };
   }
 
   getEmitter(_streamId: string, _conf: unknown, context: TopologyContext): Emitter<null> {
@@ -55,8 +114,9 @@ class RowBatchSpout implements ITridentSpout<null> {
     const rows = createRows(shape);
     const meter = new Meter(folder, `spout-${context.thisTaskId}`);
     return {
-      emitBatch: (_transaction, _metadata, collector: TridentCollector) => {
-        for (let index = 0; index < batchSize; index++) collector.emit(rows(index));
+      emitBatch: ({ txid }, _metadata, collector: TridentCollector) => {
+        const first = context.thisTaskIndex * taskOffsetRows + (txid - 1) * batchSize;
+        for (let index = 0; index < batchSize; index++) collector.emit(rows(first + index));
       },
       success: () => meter.recordTuples(batchSize),
       close: () => meter.close(),
