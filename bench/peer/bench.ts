@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- --peer apache-storm [--rounds N] [--only PATTERN] [--quick] [--resume FILE]` compares storm-lab and Apache Storm on
+ * `npm run bench -- --peer apache-storm|flink [--rounds N] [--only PATTERN] [--quick] [--resume FILE]` compares storm-lab and a peer on
  * this machine, case by case in turns. A complete run writes its output into bench/RESULTS.md. `--only` selects cases by name. Each
  * measurement is a line of a file, and `--resume` continues with such a file.
  */
@@ -8,21 +8,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inspect, parseArgs } from "node:util";
-import { apacheStormVersion } from "../../scripts/interop/apache-storm-jars.ts";
-import { apacheZooKeeperVersion } from "../../scripts/interop/apache-zookeeper-jars.ts";
 import { unpackStormAdapters } from "../../scripts/interop/multilang.ts";
 import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { describeMachine, print } from "../kit.ts";
-import { ApacheStorm } from "./apache-storm.ts";
-import { type OtherCase, otherCases, type TopologyCase, topologyCases } from "./cases.ts";
+import type { OtherCase, TopologyCase } from "./cases.ts";
 import type { ComparedCluster } from "./compared-cluster.ts";
 import { measureInterleaved } from "./interleaved.ts";
-import { type Column, columns, type Entry, formatCosts, formatTable, withOutput } from "./report.ts";
+import { type Peer, peers } from "./peers.ts";
+import { type Column, type Entry, formatCosts, formatTable, withOutput } from "./report.ts";
 import { StormLab } from "./storm-lab.ts";
 import { repeatIfWorkerEnds } from "./worker-processes.ts";
-import { yardsticks } from "./yardsticks.ts";
 
-const command = "npm run bench -- --peer apache-storm";
 const resultsFile = fileURLToPath(new URL("../RESULTS.md", import.meta.url));
 const { values } = parseArgs({
   options: {
@@ -33,20 +29,18 @@ const { values } = parseArgs({
     resume: { type: "string" },
   },
 });
-if (values.peer !== "apache-storm") throw new Error(`no peer is called ${values.peer}: apache-storm`);
+const peer = findPeer(values.peer);
+const { columns } = peer;
+const [, peerColumn, tunedColumn] = columns;
+const command = `npm run bench -- --peer ${values.peer}`;
 const rounds = Number(values.rounds);
 const isSelected = ({ name }: { readonly name: string }) => new RegExp(values.only).test(name);
-const [topologies, others] = [topologyCases.filter(isSelected), [...yardsticks, ...otherCases].filter(isSelected)];
+const [topologies, others] = [peer.topologyCases.filter(isSelected), peer.otherCases.filter(isSelected)];
 const scale = values.quick ? 0.3 : 1;
-const measureMs = 4000 * scale;
-/** Seen on two quiet cores: V8 has compiled the hot code after a few seconds, a JVM after half a minute. */
-const warmUpMs: Readonly<Record<Column, number>> = {
-  "storm-lab": 3500 * scale,
-  "Apache Storm": 30_000 * scale,
-  "Storm, tuned": 30_000 * scale,
-};
-/** The time of a case besides warming up, with submission and kill. */
-const [topologySeconds, otherSeconds] = [40, 45];
+const measureMs = peer.measureMs * scale;
+/** Seen on two quiet cores: V8 has compiled the hot code after a few seconds. */
+const nodeWarmUpMs = 3500;
+const getWarmUpMs = (column: Column) => (column === "storm-lab" ? nodeWarmUpMs : peer.warmUpMs) * scale;
 
 const work = await mkdtemp(join(tmpdir(), "storm-lab-peers-"));
 if (topologies.some(({ topology: { shape } }) => ["python", "lab-python", "node"].includes(shape))) {
@@ -62,7 +56,7 @@ const entries = (await readFile(file, "utf8").catch(() => ""))
   .split("\n")
   .flatMap((text) => (text === "" ? [] : [JSON.parse(text) as Entry]));
 const sides: ComparedCluster[] = [];
-const title = `${describeMachine()}, Apache Storm ${apacheStormVersion} on ZooKeeper ${apacheZooKeeperVersion}`;
+const title = `${describeMachine()}, ${peerColumn} ${peer.version}`;
 const ended = new Promise<string>((resolve) => {
   for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => resolve(name));
 });
@@ -77,7 +71,10 @@ try {
     print(`to go on: npm run bench -- ${resumeArgs().join(" ")}`);
     process.exitCode = 1;
   } else if (values.only === "" && !values.quick && rounds > 2)
-    await writeFile(resultsFile, withOutput(await readFile(resultsFile, "utf8"), "Beside Apache Storm", command, text));
+    await writeFile(
+      resultsFile,
+      withOutput(await readFile(resultsFile, "utf8"), `Beside ${peerColumn}`, command, text),
+    );
 } finally {
   await Promise.allSettled(sides.map((side) => side.stop()));
   await rm(work, { recursive: true, force: true, maxRetries: 5 });
@@ -85,13 +82,14 @@ try {
 process.exit();
 
 async function compare(): Promise<void> {
-  const warmUpSeconds = topologies.flatMap(listColumns).reduce((sum, column) => sum + warmUpMs[column] / 1000, 0);
-  const seconds = warmUpSeconds + topologies.length * topologySeconds + rounds * others.length * otherSeconds;
+  const warmUpSeconds = topologies.flatMap(listColumns).reduce((sum, column) => sum + getWarmUpMs(column) / 1000, 0);
+  const seconds =
+    warmUpSeconds + topologies.length * peer.caseSeconds.topology + rounds * others.length * peer.caseSeconds.other;
   print(title);
   print(`${topologies.length + others.length} cases, ${rounds} rounds: about ${Math.ceil(seconds / 60)} minutes`);
   print(`each measurement goes to ${file}, from which --resume goes on\n`);
   // storm-lab gets Storm's timeouts, since its workers stand still between their turns.
-  const clusters = { ours: await prepare("storm-lab", true), theirs: await prepare("Apache Storm") };
+  const clusters = { ours: await prepare("storm-lab", true), theirs: await prepare(peerColumn) };
   await clusters.ours.start();
   await clusters.theirs.start();
   const getCluster = (column: Column) => (column === "storm-lab" ? clusters.ours : clusters.theirs);
@@ -100,6 +98,12 @@ async function compare(): Promise<void> {
     for (const each of others)
       for (const column of each.sides ?? columns.slice(0, 2))
         await measureOther(getCluster(column), each, round, column);
+}
+
+function findPeer(name: string): Peer {
+  const found = peers[name];
+  if (found === undefined) throw new Error(`no peer is called ${name}: ${Object.keys(peers).join(", ")}`);
+  return found;
 }
 
 function resumeArgs(): string[] {
@@ -112,18 +116,18 @@ function formatResults(): string {
   const cases = [...topologies, ...others].filter(({ name }) => entries.some((entry) => entry.name === name));
   const lines = cases.flatMap(({ name, lines }) => lines.map((line) => ({ name, ...line })));
   const names = cases.map(({ name }) => name);
-  return `${formatTable(lines, entries)}\n\n${formatCosts(names, entries)}`;
+  return [formatTable(lines, entries, columns), formatCosts(names, entries, columns), ...peer.notes].join("\n\n");
 }
 
 /** The cluster ends with all others. */
 async function prepare(column: Column, stormsPace = false): Promise<ComparedCluster> {
-  const side = column === "storm-lab" ? await StormLab.prepare(stormsPace) : await ApacheStorm.prepare();
+  const side = column === "storm-lab" ? await StormLab.prepare(stormsPace) : await peer.prepare();
   sides.push(side);
   return side;
 }
 
 function listColumns({ tuned }: TopologyCase): Column[] {
-  return columns.filter((column) => column !== "Storm, tuned" || tuned !== undefined);
+  return columns.filter((column) => column !== tunedColumn || tuned !== undefined);
 }
 
 async function measureTopology(each: TopologyCase, getCluster: (column: Column) => ComparedCluster): Promise<void> {
@@ -135,15 +139,12 @@ async function measureTopology(each: TopologyCase, getCluster: (column: Column) 
     .map((column) => ({
       column,
       side: getCluster(column),
-      conf: column === "Storm, tuned" ? tuned : {},
-      warmUpMs: warmUpMs[topology.isJar ? "Apache Storm" : column],
+      topology: column === "storm-lab" ? topology : { ...topology, ...each.peer?.topology },
+      conf: column === "storm-lab" ? {} : { ...each.peer?.conf, ...(column === tunedColumn ? tuned : {}) },
+      warmUpMs: getWarmUpMs(topology.isJar ? peerColumn : column),
     }));
   const pace = { work, rounds, measureMs };
-  const measured = await repeatIfWorkerEnds(
-    name,
-    () => measureInterleaved(contestants, topology, perTuple, pace),
-    print,
-  );
+  const measured = await repeatIfWorkerEnds(name, () => measureInterleaved(contestants, perTuple, pace), print);
   if (measured === undefined) givenUp.push(name);
   for (const [column, all] of measured ?? [])
     for (const [round, measurement] of all.entries()) await keep({ round, name, column, ...measurement });

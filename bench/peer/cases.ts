@@ -23,7 +23,9 @@ export interface TopologyCase extends Case {
   readonly topology: Topology;
   /** How many tuples arrive at the last bolts for one tuple of the spout. */
   readonly perTuple: number;
-  /** Apache Storm's best settings for this case. Without them it is measured only with its defaults. */
+  /** What is different on the peer's side, tuned or not. */
+  readonly peer?: { readonly topology: Partial<Topology>; readonly conf: Arena["conf"] };
+  /** The peer's best settings for this case. Without them its third column stays empty. */
   readonly tuned?: Arena["conf"];
 }
 

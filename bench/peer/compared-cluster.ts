@@ -1,4 +1,7 @@
-/** The interface of both compared clusters. Each has one ZooKeeper server, nimbus, one supervisor with four slots, and a DRPC server. */
+/**
+ * The interface of the compared clusters. A cluster of Storm has one ZooKeeper server, nimbus, one supervisor with four slots, and a DRPC
+ * server.
+ */
 import { readFile } from "node:fs/promises";
 import type { TopologyOptions } from "./options.ts";
 
@@ -9,8 +12,8 @@ export interface ClusterProcess {
 }
 
 export interface ComparedCluster {
-  /** The path of its storm.yaml. */
-  readonly config: string;
+  /** The path of its storm.yaml. Flink has none. */
+  readonly config?: string;
   /** Starts all processes. Resolves when nimbus takes topologies. */
   start(): Promise<void>;
   /** Resolves when nimbus has taken the topology. */

@@ -3,7 +3,9 @@
  * whatever else it does, and a JVM gets the half minute of work after which its code is compiled.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { readMemoryMb } from "../processes.ts";
 import { type ClusterProcess, type ComparedCluster, listWorkers } from "./compared-cluster.ts";
+import { checkCounts } from "./count-check.ts";
 import { createOptions, measureFirstTuple, sumMemoryMb, type Topology, watchCosts } from "./measure.ts";
 import type { TopologyOptions } from "./options.ts";
 import { computeLatencies, computeRate, readMeters } from "./readings.ts";
@@ -14,6 +16,7 @@ export interface Contestant {
   readonly column: Column;
   /** A running cluster. */
   readonly side: ComparedCluster;
+  readonly topology: Topology;
   /** Overrides the topology's conf. */
   readonly conf: TopologyOptions["conf"];
   /** How long it runs in total before it is measured. */
@@ -34,18 +37,17 @@ const settleMs = 1200;
 
 /**
  * Returns the measurements of each round. `perTuple`: how many tuples arrive at the last bolts for one tuple of the spout. Throws a
- * `WorkerEndedError` if a worker ends meanwhile, since all figures of its side are then worthless.
+ * `WorkerEndedError` if a worker ends meanwhile, since all figures of its side are then worthless. Throws for a wrong count, too.
  */
 export async function measureInterleaved(
   contestants: readonly Contestant[],
-  topology: Topology,
   perTuple: number,
   { work, rounds, measureMs }: MeasureOptions,
 ): Promise<ReadonlyMap<Column, readonly Measurement[]>> {
   const runners: Runner[] = [];
   try {
     for (const each of contestants) {
-      const runner = await Runner.start(each, work, topology);
+      const runner = await Runner.start(each, work);
       runners.push(runner);
       runner.pause();
     }
@@ -58,6 +60,8 @@ export async function measureInterleaved(
         measured.get(runner.contestant.column)?.push(one);
       }
     }
+    // All go on at once, since a check may take longer than a supervisor waits for a paused worker.
+    await Promise.all(runners.map((runner) => runner.check()));
     for (const runner of runners) runner.assertAlive();
     return measured;
   } catch (error) {
@@ -73,19 +77,30 @@ class Runner {
   readonly contestant: Contestant;
   readonly #options: TopologyOptions;
   readonly #workers: readonly ClusterProcess[];
+  readonly #daemons: readonly ClusterProcess[];
 
-  private constructor(contestant: Contestant, options: TopologyOptions, workers: readonly ClusterProcess[]) {
+  private constructor(
+    contestant: Contestant,
+    options: TopologyOptions,
+    workers: readonly ClusterProcess[],
+    daemons: readonly ClusterProcess[],
+  ) {
     this.contestant = contestant;
     this.#options = options;
     this.#workers = workers;
+    this.#daemons = daemons;
   }
 
-  static async start(contestant: Contestant, work: string, topology: Topology): Promise<Runner> {
-    const options = await createOptions({ work, conf: contestant.conf }, topology);
+  static async start(contestant: Contestant, work: string): Promise<Runner> {
+    const options = await createOptions({ work, conf: contestant.conf }, contestant.topology);
     const startMs = Date.now();
     await contestant.side.submit(options);
     await measureFirstTuple(options, startMs);
-    return new Runner(contestant, options, await listWorkers(contestant.side, options.name));
+    const workers = await listWorkers(contestant.side, options.name);
+    const daemons = (await contestant.side.processes()).filter(({ role }) =>
+      workers.every((each) => each.role !== role),
+    );
+    return new Runner(contestant, options, workers, daemons);
   }
 
   pause(): void {
@@ -94,7 +109,11 @@ class Runner {
   }
 
   assertAlive(): void {
-    assertWorkersAlive(this.#workers, `${this.#options.name} on ${this.contestant.column}`);
+    assertWorkersAlive(this.#workers, this.#owner);
+  }
+
+  get #owner(): string {
+    return `${this.#options.name} on ${this.contestant.column}`;
   }
 
   async runResumed<T>(work: () => Promise<T>): Promise<T> {
@@ -114,12 +133,20 @@ class Runner {
     await sleep(measureMs);
     const after = await read();
     const processes = await costs();
+    const daemons = await Promise.all(this.#daemons.map(({ pid }) => readMemoryMb(pid)));
     const figures = {
       "1000/s": computeRate(before, after) / (acked ? 1 : perTuple),
       ...(acked ? computeLatencies(before, after) : {}),
       "workers, MB": sumMemoryMb(processes),
+      "all, MB": daemons.reduce((sum, { pss }) => sum + pss, sumMemoryMb(processes)),
     };
     return { figures, processes };
+  }
+
+  async check(): Promise<void> {
+    if (!this.#options.isChecked) return;
+    signalProcesses(this.#workers, "SIGCONT");
+    await checkCounts(this.#options, this.#owner);
   }
 
   async end(): Promise<void> {

@@ -50,9 +50,9 @@ export async function measureCosts({ side, measureMs }: Arena): Promise<Measurem
   return { figures: { "all, MB": sumMemoryMb(processes) }, processes };
 }
 
-/** Measures from no process at all to the first acked tuple. */
-export async function measureColdStart(arena: Arena): Promise<Measurement> {
-  const options = await createOptions(arena, slowWords);
+/** Measures from no process at all to the first tuple that is acked, or without acks to the first that arrives. */
+export async function measureColdStart(arena: Arena, topology = slowWords): Promise<Measurement> {
+  const options = await createOptions(arena, topology);
   const side = await arena.createCluster();
   const startMs = Date.now();
   await side.start();

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { must } from "../../src/platform/base/index.ts";
 import { print } from "../kit.ts";
 import { timeoutMs } from "./compared-cluster.ts";
 import { type Arena, createOptions, measureFirstTuple, plainWords, type Topology } from "./measure.ts";
@@ -32,7 +33,8 @@ export async function measureCalls(arena: Arena, workers: number): Promise<Measu
   const topology: Topology = { shape: "exclamation", workers, acked: true, rate: 0 };
   const options = await createOptions(arena, topology);
   const seconds = String(Math.ceil(arena.measureMs / 1000));
-  const call = (clients: number, ...more: string[]) => callWith(arena.side.config, clients, more);
+  const call = (clients: number, ...more: string[]) =>
+    callWith(must(arena.side.config, "DRPC needs a cluster of Storm"), clients, more);
   await arena.side.submit(options);
   await waitForResponse(() => call(1, "--calls", "1"));
   await call(32, "--seconds", String(Math.ceil(arena.warmUpMs / 1000)));

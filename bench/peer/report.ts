@@ -2,8 +2,10 @@
 import { median } from "../kit.ts";
 
 /** Apache Storm is measured with its defaults, and with the settings that its documents recommend for the case. */
-export const columns = ["storm-lab", "Apache Storm", "Storm, tuned"] as const;
-export type Column = (typeof columns)[number];
+export const stormColumns = ["storm-lab", "Apache Storm", "Storm, tuned"] as const;
+export const flinkColumns = ["storm-lab", "Flink", "Flink, tuned"] as const;
+export type Columns = typeof stormColumns | typeof flinkColumns;
+export type Column = Columns[number];
 
 export interface Measurement {
   readonly figures: Readonly<Record<string, number>>;
@@ -17,14 +19,18 @@ export interface Entry extends Measurement {
   readonly column: Column;
 }
 
-/** A line of the table. The goal is for storm-lab's figure divided by that of Apache Storm with its defaults. */
+/** A line of the table. The goal is for storm-lab's figure divided by that of the second column. */
 export interface ReportRow {
   readonly name: string;
   readonly figure: string;
   readonly goal?: { readonly sign: "≥" | "≤"; readonly ratio: number };
 }
 
-export function formatTable(lines: readonly ReportRow[], entries: readonly Entry[]): string {
+export function formatTable(
+  lines: readonly ReportRow[],
+  entries: readonly Entry[],
+  columns: Columns = stormColumns,
+): string {
   const header = formatLine("", "", columns, ["ratio", "tuned"], "goal");
   const rows = lines.map(({ name, figure, goal }, index) => {
     const getValues = (column: Column) =>
@@ -32,7 +38,7 @@ export function formatTable(lines: readonly ReportRow[], entries: readonly Entry
         entry.name === name && entry.column === column && figure in entry.figures ? [entry.figures[figure]!] : [],
       );
     const ours = median(getValues("storm-lab"));
-    const ratios = [ours / median(getValues("Apache Storm")), ours / median(getValues("Storm, tuned"))];
+    const ratios = [ours / median(getValues(columns[1])), ours / median(getValues(columns[2]))];
     const title = lines[index - 1]?.name === name ? "" : name;
     return formatLine(
       title,
@@ -46,7 +52,11 @@ export function formatTable(lines: readonly ReportRow[], entries: readonly Entry
 }
 
 /** Returns the cost of each kind of process, added up. */
-export function formatCosts(names: readonly string[], entries: readonly Entry[]): string {
+export function formatCosts(
+  names: readonly string[],
+  entries: readonly Entry[],
+  columns: Columns = stormColumns,
+): string {
   const sides = columns.slice(0, 2);
   const header = `${"".padEnd(56)}${sides.map((side) => `${side}, MB`.padStart(20) + "cores".padStart(8)).join("")}`;
   const rows = names.flatMap((name) => {

@@ -56,24 +56,30 @@ class Meter {
             try {
                 Thread.sleep(WRITE_MS);
                 for (Meter meter : OF_THIS_WORKER) meter.write();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             } catch (InterruptedException e) {
                 return;
             }
         }
     }
 
-    /** Beside its name first: a reader never sees half of it. */
-    private void write() throws IOException {
+    private void write() {
         StringBuilder filled = new StringBuilder();
         for (int i = 0; i < BUCKETS; i++) {
             if (buckets[i] > 0) filled.append(filled.length() == 0 ? "" : ",").append("\"" + i + "\":" + buckets[i]);
         }
         String text = String.format(Locale.ROOT, "{\"atMs\":%.3f,\"firstMs\":%d,\"count\":%d,\"buckets\":{%s}}",
                 System.nanoTime() / 1e6, firstMs, count, filled);
+        writeWhole(file, text);
+    }
+
+    /** Beside its name first: a reader never sees half of it. */
+    static void writeWhole(Path file, String text) {
         Path unfinished = Path.of(file + ".new");
-        Files.writeString(unfinished, text);
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        try {
+            Files.writeString(unfinished, text);
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -1,0 +1,121 @@
+/** Runs Apache Flink. Each job is one JVM with its own JobManager and TaskManager, so nothing runs between jobs. */
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+import { fetchMavenJars } from "../../scripts/interop/maven-jars.ts";
+import { print } from "../kit.ts";
+import { type ClusterProcess, type ComparedCluster, timeoutMs } from "./compared-cluster.ts";
+import type { TopologyOptions } from "./options.ts";
+
+export const flinkVersion = "2.3.0";
+
+/** The parallel collector is the JVM's choice for throughput. Without a limit, the heap would grow with the machine's memory. */
+export const flinkJvmOptions = ["-XX:+UseParallelGC", "-Xmx1g"];
+
+const host = "127.0.0.1";
+const errorCharactersMax = 8000;
+
+export class Flink implements ComparedCluster {
+  readonly #classes: string;
+  readonly #classPath: string;
+  readonly #jobs = new Map<string, ChildProcess>();
+
+  private constructor(classes: string, classPath: string) {
+    this.#classes = classes;
+    this.#classPath = classPath;
+  }
+
+  /** Fetches Flink and compiles the job, but starts no process. */
+  static async prepare(): Promise<Flink> {
+    const artifacts = ["flink-clients", "flink-streaming-java"].map((artifact) => ({
+      group: "org.apache.flink",
+      artifact,
+      version: flinkVersion,
+    }));
+    const jars = join(await fetchMavenJars(`apache-flink-${flinkVersion}`, artifacts), "*");
+    const resolveHere = (path: string) => fileURLToPath(new URL(path, import.meta.url));
+    const own = (await readdir(resolveHere("flink"))).map((name) => `flink/${name}`);
+    const files = [...own, "java/meter.java", "java/sentences.java"].map(resolveHere);
+    const classes = await mkdtemp(join(tmpdir(), "storm-lab-peer-"));
+    const flink = new Flink(classes, [classes, jars].join(delimiter));
+    try {
+      const args = ["-nowarn", "-proc:none", "-d", classes, "-cp", jars, ...files];
+      await promisify(execFile)("javac", args, { timeout: timeoutMs });
+    } catch (error) {
+      await flink.stop();
+      throw error;
+    }
+    return flink;
+  }
+
+  start(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  async submit(options: TopologyOptions): Promise<void> {
+    const [program = "", ...args] = this.getLocalCommand(options);
+    const child = spawn(program, args, { cwd: options.folder, stdio: ["ignore", "ignore", "pipe"] });
+    let errors = "";
+    child.stderr.setEncoding("utf8").on("data", (text: string) => {
+      errors = (errors + text).slice(-errorCharactersMax);
+    });
+    child.once("close", (code) => {
+      if (code !== null) print(`Flink ended with ${code}:\n${errors}`);
+    });
+    await once(child, "spawn");
+    this.#jobs.set(options.name, child);
+  }
+
+  async kill(name: string): Promise<void> {
+    const child = this.#jobs.get(name);
+    this.#jobs.delete(name);
+    if (child?.kill("SIGKILL")) await once(child, "exit", { signal: AbortSignal.timeout(timeoutMs) });
+  }
+
+  processes(): Promise<readonly ClusterProcess[]> {
+    return Promise.resolve([...this.#jobs.values()].map(({ pid }) => ({ role: "worker", pid: pid! })));
+  }
+
+  /** All files of the JVM go into the topology's folder, since a killed JVM removes none. */
+  getLocalCommand(options: TopologyOptions): readonly string[] {
+    const files = ["-XX:-UsePerfData", `-Djava.io.tmpdir=${options.folder}`];
+    const settings = Object.entries(createSettings(options)).flatMap(([key, value]) => [key, String(value)]);
+    return ["java", ...flinkJvmOptions, ...files, "-cp", this.#classPath, "PeerJob", ...settings];
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([...this.#jobs.keys()].map((name) => this.kill(name)));
+    await rm(this.#classes, { recursive: true, force: true });
+  }
+}
+
+/** Source: Flink, Configuration. Checkpoints are off unless the case's conf gives their interval. */
+function createSettings({ name, folder, shape, conf }: TopologyOptions): Record<string, unknown> {
+  return {
+    "peer.name": name,
+    "peer.folder": folder,
+    "peer.shape": shape,
+    "parallelism.default": 2,
+    "pipeline.object-reuse": true,
+    "pipeline.operator-chaining.enabled": true,
+    "state.backend.type": "hashmap",
+    "execution.checkpointing.mode": "EXACTLY_ONCE",
+    "execution.checkpointing.storage": "filesystem",
+    "execution.checkpointing.dir": pathToFileURL(join(folder, "checkpoints")).href,
+    // A restart would spoil the figures without a word.
+    "restart-strategy.type": "none",
+    // The JVM stands still between its turns.
+    "heartbeat.timeout": `${timeoutMs} ms`,
+    "pekko.ask.timeout": `${timeoutMs} ms`,
+    "jobmanager.bind-host": host,
+    "taskmanager.bind-host": host,
+    "rest.address": host,
+    "rest.bind-address": host,
+    "rest.bind-port": 0,
+    ...conf,
+  };
+}

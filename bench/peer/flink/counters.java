@@ -1,0 +1,116 @@
+/* Counts words in Flink's keyed state. These are operators, since a function can neither list its keys nor see a checkpoint coming. */
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.flink.api.common.state.ValueState;
+import org.apache.flink.api.common.state.ValueStateDescriptor;
+import org.apache.flink.api.common.typeinfo.Types;
+import org.apache.flink.api.java.tuple.Tuple2;
+import org.apache.flink.runtime.state.VoidNamespace;
+import org.apache.flink.runtime.state.VoidNamespaceSerializer;
+import org.apache.flink.streaming.api.operators.AbstractStreamOperator;
+import org.apache.flink.streaming.api.operators.BoundedOneInput;
+import org.apache.flink.streaming.api.operators.OneInputStreamOperator;
+import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
+
+abstract class KeyedCounter<T> extends AbstractStreamOperator<Void> implements OneInputStreamOperator<T, Void>, BoundedOneInput {
+    private final String folder;
+    /** True: the job fails if it ends without a checkpoint, since it has then not done the work that it is measured for. */
+    private final boolean needsCheckpoint;
+    private final ValueStateDescriptor<Long> descriptor = new ValueStateDescriptor<>("count", Types.LONG);
+    private transient ValueState<Long> count;
+    private transient Meter meter;
+    private transient int task;
+    private transient boolean hasCheckpoint;
+
+    KeyedCounter(String folder, boolean needsCheckpoint) {
+        this.folder = folder;
+        this.needsCheckpoint = needsCheckpoint;
+    }
+
+    @Override
+    public void open() throws Exception {
+        super.open();
+        count = getPartitionedState(descriptor);
+        task = getRuntimeContext().getTaskInfo().getIndexOfThisSubtask();
+        meter = new Meter(folder, "sink-" + task);
+    }
+
+    protected void add(long words) throws Exception {
+        Long before = count.value();
+        count.update(before == null ? words : before + words);
+        meter.counted((int) words);
+    }
+
+    @Override
+    public void notifyCheckpointComplete(long checkpointId) throws Exception {
+        super.notifyCheckpointComplete(checkpointId);
+        hasCheckpoint = true;
+    }
+
+    /** Writes the counts for ../count-check.ts. */
+    @Override
+    public void endInput() throws Exception {
+        if (needsCheckpoint && !hasCheckpoint) throw new IllegalStateException("no checkpoint was completed");
+        StringBuilder lines = new StringBuilder();
+        this.<String>getKeyedStateBackend().applyToAllKeys(VoidNamespace.INSTANCE, VoidNamespaceSerializer.INSTANCE, descriptor,
+                (word, state) -> lines.append(word).append(' ').append(state.value()).append('\n'));
+        Meter.writeWhole(Path.of(folder, "counts-" + task), lines.toString());
+    }
+}
+
+class WordCounter extends KeyedCounter<String> {
+    WordCounter(String folder, boolean needsCheckpoint) {
+        super(folder, needsCheckpoint);
+    }
+
+    @Override
+    public void processElement(StreamRecord<String> word) throws Exception {
+        add(1);
+    }
+}
+
+class SumCounter extends KeyedCounter<Tuple2<String, Long>> {
+    SumCounter(String folder, boolean needsCheckpoint) {
+        super(folder, needsCheckpoint);
+    }
+
+    @Override
+    public void processElement(StreamRecord<Tuple2<String, Long>> sum) throws Exception {
+        add(sum.getValue().f1);
+    }
+}
+
+/** Adds up equal words before they change tasks, as Trident does in each batch. It is empty at each checkpoint, so it needs no state. */
+class Combiner extends AbstractStreamOperator<Tuple2<String, Long>>
+        implements OneInputStreamOperator<String, Tuple2<String, Long>>, BoundedOneInput {
+    private final int wordsMax;
+    private final Map<String, Long> sums = new HashMap<>();
+    private int words;
+
+    Combiner(int wordsMax) {
+        this.wordsMax = wordsMax;
+    }
+
+    @Override
+    public void processElement(StreamRecord<String> word) {
+        sums.merge(word.getValue(), 1L, Long::sum);
+        if (++words == wordsMax) flush();
+    }
+
+    @Override
+    public void prepareSnapshotPreBarrier(long checkpointId) {
+        flush();
+    }
+
+    @Override
+    public void endInput() {
+        flush();
+    }
+
+    private void flush() {
+        sums.forEach((word, sum) -> output.collect(new StreamRecord<>(Tuple2.of(word, sum))));
+        sums.clear();
+        words = 0;
+    }
+}

@@ -1,0 +1,54 @@
+/** The systems that storm-lab is compared with, by their name after `--peer`. */
+import { apacheStormVersion } from "../../scripts/interop/apache-storm-jars.ts";
+import { apacheZooKeeperVersion } from "../../scripts/interop/apache-zookeeper-jars.ts";
+import { ApacheStorm } from "./apache-storm.ts";
+import { type OtherCase, otherCases, type TopologyCase, topologyCases } from "./cases.ts";
+import type { ComparedCluster } from "./compared-cluster.ts";
+import { Flink, flinkVersion } from "./flink.ts";
+import { flinkNotes, flinkOtherCases, flinkTopologyCases } from "./flink-cases.ts";
+import { type Columns, flinkColumns, stormColumns } from "./report.ts";
+import { yardsticks } from "./yardsticks.ts";
+
+export interface Peer {
+  readonly columns: Columns;
+  readonly version: string;
+  readonly topologyCases: readonly TopologyCase[];
+  readonly otherCases: readonly OtherCase[];
+  /** Paragraphs below the tables, which say how the sides differ. */
+  readonly notes: readonly string[];
+  /** How long its JVM works before it is measured. */
+  readonly warmUpMs: number;
+  /** The length of a measured turn. */
+  readonly measureMs: number;
+  /** For the estimate: the time of a topology besides warming up, with submission and kill, and of one round of another case. */
+  readonly caseSeconds: { readonly topology: number; readonly other: number };
+  /** Prepares everything, but starts no process. */
+  prepare(): Promise<ComparedCluster>;
+}
+
+export const peers: Readonly<Record<string, Peer>> = {
+  "apache-storm": {
+    columns: stormColumns,
+    version: `${apacheStormVersion} on ZooKeeper ${apacheZooKeeperVersion}`,
+    topologyCases,
+    otherCases: [...yardsticks, ...otherCases],
+    notes: [],
+    // Seen on two quiet cores: the JVM has compiled Storm's hot code after half a minute.
+    warmUpMs: 30_000,
+    measureMs: 4000,
+    caseSeconds: { topology: 40, other: 45 },
+    prepare: () => ApacheStorm.prepare(),
+  },
+  flink: {
+    columns: flinkColumns,
+    version: flinkVersion,
+    topologyCases: flinkTopologyCases,
+    otherCases: flinkOtherCases,
+    notes: flinkNotes,
+    // These keep a whole run below eight minutes. A turn still spans three checkpoints.
+    warmUpMs: 20_000,
+    measureMs: 3000,
+    caseSeconds: { topology: 48, other: 10 },
+    prepare: () => Flink.prepare(),
+  },
+};
