@@ -30,8 +30,11 @@ export function loadChunk(name: string): Exports {
 
 /** Returns what a static `import` of a package or of Node's module gives. */
 function loadPackage(specifier: string): Exports {
-  const module = process.getBuiltinModule(specifier) ?? require(fileURLToPath(import.meta.resolve(specifier)));
-  return isModuleNamespaceObject(module) ? module : Object.create(module, { default: { value: module } });
+  const builtin = process.getBuiltinModule(specifier);
+  // A copy would call the getters of Node's module, which load further ones.
+  if (builtin !== undefined) return Object.create(builtin, { default: { value: builtin } });
+  const module: Exports = require(fileURLToPath(import.meta.resolve(specifier)));
+  return isModuleNamespaceObject(module) ? module : { ...(module as Exports), default: module };
 }
 
 /** `chunk-script.ts` replaces the imports of a chunk by these. */

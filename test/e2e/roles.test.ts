@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
+import { pathToFileURL } from "node:url";
+import { programEntryPoints } from "../../scripts/bundled-packages.ts";
 import { join } from "../../src/platform/base/paths.ts";
-import { repositoryRoot } from "../kit/index.ts";
+import { assertEvery, repositoryRoot } from "../kit/index.ts";
 
 const dist = join(repositoryRoot, "dist");
 
@@ -31,6 +33,16 @@ describe("the package that topologies import", () => {
   it("loads no third-party package on import", () => {
     assert.deepEqual(listLoadedModules("index.js").packages, []);
   });
+
+  for (const name of ["index", "trident", "lab", "zeromq", "zookeeper"])
+    it(`has in the chunk of ${name}.js what the source exports`, async () => {
+      const load = (path: string) => import(pathToFileURL(join(repositoryRoot, path)).href);
+      const source = await load(programEntryPoints[name] ?? "");
+      const built = (await load("dist/loader.js")).loadChunk(listCalls(`${name}.js`, "loadChunk")[0]);
+      // These two names only mark a CommonJS package.
+      const names = Object.keys(source).filter((key) => key !== "module.exports" && key !== "__esModule");
+      assertEvery(names, (key) => typeof built[key] === typeof source[key]);
+    });
 });
 
 /** Returns what a file of dist loads through static imports before it runs. */
