@@ -1,10 +1,11 @@
 /** Runs a daemon in the foreground, until Ctrl-C or SIGTERM, or until it cannot go on. */
 
-import { type Runtime, waitForAbort } from "../../runtime/index.ts";
+import { type Runtime, releaseMemory, waitForAbort } from "../../runtime/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { PidFileInput } from "./pid-file.ts";
 import { withPidFile } from "./pid-file.ts";
+import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import type { ConfInput } from "./storm-conf.ts";
 import { parseConfSource, readConf } from "./storm-conf.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
@@ -43,6 +44,7 @@ export async function runDaemon(
     const running = await start(runtime, conf);
     const data = { daemon: name, pid: runtime.processes.pid, ...running.ports };
     printResult(context, data, `${getCommandTranslator(context)("daemonRuns", { name })}\n`);
+    releaseMemoryWhenIdle(runtime, releaseMemory, false);
     try {
       await Promise.race([running.ended, waitForAbort(context.interrupted)]);
     } finally {

@@ -1,12 +1,12 @@
 /**
- * Returns unused memory to the system. V8 keeps the memory of a worker's busiest time until memory gets short. On a classroom's machine
- * many workers wait most of the time, so a worker that has become idle gives it back.
+ * Returns unused memory to the system. V8 keeps the memory of a process's busiest time until memory gets short. On a classroom's machine
+ * daemons and workers wait most of the time, so one that has become idle gives it back.
  */
 import type { Runtime, Timer } from "../../runtime/index.ts";
 
 const pollIntervalMs = 10_000;
 /**
- * The maximum share of a core for an idle worker. Giving memory back stops a worker for a tenth of a second, which only an idle one can
+ * The maximum share of a core for an idle process. Giving memory back stops it for a tenth of a second, which only an idle one can
  * afford.
  */
 const restShareMax = 0.05;

@@ -1,11 +1,12 @@
 /** `storm-lab zookeeper` runs one ZooKeeper server in the foreground until Ctrl-C. */
 
-import { type Runtime, waitForAbort } from "../../runtime/index.ts";
+import { type Runtime, releaseMemory, waitForAbort } from "../../runtime/index.ts";
 import type { RunningServer } from "../../zookeeper/index.ts";
 import type { CommandContext } from "../command.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
 import { pidFileOption, withPidFile } from "./pid-file.ts";
+import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 import { ensembleCommand } from "./zookeeper-ensemble.ts";
 
@@ -40,6 +41,7 @@ async function run(context: CommandContext, input: CommandInput<typeof zookeeper
   return withPidFile(runtime, input, async () => {
     const running = await startServer(runtime, config);
     printStarted(context, runtime, running);
+    releaseMemoryWhenIdle(runtime, releaseMemory, false);
     try {
       await Promise.race([running.failed, waitForAbort(context.interrupted)]);
     } finally {

@@ -14,7 +14,7 @@ export function setV8Flag(flag: string): void {
   setFlagsFromString(flag);
 }
 
-/** Collects all garbage, and gives the free memory back to the system. It takes some ten milliseconds. */
+/** Collects all garbage, and gives the free memory back to the system. It takes up to a tenth of a second. */
 export function releaseMemory(): void {
   setV8Flag("--expose-gc");
   (runInNewContext("globalThis.gc") as NodeJS.GCFunction | undefined)?.({ type: "major", flavor: "last-resort" });
