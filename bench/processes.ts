@@ -8,9 +8,19 @@ export async function readMemoryMb(pid: number): Promise<{ pss: number; rss: num
 }
 
 /** Returns the processor time that the process has used on all cores since its start. */
-export async function readCpuSeconds(pid: number): Promise<number> {
+export function readCpuSeconds(pid: number): Promise<number> {
+  return readTimes(pid, 11);
+}
+
+/** Returns the processor time of this process's children that have ended. */
+export function readChildrenCpuSeconds(): Promise<number> {
+  return readTimes(process.pid, 13);
+}
+
+/** Adds the user time in this field and the system time behind it. Fields are counted from the one behind the program's name. */
+async function readTimes(pid: number, field: number): Promise<number> {
   const fields = (await readFile(`/proc/${pid}/stat`, "utf8")).split(") ").at(-1)?.split(" ") ?? [];
-  return (Number(fields[11]) + Number(fields[12])) / ticksPerSecond;
+  return (Number(fields[field]) + Number(fields[field + 1])) / ticksPerSecond;
 }
 
 /** The value of sysconf(_SC_CLK_TCK) on every Linux that Node runs on. */

@@ -5,10 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { exitCodes } from "../../src/platform/base/index.ts";
 import { mergeReports, type TopologyReport, type WorkerReport } from "../../src/storm/worker/index.ts";
 import { readCpuSeconds, readMemoryMb } from "../processes.ts";
 
-const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
+const checkout = fileURLToPath(new URL("../../", import.meta.url));
 const lookMs = 5;
 
 export interface Row {
@@ -26,14 +27,16 @@ export interface Snapshot {
 
 export class BenchCluster implements AsyncDisposable {
   readonly home: string;
+  readonly #program: string;
 
-  private constructor(home: string) {
+  private constructor(home: string, root: string) {
     this.home = home;
+    this.#program = join(root, "bin", "storm-lab.mjs");
   }
 
-  /** An interrupted benchmark ends its cluster, unless it listens to signals itself. */
-  static async make(): Promise<BenchCluster> {
-    const cluster = new BenchCluster(await mkdtemp(join(tmpdir(), "storm-lab-bench-")));
+  /** `root` is the folder of the storm-lab that runs it. An interrupted benchmark ends its cluster, unless it listens to signals itself. */
+  static async make(root = checkout): Promise<BenchCluster> {
+    const cluster = new BenchCluster(await mkdtemp(join(tmpdir(), "storm-lab-bench-")), root);
     for (const signal of ["SIGINT", "SIGTERM"] as const) {
       if (process.listenerCount(signal) > 0) continue;
       process.once(signal, () => void cluster[Symbol.asyncDispose]().finally(() => process.exit(1)));
@@ -45,15 +48,28 @@ export class BenchCluster implements AsyncDisposable {
     return join(this.home, "clusters", "classroom");
   }
 
-  async run(...args: string[]): Promise<string> {
+  run(...args: string[]): Promise<string> {
+    return this.#run(args, [exitCodes.done]);
+  }
+
+  /** Like `run`, but the command may also answer that something is not yet as it should be. */
+  runCheck(...args: string[]): Promise<string> {
+    return this.#run(args, [exitCodes.done, exitCodes.labNotMet]);
+  }
+
+  async #run(args: readonly string[], expectedCodes: readonly unknown[]): Promise<string> {
     const env = { ...process.env, STORM_LAB_HOME: this.home, STORM_LAB_CLUSTER: "" };
-    const child = spawn(process.execPath, [program, ...args], { env, stdio: ["ignore", "pipe", "inherit"] });
+    const child = spawn(process.execPath, [this.#program, ...args], {
+      cwd: this.home,
+      env,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     let text = "";
     child.stdout.setEncoding("utf8").on("data", (chunk: string) => {
       text += chunk;
     });
     const code = await new Promise((resolve) => child.on("close", resolve));
-    if (code !== 0) throw new Error(`storm-lab ${args.join(" ")} ended with ${code}`);
+    if (!expectedCodes.includes(code)) throw new Error(`storm-lab ${args.join(" ")} ended with ${code}`);
     return text;
   }
 

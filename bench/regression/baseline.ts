@@ -12,6 +12,14 @@ const root = join(import.meta.dirname, "..", "..");
  * the process ends. Throws if git does not have the commit.
  */
 export function buildCommit(commit: string): URL {
+  const folder = exportCommit(commit);
+  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
+  execFileSync(process.execPath, [join(folder, "scripts", "build.ts")], { cwd: folder });
+  return pathToFileURL(`${folder}/`);
+}
+
+/** Like `buildCommit`, but returns a path, and neither installs nor builds. */
+export function exportCommit(commit: string): string {
   const folder = mkdtempSync(join(tmpdir(), "storm-lab-baseline-"));
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
   const archive = join(folder, "sources.tar");
@@ -21,7 +29,5 @@ export function buildCommit(commit: string): URL {
       `git cannot export ${commit}: ${git.stderr?.trim()}\nIn a shallow clone, run git fetch --unshallow.`,
     );
   execFileSync("tar", ["xf", archive], { cwd: folder });
-  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
-  execFileSync(process.execPath, [join(folder, "scripts", "build.ts")], { cwd: folder });
-  return pathToFileURL(`${folder}/`);
+  return folder;
 }

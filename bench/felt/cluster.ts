@@ -1,0 +1,64 @@
+/** Measures a classroom's cluster of eight daemons. `root` is the folder of the storm-lab that runs it. */
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BenchCluster, measureIdleCost, waitForGrowth } from "../cluster/lab.ts";
+import { readChildrenCpuSeconds } from "../processes.ts";
+
+export type Figures = Record<string, number>;
+
+/** Linux counts processor time in steps of 10 ms. */
+const commandRuns = 10;
+/** V8 gives back what loading has left after about half a minute. */
+const idleAfterMs = 45_000;
+const idleMs = 60_000;
+
+const recorded = join(import.meta.dirname, "../../test/kit/recorded-word-count/topology.ts");
+/** Two workers count 20 sentences a second. */
+const nearlyIdle = join(import.meta.dirname, "../../labs/01-five-minutes/starter/topology.ts");
+
+/** Returns the processor time of commands, as multiples of that of a Node that does nothing. They start as the command on the PATH does. */
+export async function measureCommands(root: string): Promise<Figures> {
+  await using cluster = await BenchCluster.make(root);
+  await cluster.run("up", "--ports", "free");
+  await cluster.run("submit", nearlyIdle);
+  await cluster.run("lab", "start", "1");
+  const nodeMs = await measureCpuMs(async () => execFileSync(process.execPath, ["-e", "0"]));
+  const figures: Figures = { "node -e 0, processor ms": nodeMs };
+  for (const command of ["version", "status", "list", "ps", "logs nimbus1", "lab check"])
+    figures[`${command}, times node -e 0`] =
+      (await measureCpuMs(() => cluster.runCheck(...command.split(" ")))) / nodeMs;
+  return figures;
+}
+
+export async function measureStart(root: string): Promise<Figures> {
+  await using cluster = await BenchCluster.make(root);
+  const upStartMs = performance.now();
+  await cluster.run("up", "--ports", "free");
+  const startMs = performance.now();
+  const folder = join(cluster.home, "records");
+  const [ackedMs] = await Promise.all([
+    waitForGrowth(join(folder, "acks-0"), 0, startMs),
+    cluster.run("submit", recorded, "--folder", folder, "--sentences", "1000000", "--rate", "500"),
+  ]);
+  // A daemon saves its code cache after five seconds, and a student's cluster lives longer than that.
+  await sleep(6000);
+  return { "up, s": (startMs - upStartMs) / 1000, "submit to the first acked tuple, s": ackedMs / 1000 };
+}
+
+export async function measureIdle(root: string): Promise<Figures> {
+  await using cluster = await BenchCluster.make(root);
+  await cluster.run("up", "--ports", "free");
+  await cluster.run("submit", nearlyIdle);
+  await sleep(idleAfterMs);
+  const { cpu, pssMb } = await measureIdleCost(await cluster.processes(), idleMs);
+  return { "nearly idle, % of a core": 100 * cpu, "nearly idle, PSS in MB": pssMb };
+}
+
+/** The first run is not counted, since it may write a cache. */
+async function measureCpuMs(run: () => Promise<unknown>): Promise<number> {
+  await run();
+  const before = await readChildrenCpuSeconds();
+  for (let count = 0; count < commandRuns; count++) await run();
+  return (((await readChildrenCpuSeconds()) - before) * 1000) / commandRuns;
+}
