@@ -10,6 +10,8 @@ import type { Guarantee, MapState, StateFactory } from "./state.ts";
 
 /** A task remembers this many values, those that it read or wrote last. */
 const rememberedMax = 10_000;
+/** So many are dropped at once, because each search for a Map's oldest key passes all deleted entries. */
+const droppedAtOnce = 1000;
 
 /**
  * Keeps a state in a database, so that it outlives the topology. Values must be JSON data.
@@ -107,8 +109,7 @@ class DatabaseBacking<T> implements Backing<T> {
     this.remembered.delete(key);
     this.remembered.set(key, value);
     if (this.remembered.size <= rememberedMax) return;
-    const [oldest = ""] = this.remembered.keys();
-    this.remembered.delete(oldest);
+    for (const oldest of this.remembered.keys().take(droppedAtOnce)) this.remembered.delete(oldest);
   }
 }
 
