@@ -28,6 +28,7 @@ export interface Snapshot {
 export class BenchCluster implements AsyncDisposable {
   readonly home: string;
   readonly #program: string;
+  #removed: Promise<void> | null = null;
 
   private constructor(home: string, root: string) {
     this.home = home;
@@ -99,9 +100,10 @@ export class BenchCluster implements AsyncDisposable {
     };
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.run("down", "--all", "--yes");
-    await rm(this.home, { recursive: true, force: true });
+  /** Idempotent. */
+  [Symbol.asyncDispose](): Promise<void> {
+    this.#removed ??= this.run("down", "--all", "--yes").then(() => rm(this.home, { recursive: true, force: true }));
+    return this.#removed;
   }
 }
 
