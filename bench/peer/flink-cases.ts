@@ -20,7 +20,12 @@ export const flinkTopologyCases: readonly TopologyCase[] = [
   wordCountCase("exactly once, in memory", { ...trident, tridentState: "memory" }, checkpoints),
   wordCountCase("tuple by tuple, 1 worker", unacked, {}),
   wordCountCase("a million words, acked", { ...plainWords, workers: 2, shape: "distinct" }, checkpoints),
-  wordCountCase("a million words, exactly once", { ...trident, shape: "distinct" }, checkpoints),
+  // With SQLite, one batch of these takes longer than a turn.
+  wordCountCase(
+    "a million words, exactly once",
+    { ...trident, shape: "distinct", tridentState: "memory" },
+    checkpoints,
+  ),
 ];
 
 export const flinkOtherCases: readonly OtherCase[] = [
@@ -38,9 +43,10 @@ After each rate's last turn the sources were stopped, and the count of every wor
   `Flink is one JVM (${flinkJvmOptions.join(" ")}) with parallelism 2, object reuse, chaining, and its state on the heap.
 It begins a checkpoint to the file system each second, except in "tuple by tuple", where neither side has a guarantee.
 "Flink, tuned" adds up equal words before they change tasks, as Trident does in each batch. "Flink" sends every word.`,
-  `"exactly once" is Trident on 2 workers. With SQLite, as for a million words, each batch is on disk before it counts as done.
+  `"exactly once" is Trident on 2 workers. With SQLite, each batch is on disk before it counts as done.
 Flink's words count at once, and are on disk with the next checkpoint. So both can go on after a killed worker; no run kills one.
-"in memory" is weaker than Flink: a killed worker loses its counts. So is "acked", on 2 workers, which is also only at least once.`,
+"in memory" is weaker than Flink: a killed worker loses its counts. Both cases with a million words keep their counts in memory, too.
+"acked" has 2 workers, and is only at least once.`,
   `"cold start" includes storm-lab's up and submit. Flink starts the same one JVM as in "local run", not a cluster.`,
 ];
 
