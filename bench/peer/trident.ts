@@ -26,8 +26,9 @@ const wordsPerRead = 10_000;
 
 export function buildTridentWordCount(options: TopologyOptions): StormTopology {
   const topology = new TridentTopology();
+  // A stream goes on where an earlier one of its name has stopped, so each case has a name of its own.
   topology
-    .newStream<"row">("rows", new RowBatchSpout(options))
+    .newStream<"row">(options.name, new RowBatchSpout(options))
     .parallelismHint(options.workers)
     .each(
       ["row"],
