@@ -109,7 +109,10 @@ class DatabaseBacking<T> implements Backing<T> {
     this.remembered.delete(key);
     this.remembered.set(key, value);
     if (this.remembered.size <= rememberedMax) return;
-    for (const oldest of this.remembered.keys().take(droppedAtOnce)) this.remembered.delete(oldest);
+    for (const oldest of this.remembered.keys()) {
+      if (this.remembered.size <= rememberedMax - droppedAtOnce) break;
+      this.remembered.delete(oldest);
+    }
   }
 }
 
