@@ -26,26 +26,23 @@ const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const dist = join(root, "dist");
 
 const inputs = buildInputsDigest(root);
-// esbuild has printed its errors.
-const exit = () => process.exit(1);
-const [types, program, page, playground] = await Promise.all([
-  buildProjectTypes(root),
-  buildProgram(root),
-  build({
-    absWorkingDir: root,
-    entryPoints: { page: "src/web/page/main.ts" },
-    outdir: "dist",
-    bundle: true,
-    minify: true,
-    format: "esm",
-    platform: "browser",
-    target: "es2022",
-    metafile: true,
-    write: false,
-    logLevel: "warning",
-  }).catch(exit),
-  buildPlayground(root).catch(exit),
-]);
+const program = await buildProgram(root);
+
+const page = await build({
+  absWorkingDir: root,
+  entryPoints: { page: "src/web/page/main.ts" },
+  outdir: "dist",
+  bundle: true,
+  minify: true,
+  format: "esm",
+  platform: "browser",
+  target: "es2022",
+  metafile: true,
+  write: false,
+  logLevel: "warning",
+}).catch(() => process.exit(1));
+
+const playground = await buildPlayground(root).catch(() => process.exit(1));
 
 mkdirSync(dist, { recursive: true });
 const written = new Set<string>();
@@ -55,7 +52,7 @@ const pageFiles = ["page.html", "page.css"].map((name) => ({
   contents: readFileSync(join(root, "src", "web", "page", name)),
 }));
 pageFiles.push({ path: join(dist, "playground.html"), contents: playground });
-pageFiles.push({ path: join(dist, "types.json.gz"), contents: types });
+pageFiles.push({ path: join(dist, "types.json.gz"), contents: buildProjectTypes(root) });
 const programFiles = [...program.files].map(([name, contents]) => ({ path: join(dist, name), contents }));
 const entriesLast = [...page.outputFiles, ...pageFiles, ...programFiles].sort(
   (a, b) => getRank(a.path) - getRank(b.path),

@@ -1,6 +1,6 @@
 /** Collects the types that `storm-lab new typescript` writes into a project: storm-lab's own, and Node's (docs/decisions/073). */
 
-import { execFile } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { gzipSync } from "node:zlib";
@@ -11,8 +11,8 @@ const entryPoints = ["index.d.ts", "extensions/trident/index.d.ts"];
 const packages = { node: "@types/node", "undici-types": "undici-types" };
 
 /** Returns a compressed JSON object with the text of each file, by its path. The same sources give the same bytes. */
-export async function buildProjectTypes(root: string): Promise<Buffer<ArrayBuffer>> {
-  const files = await emitDeclarations(root);
+export function buildProjectTypes(root: string): Buffer<ArrayBuffer> {
+  const files = emitDeclarations(root);
   files.set("storm-lab/LICENSE", readFileSync(join(root, "LICENSE"), "utf8"));
   for (const [folder, name] of Object.entries(packages)) {
     const cwd = join(root, "node_modules", name);
@@ -23,18 +23,16 @@ export async function buildProjectTypes(root: string): Promise<Buffer<ArrayBuffe
 }
 
 /** Keeps only the files that the entry points reach. The compiler's errors matter only if one of these is missing. */
-async function emitDeclarations(root: string): Promise<Map<string, string>> {
+function emitDeclarations(root: string): Map<string, string> {
   const output = mkdtempSync(join(tmpdir(), "storm-lab-types-"));
   try {
     const args = ["node_modules/typescript-7/bin/tsc", "-p", "scripts/tsconfig.types.json", "--outDir", output];
-    const printed = await new Promise<string>((resolve) => {
-      execFile(process.execPath, args, { cwd: root }, (_error, stdout, stderr) => resolve(stdout + stderr));
-    });
+    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
     const files = new Map<string, string>();
     const reached = new Set(entryPoints);
     for (const path of reached) {
       const file = join(output, "src", path);
-      if (!existsSync(file)) throw new Error(`The compiler wrote no src/${path}:\n${printed}`);
+      if (!existsSync(file)) throw new Error(`The compiler wrote no src/${path}:\n${stdout}${stderr}`);
       const text = readFileSync(file, "utf8");
       files.set(`storm-lab/${path}`, text);
       const imports = text.replace(/\/\*\*.*?\*\//gs, "").matchAll(/(?:from |import\(?) ?"(\.[^"]+)\.[jt]s"/g);
