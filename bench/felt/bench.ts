@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- felt [--baseline COMMIT] [--rounds N] [--only commands,start,idle,install]` measures what a student waits for,
- * beside an earlier commit and in turns: commands, `up` and `submit`, a nearly idle cluster, and the first installation.
+ * beside an earlier commit: commands, `up` and `submit`, and the first installation in turns; nearly idle clusters at the same time.
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
