@@ -5,6 +5,9 @@ import { cpus, loadavg, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { describeCommit } from "../scripts/commit.ts";
 
+/** The folder of the storm-lab that is measured. */
+export const checkout = fileURLToPath(new URL("../", import.meta.url));
+
 export function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

@@ -4,12 +4,11 @@ import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { mergeReports, type TopologyReport, type WorkerReport } from "../../src/storm/worker/index.ts";
+import { checkout } from "../kit.ts";
 import { readCpuSeconds, readMemoryMb } from "../processes.ts";
 
-const checkout = fileURLToPath(new URL("../../", import.meta.url));
 const lookMs = 5;
 
 export interface Row {

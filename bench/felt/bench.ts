@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { describeMachine, median, print } from "../kit.ts";
+import { checkout, describeMachine, median, print } from "../kit.ts";
 import { buildCommit } from "../regression/baseline.ts";
 import { type Figures, measureCommands, measureIdle, measureStart } from "./cluster.ts";
 import { measureInstall } from "./install.ts";
@@ -20,7 +20,6 @@ const { values } = parseArgs({
 
 print(describeMachine());
 const baseline = fileURLToPath(buildCommit(values.baseline));
-const checkout = fileURLToPath(new URL("../../", import.meta.url));
 const parts: Readonly<Record<string, () => Promise<Figures[]>>> = {
   commands: () => runInTurns(measureCommands, baseline, checkout),
   start: () => runInTurns(measureStart, baseline, checkout),
