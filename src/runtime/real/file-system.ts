@@ -41,8 +41,7 @@ function createFileSystem(rights: { readonly file: number; readonly folder: numb
     writeFile: (path, bytes, mode = rights.file) => call(path, (done) => fs.writeFile(path, bytes, { mode }, done)),
     rename: (from, to) => call(from, (done) => fs.rename(from, to, done)),
     link: (target, path) => call(path, (done) => fs.symlink(target, path, done)),
-    // A process that is about to end may still write into the folder; removing it is then tried again.
-    remove: (path) => call(path, (done) => fs.rm(path, { recursive: true, force: true, maxRetries }, done)),
+    remove,
     makeDirectory: async (path, mode = rights.folder) => {
       await call<string | undefined>(path, (done) => fs.mkdir(path, { recursive: true, mode }, done));
     },
@@ -129,6 +128,17 @@ class RealFileHandle implements FileHandle {
     if (this.#descriptor < 0) throw new FsError("EBADF", this.#path, `EBADF: ${this.#path} is closed`);
     return this.#descriptor;
   }
+}
+
+/** `fs.rm` needs three turns of the thread pool for a file, and each heartbeat removes two files. So `fs.unlink` is tried first. */
+function remove(path: string): Promise<void> {
+  return call(path, (done) =>
+    fs.unlink(path, (error) => {
+      if (error === null) done(null);
+      // A process that is about to end may still write into the folder; removing it is then tried again.
+      else fs.rm(path, { recursive: true, force: true, maxRetries }, done);
+    }),
+  );
 }
 
 async function stat(path: string): Promise<FileStat | null> {
