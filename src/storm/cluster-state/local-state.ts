@@ -26,6 +26,8 @@ export class LocalState {
   #made = false;
   /** The result of the last successful `put`. Only this process writes, so it need not read its own files again. */
   #written: StoredState | null = null;
+  /** A complete version never changes, so a reader that polls need not read it again. */
+  #lastRead: { readonly version: number; readonly parts: Parts } | null = null;
   /** A version holds all keys, so changes run one after the other. */
   readonly #queue = new SerialQueue();
 
@@ -58,10 +60,14 @@ export class LocalState {
   /** Reads the newest readable version. */
   async #read(): Promise<Parts> {
     for (const version of (await this.#listVersions()).reverse()) {
+      if (this.#lastRead?.version === version) return this.#lastRead.parts;
       const path = this.#getPath(version);
       try {
         const bytes = await this.#runtime.fs.readFile(path);
-        if (bytes.length > 0) return LocalStateData.decode(bytes).serialized_parts;
+        if (bytes.length > 0) {
+          this.#lastRead = { version, parts: LocalStateData.decode(bytes).serialized_parts };
+          return this.#lastRead.parts;
+        }
         this.#runtime.log.warn(`LocalState file '${path}' contained no data, resetting state`);
         return new Map();
       } catch (error) {

@@ -25,6 +25,8 @@ export const javaShutdownSecs = 7;
 export class WorkerFiles {
   readonly #runtime: Runtime;
   readonly #root: string;
+  /** The readers of heartbeats by worker id. A heartbeat is asked for three times a second, and its reader remembers it. */
+  readonly #heartbeats = new Map<string, LocalState>();
 
   constructor(runtime: Runtime, localDir: string) {
     this.#runtime = runtime;
@@ -87,7 +89,9 @@ export class WorkerFiles {
    * assigns.
    */
   async readHeartbeat(workerId: string): Promise<LSWorkerHeartbeat | null> {
-    const state = new LocalState(this.#runtime, `${this.getHome(workerId)}/heartbeats`);
+    const state =
+      this.#heartbeats.get(workerId) ?? new LocalState(this.#runtime, `${this.getHome(workerId)}/heartbeats`);
+    this.#heartbeats.set(workerId, state);
     const beat = await state.get(heartbeatKey, LSWorkerHeartbeat);
     return beat === null ? null : { ...beat, executors: beat.executors.filter(({ task_start }) => task_start > 0) };
   }
@@ -98,6 +102,7 @@ export class WorkerFiles {
   }
 
   remove(workerId: string): Promise<void> {
+    this.#heartbeats.delete(workerId);
     return this.#runtime.fs.remove(this.getHome(workerId));
   }
 

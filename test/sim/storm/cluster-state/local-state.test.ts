@@ -43,6 +43,16 @@ describe("local state", () => {
     assert.equal((await disk.finish(runtime.fs.list(directory))).length, 8);
   });
 
+  it("shows each new version to a reader that polls", async () => {
+    const disk = new Disk(3);
+    const [writer, reader] = [disk.open().state, disk.open().state];
+    for (const supervisor_id of ["first", "second"]) {
+      await disk.finish(writer.put("supervisor-id", LSSupervisorId, { supervisor_id }));
+      for (let poll = 0; poll < 2; poll++)
+        assert.deepEqual(await disk.finish(reader.get("supervisor-id", LSSupervisorId)), { supervisor_id });
+    }
+  });
+
   it("skips a version that is incomplete or unreadable", async () => {
     const disk = new Disk(2);
     const { state, runtime } = disk.open();
