@@ -6,7 +6,7 @@ import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { ZooKeeperClient, ZooKeeperSession } from "../../zookeeper/index.ts";
 import { stateError } from "./state-errors.ts";
-import { getParentPath, type Znodes } from "./znodes.ts";
+import { getParentPath, isSame, type Znodes } from "./znodes.ts";
 
 /** Tries for one write: it may meet the end of an older session, or lose its answer. */
 const attemptsMax = 8;
@@ -138,14 +138,15 @@ async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: strin
 
 /** Returns false when another process was faster. */
 async function writeOwn(session: ZooKeeperSession, znodes: Znodes, path: string, data: Uint8Array): Promise<boolean> {
-  const stat = await session.exists(path);
-  if (stat === null) {
+  const node = await session.getData(path);
+  if (node === null) {
     await znodes.makePath(getParentPath(path));
     await session.create(path, data, { mode: "ephemeral" });
     return true;
   }
-  if (stat.ephemeralOwner === session.id) {
-    await session.setData(path, data);
+  if (node.stat.ephemeralOwner === session.id) {
+    // Most nodes never change, and a write makes every server sync its disk.
+    if (!isSame(node, data)) await session.setData(path, data);
     return true;
   }
   const outcome = await session.multi([

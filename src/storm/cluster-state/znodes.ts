@@ -182,7 +182,7 @@ function* listSelfAndParents(path: string): Iterable<string> {
   if (path !== "/" && path !== "") yield path;
 }
 
-function isSame(node: NodeData | null, data: Uint8Array): boolean {
+export function isSame(node: NodeData | null, data: Uint8Array): boolean {
   return node !== null && Buffer.from(data).equals(node.data ?? Buffer.alloc(0));
 }
 

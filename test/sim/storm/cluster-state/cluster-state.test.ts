@@ -319,6 +319,21 @@ describe("a daemon's self-renewing ephemeral znodes", () => {
   });
 });
 
+describe("a kept node", () => {
+  it("is written only when its bytes differ from those in ZooKeeper", async () => {
+    const fixture = new StateFixture(12);
+    const path = "/storm/supervisors/s1";
+    const kept = fixture.startDaemon("s1").state.keepSupervisor("s1", 1000, () => createSupervisorInfo(1));
+    await fixture.finish(kept.refresh());
+    await fixture.world.run({ forMs: 5000 });
+    const node = await fixture.finish(fixture.raw.getData(path));
+    assert.equal(node?.stat.version, 0);
+    await fixture.finish(fixture.raw.setData(path, Buffer.from("garbage")));
+    await fixture.world.run({ forMs: 2000 });
+    assert.deepEqual((await fixture.finish(fixture.raw.getData(path)))?.data, node.data);
+  });
+});
+
 describe("a watcher of cluster state", () => {
   function startWatcher(fixture: StateFixture, state: ClusterState, pollMs: number) {
     const seen: string[] = [];
