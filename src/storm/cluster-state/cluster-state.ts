@@ -33,6 +33,7 @@ import { type PersistentNode, PersistentNodes } from "./persistent-nodes.ts";
 import { StructNodes } from "./struct-nodes.ts";
 import { type Admission, admit } from "./topology-login.ts";
 import { decodeVersion, encodeValue } from "./values.ts";
+import { cacheOnly, ZnodeCache } from "./znode-cache.ts";
 import { Znodes } from "./znodes.ts";
 
 export interface ClusterStateOptions {
@@ -72,11 +73,15 @@ export function openClusterState(runtime: Runtime, options: ClusterStateOptions)
   return new ClusterState(runtime, openZooKeeper(runtime, { ...options, ...getOwnerAclOptions(options) }), options);
 }
 
-/** `watch` is called once, at the next change of what was read. `id` is a topology's id. Null: the node is missing or unreadable. */
+/**
+ * `watch` is called once, at the next change of what was read. Until then, reads with a watch share one value, which nobody may change.
+ * `id` is a topology's id. Null: the node is missing or unreadable.
+ */
 export class ClusterState implements AsyncDisposable {
   readonly #runtime: Runtime;
   readonly #client: ZooKeeperClient;
   readonly #znodes: Znodes;
+  readonly #cache: ZnodeCache;
   readonly #structs: StructNodes;
   readonly #paths: Paths;
   readonly #kept: PersistentNodes;
@@ -92,7 +97,8 @@ export class ClusterState implements AsyncDisposable {
     this.#paths = new Paths(options.root);
     this.#znodes = new Znodes(client);
     this.#hasOwners = (options.auth ?? []).length > 0;
-    this.#structs = new StructNodes(runtime, this.#znodes, options.isStrict === true);
+    this.#cache = new ZnodeCache(runtime.clock, client, this.#znodes);
+    this.#structs = new StructNodes(runtime, this.#cache, options.isStrict === true);
     this.#kept = new PersistentNodes(runtime, client, this.#znodes);
   }
 
@@ -135,7 +141,7 @@ export class ClusterState implements AsyncDisposable {
   }
 
   listTopologyIds(watch?: () => void): Promise<string[]> {
-    return this.#znodes.listChildren(this.#paths.base("storms"), watch);
+    return this.#cache.listChildren(this.#paths.base("storms"), watch);
   }
 
   async getStormBase(id: string, watch?: () => void): Promise<StormBase | null> {
@@ -148,12 +154,12 @@ export class ClusterState implements AsyncDisposable {
   }
 
   /** Topologies by id. Null: the topology exists, but its data is unreadable. */
-  async getStormBases(): Promise<Map<string, StormBase | null>> {
-    return this.#structs.getAll(StormBase, await this.listTopologyIds(), (id) => this.#paths.storm(id));
+  async getStormBases(watch?: () => void): Promise<Map<string, StormBase | null>> {
+    return this.#structs.getAll(StormBase, await this.listTopologyIds(watch), (id) => this.#paths.storm(id), watch);
   }
 
   listAssignmentIds(watch?: () => void): Promise<string[]> {
-    return this.#znodes.listChildren(this.#paths.base("assignments"), watch);
+    return this.#cache.listChildren(this.#paths.base("assignments"), watch);
   }
 
   getAssignment(id: string, watch?: () => void): Promise<Assignment | null> {
@@ -171,7 +177,7 @@ export class ClusterState implements AsyncDisposable {
   }
 
   listSupervisorIds(watch?: () => void): Promise<string[]> {
-    return this.#znodes.listChildren(this.#paths.base("supervisors"), watch);
+    return this.#cache.listChildren(this.#paths.base("supervisors"), watch);
   }
 
   getSupervisorInfo(id: string, watch?: () => void): Promise<SupervisorInfo | null> {
@@ -180,9 +186,8 @@ export class ClusterState implements AsyncDisposable {
 
   /** Supervisors by id. `watch` is called when a supervisor comes or goes. */
   async getSupervisorInfos(watch?: () => void): Promise<Map<string, SupervisorInfo>> {
-    return this.#filterReadable(SupervisorInfo, await this.listSupervisorIds(watch), (id) =>
-      this.#paths.supervisor(id),
-    );
+    const ids = await this.listSupervisorIds(watch);
+    return this.#filterReadable(SupervisorInfo, ids, (id) => this.#paths.supervisor(id), watch && cacheOnly);
   }
 
   /** `uptime_secs` is the second of its start, as in Storm's znodes. */
@@ -192,8 +197,8 @@ export class ClusterState implements AsyncDisposable {
     return [...found.values()];
   }
 
-  getWorkerBeat(id: string, node: string, port: number): Promise<ClusterWorkerHeartbeat | null> {
-    return this.#structs.get(ClusterWorkerHeartbeat, this.#paths.workerBeat(id, node, port));
+  getWorkerBeat(id: string, node: string, port: number, watch?: () => void): Promise<ClusterWorkerHeartbeat | null> {
+    return this.#structs.get(ClusterWorkerHeartbeat, this.#paths.workerBeat(id, node, port), watch);
   }
 
   /** Returns the newest errors first. */
@@ -209,6 +214,13 @@ export class ClusterState implements AsyncDisposable {
     return this.#structs.get(ErrorInfo, this.#paths.lastError(id, component));
   }
 
+  /** Like `getLastError`, for a reader that polls. Most components have no error, and one cached listing says so for all of them. */
+  async pollLastError(id: string, component: string): Promise<ErrorInfo | null> {
+    const [folder, path] = [this.#paths.topologyErrors(id), this.#paths.lastError(id, component)];
+    const names = await this.#cache.listChildren(folder, cacheOnly);
+    return names.includes(path.slice(folder.length + 1)) ? this.#structs.get(ErrorInfo, path, cacheOnly) : null;
+  }
+
   getCredentials(id: string, watch?: () => void): Promise<Credentials | null> {
     return this.#structs.get(Credentials, this.#paths.credentials(id), watch);
   }
@@ -219,7 +231,7 @@ export class ClusterState implements AsyncDisposable {
 
   async listProfileRequests(id: string, watch?: () => void): Promise<ProfileRequest[]> {
     const folder = this.#paths.profilerConfigs(id);
-    const names = await this.#znodes.listChildren(folder, watch);
+    const names = await this.#cache.listChildren(folder, watch);
     return [...(await this.#filterReadable(ProfileRequest, names, (name) => `${folder}/${name}`)).values()];
   }
 
@@ -229,11 +241,11 @@ export class ClusterState implements AsyncDisposable {
   }
 
   listBlobKeys(watch?: () => void): Promise<string[]> {
-    return this.#znodes.listChildren(this.#paths.base("blobstore"), watch);
+    return this.#cache.listChildren(this.#paths.base("blobstore"), watch);
   }
 
   async listBlobHolders(key: string, watch?: () => void): Promise<BlobHolder[]> {
-    return (await this.#znodes.listChildren(this.#paths.blob(key), watch)).flatMap((name) => {
+    return (await this.#cache.listChildren(this.#paths.blob(key), watch)).flatMap((name) => {
       const [, nimbusId = "", version] = /^(.+)-(\d+)$/.exec(name) ?? [];
       return parseNimbusInfo(nimbusId) === null ? [] : [{ nimbusId, version: Number(version) }];
     });
@@ -257,7 +269,7 @@ export class ClusterState implements AsyncDisposable {
 
   /** Returns `host:port:tlsPort` of the nimbuses that want to lead, the leader first. */
   listLeaderQueue(watch?: () => void): Promise<string[]> {
-    return listLatchParticipants(this.#znodes, this.#paths.base("leader-lock"), watch);
+    return listLatchParticipants(this.#cache, this.#paths.base("leader-lock"), watch);
   }
 
   joinLeaderLatch(options: Omit<LeaderLatchOptions, "path">): LeaderLatch {
@@ -332,8 +344,9 @@ export class ClusterState implements AsyncDisposable {
     type: StructType<T>,
     names: readonly string[],
     getPath: (name: string) => string,
+    watch?: () => void,
   ): Promise<Map<string, T>> {
-    const found = await this.#structs.getAll(type, names, getPath);
+    const found = await this.#structs.getAll(type, names, getPath, watch);
     return new Map([...found].flatMap(([name, value]) => (value === null ? [] : [[name, value] as const])));
   }
 }

@@ -11,6 +11,7 @@ import type { Stat } from "../../platform/wire/zookeeper/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { ZooKeeperClient, ZooKeeperSession } from "../../zookeeper/index.ts";
 import { createUuid } from "./uuid.ts";
+import { cacheOnly, type ZnodeCache } from "./znode-cache.ts";
 import type { WriteBarrier, Znodes } from "./znodes.ts";
 
 export interface LeaderLatchOptions {
@@ -38,10 +39,10 @@ export function joinLeaderLatch(
 }
 
 /** Returns the ids of the candidates for the lock at `path`. The first one leads. */
-export async function listLatchParticipants(znodes: Znodes, path: string, watch?: () => void): Promise<string[]> {
+export async function listLatchParticipants(znodes: ZnodeCache, path: string, watch?: () => void): Promise<string[]> {
   const ids: string[] = [];
   for (const name of sortCandidates(await znodes.listChildren(path, watch))) {
-    const node = await znodes.read(`${path}/${name}`);
+    const node = await znodes.read(`${path}/${name}`, watch && cacheOnly);
     if (node !== null && isCandidate(node.stat)) ids.push(node.data?.toString("utf8") ?? "");
   }
   return ids;

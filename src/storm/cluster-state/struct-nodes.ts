@@ -7,7 +7,7 @@ import type { StructType } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NodeData } from "../../zookeeper/index.ts";
 import { decodeValue } from "./values.ts";
-import type { Znodes } from "./znodes.ts";
+import type { ZnodeCache } from "./znode-cache.ts";
 
 export interface FoundStruct<T> {
   /** Null: the data is unreadable. */
@@ -21,13 +21,15 @@ const namedMax = 1000;
 
 export class StructNodes {
   readonly #runtime: Runtime;
-  readonly #znodes: Znodes;
+  readonly #znodes: ZnodeCache;
   readonly #isStrict: boolean;
   /** For each unreadable node, the transaction that wrote it. */
   readonly #named = new Map<string, number | bigint>();
+  /** The values of nodes that the cache holds. Unpacking and decoding cost more than the request. */
+  readonly #decoded = new WeakMap<NodeData, unknown>();
 
   /** `isStrict`: an unreadable node is an error, SL-STATE-VALUE. */
-  constructor(runtime: Runtime, znodes: Znodes, isStrict: boolean) {
+  constructor(runtime: Runtime, znodes: ZnodeCache, isStrict: boolean) {
     this.#runtime = runtime;
     this.#znodes = znodes;
     this.#isStrict = isStrict;
@@ -37,7 +39,10 @@ export class StructNodes {
   async find<T>(type: StructType<T>, path: string, watch?: () => void): Promise<FoundStruct<T> | null> {
     const node = await this.#znodes.read(path, watch);
     if (node === null) return null;
-    return { value: this.tryDecode(path, node, (data) => decodeValue(type, data, path)), version: node.stat.version };
+    const known = this.#decoded.get(node) as T | null | undefined;
+    const value = known ?? this.tryDecode(path, node, (data) => decodeValue(type, data, path));
+    if (watch !== undefined) this.#decoded.set(node, value);
+    return { value, version: node.stat.version };
   }
 
   /** Returns null when there is no such node, or it is unreadable. */

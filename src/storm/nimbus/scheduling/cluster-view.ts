@@ -4,7 +4,7 @@
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Assignment, StormBase, SupervisorInfo } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import { type ClusterState, canRunJava, readProblem } from "../../cluster-state/index.ts";
+import { type ClusterState, cacheOnly, canRunJava, readProblem } from "../../cluster-state/index.ts";
 import { javaStartSecs, type StormConf } from "../../conf/index.ts";
 import type { ClusterSnapshot, ExistingWorker, SupervisorDetails, TopologyDetails } from "../../scheduler/index.ts";
 import { topologyHostKey } from "../../topology/index.ts";
@@ -35,8 +35,8 @@ export interface ViewSources {
 
 export async function readView({ runtime, conf, state, store }: ViewSources) {
   // Bases are read after assignments: a topology that is assigned but has no base is gone.
-  const assignments = await state.getAssignments();
-  const [bases, supervisors] = await Promise.all([state.getStormBases(), state.getSupervisorInfos()]);
+  const assignments = await state.getAssignments(cacheOnly);
+  const [bases, supervisors] = await Promise.all([state.getStormBases(cacheOnly), state.getSupervisorInfos(cacheOnly)]);
   const topologies: TopologyEntry[] = [];
   const untouchable = new Set<string>();
   for (const [id, base] of bases) {

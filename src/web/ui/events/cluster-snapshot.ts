@@ -3,7 +3,7 @@ import { getErrorHeadline } from "../../../platform/base/index.ts";
 import type { Assignment, StormBase } from "../../../platform/wire/thrift/index.ts";
 import type { UiAddress } from "../../../storm/client/index.ts";
 import type { ClusterState } from "../../../storm/cluster-state/index.ts";
-import { parseNimbusInfo } from "../../../storm/cluster-state/index.ts";
+import { cacheOnly, parseNimbusInfo } from "../../../storm/cluster-state/index.ts";
 
 export interface WorkerSnapshot extends UiAddress {
   readonly executors: number;
@@ -109,7 +109,7 @@ async function readLiveWorkers(
   const beating = new Map<string, WorkerSnapshot>();
   await Promise.all(
     [...slots].map(async ([key, { node, address }]) => {
-      const beat = await state.getWorkerBeat(id, node, address.port);
+      const beat = await state.getWorkerBeat(id, node, address.port, cacheOnly);
       if (beat === null) return;
       const { time_secs, uptime_secs: uptimeSecs, executor_stats: executors } = beat;
       beating.set(key, { ...address, executors: executors.length, startedSecs: time_secs - uptimeSecs, uptimeSecs });
@@ -122,7 +122,7 @@ async function readErrors(state: ClusterState, id: string, base: StormBase): Pro
   const errors = new Map<string, ErrorSnapshot>();
   await Promise.all(
     [...(base.component_executors?.keys() ?? []), "__system"].map(async (component) => {
-      const last = await state.getLastError(id, component);
+      const last = await state.pollLastError(id, component);
       if (last === null) return;
       const { error, error_time_secs: timeSecs, host, port } = last;
       const place = host === undefined || port === undefined ? null : { host, port };
