@@ -40,6 +40,8 @@ export const workerCommand = defineCommand({
  */
 const logBytesMax = 10 * 1024 * 1024;
 const logsKeptMax = 9;
+/** Giving memory back stops a worker for a tenth of a second, and somebody waits for its first results. */
+const releaseAfterMs = 1000;
 /** A worker with this id is a standby: its supervisor sends the real one later. */
 const standbyTopologyId = "-";
 
@@ -87,8 +89,9 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
     runtime.log.error(`Halting process: Worker died: ${userCode.userCodeExitError(exitCode).message}`);
     return exitCode;
   });
-  // Somebody waits for the first result of a standby.
-  void worker.loaded.then(() => releaseMemoryWhenIdle(runtime, releaseMemory, !isStandby));
+  // Somebody edits the topology of a standby, and waits for all of its results.
+  const startReleasing = () => releaseMemoryWhenIdle(runtime, releaseMemory, !isStandby);
+  void worker.loaded.then(() => runtime.timers.after(releaseAfterMs, startReleasing));
   try {
     await Promise.race([worker.ended, waitForAbort(context.interrupted)]);
     return exitCodes.done;
