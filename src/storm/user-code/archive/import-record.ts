@@ -6,7 +6,7 @@
 import { createRequire, isBuiltin, registerHooks } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { toSlashes } from "../../../platform/base/paths.ts";
-import { isOwnPackage } from "../load/program-package.ts";
+import { decodeSource, isOwnPackage } from "../load/program-package.ts";
 
 export interface RecordedImport {
   /** Paths of files. */
@@ -29,6 +29,8 @@ export class ImportRecord {
   readonly files = new Set<string>();
   /** New contents for files that must not travel unchanged. */
   readonly contents = new Map<string, Uint8Array>();
+  /** The sources of those files that Node has loaded as ES modules in TypeScript. */
+  readonly typeScriptSources: string[] = [];
   readonly #imports = new Map<string, RecordedImport>();
   readonly #entryUrl: string;
   readonly #begun = new Set<string>();
@@ -43,6 +45,12 @@ export class ImportRecord {
         if (specifier.startsWith(resolvePrefix)) return this.#resolveHook(specifier, context, next);
         const result = next(specifier, context);
         this.#record(specifier, context.parentURL, context.conditions?.includes("require") === true, result.url);
+        return result;
+      },
+      load: (url, context, next) => {
+        const result = next(url, context);
+        if (result.format === "module-typescript" && this.files.has(toFilePath(url) ?? ""))
+          this.typeScriptSources.push(decodeSource(result.source));
         return result;
       },
     });

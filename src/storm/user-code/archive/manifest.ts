@@ -27,6 +27,8 @@ export interface Manifest {
   readonly files: Readonly<Record<string, string>>;
   /** The files that may be run as programs, by their paths from `resources`. Default: none. */
   readonly executables?: readonly string[];
+  /** The ES modules in TypeScript without their types, by the SHA-256 of their source. Default: none. */
+  readonly stripped?: Readonly<Record<string, string>>;
   /** The versions that packed it, for people. */
   readonly packedBy: { readonly stormLab: string; readonly node: string };
 }
@@ -76,6 +78,7 @@ const shape: Readonly<Record<keyof Manifest, (value: unknown) => boolean>> = {
   imports: (value) => Array.isArray(value) && value.every(isImport),
   files: (value) => isObject(value) && Object.values(value).every(isText),
   executables: (value) => value === undefined || (Array.isArray(value) && value.every(isText)),
+  stripped: (value) => value === undefined || (isObject(value) && Object.values(value).every(isText)),
   packedBy: isObject,
 };
 

@@ -2,6 +2,7 @@
 import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { reservedFileError } from "../errors/code-errors.ts";
+import { stripSources } from "../load/stripped-sources.ts";
 import type { SubmissionArguments } from "../load/submission-arguments.ts";
 import { collectCode, sourceName } from "./code-files.ts";
 import type { ImportRecord } from "./import-record.ts";
@@ -67,6 +68,7 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
     })),
     files: checksums,
     ...(code.executables.length > 0 ? { executables: code.executables.map(toArchivePath) } : {}),
+    ...(imports.typeScriptSources.length > 0 ? { stripped: stripSources(imports.typeScriptSources) } : {}),
     packedBy,
   };
   const entries = [...files].map(([path, bytes]) => [`${resourcesFolder}/${path}`, bytes] as const);

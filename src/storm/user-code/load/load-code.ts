@@ -13,6 +13,7 @@ import { topologyFromThrift } from "../thrift/from-thrift.ts";
 import { findDifference } from "./code-difference.ts";
 import { redirectImports } from "./import-redirects.ts";
 import { createTopology } from "./load-topology.ts";
+import { useStrippedSources } from "./stripped-sources.ts";
 
 export interface LoadedCode {
   readonly topology: StormTopology;
@@ -52,6 +53,7 @@ export async function loadUnpacked(
   const path = join(resources, manifest.entry);
   const mapPaths = createUserPathMapper(path, join(resources, codeFolder), manifest.root);
   if (manifest.imports.length > 0) redirectImports(resources, manifest.imports);
+  if (manifest.stripped !== undefined) useStrippedSources(manifest.stripped);
   try {
     const { args, workingDirectory, resolved: isResolved = false } = manifest;
     const given = { path, args, workingDirectory, isResolved };

@@ -31,7 +31,7 @@ let resolving = false;
 export function resolvePackageToThisProgram(): void {
   if (resolving) return;
   resolving = true;
-  hideTypelessWarning();
+  hideLoaderWarnings();
   registerHooks({
     resolve: (specifier, context, next) => {
       const entryPoint = entryPoints.get(specifier);
@@ -56,13 +56,15 @@ export function isOwnPackage(specifier: string): boolean {
 
 /**
  * Node 24 warns about an ES module whose package.json has no `type`, and then loads it all the same. On a worker, the file that it tells
- * the author to change is only a copy.
+ * the author to change is only a copy. Node also warns about `stripTypeScriptTypes`, which the author has not called.
  */
-function hideTypelessWarning(): void {
+function hideLoaderWarnings(): void {
   const { emitWarning } = process;
   process.emitWarning = (...args: unknown[]) => {
     const code = (args[1] as { readonly code?: string } | undefined)?.code;
-    if (code !== "MODULE_TYPELESS_PACKAGE_JSON") Reflect.apply(emitWarning, process, args);
+    const isAboutStripping =
+      typeof args[0] === "string" && args[0].startsWith("stripTypeScriptTypes is an experimental");
+    if (code !== "MODULE_TYPELESS_PACKAGE_JSON" && !isAboutStripping) Reflect.apply(emitWarning, process, args);
   };
 }
 
