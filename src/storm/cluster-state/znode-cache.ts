@@ -9,7 +9,7 @@ import type { Znodes } from "./znodes.ts";
 
 type Watch = () => void;
 
-/** The watch of a reader that only polls. A missing node is not watched for it, since a watch on a node that never comes would never end. */
+/** The watch of a reader that only polls. A missing node is not watched for it, since that watch might never end. */
 export const cacheOnly: Watch = () => {};
 
 /** A lost watch hides a change for this long at most. It is Storm's default of `task.refresh.poll.secs`. */
@@ -57,12 +57,12 @@ export class ZnodeCache {
     return [...(names ?? [])];
   }
 
-  async #get<T>(entries: Map<string, Entry<T>>, path: string, watch: Watch, fetch: (onChange: Watch) => Promise<T>) {
+  async #get<T>(entries: Map<string, Entry<T>>, path: string, watch: Watch, load: (onChange: Watch) => Promise<T>) {
     const entry = entries.get(path) ?? addEntry(entries, path);
     if (watch !== cacheOnly) entry.watches.add(watch);
     const [atMs, connection, { last }] = [this.#clock.monotonicMs(), this.#connection, entry];
     if (last?.connection === connection && atMs - last.atMs < ageMsMax) return last.value;
-    const value = await fetch(entry.onChange);
+    const value = await load(entry.onChange);
     if (value !== null || watch !== cacheOnly) entry.last = { value, atMs, connection };
     else if (entry.watches.size === 0 && entries.get(path) === entry) entries.delete(path);
     return value;
