@@ -62,8 +62,9 @@ web page mark such workers with \`(Java)\`.
   there. Apache's \`storm jar\` does not do this, so run \`storm-lab submit\` once before you use it.
 - \`worker.childopts\`, \`worker.heap.memory.mb\`, \`topology.worker.childopts\` and \`topology.classpath\` work, with Storm's
   variables such as \`%HEAP-MEM%\`.
-- These workers listen on every address of their machine, because Storm has no setting for that. They accept tuples only from senders that
-  know the password of their topology. Supervisors compute it from the cluster's password ([security](security.md)).
+- On one machine, these workers listen on loopback. On several, they accept connections only from the cluster's hosts and its allow list.
+  They accept tuples only from senders that know the password of their topology.
+  Supervisors compute it from the cluster's password ([security](security.md)).
 - A slow bolt holds its spout back, also from another worker: that is Storm's own back-pressure.
 - The first worker on a machine leaves an archive of Storm's classes (54 MB) beside Storm's jars. Later workers start sooner with it.
   An archive that \`JAVA_TOOL_OPTIONS\` names is used instead.

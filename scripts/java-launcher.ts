@@ -1,7 +1,6 @@
 /**
- * `node scripts/run.mjs scripts/java-launcher.ts` compiles StormLabLauncher.java and StormLabBridge.java of src/storm/java, and writes
- * their classes into the TypeScript files beside them. It does the same for the folder src/teaching/topology-check/java/agent. It needs a
- * JDK and Maven. Those files are committed, so that neither the build nor a user needs one.
+ * `node scripts/run.mjs scripts/java-launcher.ts` compiles the Java sources in src, and writes their classes into the TypeScript files
+ * beside them. It needs a JDK and Maven. Those files are committed, so that neither the build nor a user needs one.
  */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -24,6 +23,11 @@ compile(
   "storm/java/link/StormLabBridge.java",
   "bridge-classes.ts",
   (classes) => `bridgeClassesBase64 = [\n  ${classes.map(formatLiteral).join(",\n  ")},\n]`,
+);
+compile(
+  "storm/java/listening/extension",
+  "extension-classes.ts",
+  (classes) => `extensionClassesBase64 = [\n  ${classes.map(formatLiteral).join(",\n  ")},\n]`,
 );
 compile(
   "teaching/topology-check/java/agent",

@@ -129,11 +129,9 @@ export class ClusterHome implements AsyncDisposable {
 
   async listProcesses(...args: string[]): Promise<ListedProcess[]> {
     const rows = JSON.parse(await this.run(["ps", "-o", "json", ...args])) as ListedProcess[];
-    for (const { id, pid, isJava } of rows) {
+    for (const { id, pid } of rows) {
       if (pid === null) continue;
       this.#seen.set(pid, readStartTime(pid));
-      // Storm's own worker listens on every address. It takes tuples only from its topology.
-      if (isJava) continue;
       assert.deepEqual(openSockets(pid), [], `${id} listens for other machines`);
     }
     return rows;
@@ -183,10 +181,11 @@ export async function createClusterHome(): Promise<ClusterHome> {
   return new ClusterHome(await createTemporaryDirectory());
 }
 
-/** Apache ZooKeeper's server can be told where to listen, but Apache Storm's daemons cannot. */
+/** Apache ZooKeeper's server can be told where to listen, but Apache Storm's daemons and their workers cannot. Our Java workers can. */
 function openSockets(pid: number): readonly ListeningSocket[] {
   const open = findListeningSockets(pid).filter(({ isLoopback }) => !isLoopback);
-  return open.length > 0 && /org\.apache\.storm\./.test(readFileSync(`/proc/${pid}/cmdline`, "latin1")) ? [] : open;
+  const command = open.length > 0 ? readFileSync(`/proc/${pid}/cmdline`, "latin1") : "";
+  return command.includes("org.apache.storm.") && !command.includes("storm-lab-extension") ? [] : open;
 }
 
 /** The system gives the ids of ended processes to others, which have another start. Source: proc_pid_stat(5), field 22. */

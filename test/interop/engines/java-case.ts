@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import type { UiTopology } from "../../../src/storm/client/index.ts";
 import { deriveTopologyLogin } from "../../../src/storm/cluster-state/index.ts";
-import { eventually, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import { eventually, findListeningSockets, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { buildJar, buildWordCountJar, compileJava } from "../word-count-jar.ts";
 import { type Engine, killHard } from "./engine.ts";
 
@@ -13,8 +13,6 @@ const lines = 500;
 /** A worker loses what comes before it has checked the password of a new connection. So lines must still come then. */
 const pauseMs = 10;
 const name = "java-words";
-/** No node of the cluster has this address. */
-const secondAddress = "127.0.0.99";
 
 export async function checkJavaWordCount(engine: Engine): Promise<void> {
   const results = engine.getPath("java-results");
@@ -43,6 +41,11 @@ export async function checkJavaWordCount(engine: Engine): Promise<void> {
   const [, port] = /:(\d+) .* lines\[/.exec(output) ?? [];
   const workers = (await engine.lab.listProcesses()).filter(({ role }) => role === "worker");
   assert.equal(workers.length, 2);
+  const sockets = workers.flatMap(({ pid }) => findListeningSockets(pid ?? 0));
+  assert.deepEqual(
+    sockets.map(({ isLoopback }) => isLoopback),
+    [true, true],
+  );
   await checkShowsJava(engine, output);
   await rm(join(results, "spout"));
   killHard(workers.find(({ ports }) => ports.includes(Number(port)))?.pid ?? undefined);
@@ -80,7 +83,7 @@ async function checkShowsJava(engine: Engine, output: string): Promise<void> {
 
 /** `output`: what `submit` has printed. */
 async function checkRejectsStrangers(engine: Engine, output: string): Promise<void> {
-  const [, port = "", task = ""] = /:(\d+) .* count\[(\d+)-/.exec(output) ?? [];
+  const [, host = "", port = "", task = ""] = /([\d.]+):(\d+) .* count\[(\d+)-/.exec(output) ?? [];
   const [, source = ""] = / split\[(\d+)-/.exec(output) ?? [];
   await using log = engine.tailLogs("NOT. authorized|Failed to evaluate client token");
   const program = join(repositoryRoot, "test", "interop", "engines", "stranger.java");
@@ -88,7 +91,7 @@ async function checkRejectsStrangers(engine: Engine, output: string): Promise<vo
   const [, ofCluster = ""] =
     /\.auth\.payload: "(.+)"/.exec(await readFile(engine.lab.getClientYamlPath(), "utf8")) ?? [];
   const logins = [ofCluster, ...["other", name].map((each) => deriveTopologyLogin(ofCluster, `${each}-1-1`))];
-  const args = ["-cp", classPath, program, secondAddress, port, task, source];
+  const args = ["-cp", classPath, program, host, port, task, source];
   await using stranger = startProcess("java", args, { env: { LOGINS: logins.join(" ") } });
   await log.waitForLine(/refusing to perform requested action/, timeouts.largeCluster);
   await stranger.waitForLine(/^taken 2$/, timeouts.largeCluster);

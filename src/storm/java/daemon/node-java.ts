@@ -18,7 +18,7 @@ import {
 } from "../../../../provision/index.ts";
 import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
-import { launcherClass, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
+import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { createClassArchive } from "./class-archive.ts";
 
 /** Writes a blob of the cluster into a file. */
@@ -66,6 +66,7 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
       storm: storm.home,
       library: workerLibrary,
       logging,
+      extension: await writeExtension(runtime, storm.home),
       options,
       ...launcher,
     };

@@ -1,7 +1,10 @@
-/** Writes the files that all Java processes of a machine share: how Log4j logs, and the launcher of the program in a jar. */
+/** Writes the files that all Java processes of a machine share: how Log4j logs, the launcher of a jar's program, and the Netty extension. */
 
+import { createHash } from "node:crypto";
 import { submitterLogging, workerLogging } from "../../../../provision/index.ts";
+import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
+import { listExtensionFiles } from "../listening/extension-files.ts";
 import { launcherClassBase64 } from "./launcher-class.ts";
 
 /** Returns the file's path. `storm`: the folder of Apache Storm. */
@@ -23,6 +26,21 @@ export async function writeLauncher(runtime: Runtime, base: string): Promise<str
   const folder = `${base}/launcher`;
   await runtime.fs.makeDirectory(folder);
   await keep(runtime, `${folder}/${launcherClass}.class`, Buffer.from(launcherClassBase64, "base64"));
+  return folder;
+}
+
+/**
+ * Returns the folder that must be on a worker's class path. `storm`: the folder of Apache Storm. Each version of the extension has a folder
+ * of its own, because a worker loads some classes late, and may run on while storm-lab is upgraded.
+ */
+export async function writeExtension(runtime: Runtime, storm: string): Promise<string> {
+  const files = listExtensionFiles();
+  const hash = createHash("sha256").update(Buffer.concat([...files.values()]));
+  const folder = `${storm}/storm-lab-extension-${hash.digest("hex").slice(0, 8)}`;
+  for (const [path, bytes] of files) {
+    await runtime.fs.makeDirectory(dirname(`${folder}/${path}`));
+    await keep(runtime, `${folder}/${path}`, bytes);
+  }
   return folder;
 }
 

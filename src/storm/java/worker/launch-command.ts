@@ -7,9 +7,10 @@ import {
   type LocalAssignment,
   StormTopology,
 } from "../../../platform/wire/thrift/index.ts";
-import type { Runtime, SpawnOptions } from "../../../runtime/index.ts";
+import { listenHost, type Runtime, type SpawnOptions } from "../../../runtime/index.ts";
 import { computeDigestId, deriveTopologyLogin } from "../../cluster-state/index.ts";
 import { getConnectString, knownKeys, type StormConf } from "../../conf/index.ts";
+import { listListenOptions } from "../listening/listen-options.ts";
 
 type Conf = Readonly<Record<string, unknown>>;
 
@@ -35,6 +36,8 @@ export interface JavaPrograms {
   readonly library: string;
   /** Log4j's configuration for workers, as `formatLoggingFile` writes it. */
   readonly logging: string;
+  /** The folder with the Netty extension, which decides who reaches the worker's port. */
+  readonly extension: string;
   /** Options of Java that this node needs, or that let it start sooner. */
   readonly options: readonly string[];
   /** It gives a worker an orderly end where there are no signals. */
@@ -72,7 +75,7 @@ export function findLogin(conf: StormConf, topologyId: string): string | null {
 }
 
 /**
- * Returns the worker's storm.yaml: what this node's has, as Storm's workers need it. They listen on every address of the machine, so they
+ * Returns the worker's storm.yaml: what this node's has, as Storm's workers need it. Other users of the hosts reach their ports, so they
  * take tuples only from those who know their topology's login. The cluster's own login is left out.
  */
 export function buildJavaWorkerConf({ conf, localDir, assignment }: JavaWorker): Conf {
@@ -123,11 +126,13 @@ export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "progra
     `${codeDirectory}/stormjar.jar`,
     `${codeDirectory}/${dependenciesFolder}/*`,
     ...splitArgs(merged["topology.classpath"]),
+    worker.extension,
     ...(worker.launcher === undefined ? [] : [worker.launcher.folder]),
   ];
   const args = [
     "-server",
     ...worker.options,
+    ...listListenOptions(listenHost(String(conf.get("storm.local.hostname")))),
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
     ...expandOptions(conf.get("worker.childopts")),
     ...expandOptions(merged["topology.worker.childopts"]),

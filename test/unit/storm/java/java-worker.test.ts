@@ -14,6 +14,7 @@ const worker: JavaWorker = {
     java: "/jdk/bin/java",
     storm: "/storm",
     logging: "/storm/worker.xml",
+    extension: "/storm/extension",
     library: "lib-worker",
     options: [],
     conf,
@@ -48,6 +49,15 @@ describe("a Java worker", () => {
     const resources = { mem_on_heap: 255.5 };
     assert.equal(getHeapArg({ topologyConf: { "worker.heap.memory.mb": 512 } }), "-Xmx512m");
     assert.equal(getHeapArg({ assignment: { ...worker.assignment, resources } }), "-Xmx256m");
+  });
+
+  it("listens on its node's address only if that is a loopback address", () => {
+    const findAddress = (host: string | null) =>
+      buildJavaCommand({ ...worker, conf: new StormConf({ "storm.local.hostname": host }) })
+        .args.find((arg) => arg.startsWith("-Dstorm-lab.listen.address="))
+        ?.split("=")[1];
+    const hosts = ["127.0.0.2", "localhost", "node2", "192.168.1.12", null];
+    assert.deepEqual(hosts.map(findAddress), ["127.0.0.2", "127.0.0.1", undefined, undefined, undefined]);
   });
 
   it("gets each ZooKeeper server's port, and Netty authentication with its topology's own secret", () => {

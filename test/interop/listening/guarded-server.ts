@@ -1,0 +1,58 @@
+/** Storm's own Netty server with our extension, in a network namespace in which a client can have any address of the test ranges. */
+import { mkdir, rename, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { listExtensionFiles } from "../../../src/storm/java/listening/extension-files.ts";
+import { listListenOptions } from "../../../src/storm/java/listening/listen-options.ts";
+import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+
+export const serverAddress = { v4: "198.18.0.1", v6: "fd00::1" } as const;
+export const ports = [6710, 6711] as const;
+
+const network = `ip link set lo up && ip addr add 198.18.0.1/15 dev lo
+for address in fd00::1 fd00::2 fd00::3 fd00:0:0:1::2; do ip addr add $address/128 dev lo nodad; done
+exec "$@"`;
+
+const logging = `<configuration>
+  <appenders><Console name="OUT"><PatternLayout pattern="%p %msg%n"/></Console></appenders>
+  <loggers><root level="warn"><appender-ref ref="OUT"/></root></loggers>
+</configuration>`;
+
+/** At first there is no allow.json, and no name resolves. `hasVariable`: STORM_LAB_ALLOW_LIST names that file. */
+export async function startGuardedServer({ hasVariable = true } = {}) {
+  await using resources = new AsyncDisposableStack();
+  const folder = resources.use(await createTemporaryDirectory());
+  const replace = async (name: string, text: string | Buffer) => {
+    await mkdir(dirname(folder.join(name)), { recursive: true });
+    await writeFile(folder.join(`${name}.new`), text);
+    await rename(folder.join(`${name}.new`), folder.join(name));
+  };
+  for (const [path, bytes] of listExtensionFiles()) await replace(`extension/${path}`, bytes);
+  await replace("log4j2.xml", logging);
+  await replace("hosts", "");
+  const java = [
+    ...["java", ...listListenOptions(null), `-Djdk.net.hosts.file=${folder.join("hosts")}`],
+    `-Dlog4j.configurationFile=${folder.join("log4j2.xml")}`,
+    ...["-cp", `${await fetchStormJars()}/*:${folder.join("extension")}`],
+    ...[join(import.meta.dirname, "stock-server.java"), ...ports.map(String)],
+  ];
+  const env = { STORM_LAB_ALLOW_LIST: hasVariable ? folder.join("allow.json") : undefined };
+  const argv = ["--pdeathsig", "KILL", "unshare", "--net", "sh", "-ec", network, "sh", ...java];
+  const server = resources.use(startProcess("setpriv", argv, { env }));
+  await server.waitForLine(/^listening$/, timeouts.command);
+  const owned = resources.move();
+  return {
+    process: server,
+    writeList: (list: unknown) => replace("allow.json", typeof list === "string" ? list : JSON.stringify(list)),
+    /** `text` has the form of /etc/hosts. */
+    writeNames: (text: string) => replace("hosts", text),
+    /** Connects from each of these addresses of one family in turn, and returns those that the server has greeted. */
+    listAccepted: async (sources: readonly string[], port: number = ports[0]): Promise<string[]> => {
+      const host = sources[0]?.includes(":") ? serverAddress.v6 : serverAddress.v4;
+      const knock = [process.execPath, join(import.meta.dirname, "knock.ts"), host, `${port}`, ...sources];
+      const client = startProcess("nsenter", ["--net", "--target", `${server.pid}`, ...knock]);
+      return (await waitForOutput(client, timeouts.process)).split("\n").slice(0, -1);
+    },
+    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+  };
+}
