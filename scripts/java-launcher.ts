@@ -30,6 +30,11 @@ compile(
   (classes) => `extensionClassesBase64 = [\n  ${classes.map(formatLiteral).join(",\n  ")},\n]`,
 );
 compile(
+  "storm/java/local/StormLabLoopback.java",
+  "loopback-class.ts",
+  (classes) => `loopbackClassBase64 = ${classes.map(formatLiteral)}`,
+);
+compile(
   "teaching/topology-check/java/agent",
   "agent-classes.ts",
   (classes) =>

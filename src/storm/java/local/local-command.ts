@@ -2,7 +2,9 @@
 import { buildJarProcess, listStormJars } from "../../../../provision/index.ts";
 import type { JavaContext } from "../context.ts";
 import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
+import { listListenOptions } from "../listening/listen-options.ts";
 import { openLocalArchive } from "./local-archive.ts";
+import { localAddress, writeLoopbackJar } from "./loopback-jar.ts";
 import { writeShortSleeps } from "./short-sleeps.ts";
 
 /** What Java runs in the local mode. */
@@ -14,6 +16,8 @@ export interface LocalProgram {
 }
 
 export interface LocalCommand {
+  /** True: a LocalCluster of the program's own listens only on loopback. */
+  readonly isLoopbackOnly: boolean;
   /** Returns the arguments of `java`. `flags`: further options for it. */
   buildArgs(program: LocalProgram, flags: readonly string[]): readonly string[];
   /** Call it when Java has ended. It may be called repeatedly. */
@@ -24,6 +28,8 @@ export interface LocalCommand {
 const exactNumbers = ["topology.stats.sample.rate=1.0", "executor.metrics.frequency.secs=1"];
 /** Only Storm's UI reads the stored metrics, and their store unpacks RocksDB at each start. */
 const noMetricStore = "storm.metricstore.class=org.apache.storm.metricstore.NoOpMetricStore";
+/** A nimbus and workers that listen on loopback must be called there. */
+const ownName = `storm.local.hostname=${localAddress}`;
 /** A LocalCluster refuses blobs. The workers find further jars on the class path. */
 const noUploads = "-Dstorm.dependency.jars=";
 /** A trial ends before Java's better compiler pays. The user's own options come later, and win. */
@@ -37,15 +43,17 @@ export async function prepareLocalCommand(
 ): Promise<LocalCommand> {
   const launcher = await writeLauncher(runtime, labHome);
   const shortSleeps = await writeShortSleeps(runtime, labHome, home);
-  const replacements = shortSleeps === null ? [] : [shortSleeps];
-  const overrides = shortSleeps === null ? exactNumbers : [...exactNumbers, noMetricStore];
+  const loopback = await writeLoopbackJar(runtime, labHome, home);
+  const replacements = [shortSleeps, loopback].filter((jar) => jar !== null);
+  const overrides = [...exactNumbers, ownName, ...(shortSleeps === null ? [] : [noMetricStore])];
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
   return {
+    isLoopbackOnly: loopback !== null,
     // An empty entry of a class path would mean the working directory.
     buildArgs: ({ jars: [jar = launcher, ...jars], argv }, flags) =>
       buildJarProcess({
         ...{ home, library: "lib", launcher, jar, jars, artifacts: {}, config: null, overrides, replacements },
-        flags: [noUploads, ...quickStart, ...archive.flags, ...flags],
+        flags: [noUploads, ...quickStart, ...listListenOptions(localAddress), ...archive.flags, ...flags],
         mainClass: "org.apache.storm.LocalCluster",
         args: [launcherClass, ...argv],
       }).args,

@@ -35,7 +35,7 @@ export async function prepareLocalJar(
     java,
     argsWith: (flags) => command.buildArgs(program, [...jvmOptions, ...flags]),
     onOutput,
-    onOpenPort,
+    onOpenPort: command.isLoopbackOnly ? () => {} : onOpenPort,
     onStopped: () => command.finish().then(() => linked[Symbol.asyncDispose]()),
     failed: (code, errors) => programFailedError(run, code, errors),
   };

@@ -22,7 +22,7 @@ export interface JavaRunOptions {
   /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
   readonly argsWith: (flags: readonly string[]) => readonly string[];
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
-  /** Called when the program opens a ZooKeeper server of Apache's, which listens on every address. */
+  /** Called when the program opens a ZooKeeper server of Apache's that listens on every address, as that of an unknown Storm does. */
   readonly onOpenPort: (port: number) => void;
   /** Called at the end of each `stop`, when Java has ended. */
   readonly onStopped: () => PromiseLike<void>;

@@ -9,6 +9,7 @@ const compiled = {
   "storm/java/jar-launcher/StormLabLauncher.java": "launcher-class.ts",
   "storm/java/link/StormLabBridge.java": "bridge-classes.ts",
   "storm/java/listening/extension": "extension-classes.ts",
+  "storm/java/local/StormLabLoopback.java": "loopback-class.ts",
   "teaching/topology-check/java/agent": "agent-classes.ts",
 };
 

@@ -1,0 +1,71 @@
+/**
+ * A LocalCluster that a program makes by itself opens a ZooKeeper server on every address, and on request a nimbus and Netty, too. No key
+ * changes that. This makes a jar with copies of Storm's classes in which one name is another, so that they listen on loopback.
+ */
+import { createHash } from "node:crypto";
+import { basename, dirname } from "../../../platform/base/paths.ts";
+import { type Runtime, replaceFile } from "../../../runtime/index.ts";
+import { type ClassFile, parseClass, tags } from "../link/class-file.ts";
+import { extensionClassesBase64 } from "../listening/extension-classes.ts";
+import { listExtensionFiles } from "../listening/extension-files.ts";
+import { findStormJars } from "../storm-home.ts";
+import { loopbackClassBase64 } from "./loopback-class.ts";
+
+/** The address on which StormLabLoopback.java listens. */
+export const localAddress = "127.0.0.1";
+
+const socketAddress = { from: "java/net/InetSocketAddress", to: "StormLabLoopback" } as const;
+/** Source: JVM specification, 6.5. */
+const newOpcode = 0xbb;
+const zooKeeperClass = "zookeeper/Zookeeper";
+/** The text to replace in each class, by its path below `org/apache/storm`. */
+const changes: Readonly<Record<string, { readonly from: string; readonly to: string }>> = {
+  [zooKeeperClass]: socketAddress,
+  "thrift/transport/TServerTransport$AbstractServerTransportArgs": socketAddress,
+  // Where this name also means ::1, ZooKeeper's clients would try that address, and wait up to a second before the next.
+  LocalCluster: { from: "localhost", to: localAddress },
+};
+
+/** Returns the jar, which must come before Storm's on the class path. Null: this Storm opens its ZooKeeper server in an unknown way. */
+export async function writeLoopbackJar({ fs, random }: Runtime, labHome: string, home: string): Promise<string | null> {
+  const jars = (await findStormJars(fs, home)).filter((path) => /^storm-(server|shaded-deps)-/.test(basename(path)));
+  const stats = await Promise.all(jars.map((path) => fs.stat(path)));
+  const inputs = JSON.stringify([changes, loopbackClassBase64, extensionClassesBase64, jars, stats]);
+  const file = `${labHome}/java/local/loopback-${createHash("sha256").update(inputs).digest("hex").slice(0, 8)}.jar`;
+  if ((await fs.stat(file)) !== null) return file;
+  const { readZipEntry, zipFiles } = await import("../../user-code/index.ts");
+  const files = listExtensionFiles().set(`${socketAddress.to}.class`, Buffer.from(loopbackClassBase64, "base64"));
+  for (const jar of await Promise.all(jars.map((path) => fs.readFile(path))))
+    for (const [name, { from, to }] of Object.entries(changes)) {
+      const bytes = await readZipEntry(jar, toPath(name)).catch(() => null);
+      const original = parseClass(bytes && Buffer.from(bytes));
+      const copy = original && fitsLoopback(original) ? replaceText(original, from, to) : null;
+      if (copy !== null) files.set(toPath(name), copy);
+    }
+  if (!files.has(toPath(zooKeeperClass))) return null;
+  await fs.makeDirectory(dirname(file));
+  await replaceFile(fs, file, await zipFiles(files), `.${random.uint32()}`);
+  return file;
+}
+
+function toPath(name: string): string {
+  return `org/apache/storm/${name}.class`;
+}
+
+/** The user may name any Storm. StormLabLoopback can stand in only where a class uses nothing but the constructor with a port. */
+function fitsLoopback(file: ClassFile): boolean {
+  const uses = [...file.members.values()]
+    .flatMap((member) => file.listInstructions(member))
+    .flatMap(({ opcode, index }) => file.listReferences(index).map((reference) => ({ opcode, ...reference })));
+  return uses.every(
+    (use) => use.owner !== socketAddress.from || use.opcode === newOpcode || use.name + use.descriptor === "<init>(I)V",
+  );
+}
+
+/** Returns null if the class has no such constant. A class refers to constants by index, so their lengths may change. */
+function replaceText({ bytes, constants }: ClassFile, from: string, to: string): Buffer | null {
+  const encode = (text: string) => Buffer.concat([Buffer.of(tags.utf8, 0, text.length), Buffer.from(text)]);
+  const old = encode(from);
+  const at = constants.find((start) => start !== undefined && old.equals(bytes.subarray(start, start + old.length)));
+  return at === undefined ? null : Buffer.concat([bytes.subarray(0, at), encode(to), bytes.subarray(at + old.length)]);
+}
