@@ -59,7 +59,7 @@ describe("Storm's Netty server with an allow list", { skip: interopSkipped }, ()
     await assertAccepts(["198.18.0.2", "198.18.0.3"], ["198.18.0.4", "198.18.0.5"]);
     await server.writeNames("198.18.0.5 node2\n");
     const isAccepted = async () => (await server.listAccepted(["198.18.0.5"])).length > 0 || undefined;
-    // The next lookup comes within 5 s. By default, Java would answer it from its cache for 30 s.
+    // The next lookup comes within 5 s. Java would answer it from its cache for 30 s by default.
     await eventually(isAccepted, timeouts.reaction, "the new address to be accepted");
     await assertAccepts([], ["198.18.0.2"]);
   });
