@@ -1,4 +1,4 @@
-/** Writes the files that all Java processes of a machine share: how Log4j logs, the launcher of a jar's program, and the Netty extension. */
+/** Writes the files that all Java processes of a machine share: how Log4j logs, a program's launcher, and the Netty extension. */
 
 import { createHash } from "node:crypto";
 import { submitterLogging, workerLogging } from "../../../../provision/index.ts";

@@ -44,8 +44,7 @@ final class HostName implements Runnable {
         try {
             addresses = Arrays.asList(InetAddress.getAllByName(name));
         } catch (UnknownHostException | RuntimeException unknown) {
-            // Storm ends a worker in which any thread throws.
-            addresses = Collections.emptyList();
+            // The old addresses stay while the resolver is away. Storm ends a worker in which a thread throws.
         } finally {
             isLookingUp = false;
         }

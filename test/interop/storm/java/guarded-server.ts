@@ -1,10 +1,10 @@
 /** Storm's own Netty server with our extension, in a network namespace in which a client can have any address of the test ranges. */
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
-import { listExtensionFiles } from "../../../src/storm/java/listening/extension-files.ts";
-import { listListenOptions } from "../../../src/storm/java/listening/listen-options.ts";
-import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { fetchStormJars } from "../../../../scripts/interop/apache-storm-jars.ts";
+import { listExtensionFiles } from "../../../../src/storm/java/listening/extension-files.ts";
+import { listListenOptions } from "../../../../src/storm/java/listening/listen-options.ts";
+import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../../kit/index.ts";
 
 export const serverAddress = { v4: "198.18.0.1", v6: "fd00::1" } as const;
 export const ports = [6710, 6711] as const;

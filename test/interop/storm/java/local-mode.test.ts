@@ -7,16 +7,16 @@ import {
   apacheStormVersion,
   fetchStormJars,
   olderApacheStormVersion,
-} from "../../../scripts/interop/apache-storm-jars.ts";
+} from "../../../../scripts/interop/apache-storm-jars.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
   findListeningSockets,
   startStormLab,
   timeouts,
-} from "../../kit/index.ts";
-import { interopSkipped } from "../interop.ts";
-import { buildJar, compileJava } from "../word-count-jar.ts";
+} from "../../../kit/index.ts";
+import { interopSkipped } from "../../interop.ts";
+import { buildJar, compileJava } from "../../word-count-jar.ts";
 
 for (const version of [apacheStormVersion, olderApacheStormVersion])
   it(`a LocalCluster of Storm ${version} listens only on loopback`, { skip: interopSkipped }, async () => {

@@ -1,8 +1,8 @@
 /** Tests whom the port of a Java worker accepts in a cluster on several hosts. */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { eventually, timeouts } from "../../kit/index.ts";
-import { interopSkipped } from "../interop.ts";
+import { eventually, timeouts } from "../../../kit/index.ts";
+import { interopSkipped } from "../../interop.ts";
 import { ports, serverAddress, startGuardedServer } from "./guarded-server.ts";
 
 const stranger = "198.19.0.9";
