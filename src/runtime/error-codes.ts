@@ -10,6 +10,14 @@ export const runtimeErrorCodes: ErrorCodes = {
       hint: "检查程序的路径、权限、工作文件夹和输出文件。",
     },
   },
+  "SL-NOT-ALLOWED": {
+    meaning: "A cluster refuses this machine's address. It accepts only its own hosts and its allow list.",
+    hint: "Check that you mean this cluster. The owner can let you in with `storm-lab allow ADDRESS`.",
+    zh: {
+      meaning: "集群拒绝了本机的地址。它只接受自己的主机和允许列表里的地址。",
+      hint: "先确认你要连的是这个集群。它的所有者可以用 storm-lab allow 地址 允许你连接。",
+    },
+  },
   "SL-DISK-FULL": {
     meaning: "A disk has no space left, or your quota on it is used up.",
     hint: "Delete what you do not need. On Linux and macOS, df -h shows the disks, and du -sh ~/.storm-lab shows storm-lab's share.",

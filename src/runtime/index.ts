@@ -4,6 +4,18 @@
  */
 
 export {
+  type AllowEntry,
+  type AllowList,
+  formatAllowList,
+  gatewayName,
+  getAllowListPath,
+  listAllowedSources,
+  parseAllowList,
+  type ServiceName,
+  serviceNames,
+} from "./access/allow-list.ts";
+export { describeRefusal, formatAllowCommand, notAllowedError, parseRefusal, type Refusal } from "./access/refusal.ts";
+export {
   formatAddress,
   isLoopback,
   listenHost,
@@ -21,6 +33,7 @@ export type { LogLine, LogSink } from "./log.ts";
 export { listFolderIfExists, readBytesIfExists, readTextIfExists } from "./optional-files.ts";
 export { pause, waitForAbort, withTimeout } from "./pause.ts";
 export { SeededRandom } from "./random.ts";
+export { findAllowList } from "./real/allow-list-file.ts";
 export { listBsdProcesses } from "./real/bsd-machine.ts";
 export { joinFiles, readEmbeddedFiles } from "./real/embedded-files.ts";
 export { asNodeVariable } from "./real/environment.ts";

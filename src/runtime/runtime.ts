@@ -3,6 +3,8 @@
  * files, processes, threads and the log. `real` is Node; `simulated` is virtual time and a seeded network, disk and
  * process table. A daemon cannot tell which it was given.
  */
+import type { ServiceName } from "./access/allow-list.ts";
+import type { Refusal } from "./access/refusal.ts";
 import type { Threads } from "./threads.ts";
 
 export interface Runtime {
@@ -75,6 +77,13 @@ export interface ListenOptions {
   readonly port: number;
   /** True: the listener does not keep its process from ending. Default: false. */
   readonly isBackground?: boolean;
+  /** The service that the port belongs to in a cluster's allow list. Default: none, so only entries for all ports open it. */
+  readonly service?: ServiceName | undefined;
+  /**
+   * Returns the answer for a client that is not on the allow list, from its request's first bytes. Null: more bytes are needed. It must
+   * not throw. Default: the connection is closed without an answer.
+   */
+  readonly explainRefusal?: (request: Buffer, refusal: Refusal) => Uint8Array | null;
 }
 
 export interface ConnectOptions {

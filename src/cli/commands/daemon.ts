@@ -1,13 +1,14 @@
 /** Runs a daemon in the foreground, until Ctrl-C or SIGTERM, or until it cannot go on. */
 
-import { type Runtime, releaseMemory, waitForAbort } from "../../runtime/index.ts";
+import { existsSync } from "node:fs";
+import { findAllowList, type Runtime, releaseMemory, waitForAbort } from "../../runtime/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { PidFileInput } from "./pid-file.ts";
 import { withPidFile } from "./pid-file.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import type { ConfInput } from "./storm-conf.ts";
-import { parseConfSource, readConf } from "./storm-conf.ts";
+import { listDaemonConfFiles, parseConfSource, readConf } from "./storm-conf.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 
 interface RunningDaemon {
@@ -29,7 +30,10 @@ export async function runDaemon(
   /** Each is `key=value`. They override storm.yaml, and the user's `-c` overrides them. */
   presets: readonly string[] = [],
 ): Promise<void> {
-  const runtime = context.openRuntime({ name, keepsFilesPrivate: true });
+  const { config } = input.options;
+  const files = config === undefined ? listDaemonConfFiles(process.env).filter(existsSync) : [config];
+  const [allowList] = files.map(findAllowList);
+  const runtime = context.openRuntime({ name, keepsFilesPrivate: true, allowList });
   const role = input.options.standalone ? "standalone" : "daemon";
   return withPidFile(runtime, input, async () => {
     const source = parseConfSource(input);

@@ -1,6 +1,6 @@
 /** `storm-lab zookeeper` runs one ZooKeeper server in the foreground until Ctrl-C. */
 
-import { type Runtime, releaseMemory, waitForAbort } from "../../runtime/index.ts";
+import { findAllowList, type Runtime, releaseMemory, waitForAbort } from "../../runtime/index.ts";
 import type { RunningServer } from "../../zookeeper/index.ts";
 import type { CommandContext } from "../command.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
@@ -36,7 +36,11 @@ async function run(context: CommandContext, input: CommandInput<typeof zookeeper
   if (input.options.apache !== undefined) return execApacheDaemon(context, input, "zookeeper", input.options.apache);
   const { loadZooKeeperServer } = await import("../../zookeeper/index.ts");
   const { readZooConfig, startServer } = await loadZooKeeperServer();
-  const runtime = context.openRuntime({ name: "zookeeper", keepsFilesPrivate: true });
+  const runtime = context.openRuntime({
+    name: "zookeeper",
+    keepsFilesPrivate: true,
+    allowList: findAllowList(input.options.config),
+  });
   const config = await readZooConfig(runtime, input.options.config);
   return withPidFile(runtime, input, async () => {
     const running = await startServer(runtime, config);

@@ -18,6 +18,7 @@ export function servePages(
 ): Promise<AsyncDisposable> {
   return serveHttp(runtime, {
     ...options,
+    service: "metrics",
     bodyBytesMax: 0,
     connectionsMax,
     handler: createPagesHandler(runtime, pages),

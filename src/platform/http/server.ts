@@ -1,8 +1,16 @@
 /** Serves HTTP, and closes connections whose clients do nothing. */
 
-import { ConnectionTable, isLoopback, type Runtime, type Socket } from "../../runtime/index.ts";
+import {
+  ConnectionTable,
+  describeRefusal,
+  isLoopback,
+  type Refusal,
+  type Runtime,
+  type ServiceName,
+  type Socket,
+} from "../../runtime/index.ts";
 import { exitCodes, getErrorMessage, listPortsCommand, StormLabError } from "../base/index.ts";
-import type { HttpRequest } from "../wire/http/index.ts";
+import { encodeHttpResponse, type HttpRequest } from "../wire/http/index.ts";
 import { HttpConnection, type HttpHandler, type HttpResponse, timeoutTicks } from "./connection.ts";
 import { checkRequest, type HttpGuard } from "./guard.ts";
 
@@ -11,6 +19,8 @@ export interface HttpServerOptions {
   readonly name: string;
   /** The key of storm.yaml that sets the port. */
   readonly portKey: string;
+  /** The server's name in a cluster's allow list. Default: none, so only entries for all ports open it. */
+  readonly service?: ServiceName;
   readonly host: string | null;
   readonly port: number;
   readonly bodyBytesMax: number;
@@ -38,14 +48,27 @@ const defaultUnfinishedBytesMax = 32 * 1024 * 1024;
 /** Rejects with SL-HTTP-LISTEN. */
 export async function serveHttp(runtime: Runtime, options: HttpServerOptions): Promise<HttpServer> {
   const server = new Server(runtime, options);
-  const { host, port } = options;
-  const address = host === null ? { port } : { host, port };
+  const { host, port, service } = options;
+  const address = { ...(host === null ? {} : { host }), port, service, explainRefusal };
   try {
     await server.connections.listen(address, (socket) => server.onConnection(socket));
   } catch (error) {
     throw listenFault(options, `${host ?? "*"}:${port}`, error);
   }
   return server;
+}
+
+function explainRefusal(_request: Buffer, refusal: Refusal): Buffer {
+  const { en, zh } = describeRefusal(refusal);
+  const open = `storm-lab open --cluster ${refusal.cluster}`;
+  const forOwner =
+    refusal.service === "ui" ? `\nIf you are the owner, type: ${open}\n如果你就是所有者，请输入：${open}\n` : "";
+  return encodeHttpResponse({
+    status: 403,
+    contentType: "text/plain; charset=utf-8",
+    body: `${en}\n${zh}\n${forOwner}`,
+    keepsAlive: false,
+  });
 }
 
 export class Server implements HttpServer {

@@ -3,7 +3,7 @@
  * call ends the connection, since nothing on it can be trusted then.
  */
 
-import type { Runtime, Socket, Timer } from "../../runtime/index.ts";
+import { notAllowedError, parseRefusal, type Runtime, type Socket, type Timer } from "../../runtime/index.ts";
 import { FrameDecoder, getErrorMessage } from "../base/index.ts";
 import {
   type Method,
@@ -182,7 +182,7 @@ export class ClientConnection {
       throw reader.bytesError(`no answer but type ${type}`);
     let result: unknown;
     try {
-      if (type === messageType.exception) throw readApplicationException(reader);
+      if (type === messageType.exception) throw this.#readException();
       result = call.method.readReply(reader);
     } catch (error) {
       this.#calls.delete(sequenceId);
@@ -191,6 +191,17 @@ export class ClientConnection {
     }
     this.#calls.delete(sequenceId);
     call.resolve(result);
+  }
+
+  /** A daemon that refuses this machine's address answers only the first call, so the refusal counts for all open calls. */
+  #readException(): Error {
+    const error = readApplicationException(this.#reader);
+    const refusal = parseRefusal(error.serverMessage);
+    if (refusal === null) return error;
+    const notAllowed = notAllowedError(this.#label, refusal);
+    for (const call of this.#calls.values()) call.reject(notAllowed);
+    this.#markEnded("the daemon has refused this address");
+    return notAllowed;
   }
 
   #removeCall(id: number): OutgoingCall | undefined {

@@ -1,5 +1,5 @@
 /** A Thrift server: one of Storm's services on one port, framed, in the binary protocol, like Storm's SimpleTransportPlugin. */
-import { ConnectionTable, type Runtime, type Socket } from "../../runtime/index.ts";
+import { ConnectionTable, type Runtime, type ServiceName, type Socket } from "../../runtime/index.ts";
 import {
   type ArgumentsOf,
   isApplicationError,
@@ -11,6 +11,7 @@ import {
 } from "../wire/thrift/index.ts";
 import { listenFault } from "./errors.ts";
 import type { IncomingCall } from "./incoming-call.ts";
+import { encodeRefusedCall } from "./refused-call.ts";
 import { type MethodEntry, ServerConnection, stallTicks } from "./server-connection.ts";
 import { defaultServerLimits, type ServerLimits } from "./server-limits.ts";
 
@@ -43,13 +44,21 @@ export interface ThriftServer extends AsyncDisposable {
   close(): Promise<void>;
 }
 
+/** The names of Thrift services in a cluster's allow list. Only the cluster's own processes call the others. */
+const serviceNames: Readonly<Record<string, ServiceName>> = {
+  Nimbus: "nimbus",
+  Supervisor: "supervisor",
+  DistributedRPC: "drpc",
+};
+
 /** Rejects with `SL-RPC-LISTEN`. */
 export async function serveThrift<const M extends Methods>(options: ServeOptions<M>): Promise<ThriftServer> {
   const { runtime, service, port, host } = options;
   const server = new Server(runtime, service, buildEntries(options), options.limits ?? {});
   const address = host === undefined ? { port } : { host, port };
+  const access = { service: serviceNames[service.name], explainRefusal: encodeRefusedCall };
   try {
-    await server.connections.listen(address, (socket) => server.onConnection(socket));
+    await server.connections.listen({ ...address, ...access }, (socket) => server.onConnection(socket));
   } catch (error) {
     throw listenFault(service.name, `${host ?? "*"}:${port}`, error);
   }

@@ -17,6 +17,8 @@ export interface RuntimeEnvironment {
   readonly lifeline: Lifeline;
   /** `STORM_LAB_FAULTS` is the file of network faults, `STORM_LAB_NODE` the cluster's node that this process belongs to. */
   readonly faults: { readonly file: string; readonly node: string } | null;
+  /** `STORM_LAB_ALLOW_LIST` is the file that says who may connect. A supervisor sets it for its workers. Null: everybody may. */
+  readonly allowList: string | null;
   /**
    * Everything else, for children; without the secrets of this program, such as `STORM_LAB_SSH_PASSWORD`. Windows ignores the case of
    * names, and writes `Path`. There, they are in capitals, and HOME is set.
@@ -31,6 +33,7 @@ export const asNodeVariable = "STORM_LAB_AS_NODE";
  * busy thread. Measured on the workers of a word count: a fifth less memory, and a little faster.
  */
 export const oneArena = { MALLOC_ARENA_MAX: "1" } as const;
+export const allowListVariable = "STORM_LAB_ALLOW_LIST";
 export const lifelineVariable = "STORM_LAB_LIFELINE";
 /** The pipe's descriptor follows the three standard ones. */
 export const lifelineDescriptor = 3;
@@ -53,6 +56,7 @@ export function readEnvironment(env: Readonly<NodeJS.ProcessEnv> = process.env):
     logLevel: level ?? "info",
     logFormat: env.STORM_LAB_LOG_FORMAT === "json" ? "json" : "plain",
     faults: file === undefined || node === undefined ? null : { file, node },
+    allowList: env[allowListVariable] ?? null,
     lifeline: lifeline === "channel" || lifeline === "pipe" ? lifeline : "none",
     inherited,
   };

@@ -129,10 +129,10 @@ class RealSocket implements Socket {
     this.#handlers = handlers;
     const socket = this.#socket;
     socket.on("drain", () => handlers.drain?.());
-    socket.on("end", () => {
-      if (handlers.end === undefined) socket.end();
-      else handlers.end();
-    });
+    const onEnd = () => (handlers.end === undefined ? socket.end() : handlers.end());
+    // The peer may have left while its address was checked.
+    if (socket.readableEnded && !socket.closed) setImmediate(onEnd);
+    else socket.on("end", onEnd);
     socket.on("data", (bytes: Uint8Array) => handlers.data(bytes));
     if (socket.closed) setImmediate(() => this.#onClose());
   }

@@ -2,12 +2,14 @@
 
 import { isMainThread } from "node:worker_threads";
 import { isWindows, StormLabError } from "../../platform/base/index.ts";
+import { createRestrictedNet } from "../access/restricted-net.ts";
 import { createFaultyLinks, createFaultyNet } from "../faults/faulty-network.ts";
 import { Gates } from "../faults/gates.ts";
 import { createLog, type LogSink } from "../log.ts";
-import type { Links, LogLevel, Net, Runtime } from "../runtime.ts";
+import type { Links, Log, LogLevel, Runtime } from "../runtime.ts";
+import { openAllowListFile } from "./allow-list-file.ts";
 import { realDatabases } from "./databases.ts";
-import { type RuntimeEnvironment, readEnvironment } from "./environment.ts";
+import { allowListVariable, type RuntimeEnvironment, readEnvironment } from "./environment.ts";
 import { privateFileSystem, realFileSystem } from "./file-system.ts";
 import { createGuardedLinks } from "./guarded-links.ts";
 import { createOutputSink } from "./log-sinks.ts";
@@ -34,6 +36,8 @@ export interface RealRuntimeOptions {
   readonly runsCodeOfOthers?: boolean;
   /** True: only this user can read the files and folders that this process makes. Default false: the umask decides. */
   readonly keepsFilesPrivate?: boolean;
+  /** The file that says who may connect to this process and to its children. Default: `STORM_LAB_ALLOW_LIST`, or else everybody may. */
+  readonly allowList?: string | undefined;
   /** Default: standard error, plain text, or JSON with `STORM_LAB_LOG_FORMAT=json`. */
   readonly sink?: LogSink;
   /** Default: `STORM_LAB_LOG_LEVEL`, or `info`. */
@@ -47,7 +51,10 @@ let isParentWatched = false;
  * more of them, for its clients.
  */
 export function createRealRuntime(options: RealRuntimeOptions): Runtime {
-  const environment = readEnvironment();
+  const { allowList } = options;
+  const environment = readEnvironment(
+    allowList === undefined ? undefined : { ...process.env, [allowListVariable]: allowList },
+  );
   const isFirst = !isParentWatched;
   isParentWatched = true;
   if (isFirst && isMainThread) {
@@ -63,8 +70,7 @@ export function createRealRuntime(options: RealRuntimeOptions): Runtime {
     sink: options.sink ?? createOutputSink("stderr", environment.logFormat),
   });
   if (isFirst) setShortageLog(log);
-  const guarded = createGuardedLinks(options.links ?? absentLinks, { net: realNet, log });
-  const { net, links } = createNetwork(environment, guarded);
+  const { net, links } = createNetwork(environment, options.links ?? absentLinks, log);
   return {
     name: options.name,
     clock: realClock,
@@ -84,11 +90,18 @@ export function createRealRuntime(options: RealRuntimeOptions): Runtime {
   };
 }
 
-function createNetwork({ faults }: RuntimeEnvironment, links: Links): { readonly net: Net; readonly links: Links } {
-  if (faults === null) return { net: realNet, links };
+function createNetwork(
+  { faults, allowList }: RuntimeEnvironment,
+  zeromq: Links,
+  log: Log,
+): Pick<Runtime, "net" | "links"> {
+  const runtime = { net: realNet, clock: realClock, timers: realTimers, log };
+  const net = allowList === null ? realNet : createRestrictedNet(runtime, openAllowListFile(allowList, log));
+  const links = createGuardedLinks(zeromq, { net, log });
+  if (faults === null) return { net, links };
   const gates = new Gates(faults.node, faults.file, realFileSystem, realTimers, watchFile);
   const parts = [gates, realTimers, realClock.monotonicMs] as const;
-  return { net: createFaultyNet(realNet, ...parts), links: createFaultyLinks(links, ...parts) };
+  return { net: createFaultyNet(net, ...parts), links: createFaultyLinks(links, ...parts) };
 }
 
 const absentLinks: Links = {

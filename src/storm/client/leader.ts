@@ -70,6 +70,7 @@ async function querySeed(search: LeaderSearch, host: string): Promise<Leader | S
   } catch (error) {
     await connection?.close();
     search.signal.throwIfAborted();
+    if (isStormLabError(error, "SL-NOT-ALLOWED")) throw error;
     const cause = error instanceof Error ? error.cause : null;
     // This error concerns all seeds, and its hint says what to do.
     if (isStormLabError(cause) && !cause.retriable) throw cause;

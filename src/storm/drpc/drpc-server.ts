@@ -87,6 +87,7 @@ async function openHttp(
   const server = await serveHttp(runtime, {
     name: "DRPC over HTTP",
     portKey: "drpc.http.port",
+    service: "drpc",
     host,
     port,
     bodyBytesMax,

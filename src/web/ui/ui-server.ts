@@ -66,12 +66,12 @@ export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise
   const { host, port, logviewerPort, names } = settings;
   const listen = async (
     name: string,
-    portKey: string,
+    portKey: "ui.port" | "logviewer.port",
     requestedPort: number,
     handler: HttpHandler,
   ): Promise<number> => {
     const options = { name, portKey, host, port: requestedPort, bodyBytesMax, connectionsMax, headers, handler, names };
-    const server = await serveHttp(runtime, options);
+    const server = await serveHttp(runtime, { ...options, service: portKey === "ui.port" ? "ui" : "logs" });
     opened.push(server);
     return server.port;
   };

@@ -1,13 +1,16 @@
 /** Sends one of ZooKeeper's four-letter words to a server. The server answers with text and closes the connection. */
 import { getErrorMessage } from "../../platform/base/index.ts";
-import type { NetError, Runtime, Timer } from "../../runtime/index.ts";
+import { type NetError, notAllowedError, parseRefusal, type Runtime, type Timer } from "../../runtime/index.ts";
 import { clientError } from "./client-errors.ts";
 import { formatHost, type Host } from "./connect-string.ts";
 
 /** No answer is longer, even `dump` and `wchc` of a busy server. */
 const responseBytesMax = 16 * 1024 * 1024;
 
-/** Returns the whole answer. Throws SL-ZK-UNREACHABLE when nobody listens, or when the answer is incomplete after `deadlineMs`. */
+/**
+ * Returns the whole answer. Throws SL-ZK-UNREACHABLE when nobody listens, or when the answer is incomplete after `deadlineMs`, and
+ * SL-NOT-ALLOWED when the server's cluster refuses this machine.
+ */
 export async function sendFourLetterWord(
   runtime: Runtime,
   host: Host,
@@ -25,8 +28,11 @@ export async function sendFourLetterWord(
     const end = (why: string | null, error?: NetError) => {
       deadline.cancel();
       socket.destroy();
+      const answer = Buffer.concat(chunks).toString("utf8");
+      const refusal = parseRefusal(answer);
       if (why !== null) reject(unreachableError(why, error));
-      else resolve(Buffer.concat(chunks).toString("utf8"));
+      else if (refusal !== null) reject(notAllowedError(`ZooKeeper at ${formatHost(host)}`, refusal));
+      else resolve(answer);
     };
     const deadline: Timer = runtime.timers.after(deadlineMs, () => end(`no end of it within ${deadlineMs} ms`));
     socket.handle({

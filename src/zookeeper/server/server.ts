@@ -13,7 +13,14 @@ import {
   type SessionId,
   writeConnectResponse,
 } from "../../platform/wire/zookeeper/index.ts";
-import { type Listener, normalizeAddress, type Runtime, type Socket } from "../../runtime/index.ts";
+import {
+  describeRefusal,
+  type Listener,
+  normalizeAddress,
+  type Refusal,
+  type Runtime,
+  type Socket,
+} from "../../runtime/index.ts";
 import { findFourLetterWord, runFourLetterWord } from "./admin/four-letter-words.ts";
 import { ServerStats } from "./admin/server-stats.ts";
 import type { ZooConfig } from "./config/config.ts";
@@ -112,7 +119,10 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
   async listen(port: number, address: string | null): Promise<void> {
     const host = address === null ? {} : { host: address };
     try {
-      this.#listener = await this.runtime.net.listen({ port, ...host }, (socket) => this.#accept(socket));
+      this.#listener = await this.runtime.net.listen(
+        { port, ...host, service: "zookeeper", explainRefusal },
+        (socket) => this.#accept(socket),
+      );
     } catch (error) {
       throw portError(error, port, "clientPort");
     }
@@ -386,4 +396,10 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
 
 function formatClientAddress(connection: Connection): string {
   return `/${connection.address}:${connection.socket.remotePort}`;
+}
+
+/** Only a four-letter word can be answered with a text. The handshake of a session has no place for a reason. */
+function explainRefusal(request: Buffer, refusal: Refusal): Buffer | null {
+  if (request.length < 4) return null;
+  return Buffer.from(/^[a-z]{4}/.test(request.toString("latin1")) ? `${describeRefusal(refusal).en}\n` : "");
 }

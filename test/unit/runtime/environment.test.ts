@@ -9,7 +9,7 @@ describe("environment", () => {
       STORM_LAB_LOG_LEVEL: "loud",
       STORM_LAB_LOG_FORMAT: "xml",
     });
-    assert.deepEqual(rest, { logLevel: "info", logFormat: "plain", lifeline: "none", faults: null });
+    assert.deepEqual(rest, { logLevel: "info", logFormat: "plain", lifeline: "none", allowList: null, faults: null });
     assert.equal(inherited.PATH, "/bin");
   });
 

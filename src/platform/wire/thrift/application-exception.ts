@@ -31,7 +31,7 @@ export function applicationError(kind: ApplicationExceptionKind, message: string
     hint: kind === "UNKNOWN_METHOD" ? otherVersion : "Read the server's log at this time.",
     exitCode: exitCodes.refused,
   });
-  return Object.assign(error, { kind });
+  return Object.assign(error, { kind, serverMessage: message });
 }
 
 export function isApplicationError(error: unknown, kind?: ApplicationExceptionKind): error is ApplicationError {

@@ -22,6 +22,7 @@ export async function openAdminServer(
   const root = path.replace(/\/+$/, "");
   const options = {
     ...{ name: "ZooKeeper's admin server", portKey: "admin.serverPort", host, port, connectionsMax, bodyBytesMax: 0 },
+    service: "zookeeper" as const,
     names: listHostNames(server.config),
     // A GET can reset the statistics.
     hasUnsafeGet: true,

@@ -1,0 +1,98 @@
+/** Decides whether an address is on the allow list. It follows changes of the list, and of the addresses that its names stand for. */
+import { parseSubnet } from "../real/subnet.ts";
+import type { Runtime } from "../runtime.ts";
+import { type AllowList, listAllowedSources, type ServiceName } from "./allow-list.ts";
+
+export interface AllowListSource {
+  /** Returns the present list; the same object while nothing changes. It is called for each connection from another machine. */
+  read(): AllowList;
+  /** Returns the addresses of a name. It never rejects. Empty: the resolver has none, or has failed. */
+  resolve(name: string): Promise<readonly string[]>;
+}
+
+type Matcher = (address: string) => boolean;
+
+interface ResolvedName {
+  matchers: readonly Matcher[];
+  /** When the last lookup began, on the monotonic clock. */
+  startedMs: number;
+  /** Null: no lookup runs. */
+  lookup: Promise<void> | null;
+}
+
+/** However many unknown addresses connect, each name costs the resolver one query in this time. */
+const lookupIntervalMs = 2000;
+/** Any connection has older addresses looked up again, so that an address which a host has given up does not stay allowed. */
+const addressAgeMaxMs = 60_000;
+/** A connection waits this long for the resolver. Clients try again, and the lookup goes on meanwhile. */
+const lookupTimeoutMs = 3000;
+
+export class AccessCheck {
+  readonly #runtime: Pick<Runtime, "clock" | "timers">;
+  readonly #source: AllowListSource;
+  #list: AllowList | null = null;
+  #subnets = new Map<string, Matcher>();
+  #names = new Map<string, ResolvedName>();
+
+  constructor(runtime: Pick<Runtime, "clock" | "timers">, source: AllowListSource) {
+    this.#runtime = runtime;
+    this.#source = source;
+  }
+
+  get cluster(): string {
+    return this.#readList().cluster;
+  }
+
+  /** Returns a promise only if the answer depends on a lookup. It settles within `lookupTimeoutMs`, and never rejects. */
+  isAllowed(address: string, service: ServiceName | undefined): boolean | Promise<boolean> {
+    const sources = listAllowedSources(this.#readList(), service);
+    const matches = () => sources.some((source) => this.#matches(source, address));
+    const isKnown = matches();
+    const lookups = sources.flatMap((name) => this.#refresh(name, isKnown ? addressAgeMaxMs : lookupIntervalMs) ?? []);
+    if (isKnown || lookups.length === 0) return isKnown;
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    const timer = this.#runtime.timers.after(lookupTimeoutMs, () => resolve(false));
+    let left = lookups.length;
+    // One slow name must not delay the hosts whose names are already known.
+    for (const lookup of lookups)
+      void lookup.then(() => {
+        const isFound = matches();
+        if (isFound || --left === 0) resolve(isFound);
+      });
+    return promise.finally(() => timer.cancel());
+  }
+
+  #matches(source: string, address: string): boolean {
+    return (
+      this.#subnets.get(source)?.(address) ?? this.#names.get(source)?.matchers.some((one) => one(address)) ?? false
+    );
+  }
+
+  #readList(): AllowList {
+    const list = this.#source.read();
+    if (list === this.#list) return list;
+    const [subnets, names] = [new Map<string, Matcher>(), new Map<string, ResolvedName>()];
+    for (const source of [...list.hosts, ...list.allow.map(({ from }) => from)]) {
+      const subnet = parseSubnet(source);
+      if (subnet !== null) subnets.set(source, subnet);
+      else names.set(source, this.#names.get(source) ?? { matchers: [], startedMs: -Infinity, lookup: null });
+    }
+    [this.#list, this.#subnets, this.#names] = [list, subnets, names];
+    return list;
+  }
+
+  /** Begins a lookup if the last one is older than `ageMaxMs`. Returns the lookup that runs. Null: none does, or this is no name. */
+  #refresh(name: string, ageMaxMs: number): Promise<void> | null {
+    const resolved = this.#names.get(name);
+    if (resolved === undefined) return null;
+    const nowMs = this.#runtime.clock.monotonicMs();
+    if (resolved.lookup !== null || nowMs - resolved.startedMs < ageMaxMs) return resolved.lookup;
+    resolved.startedMs = nowMs;
+    resolved.lookup = this.#source.resolve(name).then((addresses) => {
+      // The cluster must go on while its resolver is away.
+      if (addresses.length > 0) resolved.matchers = addresses.flatMap((address) => parseSubnet(address) ?? []);
+      resolved.lookup = null;
+    });
+    return resolved.lookup;
+  }
+}

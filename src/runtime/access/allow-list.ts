@@ -1,0 +1,60 @@
+/**
+ * The allow list says who may connect to a cluster's ports. `up` writes it on each node as `conf/allow.json`, and every process of the
+ * cluster reads it. This code is pure.
+ */
+
+/** The parts of a cluster that can be opened one by one. The ports between its own processes belong to none of them. */
+export const serviceNames = ["ui", "logs", "drpc", "metrics", "zookeeper", "nimbus", "supervisor"] as const;
+export type ServiceName = (typeof serviceNames)[number];
+
+export interface AllowEntry {
+  /** A host name, an IP address, a range such as `192.168.1.0/24`, or `all`. */
+  readonly from: string;
+  /** Absent: every port. */
+  readonly services?: readonly ServiceName[] | undefined;
+}
+
+export interface AllowList {
+  /** The cluster's name. */
+  readonly cluster: string;
+  /** The names or addresses of the cluster's own machines. They may connect to every port. */
+  readonly hosts: readonly string[];
+  readonly allow: readonly AllowEntry[];
+}
+
+/** Stands for the machine's default gateways, as in nss-myhostname(8). Published ports of a container are reached from there. */
+export const gatewayName = "_gateway";
+
+/** `folder`: that of the cluster. */
+export function getAllowListPath(folder: string): string {
+  return `${folder}/conf/allow.json`;
+}
+
+/** Returns the text of the file. It has no `all`, so its readers need only names, addresses and ranges. */
+export function formatAllowList({ allow, ...rest }: AllowList): string {
+  const expanded = allow.flatMap((entry) =>
+    entry.from === "all" ? ["0.0.0.0/0", "::/0"].map((from) => ({ ...entry, from })) : [entry],
+  );
+  return `${JSON.stringify({ ...rest, allow: expanded }, null, 2)}\n`;
+}
+
+/** Returns null when the text is no allow list. */
+export function parseAllowList(text: string): AllowList | null {
+  try {
+    const list = JSON.parse(text) as AllowList;
+    const isEntry = ({ from, services = [] }: AllowEntry) => typeof from === "string" && Array.isArray(services);
+    const isValid =
+      typeof list.cluster === "string" &&
+      list.hosts.every((host) => typeof host === "string") &&
+      list.allow.every(isEntry);
+    return isValid ? list : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the names, addresses and ranges that may connect to a port. `service`: absent for a port between the cluster's processes. */
+export function listAllowedSources({ hosts, allow }: AllowList, service: ServiceName | undefined): string[] {
+  const entries = allow.filter(({ services }) => services === undefined || services.some((one) => one === service));
+  return [...hosts, ...entries.map(({ from }) => from)];
+}

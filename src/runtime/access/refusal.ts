@@ -1,0 +1,63 @@
+/** The sentences about a refused connection: one for the client, and one for the cluster's log. This code is pure. */
+
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { type ServiceName, serviceNames } from "./allow-list.ts";
+
+export interface Refusal {
+  readonly cluster: string;
+  /** The client's address, as the cluster has seen it. */
+  readonly address: string;
+  /** Absent: the port is one between the cluster's own processes. */
+  readonly service?: ServiceName | undefined;
+}
+
+/** Returns what the owner types to let that address in. */
+export function formatAllowCommand({ cluster, address, service }: Refusal): string {
+  return `storm-lab allow ${address}${service === undefined ? "" : ` --service ${service}`} --cluster ${cluster}`;
+}
+
+/** Protocols for programs carry the English text. */
+export function describeRefusal(refusal: Refusal): Text {
+  const { cluster, address } = refusal;
+  const command = formatAllowCommand(refusal);
+  return {
+    en: `The cluster ${cluster} does not allow the address ${address}. To let you in, its owner types: ${command}`,
+    zh: `集群 ${cluster} 不允许地址 ${address} 连接。要让你连接，请它的所有者输入：${command}`,
+  };
+}
+
+const refusalPattern =
+  /^The cluster \S+ does not allow .* storm-lab allow ([\da-f:.]+)(?: --service (\w+))? --cluster ([a-z\d-]+)\n?$/;
+
+/** Reads what `describeRefusal` has written in English. Null: the text is something else. */
+export function parseRefusal(text: string): Refusal | null {
+  const [, address, named, cluster] = refusalPattern.exec(text) ?? [];
+  if (address === undefined || cluster === undefined) return null;
+  return { cluster, address, service: serviceNames.find((name) => name === named) };
+}
+
+/** `where` names the server, such as `Nimbus at node1:6627`. */
+export function notAllowedError(where: string, refusal: Refusal): StormLabError {
+  const { cluster, address } = refusal;
+  const command = formatAllowCommand(refusal);
+  return new StormLabError({
+    code: "SL-NOT-ALLOWED",
+    what: { en: `${where} refuses the address ${address}`, zh: `${where} 拒绝了地址 ${address}` },
+    why: {
+      en: `the cluster ${cluster} accepts only its own hosts and the addresses on its allow list`,
+      zh: `集群 ${cluster} 只接受它自己的主机和允许列表里的地址`,
+    },
+    hint: {
+      en: `check that you mean this cluster. To let you in, its owner types: ${command}`,
+      zh: `先确认你要连的是这个集群。要让你连接，请它的所有者输入：${command}`,
+    },
+    exitCode: exitCodes.access,
+  });
+}
+
+/** Java workers write the same line, and the doctor reads it. */
+export function formatRefusalLine(address: string, port: number, service: ServiceName | undefined): string {
+  const target = service === undefined ? `port ${port}` : `port ${port} (${service})`;
+  return `Refused a connection from ${address} to ${target}: the address is not on the cluster's allow list`;
+}

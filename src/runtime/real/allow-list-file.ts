@@ -1,0 +1,49 @@
+/** Reads a cluster's allow list from its file, and asks the system for the addresses of its names. */
+import { lookup } from "node:dns/promises";
+import { existsSync, readFileSync } from "node:fs";
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { resolve } from "../../platform/base/paths.ts";
+import type { AllowListSource } from "../access/access-check.ts";
+import { type AllowList, gatewayName, getAllowListPath, parseAllowList } from "../access/allow-list.ts";
+import type { Log } from "../runtime.ts";
+
+/**
+ * Returns the allow list of the cluster that a storm.yaml or zoo.cfg belongs to, so that a daemon is closed however it was started. These
+ * lie in `nodeN/conf` and `zk-cluster/800N/conf` of the cluster's folder. Undefined: the file is no part of such a cluster.
+ */
+export function findAllowList(configFile: string): string | undefined {
+  return ["../../..", "../../../.."].map((up) => getAllowListPath(resolve(configFile, up))).find(existsSync);
+}
+
+/** Each connection reads the file, so a change counts at once. While it cannot be read, the last list counts, or an empty one. */
+export function openAllowListFile(path: string, log: Log): AllowListSource {
+  let list: AllowList = { cluster: "unknown", hosts: [], allow: [] };
+  let lastText: string | null = null;
+  const read = (): AllowList => {
+    let text: string;
+    try {
+      text = readFileSync(path, "utf8");
+    } catch (error) {
+      text = getErrorMessage(error);
+    }
+    if (text === lastText) return list;
+    lastText = text;
+    const parsed = parseAllowList(text);
+    if (parsed === null) log.error(`Cannot read the allow list ${path}. storm-lab reload writes it again.`);
+    list = parsed ?? list;
+    return list;
+  };
+  read();
+  return { read, resolve: (name) => resolveName(name).catch(() => []) };
+}
+
+async function resolveName(name: string): Promise<readonly string[]> {
+  if (name === gatewayName) return listGateways();
+  return (await lookup(name, { all: true })).map(({ address }) => address);
+}
+
+/** The third column is the gateway, in hexadecimal with the lowest byte first; zeros mean none. Source: proc_net(5). */
+function listGateways(): string[] {
+  const rows = readFileSync("/proc/net/route", "utf8").matchAll(/^\S+\s+0{8}\s+(?!0{8})([\dA-F]{8})\s/gm);
+  return [...rows].map(([, hex = ""]) => Buffer.from(hex, "hex").reverse().join("."));
+}
