@@ -95,6 +95,22 @@ export const provisionErrorCodes: ErrorCodes = {
       hint: "用 STORM_LAB_HOME 换一个文件夹，或解决错误信息里指出的问题。",
     },
   },
+  "SL-CLUSTER-FOREIGN": {
+    meaning: "A host in cluster.yaml belongs to another cluster of the same name. Nothing was changed.",
+    hint: "Correct the host's address. If both clusters should use it, give yours another name and other ports.",
+    zh: {
+      meaning: "cluster.yaml 里的一台主机属于另一个同名的集群。没有做任何改动。",
+      hint: "改正这台主机的地址。如果两个集群确实要共用它，请给你的集群换一个名字和一段端口。",
+    },
+  },
+  "SL-FIREWALL": {
+    meaning: "The firewall rules for Apache's daemons could not be changed.",
+    hint: "This needs iptables, and root or sudo without a password. Run firewall.sh in the cluster's folder with sudo.",
+    zh: {
+      meaning: "无法修改 Apache 守护进程的防火墙规则。",
+      hint: "这需要 iptables，以及 root 或免密码的 sudo。请用 sudo 运行集群文件夹里的 firewall.sh。",
+    },
+  },
   "SL-CLUSTER-MOVED": {
     meaning:
       "The cluster file changes the cluster's target, home or engine, or the order of its hosts. The data would not move along.",

@@ -8,6 +8,8 @@ import type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
 import type { Host, ProgramFile } from "./site/host.ts";
 
 export type { NetworkFault } from "../src/runtime/index.ts";
+export { applyFirewall, checkFirewall } from "./access/firewall.ts";
+export { forwardPort } from "./access/forward-port.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
 export { getSoftware, install, isSoftwareInstalled } from "./apache/get-software.ts";
 export { describeJdkInstall } from "./apache/install-java.ts";
@@ -42,6 +44,7 @@ export {
   storm1Version,
 } from "./apache/software.ts";
 export { findXml, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
+export { allowSourceRule, isAllowSource, toAllowValue } from "./cluster/allow-list.ts";
 export {
   type ClusterSpec,
   defaultSpec,
@@ -51,6 +54,7 @@ export {
 } from "./cluster/cluster-spec.ts";
 export { editClusterFile } from "./cluster/edit-cluster-file.ts";
 export { type ClusterFile, formatClusterFileCopy, readCopy } from "./cluster/file-copy.ts";
+export { getFirewallScriptPath } from "./cluster/firewall-script.ts";
 export { estimateFootprint, type Footprint } from "./cluster/footprint.ts";
 export { buildGrafanaDashboards } from "./cluster/grafana.ts";
 export {
@@ -62,7 +66,7 @@ export {
   type Role,
   toInternalLayout,
 } from "./cluster/layout.ts";
-export { openPortLines, toPortRanges } from "./cluster/open-ports.ts";
+export { listUncheckedDaemons, openPortLines, toPortRanges } from "./cluster/open-ports.ts";
 export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluster/read-cluster-file.ts";
 export { getTraits } from "./cluster/target-traits.ts";
 export { formatClusterFile } from "./cluster/template.ts";
@@ -86,6 +90,7 @@ export {
 } from "./machine/user-command.ts";
 export { adoptFromFile } from "./operations/adopt-from-file.ts";
 export { findBusyPort } from "./operations/busy-ports.ts";
+export { changeAllowList } from "./operations/change-allow-list.ts";
 export {
   type ClusterRequest,
   createScale,

@@ -1,8 +1,10 @@
 /** Defines what cluster.yaml may contain. Only this file knows zod. Commands that read or write cluster files load it; daemons never do. */
 import * as z from "zod";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { serviceNames } from "../../src/runtime/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { versionPattern } from "../apache/software.ts";
+import { allowSourceRule, isAllowSource } from "./allow-list.ts";
 import {
   type ClusterSpec,
   defaultSpec,
@@ -62,6 +64,22 @@ const sshHost = z.union([
   ),
 ]);
 
+const allowSourceMessage = encodeMessage(`must be ${allowSourceRule.en}`, `必须是${allowSourceRule.zh}`);
+const allowSource = z.string(allowSourceMessage).refine(isAllowSource, allowSourceMessage);
+const serviceList = encodeMessage(
+  `must be a list of: ${serviceNames.join(", ")}`,
+  `必须是列表，可以写：${serviceNames.join("、")}`,
+);
+
+/** A source alone stands for an entry without services. A union would hide which part of an entry is wrong. */
+const allowEntry = z.preprocess(
+  (entry) => (typeof entry === "object" ? entry : { from: entry }),
+  section({
+    from: allowSource,
+    services: z.array(z.enum(serviceNames, serviceList), serviceList).min(1, serviceList).optional(),
+  }),
+);
+
 const schema = z.strictObject(
   {
     name: name.default(defaultSpec.name),
@@ -103,6 +121,12 @@ const schema = z.strictObject(
     })
       .default(defaultSpec.containers)
       .describe("The limits of each node, for the target containers."),
+    allow: z
+      .array(allowEntry, encodeMessage("must be a list", "必须是列表"))
+      .default([])
+      .describe(
+        "Who may connect besides the cluster's hosts: names, addresses, ranges or all. With services, only to these.",
+      ),
     pace: z
       .enum(["classroom", "storm"], encodeMessage('must be "classroom" or "storm"', "必须是 classroom 或 storm"))
       .default(defaultSpec.pace)
@@ -226,7 +250,9 @@ function checkHosts(spec: ClusterSpec): readonly SchemaIssue[] | null {
 export function buildClusterJsonSchema(): unknown {
   const { properties, ...rest } = z.toJSONSchema(schema, { io: "input" });
   const zookeeper = { anyOf: [{ const: "apache" }, properties?.zookeeper] };
-  return { ...rest, properties: { ...properties, zookeeper } };
+  const entries = properties?.allow as { readonly items: unknown };
+  const allow = { ...entries, items: { anyOf: [{ type: "string" }, entries.items] } };
+  return { ...rest, properties: { ...properties, zookeeper, allow } };
 }
 
 function softwareSource(byDefault: string) {

@@ -1,5 +1,6 @@
 /** Describes a cluster as its owner has written it: the contents of cluster.yaml, with all defaults. */
 
+import type { AllowEntry } from "../../src/runtime/index.ts";
 import { apacheStormVersion } from "../apache/software.ts";
 import { getTraits, type Target } from "./target-traits.ts";
 
@@ -38,6 +39,8 @@ export interface ClusterSpec {
     /** The number of processors; 0.5 is half of one. */
     readonly cpus?: number | undefined;
   };
+  /** Who may connect, besides the cluster's own machines. */
+  readonly allow: readonly AllowEntry[];
   readonly pace: Pace;
   /** `classic`: the ports of Storm and the tutorial. A number: the first port of the cluster's own block. */
   readonly ports: "classic" | number;
@@ -73,6 +76,7 @@ export const defaultSpec: ClusterSpec = {
   hosts: [],
   home: "/export/server/storm-lab",
   containers: {},
+  allow: [],
   pace: "classroom",
   ports: "classic",
   zookeeper: { servers: 3, engine: "storm-lab", existing: [] },

@@ -2,11 +2,15 @@
 
 import { formatBatchFile, shellKind, writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
+import { formatAllowList, getAllowListPath } from "../../src/runtime/index.ts";
 import { clusterLogging, workerLogging } from "../apache/log-files.ts";
 import type { DesiredFile } from "../machine/desired-file.ts";
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
+import { buildAllowList } from "./allow-list.ts";
+import { buildFirewallScript, getFirewallScriptPath } from "./firewall-script.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
+import { listUncheckedDaemons } from "./open-ports.ts";
 import { buildMonitoringFiles } from "./prometheus.ts";
 import { startAllScript, stopAllScript } from "./scripts.ts";
 import { buildClientStormYaml, buildNodeStormYaml, getLogFolder, hasNimbus } from "./storm-yaml.ts";
@@ -31,6 +35,7 @@ export function buildClusterFiles(
   return [
     { path: `${folder}/cluster.yaml`, text: clusterFile },
     ...(part === layout ? [] : [node]),
+    ...buildAccessFiles(layout),
     ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers),
     ...part.nodes.flatMap((each) => buildStormFiles(layout, each)),
     ...(part === layout ? buildMonitoringFiles(layout, folder) : []),
@@ -38,6 +43,21 @@ export function buildClusterFiles(
     { path: `${folder}/start-all.sh`, text: startAllScript(part, program), executable: true },
     { path: `${folder}/stop-all.sh`, text: stopAllScript(part, program), executable: true },
     ...buildBatchFiles(layout, folder, program),
+  ];
+}
+
+/** No daemon has them among its `configFiles`, so a change restarts nothing. */
+function buildAccessFiles(layout: ClusterLayout): DesiredFile[] {
+  const list = buildAllowList(
+    layout.spec,
+    layout.nodes.map(({ address }) => address),
+  );
+  const file = { path: getAllowListPath(layout.folder), text: formatAllowList(list) };
+  const unchecked = listUncheckedDaemons(layout);
+  if (unchecked.length === 0) return [file];
+  return [
+    file,
+    { path: getFirewallScriptPath(layout.folder), text: buildFirewallScript(list, unchecked), executable: true },
   ];
 }
 

@@ -1,7 +1,8 @@
 /** Says which ports of a cluster other machines can reach, and which machines must. This code is pure. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type ClusterLayout, type PlannedPort, toInternalLayout } from "./layout.ts";
+import { formatAllowEntry } from "./allow-list.ts";
+import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
 /**
@@ -9,21 +10,30 @@ import { getTraits } from "./target-traits.ts";
  * containers.
  */
 export function openPortLines(layout: ClusterLayout): Text[] {
-  const { spec } = layout;
-  const { usesHostList, sharesMachine } = getTraits(spec);
-  if (usesHostList) return [describeFirewallPorts(toInternalLayout(layout))];
-  return sharesMachine && spec.engine === "apache-storm" ? [describeApachePorts(layout)] : [];
+  const onHosts = getTraits(layout.spec).usesHostList
+    ? [describeFirewallPorts(toInternalLayout(layout)), describeAllowed(layout)]
+    : [];
+  const unchecked = listUncheckedDaemons(layout).flatMap(({ ports }) => ports);
+  return unchecked.length === 0 ? onHosts : [...onHosts, describeUncheckedPorts(unchecked)];
 }
 
-/** Storm's Thrift servers and workers have no setting for an address. Source: SimpleTransportPlugin, netty.Server of Storm 2.8. */
-function describeApachePorts({ daemons }: ClusterLayout): Text {
-  const ofStorm = daemons.filter(({ role }) => role === "nimbus" || role === "supervisor");
-  const ports = formatPorts(ofStorm.flatMap((daemon) => daemon.ports));
+/**
+ * Returns Apache's daemons that other machines can reach, since they know no allow list. Storm's Thrift servers and workers have no setting
+ * for an address, so they are open even on one machine. Source: SimpleTransportPlugin, netty.Server of Storm 2.8.
+ */
+export function listUncheckedDaemons(layout: ClusterLayout): Daemon[] {
+  const { createsMachines, sharesMachine } = getTraits(layout.spec);
+  if (createsMachines) return [];
+  return toInternalLayout(layout).daemons.filter(
+    ({ role, args }) => args.includes("--apache") && !(sharesMachine && role === "zookeeper"),
+  );
+}
+
+function describeUncheckedPorts(unchecked: readonly PlannedPort[]): Text {
+  const ports = formatPorts(unchecked);
   return {
-    en:
-      `Apache Storm always listens on every address of this machine: anybody who can connect to port ${ports} ` +
-      "can run programs here. Keep others out with a firewall.",
-    zh: `Apache Storm 会监听本机的所有地址，而且没有办法改：能连上端口 ${ports} 的人都能在这里运行程序。请用防火墙挡住别人。`,
+    en: `Apache's programs know no allow list: anybody who can connect to port ${ports} can run programs there. Use a firewall.`,
+    zh: `Apache 的程序没有允许列表：能连上端口 ${ports} 的人都能在那里运行程序。请用防火墙挡住别人。`,
   };
 }
 
@@ -32,10 +42,21 @@ function describeFirewallPorts({ daemons }: ClusterLayout): Text {
   const all = formatPorts(ports);
   const users = formatPorts(ports.filter(({ isInner }) => isInner !== true));
   return {
+    en: `Firewall: open ports ${all} between the hosts, and ports ${users} for those whom you allow.`,
+    zh: `防火墙：各主机之间需要端口 ${all}；你允许的人需要 ${users}。`,
+  };
+}
+
+function describeAllowed({ spec: { name, allow } }: ClusterLayout): Text {
+  const entries = allow.map(formatAllowEntry);
+  const [open, more] = [`storm-lab open --cluster ${name}`, `storm-lab allow ADDRESS --cluster ${name}`];
+  return {
     en:
-      `Firewall: open ports ${all} between the hosts, and ports ${users} for users of the cluster. ` +
-      "Block everybody else: anybody who can connect to these ports can run programs there.",
-    zh: `防火墙：各主机之间需要端口 ${all}；使用集群的人需要 ${users}。不要让其他人进来：能连上这些端口的人都能在那里运行程序。`,
+      `storm-lab's ports accept only: ${["the cluster's hosts", ...entries].join(", ")}. Your commands use SSH.\n` +
+      `  ${open}   shows you the page\n  ${more}   lets others in`,
+    zh:
+      `storm-lab 的端口只接受：${["集群自己的主机", ...entries].join("、")}。你的命令通过 SSH 连接。\n` +
+      `  ${open}   打开网页\n  ${more}   允许别人连接`,
   };
 }
 

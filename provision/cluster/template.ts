@@ -16,7 +16,7 @@ target: ${spec.target}
 
 # Which nimbus, supervisors and workers run. storm-lab: its own. apache-storm: those of Apache Storm, which need Java.
 engine: ${spec.engine}
-${formatHosts(spec)}
+${formatHosts(spec)}${formatAllow(spec)}
 # classroom: dead processes are replaced within seconds. storm: Storm's own timeouts.
 pace: ${spec.pace}
 
@@ -96,6 +96,20 @@ containers: ${JSON.stringify(containers)}
   return `${usesHostList ? machines : limits}
 # The folder for storm-lab and its clusters on each node.
 home: ${home}
+`;
+}
+
+/** Others can reach only a cluster on hosts. */
+function formatAllow(spec: ClusterSpec): string {
+  const lines = spec.allow.map(({ from, services }) =>
+    services === undefined
+      ? `\n  - ${toYamlScalar(from)}`
+      : `\n  - { from: ${toYamlScalar(from)}, services: [${services.join(", ")}] }`,
+  );
+  if (lines.length === 0 && !getTraits(spec).usesHostList) return "";
+  return `
+# Who may connect besides the hosts, such as { from: 192.168.1.0/24, services: [ui] }. storm-lab allow changes the list.
+allow:${lines.join("") || " []"}
 `;
 }
 

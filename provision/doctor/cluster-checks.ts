@@ -1,6 +1,8 @@
 /** Finds out what is wrong with a cluster of this machine, from facts about it. This code is pure. */
 import type { ProcessRow, StaleListener } from "../index.ts";
+import type { RefusedConnection } from "./daemon-log.ts";
 import { error, type Finding, warning } from "./finding.ts";
+import { checkRefusedConnections } from "./refused.ts";
 import { checkServices } from "./storm/service-checks.ts";
 import type { ServiceFacts } from "./storm/service-facts.ts";
 import { checkYamls } from "./storm/yaml-checks.ts";
@@ -18,6 +20,8 @@ export interface ClusterFacts {
   readonly services: ServiceFacts | null;
   /** The slots whose workers have ended recently. */
   readonly exits: readonly WorkerExits[];
+  /** The connections that the cluster has refused recently. Default: none. */
+  readonly refused?: readonly RefusedConnection[];
 }
 
 export interface ProcessFacts extends Pick<ProcessRow, "id" | "role" | "state" | "pid"> {
@@ -65,6 +69,7 @@ export function checkCluster(facts: ClusterFacts): Finding[] {
       .map(({ topologyId, slot, count, lastError, logFile }) =>
         error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: findFirstError(facts, topologyId) ?? lastError }, logFile),
       ),
+    ...checkRefusedConnections(name, facts.refused ?? []),
   ];
 }
 

@@ -16,6 +16,7 @@ import { findFinalError, parseWorkerExits } from "./daemon-log.ts";
 import { readTail } from "./file-tail.ts";
 import type { Finding } from "./finding.ts";
 import type { Machine } from "./machine.ts";
+import { readRefusedConnections } from "./refused.ts";
 import { gatherServiceFacts } from "./storm/service-facts.ts";
 import { type LoadedYaml, readYaml } from "./storm/yaml-facts.ts";
 import { gatherServerFacts, type ServerFacts } from "./zookeeper/server-facts.ts";
@@ -51,6 +52,7 @@ export async function gatherClusterFacts(
     yamls: [...yamls, ...(conf === null ? [client] : [])].map((yaml) => yaml.facts),
     services,
     exits: exits.flat().filter(({ topologyId }) => running.includes(topologyId)),
+    refused: await readRefusedConnections(runtime, layout, rows),
   };
   return { facts, missed: attempts.findings() };
 }

@@ -3,6 +3,7 @@
  * pure.
  */
 import { splitLines } from "../../src/platform/base/index.ts";
+import { type ServiceName, serviceNames } from "../../src/runtime/index.ts";
 import { readJavaException } from "../../src/storm/java/java-exception.ts";
 
 /** An error that has ended the process is in the last lines of the log. Java's stack frames do not count. */
@@ -51,6 +52,27 @@ export function parseWorkerExits(log: string): WorkerExit[] {
 /** When clients came back too late, in the log of a ZooKeeper server. */
 export function parseLateClients(log: string): number[] {
   return [...log.matchAll(lateClient)].map(([, time = ""]) => parseTime(time));
+}
+
+/** Each process of a cluster logs this for an address that is not on the allow list, at most once a minute for each port. */
+const refusedLine =
+  /^(\S+ \S+) .*?Refused a connection from ([\da-f:.]+) to port (\d+)(?: \((\w+)\))?: the address is not on/gm;
+
+export interface RefusedConnection {
+  readonly address: string;
+  readonly port: number;
+  /** Absent: the port is one between the cluster's own processes. */
+  readonly service: ServiceName | undefined;
+  readonly atMs: number;
+}
+
+export function parseRefusedConnections(log: string): RefusedConnection[] {
+  return [...log.matchAll(refusedLine)].map(([, time = "", address = "", port, named]) => ({
+    address,
+    port: Number(port),
+    service: serviceNames.find((name) => name === named),
+    atMs: parseTime(time),
+  }));
 }
 
 /** Daemons write the time of the machine's own zone. */

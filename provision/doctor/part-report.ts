@@ -93,12 +93,14 @@ function isSeenHere({ code }: Finding): boolean {
 
 /** Examines the daemons as a client of this machine sees them. */
 async function examineAsClient(
-  { runtime }: ProvisionContext,
+  { runtime, hosts }: ProvisionContext,
   machine: Machine,
-  { spec: { engine }, clientYaml: file }: ClusterLayout,
+  { spec, clientYaml: file }: ClusterLayout,
   attempts: Attempts,
 ): Promise<Pick<ClusterFacts, "services" | "yamls">> {
-  const { conf, facts } = await readYaml(runtime, machine, { name: file, file, engine });
+  const { conf, facts } = await readYaml(runtime, machine, { name: file, file, engine: spec.engine });
   if (conf === null) return { services: null, yamls: [facts] };
+  // The daemons get little time to answer, and a login must not use it up. A failed login is reported for its host.
+  await hosts.enter(spec).catch(() => false);
   return { services: await attempts.to(file, null, () => gatherServiceFacts(runtime, conf)), yamls: [] };
 }

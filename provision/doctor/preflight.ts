@@ -75,9 +75,10 @@ async function throwWithCause(
 ): Promise<never> {
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
   const { examineHosts } = await loadChecks();
-  const [first, ...others] = (await examineHosts(context, layout)).findings.filter(({ code }) =>
-    networkCodes.has(code),
-  );
+  const { findRefusedHosts } = await import("./refused-host.ts");
+  const { findings, lost } = await examineHosts(context, layout);
+  const causes = findings.filter(({ code }) => networkCodes.has(code));
+  const [first, ...others] = causes.length > 0 || lost.length > 0 ? causes : await findRefusedHosts(context, layout);
   throw first === undefined ? error : await preflightError(first, others.length, file);
 }
 

@@ -3,8 +3,8 @@
  * library is loaded only when it is needed.
  */
 
-import { isStormLabError, must } from "../../src/platform/base/index.ts";
-import type { ConnectOptions, Socket } from "../../src/runtime/index.ts";
+import { isStormLabError, must, type StormLabError } from "../../src/platform/base/index.ts";
+import { type ConnectOptions, NetError, type Socket } from "../../src/runtime/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -13,25 +13,36 @@ import type { EngineAccess } from "./containers/engine.ts";
 import type { ConnectContext } from "./ssh/connection.ts";
 import type { SshEntry } from "./ssh/target.ts";
 
-type HostAccess = EngineAccess & Omit<ConnectContext, "name">;
+interface HostAccess extends EngineAccess, Omit<ConnectContext, "name"> {
+  /** Called once for each cluster whose ports are called directly, because the login or the forwarding has failed with `reason`. */
+  readonly onDirect?: (reason: StormLabError) => void;
+}
 
 /** Connects to the host of a node, numbered from 1. Rejects when it cannot be reached. */
 type OpenHost = (spec: ClusterSpec, number: number, access: HostAccess) => Promise<Host>;
 
 const loadContainers = () => import("./containers/containers.ts");
 
-interface JumpRoute {
+/** How this machine reaches the ports of a host. */
+interface Route {
   readonly spec: ClusterSpec;
+  readonly number: number;
   /** The host's name in its own cluster. */
   readonly name: string;
+  /** True: there is no way there without SSH. */
+  readonly isBehindJump: boolean;
 }
 
 export class HostPool implements Hosts, AsyncDisposable {
   readonly #open: OpenHost;
   readonly #access: HostAccess;
   readonly #hosts = new Map<string, Promise<Host>>();
-  /** Hosts behind a jump host, by address and by name. */
-  readonly #behindJump = new Map<string, JumpRoute>();
+  /** Those of `#hosts` whose login has succeeded. */
+  readonly #loggedIn = new Map<string, Host>();
+  /** The routes to hosts over SSH, by address and by name. */
+  readonly #routes = new Map<string, Route>();
+  /** The clusters that SSH cannot forward to, and that are therefore called directly. Their allow lists decide then. */
+  readonly #direct = new Set<string>();
   /** The host from which the others are reached, by the cluster's name. */
   readonly #entries = new Map<string, Host>();
 
@@ -47,24 +58,44 @@ export class HostPool implements Hosts, AsyncDisposable {
     const entry = getNodeSshEntry(spec, number);
     const { host: address, through } = await resolveTarget(runtime.fs, localUser, entry);
     const name = entry.address;
-    for (const one of [address, name]) {
-      if (through !== null) this.#behindJump.set(one, { spec, name });
-      else this.#behindJump.delete(one);
-    }
+    for (const one of [address, name]) this.#routes.set(one, { spec, number, name, isBehindJump: through !== null });
     return address;
   }
 
   async connect(options: ConnectOptions): Promise<Socket | null> {
-    const there = this.#behindJump.get(options.host);
-    if (there === undefined) return null;
-    const entry = await this.#openEntryHost(there.spec);
-    return must(entry.connect?.({ ...options, host: there.name }), "a way from a host over SSH");
+    const route = this.#routes.get(options.host);
+    if (route === undefined || this.#direct.has(route.spec.name)) return null;
+    const { spec, number, name } = route;
+    const connectFrom = (host: Host) => must(host.connect?.({ ...options, host: name }), "a way from a host over SSH");
+    try {
+      // One login serves the whole cluster. But a host that is logged in reaches its own ports even if it is cut off from the others.
+      const own = this.#loggedIn.get(getHostKey(spec, number));
+      return await connectFrom(own?.isLost === false ? own : await this.#openEntryHost(spec));
+    } catch (error) {
+      return this.#fallBack(route, error);
+    }
   }
 
   async enter(spec: ClusterSpec): Promise<boolean> {
-    const isBehindJump = spec.hosts.some(({ host }) => this.#behindJump.has(host));
-    if (isBehindJump) await this.#openEntryHost(spec);
-    return isBehindJump;
+    const route = this.#routes.get(spec.hosts[0]?.host ?? "");
+    if (route === undefined || !getTraits(spec).usesHostList || this.#direct.has(spec.name)) return false;
+    try {
+      await this.#openEntryHost(spec);
+    } catch (error) {
+      // If all hosts are off, the command's first connection says so.
+      if (route.isBehindJump || !isStormLabError(error) || error.retriable !== true) this.#fallBack(route, error);
+    }
+    return !this.#direct.has(spec.name);
+  }
+
+  /** Decides to call the cluster directly if SSH has failed, and otherwise throws `error`. */
+  #fallBack({ spec, isBehindJump }: Route, error: unknown): null {
+    if (isBehindJump || !isStormLabError(error) || error.code === "SL-HOST-INTERRUPTED") throw error;
+    // Hosts that are off may come back, and SSH is then tried again.
+    if (error.retriable === true) throw new NetError("EHOSTUNREACH", error.message);
+    if (!this.#direct.has(spec.name)) this.#access.onDirect?.(error);
+    this.#direct.add(spec.name);
+    return null;
   }
 
   async findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]> {
@@ -92,8 +123,7 @@ export class HostPool implements Hosts, AsyncDisposable {
   }
 
   async getHost(spec: ClusterSpec, number: number): Promise<Host> {
-    const { name, target, hosts, home } = spec;
-    const key = JSON.stringify([name, target, home, hosts[number - 1], number]);
+    const key = getHostKey(spec, number);
     const known = this.#hosts.get(key);
     if (known !== undefined) {
       const host = await known;
@@ -104,8 +134,11 @@ export class HostPool implements Hosts, AsyncDisposable {
     }
     const opening = this.#open(spec, number, this.#access);
     this.#hosts.set(key, opening);
-    // The next caller tries again.
-    opening.catch(() => this.#hosts.delete(key));
+    // After a failure the next caller tries again.
+    opening.then(
+      (host) => this.#loggedIn.set(key, host),
+      () => this.#hosts.delete(key),
+    );
     return opening;
   }
 
@@ -126,9 +159,14 @@ export class HostPool implements Hosts, AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     const all = await Promise.allSettled(this.#hosts.values());
     this.#hosts.clear();
+    this.#loggedIn.clear();
     const hosts = all.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
     await Promise.all(hosts.map((host) => host[Symbol.asyncDispose]()));
   }
+}
+
+function getHostKey({ name, target, hosts, home }: ClusterSpec, number: number): string {
+  return JSON.stringify([name, target, home, hosts[number - 1], number]);
 }
 
 async function openHost(spec: ClusterSpec, number: number, access: HostAccess): Promise<Host> {

@@ -9,7 +9,7 @@ import { readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import { type ClusterFile, formatClusterFileCopy, readCopy } from "../cluster/file-copy.ts";
-import { countNodes } from "../cluster/layout.ts";
+import { countNodes, getClientYamlPath } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { readSecret, withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -17,7 +17,13 @@ import { readFormerSpecs, saveFormerSpecs } from "../hosts/cluster-parts.ts";
 import { type HostState, readHostState } from "../hosts/read-host-state.ts";
 import { planOwnFiles } from "../hosts/up.ts";
 import { applyPlan } from "../processes/apply.ts";
-import { getClusterFilePath, type ProvisionContext, resolveClusterLayout } from "../site/provision-context.ts";
+import {
+  getClusterFilePath,
+  getClusterFolder,
+  type ProvisionContext,
+  resolveClusterLayout,
+} from "../site/provision-context.ts";
+import { type OccupiedHost, refuseForeignHost } from "./foreign-host.ts";
 import { readDeployedEngine } from "./refuse-move.ts";
 
 export interface AdoptOptions {
@@ -83,7 +89,17 @@ async function findMembers(context: ProvisionContext, spec: ClusterSpec, allowsL
     if (outcome.status === "fulfilled") continue;
     if (!allowsLostHosts || members.length === 0 || !isStormLabError(outcome.reason)) throw outcome.reason;
   }
+  const answeredCount = outcomes.filter(({ status }) => status === "fulfilled").length;
+  const clientYaml = getClientYamlPath(getClusterFolder(context, spec.name));
+  const knownSecret = readSecret(await readTextIfExists(context.runtime.fs, clientYaml));
+  refuseForeignHost(spec, await Promise.all(members.map(toOccupiedHost)), answeredCount, knownSecret);
   return members.sort((a, b) => a.nodeNumber - b.nodeNumber);
+}
+
+async function toOccupiedHost({ entry, nodeNumber, clusterFile, clientYaml }: Member): Promise<OccupiedHost> {
+  const theirs = await parseClusterFile(clusterFile, null).catch(() => null);
+  const peers = theirs?.hosts.slice(0, countNodes(theirs)).filter((_, index) => index + 1 !== nodeNumber) ?? [];
+  return { host: entry.host, secret: readSecret(clientYaml), peers: peers.map(({ host }) => host) };
 }
 
 /** Returns the running cluster's hosts as this machine's file has them, since each machine has its own users and keys. */

@@ -2,6 +2,7 @@
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { platform } from "../../src/runtime/index.ts";
+import { describeClosing } from "../access/closing.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
@@ -50,6 +51,11 @@ export interface UpCallbacks {
    * consent even when nobody can be asked: deletions, and on a cluster that others may use, restarts too.
    */
   confirmStops(plan: Plan, critical: readonly Text[]): Promise<void>;
+  /**
+   * Called before a cluster that accepts everybody gets its allow list. `action` names who is shut out. It rejects to refuse; then nothing
+   * has changed. `isAgreed`: the person has said yes to all questions, and is only told.
+   */
+  confirmClosing(action: Text, isAgreed: boolean): Promise<void>;
   /** Called before the first step. */
   onPlan(plan: Plan): void;
   onStep(step: PlanStep): void;
@@ -102,6 +108,8 @@ export async function converge(
   if (steps.every(({ action }) => action.kind === "left"))
     await site.verify(signal).catch((error: unknown) => preflight.diagnose(context, layout, fileName, error));
   const { all, forGood } = listDestructiveSteps(plan);
+  const closing = await describeClosing(context, layout, plan);
+  if (closing !== null) await callbacks.confirmClosing(closing, options.yes === true);
   if (options.yes !== true && all.length > 0) {
     const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : forGood;
     await callbacks.confirmStops(

@@ -71,13 +71,18 @@ const freshSecs = 600;
 const startingSecs = 30;
 
 export async function fetchClusterStatus(context: ProvisionContext, layout: ClusterLayout): Promise<ClusterStatus> {
-  const [rows, summary, zookeeper, drpc, ui] = await Promise.all([
-    createSite(context, layout).list(),
-    fetchClusterSummary(context.runtime, layout),
-    checkZooKeeper(context, layout),
-    checkDrpc(context, layout),
-    checkUi(context, layout),
-  ]);
+  // The daemons get little time to answer, and a login must not use it up.
+  const askDaemons = async () => {
+    await context.hosts.enter(layout.spec).catch(() => false);
+    const summary = fetchClusterSummary(context.runtime, layout);
+    return Promise.all([
+      summary,
+      checkZooKeeper(context, layout),
+      checkDrpc(context, layout),
+      checkUi(context, layout),
+    ]);
+  };
+  const [rows, [summary, zookeeper, drpc, ui]] = await Promise.all([createSite(context, layout).list(), askDaemons()]);
   const topologies = await Promise.all(
     (summary?.topologies ?? []).map((each) => fetchTopologyStatus(context, layout, each, rows)),
   );

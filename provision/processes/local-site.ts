@@ -1,6 +1,8 @@
 /** The site of a cluster whose nodes are folders and processes of this machine. */
+
 import { buildShellArgv, exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import { updateFirewall } from "../access/firewall.ts";
 import type { ApacheSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
@@ -72,6 +74,7 @@ export class LocalSite implements Site {
       },
       verify: () => verifyCluster(runtime, layout, { started, checkpoint }),
     });
+    await updateFirewall(runtime, layout, false);
   }
 
   verify(interrupted: AbortSignal): Promise<void> {
@@ -92,6 +95,7 @@ export class LocalSite implements Site {
       await Promise.all([...workers.values()].flat().map((worker) => endProcess(runtime, worker)));
     };
     const checkpoint = (next: Plan["actions"][number]) => (next.kind === "remove" ? endLateWorkers() : undefined);
+    if (plan.actions.some(({ kind }) => kind === "remove")) await updateFirewall(runtime, this.#layout, true);
     await applyPlan(runtime, plan, { onStep, checkpoint });
     await endLateWorkers();
   }

@@ -96,11 +96,11 @@ export interface Hosts {
   /** Returns the address by which this machine reaches a node over SSH. The other nodes may use another name. */
   resolveAddress(spec: ClusterSpec, number: number): Promise<string>;
   /**
-   * Connects to a daemon behind a jump host, from one of the cluster's hosts. Knows the addresses that `resolveAddress` has returned. Null:
-   * this machine can connect directly.
+   * Connects to a daemon through SSH, from one of the cluster's hosts, so that its owner needs no place on the allow list. Knows the
+   * addresses that `resolveAddress` has returned. Null: this machine must connect directly.
    */
   connect(options: ConnectOptions): Promise<Socket | null>;
-  /** Logs in to a cluster behind a jump host, so that `connect` need not ask or wait for a login. False: it needs none. */
+  /** Logs in to a cluster on hosts, so that `connect` need not ask or wait for a login. False: the cluster is called directly. */
   enter(spec: ClusterSpec): Promise<boolean>;
   /** Returns what `make` would do; empty for machines that are simply there. */
   findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]>;

@@ -4,6 +4,7 @@ import { blobstoreCommand } from "./commands/blobstore.ts";
 import { bundleCommand } from "./commands/bundle.ts";
 import { checkCommand, checkWorkerCommand } from "./commands/check.ts";
 import { classCommand } from "./commands/class.ts";
+import { allowCommand } from "./commands/cluster/allow.ts";
 import { reloadCommand, scaleCommand, upgradeCommand } from "./commands/cluster/change.ts";
 import { dashboardCommand } from "./commands/cluster/dashboard.ts";
 import { downCommand } from "./commands/cluster/down.ts";
@@ -69,6 +70,7 @@ export const commandTable: readonly CommandSpec[] = [
   sshCommand,
   dashboardCommand,
   faultCommand,
+  allowCommand,
   scaleCommand,
   reloadCommand,
   upgradeCommand,

@@ -11,8 +11,8 @@ export const program = join(repositoryRoot, "dist", "storm-lab");
 /** The folder of storm-lab on the hosts. */
 export const hostsHome = `/home/${hostUser.name}/storm-lab`;
 
-export async function startKnownHosts(options: HostsOptions = {}): Promise<SshHosts> {
-  const lab = await startSshHosts(3, options);
+export async function startKnownHosts(options: HostsOptions = {}, count = 3): Promise<SshHosts> {
+  const lab = await startSshHosts(count, options);
   const known = lab.hosts.map(({ address, hostKey }) => `${address} ${hostKey}\n`).join("");
   await writeFile(join(lab.localHome, ".ssh", "known_hosts"), known);
   await writeClusterFile(lab);

@@ -16,6 +16,10 @@ export interface SshHosts extends AsyncDisposable {
   readonly localHome: string;
   /** A folder that all of them have at the same path as this machine, as with NFS. */
   readonly shared: string;
+  /** This machine's address in the network of the hosts. */
+  readonly ownAddress: string;
+  /** Returns the IPv6 address that a machine has besides its first IPv4 address. */
+  toIpv6(address: string): string;
 }
 
 export interface SshHostMachine {
@@ -40,6 +44,10 @@ export interface SshHostMachine {
    * and so does the one of this machine in `startNamedHosts`.
    */
   changeAddress(): void;
+  /** Gives the running machine a second address, from which its connections leave. */
+  sendFrom(address: string): void;
+  /** Runs a program of this machine in the network of the running host. */
+  startInside(program: string, args: readonly string[]): RunningProcess;
 }
 
 /** An ordinary user of every host. `root` has the same key and password. */
@@ -102,14 +110,14 @@ export async function startSshHosts(
       connectHost(getAddress(number), number, machine.pid, wall.pid);
       return machine;
     };
-    const hosts = numbers.map((number) => {
-      const disk = folder.join(`node${number}`);
-      return { number, disk, hostKey: makeDisk(disk, localHome, names, sftp) };
-    });
+    const disks = numbers.map((number) => ({ number, disk: folder.join(`node${number}`) }));
+    const hosts = disks.map((host) => ({ ...host, hostKey: makeDisk(host.disk, localHome, names, sftp) }));
     const machines = new Map(await Promise.all(numbers.map(async (number) => [number, await boot(number)] as const)));
     return {
       localHome,
       shared,
+      ownAddress: `${net}.${ownHostNumber}`,
+      toIpv6,
       hosts: hosts.map(({ number, disk, hostKey }) => ({
         name: `node${number}`,
         get address() {
@@ -129,6 +137,7 @@ export async function startSshHosts(
         powerOn: async () => {
           machines.set(number, await boot(number));
         },
+        ...createNetworkControls(net, () => machines.get(number)?.pid ?? 0),
         changeAddress: () => changeAddress(number, machines.get(number)?.pid),
       })),
       [Symbol.asyncDispose]: end,
@@ -137,6 +146,14 @@ export async function startSshHosts(
     await end();
     throw error;
   }
+}
+
+function createNetworkControls(net: string, getPid: () => number): Pick<SshHostMachine, "sendFrom" | "startInside"> {
+  return {
+    sendFrom: (address) =>
+      runInside(getPid(), `ip addr add ${address}/24 dev eth0 && ip route replace ${net}.0/24 dev eth0 src ${address}`),
+    startInside: (program, args) => startProcess("nsenter", ["--net", "--target", `${getPid()}`, program, ...args]),
+  };
 }
 
 /** The network exists as long as the process. */
@@ -187,7 +204,8 @@ const ownHostNumber = 254;
 function connectThisMachine(net: string, wall: number): void {
   const cable = `lab${wall}`;
   runShell(`ip link add ${cable} type veth peer name port0 netns ${wall}
-    ip addr add ${net}.${ownHostNumber}/24 dev ${cable} && ip link set ${cable} up`);
+    ip addr add ${net}.${ownHostNumber}/24 dev ${cable} && ip link set ${cable} up
+    ${formatIpv6Command(`${net}.${ownHostNumber}`, cable)}`);
   runInside(wall, "ip link set port0 master switch up");
 }
 
@@ -196,7 +214,18 @@ function connectHost(address: string, number: number, host: number, wall: number
   const card = `02:00:00:00:00:${number.toString(16).padStart(2, "0")}`;
   runInside(wall, `ip link add port${number} type veth peer name eth0 address ${card} netns ${host}`);
   runInside(wall, `ip link set port${number} master switch up`);
-  runInside(host, `ip addr add ${address}/24 dev eth0 && ip link set eth0 up`);
+  runInside(host, `ip addr add ${address}/24 dev eth0 && ip link set eth0 up; ${formatIpv6Command(address, "eth0")}`);
+}
+
+/** Each network has a unique local prefix (RFC 4193) that repeats its IPv4 digits. */
+function toIpv6(address: string): string {
+  const [, second, third, last] = address.split(".");
+  return `fd98:${second}:1${third}::${last}`;
+}
+
+/** Only the tests of IPv6 fail on a kernel without it. */
+function formatIpv6Command(address: string, device: string): string {
+  return `ip -6 addr add ${toIpv6(address)}/64 dev ${device} nodad || :`;
 }
 
 /** Host N begins with the address that ends in N. */

@@ -52,7 +52,15 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     );
     terminal.type(enter);
     await terminal.waitFor(/Which folder should it use there[\s\S]*\/root\/storm-lab/);
-    for (const question of ["called", "How large", "How soon", "Which ports", "What else", "This is the plan"]) {
+    for (const question of [
+      "called",
+      "How large",
+      "How soon",
+      "Which ports",
+      "What else",
+      "Who else",
+      "This is the plan",
+    ]) {
       terminal.type(enter);
       await terminal.waitFor(new RegExp(question));
     }

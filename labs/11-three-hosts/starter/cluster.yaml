@@ -4,3 +4,6 @@ target: ssh
 hosts: [node1, node2, node3]
 # Where the program lies on the machines, and the cluster below it.
 home: /opt/storm-lab
+# The cluster accepts only its own hosts. Everybody may read its page, and the lab's checks read it too.
+allow:
+  - { from: all, services: [ui] }

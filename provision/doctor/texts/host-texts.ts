@@ -75,6 +75,17 @@ export const hostTexts = {
     ],
     ["name the hosts by the addresses that ip address shows on them", "用各主机上 ip address 显示的地址来写 hosts"],
   ),
+  "SL-DOCTOR-HOST-REFUSED": text(
+    [
+      "the other hosts refuse {node}, because it connects from {address}",
+      "其他主机拒绝了 {node}，因为它是从 {address} 连过去的",
+    ],
+    [
+      "the cluster allows only the addresses that its hosts' names stand for, and this host has another one",
+      "集群只允许各主机名对应的地址，而这台主机还有别的地址",
+    ],
+    ["storm-lab allow ADDRESS   lets it in", "storm-lab allow 地址   允许它连接"],
+  ),
   "SL-DOCTOR-HOST-AWAY": text(
     ["it does not reach {places} ({problem})", "它连不到 {places}（{problem}）"],
     [

@@ -28,6 +28,14 @@ export const stormTexts = {
     ],
     ["storm-lab fault heal", "storm-lab fault heal"],
   ),
+  "SL-DOCTOR-REFUSED": text(
+    ["{address} was refused at port {ports} within the last hour", "最近一小时内，{address} 在端口 {ports} 被拒绝"],
+    [
+      "the address is neither a host of the cluster nor on its allow list. If it is a stranger's, do nothing",
+      "这个地址既不是集群的主机，也不在允许列表里。如果是陌生人，不用处理",
+    ],
+    ["storm-lab allow ADDRESS   lets it in", "storm-lab allow 地址   允许它连接"],
+  ),
   "SL-DOCTOR-SUPERVISOR": text(
     ["{process} runs, and nimbus does not know of it", "{process} 在运行，但 nimbus 不知道它"],
     [

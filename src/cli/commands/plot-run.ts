@@ -19,7 +19,9 @@ export async function runPlot(context: CommandContext, input: CommandInput<typeo
   if (!/\.(png|svg)$/i.test(file)) throw wrongOptionError("--file", file, `${name}.svg`);
 
   const provisionContext = openProvisionContext(context, "plot");
-  const url = await findUiUrl(await resolveLayout(provisionContext, input));
+  const layout = await resolveLayout(provisionContext, input);
+  const url = await findUiUrl(layout);
+  await provisionContext.hosts.enter(layout.spec);
   const curves = await fetchCurves(new UiClient({ runtime: provisionContext.runtime, url }), name, minutes * 60_000);
   if (context.globals.output === "text") {
     await requireNewFile(file, new RegExp(madeBy));

@@ -107,11 +107,11 @@ export function reportConfProblems(
 export type OwnEngineProblems = Pick<CheckedConf, "ignored" | "refusals">;
 
 export interface ClientContext {
-  /** The runtime's sockets also reach a cluster behind a jump host. */
+  /** The runtime's sockets reach a cluster on hosts through SSH. */
   readonly runtime: Runtime;
   readonly conf: StormConf;
   /** True: only the runtime's sockets reach the cluster, and those of Node do not. */
-  readonly isBehindJump: boolean;
+  readonly isForwarded: boolean;
   /** The storm.yaml that was read. Null: there was none. */
   readonly file: string | null;
   /** People know it by this: its name, or the hosts of its nimbus. */
@@ -135,14 +135,14 @@ export async function openClientFrom(
   const { conf, file, ...ifOwn } = await readConfFile(context, runtime, source, "client");
   const own = file === null ? null : findClusterByFile(file);
   const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
-  const clientContext = { runtime, isBehindJump: false, conf, file, ifOwn, cluster };
+  const clientContext = { runtime, isForwarded: false, conf, file, ifOwn, cluster };
   // A cluster that is not on hosts over SSH needs nothing more. The comments of every cluster.yaml name ssh.
   if (own === null || !/^[^#\n]*ssh/m.test(readFileSync(getClusterFilePath(own), "utf8"))) return clientContext;
   const { loadCluster } = await import("../../../provision/index.ts");
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
   const { spec } = await loadCluster(provisionContext, own);
-  const isBehindJump = await provisionContext.hosts.enter(spec);
-  return { ...clientContext, runtime: provisionContext.runtime, isBehindJump };
+  const isForwarded = await provisionContext.hosts.enter(spec);
+  return { ...clientContext, runtime: provisionContext.runtime, isForwarded };
 }
 
 /** Returns the cluster whose storm.yaml this is; null when `up` did not make it. */

@@ -55,7 +55,7 @@ export type JavaSubmission = Omit<BuildOptions, "command"> & Pick<SubmitJarOptio
 /** Builds the program if need be, runs it, and prints what it reports. Returns its topologies; none after an interruption. */
 export async function submitJavaProgram(
   context: CommandContext,
-  { runtime, cluster, file, isBehindJump }: ClientContext,
+  { runtime, cluster, file, isForwarded }: ClientContext,
   client: NimbusClient,
   submission: JavaSubmission,
 ): Promise<readonly SubmittedTopology[]> {
@@ -64,7 +64,7 @@ export async function submitJavaProgram(
   const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
   const result = await submitJar(
     {
-      ...{ runtime, client, signal: context.interrupted, labHome: provisionContext.home, confFile: file, isBehindJump },
+      ...{ runtime, client, signal: context.interrupted, labHome: provisionContext.home, confFile: file, isForwarded },
       site: (await listClusterNames(provisionContext)).includes(cluster)
         ? createSite(provisionContext, await loadCluster(provisionContext, cluster))
         : null,

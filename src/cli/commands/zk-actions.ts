@@ -1,6 +1,7 @@
 /** Runs the `zk` commands, and prints their results. Each command opens a client of its own. */
 
-import { quoteTypedArg } from "../../platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import { formatData, formatStat, toDataJson, toStatJson } from "../../storm/cluster-state/index.ts";
 import {
   type AuthInfo,
@@ -32,16 +33,29 @@ export async function runZk<Name extends ZkAction>(
   input: ZkInputs[Name],
 ): Promise<void> {
   const { args, options }: ZkInputs[ZkAction] = input;
-  const { runtime, isBehindJump, servers, auth: own } = await openServers(context, input);
+  const { runtime, isForwarded, servers, auth: own } = await openServers(context, input);
   const auth = [...own, ...options.auth.map(parseAuth)];
-  const adapter = isOldProtocol(name, input) && !isBehindJump ? await loadPackageSessionAdapter() : ownSessionAdapter;
+  const adapter = isOldProtocol(name, input) && !isForwarded ? await loadPackageSessionAdapter() : ownSessionAdapter;
   await using client = openZooKeeper(
     runtime,
     { servers, sessionTimeoutMs, connectionTimeoutMs: timeoutMs, auth },
     adapter,
   );
   context.interrupted.addEventListener("abort", () => void client.close());
-  await zkActions[name]({ context, client, input, path: args.path ?? "/" });
+  await zkActions[name]({ context, client, input, path: args.path ?? "/" }).catch(async (error: unknown) => {
+    throw (
+      (isStormLabError(error) && error.exitCode === exitCodes.noCluster ? await findRefusal(runtime, servers) : null) ??
+      error
+    );
+  });
+}
+
+/** A server that refuses this machine can say so only in the answer to a four-letter word. Null: none does. */
+function findRefusal(runtime: Runtime, servers: string): Promise<unknown> {
+  return askEachServer(runtime, parseConnectString(servers), "ruok", refusalTimeoutMs).then(
+    () => null,
+    (error: unknown) => (isStormLabError(error, "SL-NOT-ALLOWED") ? error : null),
+  );
 }
 
 /** The package speaks the protocol of ZooKeeper 3.4. Containers, TTLs and lasting watches are newer, and its `setData` needs data. */
@@ -72,19 +86,20 @@ export async function runFourLetter(
 async function openServers(
   context: CommandContext,
   input: ConfInput & { readonly options: { readonly server: string | undefined } },
-): Promise<Pick<ClientContext, "runtime" | "isBehindJump"> & { servers: string; auth: readonly AuthInfo[] }> {
+): Promise<Pick<ClientContext, "runtime" | "isForwarded"> & { servers: string; auth: readonly AuthInfo[] }> {
   const { server } = input.options;
   if (server !== undefined) {
     const runtime = context.openRuntime({ name: "zk", level: "error" });
-    return { runtime, isBehindJump: false, servers: server, auth: [] };
+    return { runtime, isForwarded: false, servers: server, auth: [] };
   }
   const { getZooKeeperAuth, getConnectString } = await import("../../storm/conf/index.ts");
-  const { runtime, isBehindJump, conf } = await openClient(context, input, "zk");
-  return { runtime, isBehindJump, servers: getConnectString(conf), auth: getZooKeeperAuth(conf) };
+  const { runtime, isForwarded, conf } = await openClient(context, input, "zk");
+  return { runtime, isForwarded, servers: getConnectString(conf), auth: getZooKeeperAuth(conf) };
 }
 
 /** A person is waiting, so a missing server is reported soon. */
 const timeoutMs = 3000;
+const refusalTimeoutMs = 1000;
 const sessionTimeoutMs = 10_000;
 
 interface ZkCallContext<Name extends ZkAction> {

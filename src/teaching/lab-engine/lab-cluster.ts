@@ -164,7 +164,9 @@ export class LabCluster {
   /** Returns the result of a function call; null when none came. */
   async call(fn: string, argument: string): Promise<string | null> {
     const { nodes, ports } = this.layout;
-    await using client = new DRPCClient(nodes[0]?.address ?? "127.0.0.1", ports.drpc);
+    await using client = new DRPCClient(nodes[0]?.address ?? "127.0.0.1", ports.drpc, {
+      runtime: this.context.runtime,
+    });
     // The client closes when this function returns, so the call is awaited here.
     return await client.execute(fn, argument, { timeoutMs: callMs }).catch(() => null);
   }

@@ -7,6 +7,7 @@ import {
   formatClusterFile,
 } from "../../../provision/index.ts";
 import { parseHosts } from "./host-names.ts";
+import { nobody, withViewers } from "./viewers.ts";
 
 /** `up` saves the files and starts the cluster. `save` writes cluster.yaml and the scripts. `print` only shows cluster.yaml. */
 export type FinalAction = "up" | "save" | "print";
@@ -26,6 +27,8 @@ export interface Answers {
   readonly ports: ClusterSpec["ports"];
   readonly drpc: number;
   readonly ui: number;
+  /** Who may look, in the form of `formatViewers`. */
+  readonly allow: string;
   readonly ending: FinalAction;
 }
 
@@ -44,6 +47,7 @@ export const defaultAnswers: Answers = {
   ports: defaultSpec.ports,
   drpc: defaultSpec.drpc.count,
   ui: defaultSpec.ui.count,
+  allow: nobody,
   ending: "save",
 };
 
@@ -56,6 +60,7 @@ export function toClusterSpec(answers: Answers, known: ClusterSpec["hosts"] = []
     engine,
     hosts: target === "ssh" ? (parseHosts(answers.hosts, known) ?? []) : [],
     home: target === "processes" ? defaultSpec.home : home,
+    allow: target === "ssh" ? withViewers([], answers.allow) : [],
     name,
     pace,
     ports,
@@ -103,7 +108,7 @@ export function toFlags(answers: Answers, start: Answers): string[] {
   // The number of hosts already decides the sizes, so these need no flags.
   const usual = { ...mergeAnswers(start, { target, hosts }), target: start.target, hosts: start.hosts };
   const locationKeys =
-    target === "ssh" ? (["hosts", "home"] as const) : target === "containers" ? (["home"] as const) : [];
+    target === "ssh" ? (["hosts", "home", "allow"] as const) : target === "containers" ? (["home"] as const) : [];
   const rest = ["name", "zookeeper", "nimbus", "supervisors", "slots", "pace", "ports", "drpc", "ui"] as const;
   // Without --home, the users of the hosts would decide the folder.
   const needsHome = target === "ssh" && start.target !== "ssh";

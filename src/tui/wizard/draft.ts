@@ -8,6 +8,7 @@ import {
   editClusterFile,
   getDefaultSupervisorCount,
   parseClusterFile,
+  toAllowValue,
 } from "../../../provision/index.ts";
 import { parseYaml } from "../../storm/conf/index.ts";
 import {
@@ -20,6 +21,7 @@ import {
   toFlags,
 } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
+import { formatViewers, nobody, withViewers } from "./viewers.ts";
 
 export interface Draft {
   /** The existing file, as the person has named it. Null: a new file. */
@@ -53,11 +55,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
     start,
     toFileText: (answers) => {
       const written = listChangedKeys(answers).reduce((before, key) => {
-        const edited = editClusterFile(
-          before,
-          yamlPaths[key],
-          key === "hosts" ? resolveHosts(answers, spec) : answers[key],
-        );
+        const edited = editClusterFile(before, yamlPaths[key], resolveValue(key, answers, spec));
         return key === "engine"
           ? editClusterFile(edited, ["zookeeper", "engine"], getZooKeeperEngine(answers.engine))
           : edited;
@@ -80,6 +78,7 @@ export function createDraft(text: string, spec: ClusterSpec, file: string): Draf
         engine: answers.engine === start.engine ? spec.zookeeper.engine : getZooKeeperEngine(answers.engine),
       },
       hosts: isRelevant("hosts", answers) ? resolveHosts(answers, spec) : spec.hosts,
+      allow: isRelevant("allow", answers) ? withViewers(spec.allow, answers.allow) : spec.allow,
       home: isRelevant("home", answers) ? answers.home : spec.home,
     }),
     toCommand: (answers) => [
@@ -99,7 +98,12 @@ function hasSupervisorCount(text: string): boolean {
 
 /** If a person has looked at hosts but then chooses this machine, the file does not mention hosts. */
 function isRelevant(key: keyof typeof yamlPaths, { target }: Answers): boolean {
-  return key === "hosts" ? target === "ssh" : key !== "home" || target !== "processes";
+  return key === "hosts" || key === "allow" ? target === "ssh" : key !== "home" || target !== "processes";
+}
+
+function resolveValue(key: keyof typeof yamlPaths, answers: Answers, spec: ClusterSpec): unknown {
+  if (key === "allow") return toAllowValue(withViewers(spec.allow, answers.allow));
+  return key === "hosts" ? resolveHosts(answers, spec) : answers[key];
 }
 
 /** Each host keeps its other values from the file. */
@@ -123,6 +127,7 @@ export async function canEditInPlace({ start, toFileText: write, toSpec: meant }
     ports: start.ports === "classic" ? 20_000 : "classic",
     drpc: start.drpc === 1 ? 0 : 1,
     ui: start.ui === 1 ? 0 : 1,
+    allow: start.allow === "all" ? nobody : "all",
   };
   const kept = keys.map(async (key) => {
     // The test uses enough hosts for any size.
@@ -148,6 +153,7 @@ const yamlPaths = {
   ports: ["ports"],
   drpc: ["drpc", "count"],
   ui: ["ui", "count"],
+  allow: ["allow"],
 } as const satisfies Readonly<Record<Exclude<keyof Answers, "ending">, readonly string[]>>;
 const keys = Object.keys(yamlPaths) as (keyof typeof yamlPaths)[];
 
@@ -167,6 +173,7 @@ function toAnswers(spec: ClusterSpec): Answers {
     ports,
     drpc: drpc.count,
     ui: ui.count,
+    allow: formatViewers(spec.allow),
     ending: "save",
   };
 }

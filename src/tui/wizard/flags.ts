@@ -1,9 +1,10 @@
 /** Reads the wizard's answers from flags. */
-import { findFreePortBlock } from "../../../provision/index.ts";
+import { allowSourceRule, findFreePortBlock } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { Answers } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
+import { parseViewers } from "./viewers.ts";
 
 /** The flags by their long names in camel case, as the command line was read. */
 export type Flags = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
@@ -28,6 +29,7 @@ export async function parseAnswerFlags(runtime: Runtime, options: Flags): Promis
     ...(options.hosts === undefined ? {} : { target: "ssh", hosts: parseHostsFlag(String(options.hosts)) }),
     ...(options.engine === undefined ? {} : { engine: options.engine as Answers["engine"] }),
     ...(options.home === undefined ? {} : { home: String(options.home) }),
+    ...(options.allow === undefined ? {} : { allow: parseAllowFlag(String(options.allow)) }),
     ...(options.name === undefined ? {} : { name: String(options.name) }),
     ...(options.pace === undefined ? {} : { pace: options.pace === "storm" ? "storm" : "classroom" }),
     ...(options.ports === undefined ? {} : { ports: await parsePorts(runtime, String(options.ports)) }),
@@ -54,6 +56,18 @@ function parseHostsFlag(text: string): string {
       en: "run the command again with such a list after --hosts",
       zh: "在 --hosts 后面写上这样的列表，再运行一次",
     },
+    exitCode: exitCodes.usage,
+  });
+}
+
+function parseAllowFlag(text: string): string {
+  const viewers = parseViewers(text);
+  if (viewers !== null) return viewers;
+  throw new StormLabError({
+    code: "SL-COMMAND-VALUE",
+    what: { en: `--allow cannot be ${text}`, zh: `--allow 不能是 ${text}` },
+    why: { en: `each part must be ${allowSourceRule.en}`, zh: `每一项都必须是${allowSourceRule.zh}` },
+    hint: { en: "run the command again with a value such as --allow all", zh: "换一个值再运行，例如 --allow all" },
     exitCode: exitCodes.usage,
   });
 }

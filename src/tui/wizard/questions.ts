@@ -6,8 +6,19 @@ import { countNodes, needsMoreMachines } from "../../../provision/index.ts";
 import { type Answers, computeFootprint, mergeAnswers, toClusterSpec } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
 import type { WizardTranslator } from "./texts.ts";
+import { nobody, parseViewers } from "./viewers.ts";
 
-export type QuestionKey = "target" | "hosts" | "home" | "name" | "sizes" | "pace" | "ports" | "extras" | "ending";
+export type QuestionKey =
+  | "target"
+  | "hosts"
+  | "home"
+  | "name"
+  | "sizes"
+  | "pace"
+  | "ports"
+  | "extras"
+  | "allow"
+  | "ending";
 
 export interface Choice {
   /** The answer as a person would type it. */
@@ -226,6 +237,23 @@ const extrasLabels = {
   drpc: "extrasDrpc",
 } as Readonly<Record<string, "extrasBoth" | "extrasUi" | "extrasDrpc">>;
 
+const allowQuestion: Question = {
+  key: "allow",
+  flags: ["allow"],
+  isAsked: ({ target }) => target === "ssh",
+  yamlKeys: ["allow"],
+  choices: (_, __, t) => [
+    { text: nobody, label: t("allowNobody"), note: t("allowNobodyNote") },
+    { text: "all", label: t("allowAll"), note: t("allowAllNote") },
+  ],
+  open: true,
+  getText: ({ allow }) => allow,
+  read: (text, answers, t) => {
+    const allow = parseViewers(text);
+    return allow === null ? { fault: t("allowFault") } : { ...answers, allow };
+  },
+};
+
 const finalActionQuestion: Question = {
   key: "ending",
   flags: ["ending"],
@@ -255,6 +283,7 @@ export const questions: readonly Question[] = [
   paceQuestion,
   portsQuestion,
   extrasQuestion,
+  allowQuestion,
   finalActionQuestion,
 ];
 

@@ -238,7 +238,7 @@ class Wizard implements AsyncDisposable {
   /** Lets the person type an answer. Esc returns to the choices. */
   async #askTyped(question: Question): Promise<PromptResult> {
     this.#types = true;
-    const message = { sizes: "sizesTyped", home: "homeTyped" } as const;
+    const message = { sizes: "sizesTyped", home: "homeTyped", allow: "allowTyped" } as const;
     const { key } = question;
     const prompted = await this.#askText(question, this.#t(key in message ? message[key as "home"] : "portsTyped"));
     return prompted.kind === "back" ? { kind: "again" } : prompted;

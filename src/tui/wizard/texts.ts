@@ -251,6 +251,31 @@ const texts = {
     zh: "UI 在浏览器里显示集群，并提供 Storm 的 REST API。DRPC 接收函数调用，由 topology 来回答。",
   },
 
+  allowAsk: { en: "Who else may look?", zh: "还有谁可以查看？" },
+  allowShort: { en: "others", zh: "其他人" },
+  allowNobody: { en: "nobody", zh: "没有别人" },
+  allowNobodyNote: {
+    en: "You reach the cluster through SSH. storm-lab allow lets others in later.",
+    zh: "你通过 SSH 连接集群。以后可以用 storm-lab allow 允许别人连接。",
+  },
+  allowAll: { en: "everybody in the network", zh: "网络里的所有人" },
+  allowAllNote: {
+    en: "They can read the page and the logs, and call DRPC functions.",
+    zh: "他们可以看网页和日志，也可以调用 DRPC 函数。",
+  },
+  allowTyped: {
+    en: "Names, addresses or ranges, such as 192.168.1.0/24:",
+    zh: "主机名、地址或网段，例如 192.168.1.0/24：",
+  },
+  allowHelp: {
+    en: "The cluster accepts only its own hosts and this list. These machines get the UI, the logs and DRPC. They cannot submit anything.",
+    zh: "集群只接受自己的主机和这个列表。列表里的机器可以使用 UI、日志和 DRPC，但不能提交 topology。",
+  },
+  allowFault: {
+    en: "write names, addresses or ranges with commas, such as 192.168.1.0/24,teacher",
+    zh: "请写用逗号隔开的主机名、地址或网段，例如 192.168.1.0/24,teacher",
+  },
+
   endingAsk: { en: "This is the plan. What now?", zh: "方案如下。接下来？" },
   endingShort: { en: "then", zh: "然后" },
   endingUp: { en: "save it and start the cluster", zh: "保存并启动集群" },

@@ -72,7 +72,18 @@ describe("the flow of the wizard", () => {
 
   it("asks for hosts if the target is ssh, validates them, and sizes the cluster to fit", () => {
     const flow = answer(answer(begin(), "ssh"), "node1, me@node2:2222 node3 node4");
-    assert.deepEqual(flow.asked, ["target", "hosts", "home", "name", "sizes", "pace", "ports", "extras", "ending"]);
+    assert.deepEqual(flow.asked, [
+      "target",
+      "hosts",
+      "home",
+      "name",
+      "sizes",
+      "pace",
+      "ports",
+      "extras",
+      "allow",
+      "ending",
+    ]);
     const { zookeeper, supervisors } = flow.answers;
     assert.deepEqual([flow.answers.hosts, zookeeper, supervisors], ["node1,me@node2:2222,node3,node4", 3, 3]);
     const home = answer(answer(flow, "/export/storm"), "mine");

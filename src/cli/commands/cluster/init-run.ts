@@ -37,7 +37,7 @@ import type { initCommand } from "./init.ts";
 import { cannotEditError, nameMissingError, nameTakenError } from "./init-errors.ts";
 import { getLocalUser } from "./open-hosts.ts";
 import { openProvisionContext } from "./provision-context.ts";
-import { createUpCallbacks, nextCommands, printUpResult } from "./up-output.ts";
+import { createUpCallbacks, nextCommands, offerFirewall, printUpResult } from "./up-output.ts";
 import { canRunWizard, promptForCluster } from "./wizard.ts";
 
 export async function runInit(context: CommandContext, input: CommandInput<typeof initCommand>): Promise<number> {
@@ -157,7 +157,9 @@ export async function finish(
   const { name } = answers;
   const request = { name, text, path: file };
   if (answers.ending === "up") {
-    printUpResult(context, await saveAndStartCluster(provisionContext, request, { yes }, createUpCallbacks(context)));
+    const result = await saveAndStartCluster(provisionContext, request, { yes }, createUpCallbacks(context));
+    printUpResult(context, result);
+    await offerFirewall(context, provisionContext, result.layout);
     printText(context, await nextCommands(context, provisionContext, name));
     return exitCodes.done;
   }

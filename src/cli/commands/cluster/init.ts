@@ -106,6 +106,13 @@ export const initCommand = defineCommand({
         zh: "UI 服务器数（REST API 和网页）；0 表示没有",
       },
     },
+    {
+      flags: "--allow <sources>",
+      summary: {
+        en: "with hosts: who else may use the UI, the logs and DRPC. Names, addresses or ranges with commas, or all. Default: nobody",
+        zh: "使用主机时：还有谁可以使用 UI、日志和 DRPC。用逗号隔开的主机名、地址或网段，或 all；默认 nobody",
+      },
+    },
     { flags: "--up", summary: { en: "bring it up afterwards", zh: "写好后直接启动" } },
     {
       flags: "--print",

@@ -4,9 +4,11 @@
  */
 import { userInfo } from "node:os";
 import { HostPool, type SshHostOptions } from "../../../../provision/index.ts";
+import { localize } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { getCommandTranslator } from "../texts.ts";
+import { getCommandTranslator, warn } from "../texts.ts";
+import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, promptSecret } from "./confirm.ts";
 
 /** After this time the kernel reports that no machine in its own network has the address. */
@@ -42,6 +44,11 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOn
       answers.set(of, answer);
       return answer;
     },
+    onDirect: ({ messages }) =>
+      warn(
+        context,
+        getAccessTranslator(context)("connectsDirectly", { reason: localize(context.globals.language, messages.what) }),
+      ),
     acceptHostKey: async ({ host, type, fingerprint }) =>
       mayAsk && (await enqueuePrompt(() => confirm(context, t("newHostKey", { host, type, fingerprint })))),
   });

@@ -2,10 +2,11 @@
 
 import type { ClusterLayout } from "../../../../provision/index.ts";
 import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
-import { platform, type Runtime } from "../../../runtime/index.ts";
+import { loopbackAddress, platform, type Runtime, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
-import { getCommandTranslator, printResult } from "../texts.ts";
+import { getCommandTranslator, printResult, warn } from "../texts.ts";
+import { getAccessTranslator } from "./access-texts.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const openCommand = defineCommand({
@@ -15,17 +16,51 @@ export const openCommand = defineCommand({
     ["open --print", { en: "only its address", zh: "只要网址" }],
   ],
   summary: { en: "open the cluster's web page in a browser", zh: "在浏览器里打开集群的网页" },
+  description: {
+    en: "For a cluster on hosts, it forwards the page through SSH until Ctrl-C.",
+    zh: "如果集群在其他主机上，它会通过 SSH 转发网页，直到你按 Ctrl-C。",
+  },
   options: [clusterOption, { flags: "--print", summary: { en: "only print its address", zh: "只打印网址" } }],
   run: (context, input): Promise<void> => run(context, input),
 });
 
 async function run(context: CommandContext, input: CommandInput<typeof openCommand>): Promise<void> {
-  const provisionContext = openProvisionContext(context, "open");
-  const address = `${await findUiUrl(await resolveLayout(provisionContext, input))}/`;
-  printResult(context, { v: 1, type: "open", url: address }, `${address}\n`);
-  if (input.options.print) return;
-  const failure = await openBrowser(provisionContext.runtime, address);
-  if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
+  const provisionContext = openProvisionContext(context, "open", { isReadOnly: true });
+  const layout = await resolveLayout(provisionContext, input);
+  const url = `${await findUiUrl(layout)}/`;
+  const t = getAccessTranslator(context);
+  const { print } = input.options;
+  const show = async (address: string): Promise<void> => {
+    printResult(
+      context,
+      { v: 1, type: "open", url: address },
+      `${address}
+`,
+    );
+    const failure = print ? null : await openBrowser(provisionContext.runtime, address);
+    if (failure !== null)
+      context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}
+`);
+  };
+  const { forwardPort, getTraits } = await import("../../../../provision/index.ts");
+  if (print && getTraits(layout.spec).usesHostList)
+    context.stderr.write(`${t("onlyAllowed")}
+`);
+  if (print || !(await provisionContext.hosts.enter(layout.spec))) return show(url);
+  // A page that reloads fails again and again, and one warning is enough.
+  const warned = new Set<string>();
+  const onError = (error: unknown): void => {
+    const message = getErrorMessage(error);
+    if (!warned.has(message)) warn(context, message);
+    warned.add(message);
+  };
+  const host = layout.nodes[0]?.address ?? "";
+  await using forward = await forwardPort(provisionContext.runtime.net, host, layout.ports.ui, onError);
+  context.stderr.write(`${t("forwarding", { url })}
+`);
+  // Some browsers end only when their window is closed.
+  void show(`http://${loopbackAddress}:${forward.port}/`);
+  await waitForAbort(context.interrupted);
 }
 
 const browserCommands: Partial<Record<NodeJS.Platform, readonly string[]>> = {

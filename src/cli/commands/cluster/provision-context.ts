@@ -97,7 +97,7 @@ function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: 
   };
 }
 
-/** `own` is the runtime of this process. The runtime of the returned place also reaches clusters behind a jump host. */
+/** `own` is the runtime of this process. The runtime of the returned place reaches clusters on hosts through SSH. */
 export function createProvisionContext(
   context: CommandContext,
   own: Runtime,

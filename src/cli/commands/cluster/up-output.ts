@@ -3,6 +3,8 @@
 import { createPreflight } from "../../../../provision/doctor/preflight.ts";
 import {
   type ClusterLayout,
+  checkFirewall,
+  getFirewallScriptPath,
   listUiUrls,
   openPortLines,
   type ProvisionContext,
@@ -13,6 +15,7 @@ import { isStormLabError } from "../../../platform/base/index.ts";
 import { formatLeftTable, localize } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
+import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
 import { formatClusterHint } from "./provision-context.ts";
 import { StepPrinter, showPlan } from "./steps.ts";
@@ -34,6 +37,11 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       showPlan(context, plan);
       if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
     },
+    confirmClosing: async (action, isAgreed) => {
+      if (!isAgreed && !canPrompt(context)) throw needsYesError([action]);
+      warn(context, getAccessTranslator(context)("closing", { action: action[globals.language] }));
+      if (!isAgreed && !(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
+    },
     onPlan: ({ summary }) => printText(context, `${summary[globals.language]}\n`),
     onStep: (step) => lines.step(step),
     onStepsEnd: (error) => {
@@ -50,6 +58,21 @@ export function printUpResult(context: CommandContext, { outcome, layout, plan, 
   if (outcome === "planned") showPlan(context, plan);
   else printClusterUp(context, layout, elapsedMs / 1000);
   printOpenPorts(context, layout);
+}
+
+/** Offers the firewall for Apache's daemons where storm-lab has root, or says that it is in force. */
+export async function offerFirewall(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+): Promise<void> {
+  const state = await checkFirewall(provisionContext, layout);
+  if (state === "none") return;
+  const values = { name: layout.spec.name, path: getFirewallScriptPath(layout.folder) };
+  printText(
+    context,
+    `${getAccessTranslator(context)(state === "applied" ? "firewallApplied" : "firewallOffer", values)}\n`,
+  );
 }
 
 export async function nextCommands(

@@ -78,7 +78,7 @@ export const upCommand = defineCommand({
 
 async function run(context: CommandContext, input: CommandInput<typeof upCommand>): Promise<void> {
   const { up } = await import("../../../../provision/index.ts");
-  const { createUpCallbacks, nextCommands, printUpResult } = await import("./up-output.ts");
+  const { createUpCallbacks, nextCommands, offerFirewall, printUpResult } = await import("./up-output.ts");
   const provisionContext = openProvisionContext(context, "up");
   const result = await up(
     provisionContext,
@@ -87,8 +87,9 @@ async function run(context: CommandContext, input: CommandInput<typeof upCommand
     createUpCallbacks(context),
   );
   printUpResult(context, result);
-  if (result.outcome === "up")
-    printText(context, await nextCommands(context, provisionContext, result.layout.spec.name));
+  if (result.outcome !== "up") return;
+  await offerFirewall(context, provisionContext, result.layout);
+  printText(context, await nextCommands(context, provisionContext, result.layout.spec.name));
 }
 
 /** Reads the options that all commands which change a cluster share. */

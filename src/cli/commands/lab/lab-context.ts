@@ -103,7 +103,9 @@ export async function openCluster(
 ): Promise<LabCluster> {
   const own = file.progress.labs.get(lab.id)?.cluster ?? null;
   const name = namedCluster ?? own ?? (await resolveCluster(provisionContext, null, null));
-  return new LabCluster(provisionContext, await loadCluster(provisionContext, name), context.interrupted);
+  const layout = await loadCluster(provisionContext, name);
+  await provisionContext.hosts.enter(layout.spec);
+  return new LabCluster(provisionContext, layout, context.interrupted);
 }
 
 export function loadLabTexts({ runtime, root, file }: LabContext, lab: Lab): Promise<LabTexts> {

@@ -1,6 +1,6 @@
 /**
  * Lets a Java program on this machine reach nimbus. Nimbus tells clients the name of its host, which only the nodes may know; and only
- * storm-lab's own sockets reach a cluster behind a jump host. Then a server on this machine passes on what the program says. That
+ * storm-lab's own sockets reach a cluster through SSH. Then a server on this machine passes on what the program says. That
  * server also replaces topologies, since only the program knows their names.
  */
 
@@ -18,7 +18,7 @@ export interface ProxyContext extends JavaContext {
   /** The client's storm.yaml. Null: there is none. */
   readonly confFile: string | null;
   /** True: only the runtime's sockets reach the cluster, and those of Java do not. */
-  readonly isBehindJump: boolean;
+  readonly isForwarded: boolean;
   /** Opens a runtime whose files only their owner can read, since a copy of storm.yaml may hold passwords. */
   readonly openPrivateRuntime: () => Runtime;
 }
@@ -47,10 +47,10 @@ export async function openNimbusProxy(
   context: ProxyContext,
   { overrides = [], replace }: ProxyOptions,
 ): Promise<NimbusProxy> {
-  const { confFile: file, isBehindJump, labHome } = context;
+  const { confFile: file, isForwarded, labHome } = context;
   const { conf, calls } = context.client;
   const names = conf.get("storm-lab.client.hosts") as object;
-  const isDirect = file === null || (Object.keys(names).length === 0 && !isBehindJump);
+  const isDirect = file === null || (Object.keys(names).length === 0 && !isForwarded);
   if (isDirect && replace === undefined) return { config: file, overrides, [Symbol.asyncDispose]: async () => {} };
   const runtime = context.openPrivateRuntime();
   const passed = Object.entries(calls).map(([name, call]) => [name, (args: never) => call(args)] as const);

@@ -46,7 +46,7 @@ async function setUp(java: Java, compiledFor?: number) {
   const controller = new AbortController();
   const submit = (options: Partial<SubmitJarOptions> = {}, changes: Partial<SubmitJarContext> = {}) => {
     const context: SubmitJarContext = {
-      ...{ runtime, labHome: "/lab", confFile: null, isBehindJump: false, signal: controller.signal },
+      ...{ runtime, labHome: "/lab", confFile: null, isForwarded: false, signal: controller.signal },
       client: new NimbusClient({ runtime, conf: new StormConf({ "nimbus.seeds": ["nimbus"] }) }),
       site: { javaSource: "local", sharesDownloads: true, software: [] },
       openPrivateRuntime: () => runtime,
@@ -151,7 +151,7 @@ describe("submitJar", { skip: posixOnly("sh to find Java") }, () => {
       return 1;
     });
     await world.finish(runtime.fs.writeFile("/storm.yaml", Buffer.from("a: 1")), { what: "the file" });
-    await assert.rejects(submit({}, { confFile: "/storm.yaml", isBehindJump: true }), { code: "SL-JAR-FAILED" });
+    await assert.rejects(submit({}, { confFile: "/storm.yaml", isForwarded: true }), { code: "SL-JAR-FAILED" });
     assert.match(yaml, /^a: 1\nnimbus\.seeds: \[127\.0\.0\.1\]\n/);
     assert.equal(leader, "127.0.0.1");
     const copy = readProperty(started[0] ?? [], "storm.conf.file");

@@ -22,7 +22,7 @@ import * as good from "./good-facts.ts";
 
 type TopologyCode = Finding["code"];
 /** Codes about things that could not be asked. Other tests check them. */
-type Unasked = "SL-DOCTOR-UNCHECKED" | "SL-DOCTOR-CLUSTER-FILE";
+type Unasked = "SL-DOCTOR-UNCHECKED" | "SL-DOCTOR-CLUSTER-FILE" | "SL-DOCTOR-HOST-REFUSED";
 /** Codes about components that the doctor talks with. Other tests check them. */
 type Talked = Extract<TopologyCode, `SL-DOCTOR-SHELL-${string}`>;
 
@@ -121,6 +121,7 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked>, () => Fin
       processes: [{ ...good.supervisor, staleListener: { id: "supervisor1", address: "10.0.0.2", port: 6628 } }],
     }),
   "SL-DOCTOR-NETWORK-FAULT": () => onCluster({ faults: 2 }),
+  "SL-DOCTOR-REFUSED": () => onCluster({ refused: [{ address: "10.0.0.9", port: 6627, service: "nimbus", atMs: 0 }] }),
   "SL-DOCTOR-SUPERVISOR": () => onServices({ supervisors: [] }),
   "SL-DOCTOR-NO-SLOTS": () =>
     onServices({

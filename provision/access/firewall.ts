@@ -1,0 +1,75 @@
+/** Runs firewall.sh on the machines of a cluster that has Apache's daemons. */
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { platform, type Runtime } from "../../src/runtime/index.ts";
+import { firewallAppliedCode, getFirewallMarkerPath, getFirewallScriptPath } from "../cluster/firewall-script.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import { listUncheckedDaemons } from "../cluster/open-ports.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { runTool } from "../machine/tool.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+
+/** `applied`: the rules are in force everywhere. `available`: storm-lab has root, and could apply them. `none`: it cannot, or need not. */
+export type FirewallState = "applied" | "available" | "none";
+
+interface ScriptRun {
+  readonly node: string;
+  readonly code: number | null;
+  readonly output: string;
+}
+
+/** Changes nothing. */
+export async function checkFirewall(context: ProvisionContext, layout: ClusterLayout): Promise<FirewallState> {
+  const codes = (await runEverywhere(context, layout, "check")).map(({ code }) => code);
+  if (codes.length === 0 || codes.some((code) => code !== 0 && code !== firewallAppliedCode)) return "none";
+  return codes.includes(0) ? "available" : "applied";
+}
+
+/** Applies the rules on each machine that has Apache's daemons. Rejects with SL-FIREWALL, and with the errors of hosts. */
+export async function applyFirewall(context: ProvisionContext, layout: ClusterLayout): Promise<void> {
+  const failed = (await runEverywhere(context, layout, "apply")).find(({ code }) => code !== 0);
+  if (failed !== undefined) throw firewallError(layout, "apply", failed);
+}
+
+/**
+ * Makes the rules on this machine follow the cluster, if somebody has applied them. `layout`: this machine's part. `isRemoved`: the cluster
+ * leaves the machine. Rejects with SL-FIREWALL.
+ */
+export async function updateFirewall(runtime: Runtime, layout: ClusterLayout, isRemoved: boolean): Promise<void> {
+  if ((await runtime.fs.stat(getFirewallMarkerPath(layout.folder))) === null) return;
+  const command = isRemoved || !layout.daemons.some(({ args }) => args.includes("--apache")) ? "remove" : "apply";
+  const run = await runHere(runtime, layout, command);
+  if (run.code !== 0) throw firewallError(layout, command, run);
+}
+
+async function runEverywhere(context: ProvisionContext, layout: ClusterLayout, command: string): Promise<ScriptRun[]> {
+  const daemons = listUncheckedDaemons(layout);
+  if (daemons.length === 0) return [];
+  if (getTraits(layout.spec).sharesMachine) return [await runHere(context.runtime, layout, command)];
+  const runs = layout.nodes.map(async ({ name: node }, index) => {
+    if (!daemons.some((daemon) => daemon.node === node)) return [];
+    const host = await context.hosts.getHost(layout.spec, index + 1);
+    const { code, stderr } = await host.run(["sh", getFirewallScriptPath(layout.folder), command]);
+    return [{ node, code, output: stderr }];
+  });
+  return (await Promise.all(runs)).flat();
+}
+
+async function runHere(runtime: Runtime, { folder, nodes }: ClusterLayout, command: string): Promise<ScriptRun> {
+  const run = platform === "linux" ? await runTool(runtime, "sh", [getFirewallScriptPath(folder), command]) : null;
+  return { node: nodes[0]?.name ?? "localhost", code: run?.code ?? null, output: run?.output ?? "no iptables" };
+}
+
+function firewallError({ folder }: ClusterLayout, command: string, { node, output }: ScriptRun): StormLabError {
+  const [cause] = output.trim().split("\n");
+  const line = `sudo sh ${getFirewallScriptPath(folder)} ${command}`;
+  return new StormLabError({
+    code: "SL-FIREWALL",
+    what: { en: `the firewall of ${node} could not be changed: ${cause}`, zh: `无法修改 ${node} 的防火墙：${cause}` },
+    why: {
+      en: "this needs iptables, and root or sudo without a password",
+      zh: "这需要 iptables，以及 root 或免密码的 sudo",
+    },
+    hint: { en: `type on that machine: ${line}`, zh: `在那台机器上输入：${line}` },
+    exitCode: exitCodes.access,
+  });
+}

@@ -1,0 +1,68 @@
+/** Reads, changes and describes the `allow:` list of cluster.yaml. This code is pure. */
+import type { Text } from "../../src/platform/i18n/index.ts";
+import {
+  type AllowEntry,
+  type AllowList,
+  gatewayName,
+  parseSubnet,
+  type ServiceName,
+  serviceNames,
+} from "../../src/runtime/index.ts";
+import type { ClusterSpec } from "./cluster-spec.ts";
+import { getTraits } from "./target-traits.ts";
+
+/** Returns who may connect to a cluster. `addresses`: those of its nodes, as they know each other. */
+export function buildAllowList(spec: ClusterSpec, addresses: readonly string[]): AllowList {
+  const { sharesMachine, createsMachines } = getTraits(spec);
+  const hosts = sharesMachine ? [] : [...addresses, ...(createsMachines ? [gatewayName] : [])];
+  return { cluster: spec.name, hosts, allow: spec.allow };
+}
+
+/** What `isAllowSource` accepts. */
+export const allowSourceRule: Text = {
+  en: "a host name, an address, a range such as 192.168.1.0/24, or all",
+  zh: "主机名、地址、192.168.1.0/24 这样的网段，或 all",
+};
+
+/** The last label of a name begins with a letter, since resolvers would take `192.168.1` for an address. */
+export function isAllowSource(text: string): boolean {
+  return parseSubnet(text) !== null || /^(?:\w[\w-]*\.)*[a-z][\w-]*$/i.test(text);
+}
+
+export interface AllowChange {
+  /** Host names, addresses, ranges, or `all`. */
+  readonly sources: readonly string[];
+  /** Empty: every port. */
+  readonly services: readonly ServiceName[];
+  /** True: the sources lose these services. False: they get them, and keep what they have. */
+  readonly isRemoval: boolean;
+}
+
+/**
+ * Returns the list after the change. Entries keep their order. An entry for every port that loses a service keeps the other services, and
+ * loses the ports between the cluster's own processes.
+ */
+export function changeAllowEntries(entries: readonly AllowEntry[], change: AllowChange): AllowEntry[] {
+  const { sources, services, isRemoval } = change;
+  const isAll = services.length === 0;
+  const isNew = (from: string) => !isRemoval && !entries.some((entry) => entry.from === from);
+  const added = [...new Set(sources)].filter(isNew).map((from) => ({ from, services: [] }));
+  return [...entries, ...added].flatMap((entry: AllowEntry) => {
+    const { from, services: before } = entry;
+    if (!sources.includes(from)) return [entry];
+    if (!isRemoval && (isAll || before === undefined)) return [{ from }];
+    const had = (name: ServiceName) => before?.includes(name) ?? true;
+    const after = serviceNames.filter((name) => (isAll || services.includes(name) ? !isRemoval : had(name)));
+    return after.length === 0 ? [] : [{ from, services: after }];
+  });
+}
+
+/** Returns the entries as cluster.yaml has them: one for every port is only its source. */
+export function toAllowValue(entries: readonly AllowEntry[]): (string | AllowEntry)[] {
+  return entries.map((entry) => (entry.services === undefined ? entry.from : entry));
+}
+
+/** Returns a text such as `192.168.1.0/24 (ui, drpc)`. */
+export function formatAllowEntry({ from, services }: AllowEntry): string {
+  return services === undefined ? from : `${from} (${services.join(", ")})`;
+}

@@ -1,0 +1,31 @@
+/**
+ * Finds a host that its own cluster refuses. That happens when a host has several addresses, and its packets do not leave from the one that
+ * its name stands for.
+ */
+import { isStormLabError } from "../../src/platform/base/index.ts";
+import { formatAllowCommand } from "../../src/runtime/index.ts";
+import { type ClusterLayout, createSite, getTraits, type ProvisionContext } from "../index.ts";
+import { error, type Finding } from "./finding.ts";
+import type { PartReport } from "./part-report.ts";
+
+/** Prints the machine's addresses among other words. */
+const addressScript = "PATH=$PATH:/usr/sbin:/sbin; ip -o address || hostname -I";
+
+export async function findRefusedHosts(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {
+  const { spec, nodes } = layout;
+  if (!getTraits(spec).usesHostList) return [];
+  const answers = await createSite(context, layout).examineNodes(false);
+  const refused = answers.flatMap(({ answer }) =>
+    isStormLabError(answer) ? [] : ((answer as PartReport).facts.refused ?? []),
+  );
+  if (refused.length === 0) return [];
+  const found = nodes.map(async ({ name: node }, index) => {
+    const host = await context.hosts.getHost(spec, index + 1);
+    const words = (await host.run(["sh", "-c", addressScript])).stdout.split(/[\s/]+/);
+    const address = refused.find((one) => words.includes(one.address))?.address;
+    if (address === undefined) return [];
+    const fix = formatAllowCommand({ cluster: spec.name, address });
+    return [error("SL-DOCTOR-HOST-REFUSED", { node, address }, address, fix)];
+  });
+  return (await Promise.all(found)).flat();
+}

@@ -1,0 +1,54 @@
+/** Lists whom a cluster has refused lately, from the logs of its daemons and workers. */
+import {
+  formatAllowCommand,
+  getAllowListPath,
+  listAllowedSources,
+  parseAllowList,
+  parseSubnet,
+  type Runtime,
+  readTextIfExists,
+} from "../../src/runtime/index.ts";
+import type { ClusterLayout, ProcessRow } from "../index.ts";
+import { parseRefusedConnections, type RefusedConnection } from "./daemon-log.ts";
+import { readTail } from "./file-tail.ts";
+import { type Finding, warning } from "./finding.ts";
+
+/** A lesson takes about this long. */
+const freshMs = 60 * 60_000;
+/** A class has fewer machines. */
+const addressesMax = 50;
+
+/** Leaves out addresses that the list has by now. `rows`: the cluster's processes. */
+export async function readRefusedConnections(
+  runtime: Runtime,
+  { folder, daemons, nodes }: ClusterLayout,
+  rows: readonly ProcessRow[],
+): Promise<RefusedConnection[]> {
+  const workerLogs = rows.flatMap(({ topology, node, ports: [port] }) => {
+    const logs = `${nodes.find(({ name }) => name === node)?.folder}/logs`;
+    return topology === null ? [] : [`${logs}/workers-artifacts/${topology}/${port}/worker.log`];
+  });
+  const files = [...daemons.map(({ outputFile }) => outputFile), ...workerLogs];
+  const logs = await Promise.all(files.map((file) => readTail(runtime, file)));
+  const list = parseAllowList((await readTextIfExists(runtime.fs, getAllowListPath(folder))) ?? "");
+  const isAllowed = ({ address, service }: RefusedConnection) =>
+    list !== null && listAllowedSources(list, service).some((source) => parseSubnet(source)?.(address));
+  const sinceMs = runtime.clock.nowMs() - freshMs;
+  return logs
+    .flatMap((log) => parseRefusedConnections(log ?? ""))
+    .filter((one) => one.atMs >= sinceMs && !isAllowed(one));
+}
+
+/** Returns one warning for each address, the latest first. The fix opens only the service that the address has asked for last. */
+export function checkRefusedConnections(cluster: string, refused: readonly RefusedConnection[]): Finding[] {
+  const byAddress = Map.groupBy(
+    refused.toSorted((a, b) => b.atMs - a.atMs),
+    ({ address }) => address,
+  );
+  return [...byAddress].slice(0, addressesMax).map(([address, all]) => {
+    const ports = new Set(all.map(({ port, service }) => (service === undefined ? `${port}` : `${port} (${service})`)));
+    const service = all.find((one) => one.service !== undefined)?.service;
+    const fix = formatAllowCommand({ cluster, address, service });
+    return warning("SL-DOCTOR-REFUSED", { address, ports: [...ports].sort().join(", ") }, address, fix);
+  });
+}

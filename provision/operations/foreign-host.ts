@@ -1,0 +1,51 @@
+/**
+ * Notices a host of another group's cluster in a cluster.yaml. In a class all machines may have one password and all clusters one name, so
+ * a mistyped address leads to a login that works. This code is pure.
+ */
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+
+/** A host of the file that has a node of a cluster with this name. */
+export interface OccupiedHost {
+  /** The name or address in the file. */
+  readonly host: string;
+  /** The password of that cluster. Null: an old version has made it. */
+  readonly secret: string | null;
+  /** The other hosts of that cluster, as its own file names them. */
+  readonly peers: readonly string[];
+}
+
+/**
+ * Throws SL-CLUSTER-FOREIGN for a host whose cluster has nothing else in common with the file: this machine does not know its password, no
+ * other host of the file has it, and the file names none of its other hosts. `answeredCount`: how many hosts of the file have answered.
+ */
+export function refuseForeignHost(
+  spec: ClusterSpec,
+  occupied: readonly OccupiedHost[],
+  answeredCount: number,
+  knownSecret: string | null,
+): void {
+  const foreign = occupied.find(
+    ({ host, secret, peers }) =>
+      secret !== null &&
+      secret !== knownSecret &&
+      peers.length > 0 &&
+      !occupied.some((other) => other.host !== host && other.secret === secret) &&
+      !spec.hosts.some((own) => peers.includes(own.host)),
+  );
+  if (foreign === undefined || answeredCount < 2) return;
+  const { host, peers } = foreign;
+  throw new StormLabError({
+    code: "SL-CLUSTER-FOREIGN",
+    what: {
+      en: `${host} belongs to another cluster named ${spec.name}, with ${peers.join(", ")}. Nothing was changed`,
+      zh: `${host} 属于另一个也叫 ${spec.name} 的集群，它还有 ${peers.join("、")}。没有做任何改动`,
+    },
+    why: { en: "the address in cluster.yaml may be mistyped", zh: "cluster.yaml 里的地址可能写错了" },
+    hint: {
+      en: "correct hosts: in cluster.yaml. If both clusters should use that host, give yours another name and other ports",
+      zh: "改正 cluster.yaml 里的 hosts:。如果两个集群确实要共用这台主机，请给你的集群换一个名字和一段端口",
+    },
+    exitCode: exitCodes.conflict,
+  });
+}

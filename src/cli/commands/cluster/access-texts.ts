@@ -1,0 +1,51 @@
+/** What commands say about who can reach a cluster, and how. */
+import { type Catalogue, createTranslator } from "../../../platform/i18n/index.ts";
+import type { CommandContext } from "../../command.ts";
+
+const texts = {
+  title: { en: "Who may connect to the cluster {name}:", zh: "可以连接集群 {name} 的有：" },
+  thisMachine: { en: "this machine", zh: "本机" },
+  everyPort: { en: "every port", zh: "所有端口" },
+  notEnforced: {
+    en: "an older version has made this cluster, and it accepts everybody. To close it: storm-lab upgrade --cluster {name}",
+    zh: "这个集群是旧版本创建的，它接受所有人。要让列表生效：storm-lab upgrade --cluster {name}",
+  },
+  onLoopback: {
+    en: "other machines cannot reach this cluster. To show them the UI, write ui.host: 0.0.0.0 below storm: in its cluster.yaml",
+    zh: "别的机器连不到这个集群。要让它们看到 UI，请在 cluster.yaml 的 storm: 下面写 ui.host: 0.0.0.0",
+  },
+  runsPrograms: {
+    en: "{sources} can now run programs on the cluster's hosts",
+    zh: "{sources} 现在可以在集群的主机上运行程序",
+  },
+  notListed: { en: "{source} is not on the list", zh: "{source} 不在列表里" },
+  firewallDone: {
+    en: "The firewall now applies the list to Apache's daemons, until a machine restarts or the cluster is removed.",
+    zh: "防火墙现在让列表对 Apache 的守护进程也生效，直到机器重启或集群被删除。",
+  },
+  closing: {
+    en: "the cluster accepts everybody now. This version will {action}",
+    zh: "这个集群现在接受所有人。当前版本将会{action}",
+  },
+  firewallOffer: {
+    en: "  storm-lab allow --firewall --cluster {name}   closes them with the iptables lines in {path}",
+    zh: "  storm-lab allow --firewall --cluster {name}   用 {path} 里的 iptables 命令关闭它们",
+  },
+  firewallApplied: { en: "  The firewall lines in {path} are in force.", zh: "  {path} 里的防火墙规则已经生效。" },
+  forwarding: {
+    en: "storm-lab forwards the page of {url} through SSH. Keep it running; Ctrl-C ends it.",
+    zh: "storm-lab 正在通过 SSH 转发 {url} 的网页。请保持运行；按 Ctrl-C 结束。",
+  },
+  onlyAllowed: {
+    en: "Only the allow list can open this address. Without --print, storm-lab forwards the page through SSH.",
+    zh: "只有允许列表里的机器能打开这个网址。不加 --print，storm-lab 就会通过 SSH 转发网页。",
+  },
+  connectsDirectly: {
+    en: "{reason}. storm-lab now connects without SSH.",
+    zh: "{reason}。storm-lab 改为不通过 SSH 直接连接。",
+  },
+} satisfies Catalogue<string>;
+
+export function getAccessTranslator({ globals }: CommandContext) {
+  return createTranslator(texts, globals.language);
+}

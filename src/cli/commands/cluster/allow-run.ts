@@ -1,0 +1,108 @@
+/** Runs `storm-lab allow`, and prints the list. */
+
+import {
+  allowSourceRule,
+  applyFirewall,
+  type ClusterLayout,
+  changeAllowList,
+  getFirewallScriptPath,
+  getTraits,
+  isAllowSource,
+  listUncheckedDaemons,
+  loadCluster,
+  type ProvisionContext,
+  toInternalLayout,
+} from "../../../../provision/index.ts";
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { formatLeftTable } from "../../../platform/i18n/index.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
+import { badOptionError } from "../option-values.ts";
+import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
+import { getAccessTranslator } from "./access-texts.ts";
+import type { allowCommand } from "./allow.ts";
+import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
+import { openProvisionContext, resolveTargetCluster } from "./provision-context.ts";
+
+export async function runAllow(context: CommandContext, input: CommandInput<typeof allowCommand>): Promise<void> {
+  const { sources } = input.args;
+  const { service: services, remove: isRemoval, firewall } = input.options;
+  for (const source of sources)
+    if (!isAllowSource(source)) throw badOptionError("[sources...]", source, allowSourceRule);
+  if (sources.length === 0 && (services.length > 0 || isRemoval)) throw noSourceError();
+  const provisionContext = openProvisionContext(context, "allow");
+  const name = await resolveTargetCluster(provisionContext, input);
+  const t = getAccessTranslator(context);
+  const change = { sources, services, isRemoval };
+  const changed =
+    sources.length === 0 ? null : await changeAllowList(provisionContext, name, change, context.interrupted);
+  const layout = changed?.layout ?? (await loadCluster(provisionContext, name));
+  printAllowList(context, layout);
+  if (changed?.isEnforced === false) warn(context, t("notEnforced", { name }));
+  const missing = sources.filter((source) => isRemoval && !changed?.before.some(({ from }) => from === source));
+  for (const source of missing) warn(context, t("notListed", { source }));
+  if (changed !== null && !isRemoval) {
+    const { usesHostList, sharesMachine } = getTraits(layout.spec);
+    const canRun = services.length === 0 || services.includes("nimbus");
+    if (sharesMachine && layout.spec.storm["ui.host"] === undefined && !firewall) warn(context, t("onLoopback"));
+    if (usesHostList && canRun) warn(context, t("runsPrograms", { sources: sources.join(", ") }));
+  }
+  if (!firewall) return;
+  await confirmAndApplyFirewall(context, provisionContext, layout, input.options.yes);
+  printText(context, `${t("firewallDone")}\n`);
+}
+
+function printAllowList(context: CommandContext, layout: ClusterLayout): void {
+  const t = getAccessTranslator(context);
+  const { name, allow } = layout.spec;
+  const hosts = getTraits(layout.spec).usesHostList ? toInternalLayout(layout).nodes.map(({ address }) => address) : [];
+  const rows = [
+    [`  ${hosts.length === 0 ? t("thisMachine") : hosts.join(", ")}`, t("everyPort")],
+    ...allow.map(({ from, services }) => [`  ${from}`, services?.join(", ") ?? t("everyPort")]),
+  ];
+  printResult(
+    context,
+    { v: 1, type: "allow", name, hosts, allow },
+    `${t("title", { name })}\n${formatLeftTable(rows).join("\n")}\n`,
+  );
+}
+
+async function confirmAndApplyFirewall(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+  isAgreed: boolean,
+) {
+  if (listUncheckedDaemons(layout).length === 0) throw noApacheError(layout.spec.name);
+  const path = getFirewallScriptPath(layout.folder);
+  const action = { en: `add the iptables rules of ${path} as root`, zh: `以 root 身份添加 ${path} 里的 iptables 规则` };
+  if (!isAgreed) {
+    if (!canPrompt(context)) throw needsYesError([action]);
+    printText(context, `${action[context.globals.language]}\n`);
+    if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
+  }
+  await applyFirewall(provisionContext, layout);
+}
+
+function noSourceError(): StormLabError {
+  return new StormLabError({
+    code: "SL-USAGE",
+    what: { en: "the command does not say whom you mean", zh: "命令没有说明针对谁" },
+    why: {
+      en: "--service and --remove need a host name, an address or a range",
+      zh: "--service 和 --remove 需要主机名、地址或网段",
+    },
+    hint: "storm-lab allow --help",
+    exitCode: exitCodes.usage,
+  });
+}
+
+function noApacheError(name: string): StormLabError {
+  return new StormLabError({
+    code: "SL-USAGE",
+    what: { en: `the cluster ${name} needs no firewall`, zh: `集群 ${name} 不需要防火墙` },
+    why: { en: "others can reach none of Apache's daemons there", zh: "别人连不到它的任何 Apache 守护进程" },
+    hint: { en: "leave --firewall out", zh: "去掉 --firewall" },
+    exitCode: exitCodes.usage,
+  });
+}

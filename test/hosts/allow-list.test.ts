@@ -1,0 +1,139 @@
+/** Two groups share one network, and all their machines have the same login. This machine is on neither allow list. */
+import assert from "node:assert/strict";
+import { mkdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { exitCodes, must } from "../../src/platform/base/index.ts";
+import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { changeProgram, hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+import type { SshHosts } from "./ssh-hosts.ts";
+
+const wordCount = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
+const small = "zookeeper: { servers: 1 }\n";
+
+describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
+  let lab: SshHosts;
+  /** The other group's laptop. */
+  let other: SshHosts;
+  const getAddress = (number: number) => must(lab.hosts[number - 1], "a host").address;
+  const getPage = () => fetch(`http://${getAddress(1)}:8080/`, { headers: { connection: "close" } });
+  const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
+  const listPids = async () => (JSON.parse(await run("ps", "-o", "json")) as { pid: number }[]).map(({ pid }) => pid);
+
+  async function runFailing(from: SshHosts, exitCode: number, ...args: string[]): Promise<string> {
+    await using command = startStormLab(from, ...args);
+    await command.assertExit(exitCode, timeouts.largeCluster);
+    return command.stderr;
+  }
+
+  before(async () => {
+    lab = await startKnownHosts({}, 4);
+    other = { ...lab, localHome: join(lab.localHome, "other") };
+    await mkdir(other.localHome);
+    await symlink(join(lab.localHome, ".ssh"), join(other.localHome, ".ssh"));
+    await writeClusterFile(lab, small, [getAddress(1), getAddress(2)]);
+    assert.match(
+      await run("up", "--yes"),
+      /^storm-lab's ports accept only: the cluster's hosts\. Your commands use SSH\.$/m,
+    );
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  it("lets the owner submit and look, and forwards the page", async () => {
+    await run("submit", wordCount);
+    assert.match(await run("status", "--exit-code"), /word-count/);
+    assert.match(await run("zk", "ls", "/storm"), /^storms$/m);
+    assert.match(await run("doctor"), /^✓ Nothing is wrong\.$/m);
+    await using open = startStormLab(lab, "open");
+    const [url = ""] = await open.waitForLine(/^http:\/\/127\.0\.0\.1:\d+\/$/, timeouts.command);
+    assert.match(await (await fetch(`${url}api/v1/topology/summary`)).text(), /"name":"word-count"/);
+    open.signal("SIGINT");
+    await open.assertExit(130, timeouts.command);
+  });
+
+  it("changes nothing when the other group mistypes a host", async () => {
+    await writeClusterFile(other, small, [getAddress(3), getAddress(4)]);
+    await waitForOutput(startStormLab(other, "up", "--yes"), timeouts.largeCluster);
+    const [pids, files] = [await listPids(), await run("ssh", "node2", "cat clusters/three/conf/*")];
+    const seeds = ["-c", `nimbus.seeds=["${getAddress(1)}"]`];
+    const hint = new RegExp(`storm-lab allow ${lab.ownAddress} --service (?:nimbus|zookeeper) --cluster three`);
+    assert.match(await runFailing(other, exitCodes.access, "kill", "word-count", "-w", "0", ...seeds), hint);
+    assert.match(await runFailing(other, exitCodes.access, "submit", ...seeds, "--replace", wordCount), hint);
+    assert.match(
+      await runFailing(other, exitCodes.access, "zk", "create", "/x", "--server", `${getAddress(1)}:2181`),
+      hint,
+    );
+    await writeClusterFile(other, small, [getAddress(3), getAddress(2)]);
+    const foreign = new RegExp(`${getAddress(2)} belongs to another cluster named three, with ${getAddress(1)}`);
+    assert.match(await runFailing(other, exitCodes.conflict, "up", "--yes"), foreign);
+    assert.deepEqual([await listPids(), await run("ssh", "node2", "cat clusters/three/conf/*")], [pids, files]);
+    assert.match(await run("list"), /word-count +ACTIVE/);
+    await waitForOutput(startStormLab(other, "down", "--yes"), timeouts.largeCluster);
+    assert.deepEqual(await listPids(), pids);
+  });
+
+  it("lets in whom the refusal names, and takes that back, without a restart", async () => {
+    const pids = await listPids();
+    const refusal = await getPage();
+    assert.equal(refusal.status, 403);
+    const [, command = ""] = /its owner types: storm-lab (.+)/.exec(await refusal.text()) ?? [];
+    assert.match(await run("doctor"), new RegExp(`${lab.ownAddress} was refused at port .*8080 \\(ui\\)`));
+    assert.match(await run(...command.split(" ")), new RegExp(`^  ${lab.ownAddress} +ui$`, "m"));
+    assert.equal((await getPage()).status, 200);
+    assert.match(await readFile(join(lab.localHome, "cluster.yaml"), "utf8"), /^allow:/m);
+    assert.match(await run("up", "--yes"), /nothing to do/);
+    await run("allow", lab.ownAddress, "--remove");
+    assert.equal((await getPage()).status, 403);
+    assert.deepEqual(await listPids(), pids);
+  });
+
+  it("closes a cluster without a list only after a question that names who is connected", async () => {
+    // An older version has written no list, and its daemons have none.
+    for (const { disk } of lab.hosts.slice(0, 2)) await rm(join(disk, hostsHome, "clusters/three/conf/allow.json"));
+    await run("restart", "ui1");
+    await eventually(
+      async () => (await getPage().catch(() => null))?.ok || undefined,
+      timeouts.command,
+      "the open page",
+    );
+    await changeProgram(must(lab.hosts[0], "node1").disk);
+    const question = await runFailing(lab, exitCodes.usage, "upgrade");
+    assert.match(
+      question,
+      new RegExp(`shut out everybody but the cluster's hosts.*connected now: ${lab.ownAddress} \\(port [\\d, ]*8080`),
+    );
+    await using allow = startStormLab(lab, "allow", "teacher", "--service", "ui");
+    await allow.assertExit(0, timeouts.largeCluster);
+    assert.match(allow.stderr, /it accepts everybody\. To close it: storm-lab upgrade --cluster three/);
+    assert.match(
+      await runFailing(lab, exitCodes.usage, "upgrade"),
+      /everybody but the cluster's hosts, teacher \(ui\)/,
+    );
+    assert.equal((await getPage()).status, 200);
+    await run("upgrade", "--yes");
+    assert.equal((await getPage()).status, 403);
+  });
+
+  it("names a host that connects from a second address, and the hint repairs the cluster", async () => {
+    const second = getAddress(4).replace(/\d+$/, "104");
+    must(lab.hosts[3], "node4").sendFrom(second);
+    await writeClusterFile(other, small, [getAddress(3), getAddress(4)]);
+    const error = await runFailing(other, exitCodes.preflight, "up", "--yes");
+    assert.match(error, new RegExp(`the other hosts refuse node2, because it connects from ${second}`));
+    const [, command = ""] = /storm-lab (allow .+)/.exec(error) ?? [];
+    for (const args of [command.split(" "), ["up", "--yes"]])
+      await waitForOutput(startStormLab(other, ...args), timeouts.largeCluster);
+  });
+
+  it("looks a name up again when an unknown address connects", async () => {
+    await writeFile(join(must(lab.hosts[0], "node1").disk, "../etc/hosts"), `${lab.ownAddress} teacher\n`, {
+      flag: "a",
+    });
+    await eventually(
+      async () => (await getPage()).ok || undefined,
+      timeouts.command,
+      "the name's new address to count",
+    );
+  });
+});

@@ -1,0 +1,55 @@
+/**
+ * Sends one harmless request to each port from a chosen address, and prints what came back as JSON. It uses only Node's own sockets.
+ * Arguments: the local address, then `HOST PORT` for each port, or `HOST PORT java` for that of a Java worker.
+ */
+import { connect } from "node:net";
+import { timeouts } from "../kit/timeouts.ts";
+
+const http = Buffer.from("GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+/** The signature and the major version of ZMTP 3, with which a peer begins. */
+const zeromq = Buffer.from("ff00000000000000017f03", "hex");
+
+/** A framed call without arguments, in Thrift's binary protocol. */
+function encodeCall(method: string): Buffer {
+  const call = Buffer.concat([
+    Buffer.from([0x80, 1, 0, 1, 0, 0, 0, method.length]),
+    Buffer.from(method),
+    Buffer.from([0, 0, 0, 1, 0]),
+  ]);
+  return Buffer.concat([Buffer.from([0, 0, 0, call.length]), call]);
+}
+
+/** Peers of ZooKeeper's servers and of Java workers may wait before they speak, so those ports get no bytes. */
+function getRequest(port: number, isJava: boolean): Buffer {
+  if (port === 2181) return Buffer.from("ruok");
+  if (port === 6627) return encodeCall("getLeader");
+  if (port === 6628) return encodeCall("getLocalAssignmentForStorm");
+  if (port === 3772) return encodeCall("execute");
+  if (port === 3773) return encodeCall("fetchRequest");
+  if (port === 3774 || (port >= 7000 && port <= 8080)) return http;
+  return port >= 6700 && !isJava ? zeromq : Buffer.alloc(0);
+}
+
+/** Returns all that the server has sent before it closed the connection. Null: it has kept the connection open. */
+function ask(localAddress: string, host: string, port: number, isJava: boolean): Promise<string | null> {
+  return new Promise((resolve) => {
+    const chunks: Buffer[] = [];
+    const socket = connect({ host, port, localAddress, timeout: timeouts.process }, () =>
+      socket.write(getRequest(port, isJava)),
+    );
+    socket.on("data", (bytes: Buffer) => chunks.push(bytes));
+    socket.on("timeout", () => {
+      resolve(null);
+      socket.destroy();
+    });
+    socket.on("error", (error: NodeJS.ErrnoException) => error.syscall === "connect" && resolve(`${error.code}`));
+    socket.on("close", () => resolve(Buffer.concat(chunks).toString("utf8")));
+  });
+}
+
+const [from = "", ...targets] = process.argv.slice(2);
+const answers = targets.map((target) => {
+  const [host = "", port, kind] = target.split(" ");
+  return ask(from, host, Number(port), kind === "java");
+});
+process.stdout.write(JSON.stringify(await Promise.all(answers)));

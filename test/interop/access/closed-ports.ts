@@ -1,0 +1,100 @@
+/** What clusters on hosts and in containers have in common: each socket that they listen on refuses a stranger. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { eventually, type RunningProcess, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
+
+export interface ClosedCluster {
+  /** Runs storm-lab as the owner, and returns its output. */
+  run(...args: string[]): Promise<string>;
+  /** Runs a program on a machine that has the stranger's address. */
+  startOutside(program: string, args: readonly string[]): RunningProcess;
+}
+
+interface Row {
+  readonly node: string;
+  readonly role: string;
+  readonly ports: readonly number[];
+  readonly isJava?: boolean;
+}
+
+export interface OpenSocket {
+  readonly node: string;
+  readonly port: number;
+  readonly isIpv6: boolean;
+  readonly isJava: boolean;
+}
+
+const nodes = ["node1", "node2", "node3"];
+const sshPort = 22;
+
+/** Submits a topology in TypeScript with two workers, and one that answers DRPC. */
+export async function startTopologies({ run }: ClosedCluster): Promise<void> {
+  await run("submit", join(repositoryRoot, "labs/02-word-count/solution/topology.ts"));
+  await run("submit", join(repositoryRoot, "labs/06-drpc/solution/exclamation.ts"), "exclamation");
+}
+
+/** Returns every socket of the three nodes that another machine can reach, from their kernels, as soon as all workers listen. */
+export function listOpenSockets({ run }: ClosedCluster): Promise<OpenSocket[]> {
+  const list = async (): Promise<OpenSocket[] | undefined> => {
+    const workers = (JSON.parse(await run("ps", "-o", "json")) as Row[]).filter(({ role }) => role === "worker");
+    const isOn = (row: Row, node: string, port: number) => row.node === node && row.ports.includes(port);
+    const tables = await Promise.all(nodes.map((node) => run("ssh", node, "cat /proc/net/tcp /proc/net/tcp6")));
+    const sockets = nodes.flatMap((node, index) =>
+      [...(tables[index] ?? "").matchAll(/^ *\d+: (\w+):(\w{4}) \w+:\w{4} 0A/gm)].flatMap(
+        ([, address = "", hex = ""]) => {
+          const port = Number.parseInt(hex, 16);
+          const isLoopback = /^(?:0{16}FFFF0000)?\w{6}7F$|^0{24}01000000$/.test(address);
+          const isJava = workers.some((row) => row.isJava === true && isOn(row, node, port));
+          return isLoopback || port === sshPort ? [] : [{ node, port, isIpv6: /^0{32}$/.test(address), isJava }];
+        },
+      ),
+    );
+    const areListening = workers.every((row) => sockets.some(({ node, port }) => isOn(row, node, port)));
+    const javaCount = sockets.filter(({ isJava }) => isJava).length;
+    return areListening && javaCount === 2 && workers.length - javaCount >= 3 ? sockets : undefined;
+  };
+  return eventually(list, timeouts.largeCluster, "all workers to listen");
+}
+
+/** The ports whose protocols can carry a reason, and the services that the reasons name. Null: the port has no service. */
+const explained = new Map<number, string | null>([
+  [2181, "zookeeper"],
+  [6627, "nimbus"],
+  [6628, "supervisor"],
+  [3772, "drpc"],
+  [3773, null],
+  [3774, "drpc"],
+  [8080, "ui"],
+  [8000, "logs"],
+  ...[7001, 7002, 7003, 7010, 7020].map((port) => [port, "metrics"] as const),
+]);
+
+/** Each socket closes the connection, after nothing but a reason, and the doctor lists each. `getAddress` gives a node's address. */
+export async function assertRefused(
+  cluster: ClosedCluster,
+  sockets: readonly OpenSocket[],
+  stranger: string,
+  getAddress: (node: string) => string,
+): Promise<void> {
+  const targets = sockets.map(({ node, port, isJava }) => `${getAddress(node)} ${port}${isJava ? " java" : ""}`);
+  const program = [join(repositoryRoot, "test", "hosts", "stranger.ts"), stranger, ...targets];
+  const answers = JSON.parse(
+    await waitForOutput(cluster.startOutside(process.execPath, program), timeouts.command),
+  ) as unknown[];
+  assert.ok(sockets.length >= explained.size, `only ${targets}`);
+  for (const [index, { port }] of sockets.entries()) {
+    const [answer, service] = [answers[index], explained.get(port)];
+    const command = `storm-lab allow ${stranger}${service === null ? "" : ` --service ${service}`} --cluster three`;
+    if (service === undefined) assert.equal(answer, "", targets[index]);
+    else assert.ok(String(answer).includes(command), `${targets[index]}: ${answer}`);
+  }
+  const isListed = async () => {
+    const lines = (await cluster.run("doctor"))
+      .split("\n")
+      .filter((line) => line.includes(`${stranger} was refused at port`));
+    const has = ({ node, port }: OpenSocket) =>
+      lines.some((line) => line.includes(node) && new RegExp(` ${port}\\b`).test(line));
+    return sockets.every(has) || undefined;
+  };
+  await eventually(isListed, timeouts.largeCluster, "the doctor to list every port");
+}

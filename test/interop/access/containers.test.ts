@@ -1,0 +1,56 @@
+/** A cluster in containers refuses another address of its network on every port. Apache's clients reach it through the published ports. */
+import assert from "node:assert/strict";
+import { delimiter, join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
+import { timeouts, waitForOutput } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { buildWordCountJar } from "../word-count-jar.ts";
+import { assertRefused, type ClosedCluster, listOpenSockets, startTopologies } from "./closed-ports.ts";
+
+describe("a cluster in three containers", { skip: interopSkipped }, () => {
+  let lab: ContainerLab;
+  let jar: string;
+  const run = (...args: string[]): Promise<string> => waitForOutput(lab.stormLab(...args), timeouts.job);
+  const cluster: ClosedCluster = { run, startOutside: (program, args) => lab.engine.startInside(program, args) };
+  const runOutside = (program: string, ...args: string[]) =>
+    waitForOutput(cluster.startOutside(program, args), timeouts.largeCluster);
+
+  before(async () => {
+    lab = await startContainerLab();
+    jar = await buildWordCountJar(lab.folder.path);
+    await run("up", "--yes", "--pace", "storm");
+    await run("submit", "-c", "topology.workers=2", jar, "WordCount", "java-words", "/tmp", "50", "100");
+    await startTopologies(cluster);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  it("refuses a stranger on each socket", async () => {
+    const sockets = await listOpenSockets(cluster);
+    const format = "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}";
+    const addresses = await lab.docker(
+      "inspect",
+      "--format",
+      format,
+      ...[1, 2, 3].map((number) => `storm-lab-three-node${number}`),
+    );
+    const [first = ""] = addresses;
+    const [, bridge = ""] = / dev (\S+)/.exec(await runOutside("ip", "route", "get", first)) ?? [];
+    const stranger = first.replace(/\d+$/, "200");
+    await runOutside("ip", "address", "add", `${stranger}/32`, "dev", bridge);
+    await assertRefused(cluster, sockets, stranger, (node) => addresses[Number(node.at(-1)) - 1] ?? "");
+  });
+
+  it("serves Apache's DRPC client on this machine", async () => {
+    const classPath = [join(await fetchStormJars(), "*"), jar].join(delimiter);
+    const output = await runOutside(
+      "java",
+      "-cp",
+      classPath,
+      join(import.meta.dirname, "drpc-client.java"),
+      "127.0.0.1",
+    );
+    assert.match(output, /^answer: hello!/m);
+  });
+});

@@ -1,0 +1,92 @@
+/** A cluster on three hosts refuses this machine on every port, over IPv4 and IPv6. Once it is allowed, Apache's own clients work. */
+import assert from "node:assert/strict";
+import { delimiter, join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { runZooKeeperMain } from "../../../scripts/interop/zoo-keeper-main.ts";
+import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
+import type { SshHosts } from "../../hosts/ssh-hosts.ts";
+import { startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { quickHosts } from "../engines/engine.ts";
+import { interopSkipped } from "../interop.ts";
+import { buildWordCountJar } from "../word-count-jar.ts";
+import {
+  assertRefused,
+  type ClosedCluster,
+  listOpenSockets,
+  type OpenSocket,
+  startTopologies,
+} from "./closed-ports.ts";
+
+describe("a cluster on three hosts", { skip: interopSkipped }, () => {
+  let lab: SshHosts;
+  let jar: string;
+  let sockets: OpenSocket[];
+  const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.job);
+  const cluster: ClosedCluster = { run, startOutside: startProcess };
+  const getAddress = (node: string) => lab.hosts.find(({ name }) => name === node)?.address ?? "";
+  const countWords = (name: string) => ["WordCount", name, "/tmp", "50", "100"];
+
+  before(async () => {
+    lab = await startKnownHosts(quickHosts);
+    await writeClusterFile(lab, "pace: storm\n");
+    jar = await buildWordCountJar(lab.localHome);
+    await run("up", "--yes");
+    await run("submit", "-c", "topology.workers=2", jar, ...countWords("java-words"));
+    await startTopologies(cluster);
+    sockets = await listOpenSockets(cluster);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  /** Returns all that the program prints, also when it fails. */
+  async function runStockClient(options: readonly string[], ...args: readonly string[]): Promise<string> {
+    const classPath = [join(await fetchStormJars(), "*"), jar].join(delimiter);
+    await using java = startProcess("java", ["-cp", classPath, ...options, ...args], { cwd: lab.localHome });
+    await java.exit(timeouts.largeCluster);
+    return `${java.stdout}${java.stderr}`;
+  }
+  const submit = (name: string) => {
+    const conf = `nimbus.seeds=${encodeURIComponent(JSON.stringify([getAddress("node1")]))},storm.nimbus.retry.times=0`;
+    return runStockClient([`-Dstorm.jar=${jar}`, `-Dstorm.options=${conf}`], ...countWords(name));
+  };
+  const call = (host: string) => runStockClient([], join(import.meta.dirname, "drpc-client.java"), host);
+  const listZnodes = async (host: string) => (await runZooKeeperMain(`${host}:2181`, ["ls /"])).stdout;
+
+  it("refuses a stranger on each socket", () => assertRefused(cluster, sockets, lab.ownAddress, getAddress));
+
+  it("refuses a stranger over IPv6", async () => {
+    const reachable = sockets.filter(({ isIpv6 }) => isIpv6);
+    assert.ok(reachable.some(({ isJava }) => isJava) && reachable.some(({ port }) => port === 6627));
+    await assertRefused(cluster, reachable, lab.toIpv6(lab.ownAddress), (node) => lab.toIpv6(getAddress(node)));
+  });
+
+  it("tells Apache's clients what the owner must type", async () => {
+    assert.ok(
+      (await submit("stranger")).includes(`storm-lab allow ${lab.ownAddress} --service nimbus --cluster three`),
+    );
+    assert.ok(
+      (await call(getAddress("node1"))).includes(`storm-lab allow ${lab.ownAddress} --service drpc --cluster three`),
+    );
+    assert.doesNotMatch(await run("list"), /stranger/);
+  });
+
+  it("opens one service for a range of IPv6, and no other", async () => {
+    await run("allow", `${lab.toIpv6(lab.ownAddress)}/64`, "--service", "drpc", "--service", "zookeeper");
+    const host = lab.toIpv6(getAddress("node1"));
+    assert.match(await call(host), /^answer: hello!/m);
+    assert.match(await listZnodes(`[${host}]`), /^\[storm, zookeeper\]$/m);
+    assert.equal((await fetch(`http://[${host}]:7010/metrics`)).status, 403);
+    assert.match(await call(getAddress("node1")), /does not allow the address/);
+  });
+
+  it("serves StormSubmitter, zkCli and the DRPC client from an allowed address, without a restart", async () => {
+    const listPids = async () => (JSON.parse(await run("ps", "-o", "json")) as { pid: number }[]).map(({ pid }) => pid);
+    const pids = await listPids();
+    await run("allow", lab.ownAddress, ...["nimbus", "zookeeper", "drpc"].flatMap((name) => ["--service", name]));
+    assert.deepEqual(await listPids(), pids);
+    assert.match(await call(getAddress("node1")), /^answer: hello!/m);
+    assert.match(await listZnodes(getAddress("node2")), /^\[storm, zookeeper\]$/m);
+    const output = await submit("guest");
+    assert.match(await run("list"), /^guest +ACTIVE/m, output);
+  });
+});

@@ -1,0 +1,91 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { parseTcpTable } from "../../../provision/access/tcp-table.ts";
+import { changeAllowEntries } from "../../../provision/cluster/allow-list.ts";
+import { defaultSpec, formatClusterFile, parseClusterFile } from "../../../provision/index.ts";
+import { refuseForeignHost } from "../../../provision/operations/foreign-host.ts";
+
+describe("allow: in cluster.yaml", () => {
+  it("takes names, addresses and ranges, with and without services, and is written back unchanged", async () => {
+    const spec = await parseClusterFile(
+      'allow: [teacher.lan, "::1", all, { from: 10.0.0.0/8, services: [ui, drpc] }]',
+      null,
+    );
+    const services = ["ui", "drpc"];
+    assert.deepEqual(spec.allow, [
+      { from: "teacher.lan" },
+      { from: "::1" },
+      { from: "all" },
+      { from: "10.0.0.0/8", services },
+    ]);
+    assert.deepEqual(await parseClusterFile(formatClusterFile(spec), null), spec);
+  });
+
+  it("refuses what would match nobody, or somebody else", async () => {
+    for (const source of ["192.168.1", "192.168.1.*", "10.0.0.0/33", "10.0.0.256", "node1:8080", "a b", ""])
+      await assert.rejects(
+        parseClusterFile(`allow: ["${source}"]`, null),
+        /must be a host name, an address, a range/,
+        source,
+      );
+    for (const services of ["[web]", "[]", "ui"])
+      await assert.rejects(
+        parseClusterFile(`allow: [{ from: all, services: ${services} }]`, null),
+        /must be a list of: ui, logs/,
+      );
+    await assert.rejects(parseClusterFile("allow: [{ from: all, service: [ui] }]", null), /unknown key "service"/);
+  });
+});
+
+describe("a change of the allow list", () => {
+  const entries = [{ from: "a", services: ["ui"] }, { from: "b" }] as const;
+
+  it("adds services, and takes none away", () => {
+    assert.deepEqual(changeAllowEntries(entries, { sources: ["c", "a", "b"], services: ["drpc"], isRemoval: false }), [
+      { from: "a", services: ["ui", "drpc"] },
+      { from: "b" },
+      { from: "c", services: ["drpc"] },
+    ]);
+    assert.deepEqual(changeAllowEntries(entries, { sources: ["a"], services: [], isRemoval: false }), [
+      { from: "a" },
+      { from: "b" },
+    ]);
+  });
+
+  it("removes services, and entries that have none left", () => {
+    assert.deepEqual(
+      changeAllowEntries(entries, { sources: ["a", "b", "c"], services: ["ui", "nimbus"], isRemoval: true }),
+      [{ from: "b", services: ["logs", "drpc", "metrics", "zookeeper", "supervisor"] }],
+    );
+    assert.deepEqual(changeAllowEntries(entries, { sources: ["b"], services: [], isRemoval: true }), [entries[0]]);
+  });
+});
+
+describe("a host that has a cluster of the same name", () => {
+  const spec = { ...defaultSpec, hosts: ["a1", "a2", "b3"].map((host) => ({ host })) };
+  const foreign = { host: "b3", secret: "b", peers: ["b1", "b2"] };
+
+  it("is refused when nothing else connects it with the file", () => {
+    assert.throws(() => refuseForeignHost(spec, [foreign], 3, null), { code: "SL-CLUSTER-FOREIGN" });
+    assert.throws(() => refuseForeignHost(spec, [foreign], 3, "a"), { code: "SL-CLUSTER-FOREIGN" });
+  });
+
+  it("is ours if we know its password or one of its peers, if another host shares it, or if no other host answers", () => {
+    assert.doesNotThrow(() => refuseForeignHost(spec, [foreign], 3, "b"));
+    assert.doesNotThrow(() => refuseForeignHost(spec, [{ ...foreign, peers: ["a1", "b2"] }], 3, "a"));
+    assert.doesNotThrow(() => refuseForeignHost(spec, [foreign, { ...foreign, host: "a1" }], 3, null));
+    assert.doesNotThrow(() => refuseForeignHost(spec, [foreign], 1, null));
+  });
+});
+
+it("the kernel's table of connections gives addresses of both families, without listening sockets", () => {
+  const table = `   0: 00000000:1F90 00000000:0000 0A 00000000:00000000
+   1: 0100000A:1F90 0900000A:D431 01 00000000:00000000
+   0: 0000000000000000FFFF00000100000A:19E3 0000000000000000FFFF00000900000A:D432 06 00000000:00000000
+   1: 000000FD000000000000000001000000:19E3 000000FD000000000000000009000000:D433 01 00000000:00000000`;
+  assert.deepEqual(parseTcpTable(table), [
+    { localAddress: "10.0.0.1", localPort: 8080, remoteAddress: "10.0.0.9" },
+    { localAddress: "10.0.0.1", localPort: 6627, remoteAddress: "10.0.0.9" },
+    { localAddress: "fd00::1", localPort: 6627, remoteAddress: "fd00::9" },
+  ]);
+});
