@@ -1,6 +1,7 @@
 /** A cluster for the benchmarks, controlled by the commands that a user types. */
 import { spawn } from "node:child_process";
-import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
+import { globSync } from "node:fs";
+import { mkdtemp, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -78,25 +79,8 @@ export class BenchCluster implements AsyncDisposable {
     return rows.filter(({ pid }) => pid !== null);
   }
 
-  /** Returns the mean of the workers' last reports about a topology, which come at different moments. Null before all have reported. */
-  async readSnapshot(topologyId: string, workers: number): Promise<Snapshot | null> {
-    const reports: { atMs: number; report: WorkerReport }[] = [];
-    for (const node of await readdir(this.folder)) {
-      const slots = join(this.folder, node, "logs", "workers-artifacts", topologyId);
-      for (const port of await readdir(slots).catch(() => [])) {
-        const text = await readFile(join(slots, port, "results.json"), "utf8").catch(() => null);
-        if (text !== null) reports.push(JSON.parse(text) as (typeof reports)[number]);
-      }
-    }
-    if (reports.length < workers) return null;
-    const atMs = reports.reduce((sum, each) => sum + each.atMs, 0) / reports.length;
-    return {
-      atMs,
-      report: mergeReports(
-        reports.map(({ report }) => report),
-        1,
-      ),
-    };
+  readSnapshot(topologyId: string, workers: number): Promise<Snapshot | null> {
+    return readSnapshot([this.folder], topologyId, workers);
   }
 
   /** Idempotent. */
@@ -104,6 +88,30 @@ export class BenchCluster implements AsyncDisposable {
     this.#removed ??= this.run("down", "--all", "--yes").then(() => rm(this.home, { recursive: true, force: true }));
     return this.#removed;
   }
+}
+
+/**
+ * Returns the mean of the workers' last reports about a topology, which come at different moments. Null before all have reported.
+ * `folders`: that of the cluster on each of its machines.
+ */
+export async function readSnapshot(
+  folders: readonly string[],
+  topologyId: string,
+  workers: number,
+): Promise<Snapshot | null> {
+  const pattern = `node*/logs/workers-artifacts/${topologyId}/*/results.json`;
+  const files = folders.flatMap((cwd) => globSync(pattern, { cwd }).map((file) => join(cwd, file)));
+  const texts = await Promise.all(files.map((file) => readFile(file, "utf8")));
+  const reports = texts.map((text) => JSON.parse(text) as { atMs: number; report: WorkerReport });
+  if (reports.length < workers) return null;
+  const atMs = reports.reduce((sum, each) => sum + each.atMs, 0) / reports.length;
+  return {
+    atMs,
+    report: mergeReports(
+      reports.map(({ report }) => report),
+      1,
+    ),
+  };
 }
 
 /** Returns the milliseconds from `startMs` until the file has grown. */
