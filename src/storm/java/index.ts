@@ -29,5 +29,6 @@ export type { BuildEvent, JavaEvent, StormInstallEvent } from "./context.ts";
 export { listJarClasses } from "./jar-classes.ts";
 export { parseJavaOptions } from "./jvm.ts";
 export { linkJars } from "./link/link-jars.ts";
+export { listExtensionFiles } from "./listening/extension-files.ts";
 export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";
 export { type SubmitJarOptions, submitJar } from "./submit/submit-jar.ts";

@@ -2,8 +2,8 @@
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fetchStormJars } from "../../../../scripts/interop/apache-storm-jars.ts";
-import { listExtensionFiles } from "../../../../src/storm/java/listening/extension-files.ts";
-import { listListenOptions } from "../../../../src/storm/java/listening/listen-options.ts";
+import { listExtensionFiles } from "../../../../src/storm/java/index.ts";
+import { listListenOptions } from "../../../../src/storm/java/worker/index.ts";
 import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../../kit/index.ts";
 
 export const serverAddress = { v4: "198.18.0.1", v6: "fd00::1" } as const;
