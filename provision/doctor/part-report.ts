@@ -51,10 +51,9 @@ export async function examineParts(
   withFiles: boolean,
 ): Promise<ExaminedParts> {
   const attempts = new Attempts(context.runtime);
-  const [answers, client] = await Promise.all([
-    createSite(context, layout).examineNodes(withFiles),
-    examineAsClient(context, machine, layout, attempts),
-  ]);
+  // The doctors on the hosts start afterwards, since they would slow the daemons' answers on a laptop that runs all hosts.
+  const client = await examineAsClient(context, machine, layout, attempts);
+  const answers = await createSite(context, layout).examineNodes(withFiles);
   const lost = answers.flatMap(({ node, answer }) => (isStormLabError(answer) ? [{ node, error: answer }] : []));
   const reports = answers.flatMap(({ node, answer }) =>
     isStormLabError(answer) ? [] : [{ node, report: answer as PartReport }],
