@@ -31,21 +31,12 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
   const t = getAccessTranslator(context);
   const { print } = input.options;
   const show = async (address: string): Promise<void> => {
-    printResult(
-      context,
-      { v: 1, type: "open", url: address },
-      `${address}
-`,
-    );
+    printResult(context, { v: 1, type: "open", url: address }, `${address}\n`);
     const failure = print ? null : await openBrowser(provisionContext.runtime, address);
-    if (failure !== null)
-      context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}
-`);
+    if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
   };
   const { forwardPort, getTraits } = await import("../../../../provision/index.ts");
-  if (print && getTraits(layout.spec).usesHostList)
-    context.stderr.write(`${t("onlyAllowed")}
-`);
+  if (print && getTraits(layout.spec).usesHostList) context.stderr.write(`${t("onlyAllowed")}\n`);
   if (print || !(await provisionContext.hosts.enter(layout.spec))) return show(url);
   // A page that reloads fails again and again, and one warning is enough.
   const warned = new Set<string>();
@@ -56,8 +47,7 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
   };
   const host = layout.nodes[0]?.address ?? "";
   await using forward = await forwardPort(provisionContext.runtime.net, host, layout.ports.ui, onError);
-  context.stderr.write(`${t("forwarding", { url })}
-`);
+  context.stderr.write(`${t("forwarding", { url })}\n`);
   // Some browsers end only when their window is closed.
   void show(`http://${loopbackAddress}:${forward.port}/`);
   await waitForAbort(context.interrupted);
