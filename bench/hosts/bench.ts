@@ -11,7 +11,7 @@ import { parseArgs } from "node:util";
 import { hostsHome, startKnownHosts } from "../../test/hosts/control-machine.ts";
 import { hostUser, type SshHostMachine } from "../../test/hosts/ssh-hosts.ts";
 import { readSnapshot } from "../cluster/lab.ts";
-import { describeMachine, median, print } from "../kit.ts";
+import { checkout, describeMachine, median, print } from "../kit.ts";
 import { buildCommit } from "../regression/baseline.ts";
 import { countSentences } from "../word-count/cases.ts";
 
@@ -21,7 +21,6 @@ const { values } = parseArgs({
 });
 const warmUpMs = 7000;
 const measureMs = 10_000;
-const checkout = join(import.meta.dirname, "..", "..");
 
 interface Case {
   readonly name: string;
