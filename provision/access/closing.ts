@@ -1,12 +1,11 @@
 /** A cluster of an older version accepts everybody. Before it gets its allow list, this finds out who would be shut out. */
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { getAllowListPath, isLoopback, parseSubnet } from "../../src/runtime/index.ts";
+import { getAllowListPath, isLoopback, parseSubnet, parseTcpTable, tcpTableFiles } from "../../src/runtime/index.ts";
 import { formatAllowEntry } from "../cluster/allow-list.ts";
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listSteps, type Plan } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import { parseTcpTable } from "./tcp-table.ts";
 
 /** True: the plan gives a node that already has the cluster its first allow list. */
 export function isClosing(plan: Plan, { folder }: ClusterLayout): boolean {
@@ -41,7 +40,7 @@ export async function describeClosing(
 }
 
 /** Prints the host's connections, a NUL, and the addresses of the names in its arguments. */
-const script = `cat /proc/net/tcp /proc/net/tcp6 2>/dev/null; printf '\\0'
+const script = `cat ${tcpTableFiles.join(" ")} 2>/dev/null; printf '\\0'
 for name; do getent ahosts "$name" | cut -d ' ' -f 1; done`;
 
 /** Returns texts such as `192.168.1.50 (port 8080)`, for connections of addresses that are neither hosts nor in any entry of the list. */
@@ -56,10 +55,12 @@ async function listOutsidePeers(context: ProvisionContext, layout: ClusterLayout
       const host = await context.hosts.getHost(spec, index + 1);
       const [table = "", addresses = ""] = (await host.run(["sh", "-c", script, "sh", ...names])).stdout.split("\0");
       const subnets = [...sources, ...addresses.split("\n")].flatMap((source) => parseSubnet(source) ?? []);
-      return parseTcpTable(table).filter(
-        ({ localAddress, localPort, remoteAddress: peer }) =>
-          ports.has(localPort) && peer !== localAddress && !isLoopback(peer) && !subnets.some((has) => has(peer)),
-      );
+      return parseTcpTable(table)
+        .filter(({ state, localPort }) => state !== "listening" && ports.has(localPort))
+        .filter(
+          ({ localAddress, remoteAddress: peer }) =>
+            peer !== localAddress && !isLoopback(peer) && !subnets.some((has) => has(peer)),
+        );
     }),
   );
   return [...Map.groupBy(found.flat(), ({ remoteAddress }) => remoteAddress)].map(

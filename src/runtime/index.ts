@@ -48,6 +48,7 @@ export { replaceProcess } from "./real/replace-process.ts";
 export { openRotatingFile, type RotatingFile } from "./real/rotating-file.ts";
 export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-command.ts";
 export { parseSubnet } from "./real/subnet.ts";
+export { parseTcpTable, tcpTableFiles } from "./real/tcp-table.ts";
 export { releaseMemory } from "./real/v8-flags.ts";
 export { startLoopWatchdog } from "./real/watchdogs.ts";
 export { makeDurableDirectory, replaceFile } from "./replace-file.ts";

@@ -7,6 +7,7 @@ import { getErrorMessage } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
 import { findBsdPortHolder, listBsdProcesses, readBsdAvailableBytes } from "./bsd-machine.ts";
 import { platform } from "./platform.ts";
+import { parseTcpTable, tcpTableFiles } from "./tcp-table.ts";
 
 /** The doctor's `LocalMachine` describes each member. */
 export const thisMachine = {
@@ -95,16 +96,11 @@ async function isAdminServer(host: string, port: number): Promise<boolean> {
  */
 export function findPortHolder(host: string, port: number): { readonly pid: number; readonly command: string } | null {
   if (platform === "darwin") return findBsdPortHolder(host, port);
-  const portHex = port.toString(16).toUpperCase().padStart(4, "0");
-  const address = Buffer.from(host.split(".").map(Number).reverse()).toString("hex").toUpperCase();
-  const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/gm;
-  const rows = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap((file) => [...readTextOrEmpty(file).matchAll(listening)]);
-  const inodes = rows
-    .filter(
-      ([, local = "", number]) =>
-        number === portHex && (local === address || /^0+$/.test(local) || local.endsWith(address)),
-    )
-    .map(([, , , inode]) => `socket:[${inode}]`);
+  const inodes = tcpTableFiles
+    .flatMap((file) => parseTcpTable(readTextOrEmpty(file)))
+    .filter(({ state, localPort }) => state === "listening" && localPort === port)
+    .filter(({ localAddress }) => host === "0.0.0.0" || [host, "0.0.0.0", "::"].includes(localAddress))
+    .map(({ inode }) => `socket:[${inode}]`);
   for (const pid of processIds()) {
     if (listDirectory(`/proc/${pid}/fd`).some((fd) => inodes.includes(readLinkOrEmpty(`/proc/${pid}/fd/${fd}`))))
       return describeProcess(pid);

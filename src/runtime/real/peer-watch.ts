@@ -6,10 +6,10 @@
 import { readlinkSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type net from "node:net";
+import { tcpTableFiles } from "./tcp-table.ts";
 
 const pollMs = 1000;
-const tables = ["/proc/net/tcp", "/proc/net/tcp6"];
-/** The state of a connection that both sides use, and the inode of its socket. */
+/** The state of a connection that both sides use, and the inode of its socket. `parseTcpTable` would decode every address each second. */
 const established = /^\s*\d+: \S+ \S+ 01 (?:\S+ +){5}(\d+)/gm;
 
 /** Paused sockets by their inode, and what to call once when the peer has left. */
@@ -34,7 +34,7 @@ function forget(inode: string): void {
 
 async function poll(): Promise<void> {
   const before = [...watched.keys()];
-  const texts = await Promise.all(tables.map((table) => readFile(table, "latin1").catch(() => "")));
+  const texts = await Promise.all(tcpTableFiles.map((table) => readFile(table, "latin1").catch(() => "")));
   if (texts[0] === "") return;
   const open = new Set(texts.flatMap((text) => [...text.matchAll(established)].map(([, inode]) => inode)));
   for (const inode of before) {
