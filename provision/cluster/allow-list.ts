@@ -11,11 +11,14 @@ import {
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
-/** Returns who may connect to a cluster. `addresses`: those of its nodes, as they know each other. */
+/** Returns who may connect to a cluster, with ranges in place of `all`. `addresses`: those of its nodes, as they know each other. */
 export function buildAllowList(spec: ClusterSpec, addresses: readonly string[]): AllowList {
   const { sharesMachine, createsMachines } = getTraits(spec);
   const hosts = sharesMachine ? [] : [...addresses, ...(createsMachines ? [gatewayName] : [])];
-  return { cluster: spec.name, hosts, allow: spec.allow };
+  const allow = spec.allow.flatMap((entry) =>
+    entry.from === "all" ? ["0.0.0.0/0", "::/0"].map((from) => ({ ...entry, from })) : [entry],
+  );
+  return { cluster: spec.name, hosts, allow };
 }
 
 /** What `isAllowSource` accepts. */

@@ -20,12 +20,9 @@ export function buildFirewallScript(list: AllowList, daemons: readonly Daemon[])
   for (const { role, ports } of daemons)
     for (const [index, { port }] of ports.entries())
       services.set(port, index === 0 && role !== "prometheus" ? role : undefined);
-  const lines = [...services].map(([port, service]) => {
-    const sources = listAllowedSources(list, service).flatMap((from) =>
-      from === "all" ? ["0.0.0.0/0", "::/0"] : [from],
-    );
-    return ["close", port, ...sources.map(quoteShellArg)].join(" ");
-  });
+  const lines = [...services].map(([port, service]) =>
+    ["close", port, ...listAllowedSources(list, service).map(quoteShellArg)].join(" "),
+  );
   // Names of chains have at most 28 letters.
   const chain = `storm-lab-allow-${createHash("sha256").update(list.cluster).digest("hex").slice(0, 8)}`;
   return `#!/bin/sh

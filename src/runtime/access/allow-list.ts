@@ -8,7 +8,7 @@ export const serviceNames = ["ui", "logs", "drpc", "metrics", "zookeeper", "nimb
 export type ServiceName = (typeof serviceNames)[number];
 
 export interface AllowEntry {
-  /** A host name, an IP address, a range such as `192.168.1.0/24`, or `all`. */
+  /** A host name, an IP address, or a range such as `192.168.1.0/24`. Only cluster.yaml may also have `all`. */
   readonly from: string;
   /** Absent: every port. */
   readonly services?: readonly ServiceName[] | undefined;
@@ -30,12 +30,9 @@ export function getAllowListPath(folder: string): string {
   return `${folder}/conf/allow.json`;
 }
 
-/** Returns the text of the file. It has no `all`, so its readers need only names, addresses and ranges. */
-export function formatAllowList({ allow, ...rest }: AllowList): string {
-  const expanded = allow.flatMap((entry) =>
-    entry.from === "all" ? ["0.0.0.0/0", "::/0"].map((from) => ({ ...entry, from })) : [entry],
-  );
-  return `${JSON.stringify({ ...rest, allow: expanded }, null, 2)}\n`;
+/** Returns the text of the file. */
+export function formatAllowList(list: AllowList): string {
+  return `${JSON.stringify(list, null, 2)}\n`;
 }
 
 /** Returns null when the text is no allow list. */

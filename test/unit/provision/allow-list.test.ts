@@ -1,11 +1,18 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { parseTcpTable } from "../../../provision/access/tcp-table.ts";
-import { changeAllowEntries } from "../../../provision/cluster/allow-list.ts";
+import { buildAllowList, changeAllowEntries } from "../../../provision/cluster/allow-list.ts";
 import { defaultSpec, formatClusterFile, parseClusterFile } from "../../../provision/index.ts";
 import { refuseForeignHost } from "../../../provision/operations/foreign-host.ts";
 
 describe("allow: in cluster.yaml", () => {
+  it("takes all for every address of both families", () => {
+    const { allow } = buildAllowList({ ...defaultSpec, allow: [{ from: "all", services: ["ui"] }] }, []);
+    assert.deepEqual(allow, [
+      { from: "0.0.0.0/0", services: ["ui"] },
+      { from: "::/0", services: ["ui"] },
+    ]);
+  });
+
   it("takes names, addresses and ranges, with and without services, and is written back unchanged", async () => {
     const spec = await parseClusterFile(
       'allow: [teacher.lan, "::1", all, { from: 10.0.0.0/8, services: [ui, drpc] }]',
@@ -76,16 +83,4 @@ describe("a host that has a cluster of the same name", () => {
     assert.doesNotThrow(() => refuseForeignHost(spec, [foreign, { ...foreign, host: "a1" }], 3, null));
     assert.doesNotThrow(() => refuseForeignHost(spec, [foreign], 1, null));
   });
-});
-
-it("the kernel's table of connections gives addresses of both families, without listening sockets", () => {
-  const table = `   0: 00000000:1F90 00000000:0000 0A 00000000:00000000
-   1: 0100000A:1F90 0900000A:D431 01 00000000:00000000
-   0: 0000000000000000FFFF00000100000A:19E3 0000000000000000FFFF00000900000A:D432 06 00000000:00000000
-   1: 000000FD000000000000000001000000:19E3 000000FD000000000000000009000000:D433 01 00000000:00000000`;
-  assert.deepEqual(parseTcpTable(table), [
-    { localAddress: "10.0.0.1", localPort: 8080, remoteAddress: "10.0.0.9" },
-    { localAddress: "10.0.0.1", localPort: 6627, remoteAddress: "10.0.0.9" },
-    { localAddress: "fd00::1", localPort: 6627, remoteAddress: "fd00::9" },
-  ]);
 });

@@ -95,10 +95,11 @@ describe("a listener with an allow list", () => {
       assert.equal(await (await createMachine(allow, { service })).accepts("10.0.0.9"), service === "ui");
   });
 
-  it("follows a change of the list at once, and understands all in both families", async () => {
+  it("follows a change of the list at once, and understands ranges of both families", async () => {
     const { state, accepts } = await createMachine([]);
     const closed = state.list;
-    state.list = parseAllowList(formatAllowList({ ...closed, allow: [{ from: "all" }] })) ?? closed;
+    state.list =
+      parseAllowList(formatAllowList({ ...closed, allow: [{ from: "0.0.0.0/0" }, { from: "::/0" }] })) ?? closed;
     assert.deepEqual([await accepts("10.0.0.9"), await accepts("fd00::9")], [true, true]);
     state.list = closed;
     assert.equal(await accepts("10.0.0.9"), false);
