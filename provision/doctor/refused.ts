@@ -8,6 +8,7 @@ import {
   type Runtime,
   readTextIfExists,
 } from "../../src/runtime/index.ts";
+import { getArtifactsPath } from "../../src/storm/cluster-state/index.ts";
 import type { ClusterLayout, ProcessRow } from "../index.ts";
 import { parseRefusedConnections, type RefusedConnection } from "./daemon-log.ts";
 import { readTail } from "./file-tail.ts";
@@ -26,7 +27,7 @@ export async function readRefusedConnections(
 ): Promise<RefusedConnection[]> {
   const workerLogs = rows.flatMap(({ topology, node, ports: [port] }) => {
     const logs = `${nodes.find(({ name }) => name === node)?.folder}/logs`;
-    return topology === null ? [] : [`${logs}/workers-artifacts/${topology}/${port}/worker.log`];
+    return topology === null || port === undefined ? [] : [`${getArtifactsPath(logs, topology, port)}/worker.log`];
   });
   const files = [...daemons.map(({ outputFile }) => outputFile), ...workerLogs];
   const logs = await Promise.all(files.map((file) => readTail(runtime, file)));

@@ -8,7 +8,14 @@ export type { LeaderLatch, Leadership } from "./leader-latch.ts";
 export type { AssignmentChange, LeaderWrites } from "./leader-writes.ts";
 export { LocalState } from "./local-state.ts";
 export { formatNimbusInfo, type NimbusInfo, parseNimbusInfo } from "./nimbus-info.ts";
-export { type HangReport, hangFile, localStateKeys, NodePaths, stormDistFiles } from "./node-paths.ts";
+export {
+  getArtifactsPath,
+  type HangReport,
+  hangFile,
+  localStateKeys,
+  NodePaths,
+  stormDistFiles,
+} from "./node-paths.ts";
 export { problemKey, readProblem } from "./node-problem.ts";
 export { listSystems, systemKey } from "./node-system.ts";
 export type { PersistentNode } from "./persistent-nodes.ts";

@@ -57,8 +57,13 @@ export class NodePaths {
 
   /** The logs of every worker that has had the slot. */
   artifacts(topologyId: string, port: number): string {
-    return `${this.logs}/workers-artifacts/${topologyId}/${port}`;
+    return getArtifactsPath(this.logs, topologyId, port);
   }
+}
+
+/** The folder with the logs of every worker that has had the slot. `logDir`: `storm.log.dir`. */
+export function getArtifactsPath(logDir: string, topologyId: string, port: number): string {
+  return `${logDir}/workers-artifacts/${topologyId}/${port}`;
 }
 
 /** The files in `stormDist`. */

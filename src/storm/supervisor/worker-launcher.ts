@@ -4,7 +4,7 @@ import { must, writeJson } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
 import { type Child, type Runtime, type SpawnOptions, systemFeatures } from "../../runtime/index.ts";
-import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
+import { type ClusterState, createUuid, getArtifactsPath, type LocalState } from "../cluster-state/index.ts";
 import { devSessionKey, listMappedBlobs, type StormConf } from "../conf/index.ts";
 import {
   buildJavaCommand,
@@ -87,7 +87,7 @@ export class WorkerLauncher {
     const topologyId = assignment.topology_id;
     const topologyConf = await readTopologyConf(this.#runtime, codeDirectory);
     const java = await this.#prepareJava(topologyId, codeDirectory, topologyConf);
-    const artifacts = `${logDir}/workers-artifacts/${topologyId}/${port}`;
+    const artifacts = getArtifactsPath(logDir, topologyId, port);
     const hasStandby = java === undefined && canUseStandby(topologyConf);
     if (hasStandby) await fs.makeDirectory(artifacts);
     const standby = hasStandby ? await this.#standbys.take(port, artifacts) : null;
