@@ -63,6 +63,12 @@ describe("Storm's Netty server with an allow list", { skip: interopSkipped }, ()
     await eventually(isAccepted, timeouts.reaction, "the new address to be accepted");
     await assertAccepts([], ["198.18.0.2"]);
   });
+
+  it("refuses an address that its name has given up, although nobody else connects", async () => {
+    await server.writeNames("198.18.0.6 node2\n");
+    const isRefused = async () => (await server.listAccepted(["198.18.0.5"])).length === 0 || undefined;
+    await eventually(isRefused, timeouts.reaction, "the old address to be refused");
+  });
 });
 
 describe("Storm's Netty server", { skip: interopSkipped }, () => {

@@ -42,7 +42,8 @@ final class AcceptFilter extends ChannelInboundHandlerAdapter {
             return;
         }
         list.reload();
-        if (!list.allows(from)) list.lookUpNames();
+        // A known address causes a lookup, too, so that it does not stay allowed after its host has given it up.
+        list.lookUpNames();
         decide(context, connection, from, local.getPort(), System.nanoTime());
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A name on the allow list, with the addresses that it had at its last lookup. */
 final class HostName implements Runnable {
-    /** Strangers cause lookups, so their rate is bounded. listen-options.ts lets Java's own cache forget an answer sooner. */
+    /** Strangers cause lookups, too, so their rate is bounded. listen-options.ts lets Java's own cache forget an answer sooner. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final String name;
