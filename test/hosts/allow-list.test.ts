@@ -7,7 +7,7 @@ import { exitCodes, must } from "../../src/platform/base/index.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { changeProgram, hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import type { SshHosts } from "./ssh-hosts.ts";
+import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
 const wordCount = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
 const small = "zookeeper: { servers: 1 }\n";
@@ -86,6 +86,22 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     await run("allow", lab.ownAddress, "--remove");
     assert.equal((await getPage()).status, 403);
     assert.deepEqual(await listPids(), pids);
+  });
+
+  it("connects directly if SSH does not forward, and the refusal's hint lets the owner in", async () => {
+    const keys = join(must(lab.hosts[0], "node1").disk, "home", hostUser.name, ".ssh", "authorized_keys");
+    const key = await readFile(keys, "utf8");
+    await writeFile(keys, `no-port-forwarding ${key}`);
+    try {
+      const error = await runFailing(lab, exitCodes.access, "list");
+      assert.match(error, /node1 does not forward connections to .*storm-lab now connects without SSH/);
+      const [, command = ""] = /its owner types: storm-lab (.+)/.exec(error) ?? [];
+      await run(...command.split(" "));
+      assert.match(await run("list"), /word-count +ACTIVE/);
+      await run("allow", lab.ownAddress, "--remove");
+    } finally {
+      await writeFile(keys, key);
+    }
   });
 
   it("closes a cluster without a list only after a question that names who is connected", async () => {
