@@ -77,7 +77,9 @@ export class BoltTask {
     stats.executed++;
     const measured = this.sampler.shouldSample();
     if (measured) this.#sample(tuple);
-    if (this.outputs.tracer !== null) this.outputs.tracer.traceTuple("executed", tuple);
+    const { tracer } = this.outputs;
+    if (tracer !== null && tuple.root !== null && (tuple.root.isMarked || tuple.more !== null))
+      tracer.traceTuple("executed", tuple);
     const answer = this.#rich !== null ? this.#rich.execute(tuple) : this.#executeBasic(tuple);
     if (answer !== undefined && isPromise(answer)) this.#await(answer, tuple, stats);
     else if (measured) this.#measure(tuple, stats);
@@ -91,8 +93,9 @@ export class BoltTask {
     if (tuple.root !== null) {
       this.trackedAcks++;
       this.environment.acks.ack(tuple, this.context.thisTaskId);
+      const { tracer } = this.outputs;
+      if (tracer !== null && (tuple.root.isMarked || tuple.more !== null)) tracer.traceTuple("acked", tuple);
     }
-    if (this.outputs.tracer !== null) this.outputs.tracer.traceTuple("acked", tuple);
     if (tuple.sampledUs !== 0) this.#recordAckLatency(tuple, stats);
   }
 

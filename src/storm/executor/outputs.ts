@@ -11,7 +11,7 @@ import type { Loop } from "./loop.ts";
 import type { StreamInfo } from "./plan.ts";
 import { SpoutStats } from "./stats.ts";
 import { type Root, TaskTuple } from "./tuple.ts";
-import { mayBeTraced, type TupleTracer } from "./tuple-tracer.ts";
+import type { TupleTracer } from "./tuple-tracer.ts";
 
 /** Takes tuples for tasks of other workers. They are sent at the end of the turn. */
 export interface RemoteTasks {
@@ -228,7 +228,7 @@ export class TaskOutputs {
     ids.next();
     root.fold(ids.hi, ids.lo);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, root, ids.hi, ids.lo);
-    if (this.tracer !== null) this.tracer.traceEmit(tuple, noAnchors);
+    if (this.tracer !== null && root.isMarked) this.tracer.traceEmit(tuple, noAnchors);
     return tuple;
   }
 
@@ -238,7 +238,8 @@ export class TaskOutputs {
     addEdge(ids, anchor);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, anchor.root, ids.hi, ids.lo);
     if (anchor.more !== null) tuple.more = anchor.more.map(({ root }) => ({ root, edgeHi: ids.hi, edgeLo: ids.lo }));
-    if (this.tracer !== null && mayBeTraced(tuple)) this.tracer.traceEmit(tuple, [anchor]);
+    if (this.tracer !== null && (anchor.root?.isMarked === true || anchor.more !== null))
+      this.tracer.traceEmit(tuple, [anchor]);
     return tuple;
   }
 
@@ -262,7 +263,7 @@ export class TaskOutputs {
     if (first === undefined) return new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, first.root, first.edgeHi, first.edgeLo);
     if (rest.length > 0) tuple.more = rest;
-    if (this.tracer !== null) this.tracer.traceEmit(tuple, anchors);
+    if (this.tracer !== null && edges.all.some(({ root }) => root.isMarked)) this.tracer.traceEmit(tuple, anchors);
     return tuple;
   }
 

@@ -1,17 +1,11 @@
-/**
- * Follows some tuples of a debugged or traced spout: every worker reports each step of their trees. The spout marks a followed root in the
- * high half of its id. So all workers know it, and no further data has to be sent.
- */
+/** Follows some tuples of a debugged or traced spout: every worker reports each step of their trees. */
 import type { Clock, Random } from "../../runtime/index.ts";
 import type { TupleStep } from "../topology/index.ts";
 import { formatId } from "./edge-ids.ts";
 import { formatValue, formatValues } from "./event-logger.ts";
 import { getComponent, type TopologyPlan } from "./plan.ts";
+import { isMarked, mark, markMask } from "./root-mark.ts";
 import type { ExtraAnchor, Root, TaskTuple } from "./tuple.ts";
-
-/** The mark has 20 bits. So one in a million roots of a spout that is not debugged is followed by chance. */
-const markMask = 0xfffff;
-const mark = 0x5702a;
 
 /** People look at the trees one by one, and each tree takes some kilobytes. */
 const rootsPerSecondMax = 2;
@@ -41,7 +35,10 @@ export interface TupleTracerOptions {
   readonly onStep: (step: TupleStep) => void;
 }
 
-/** The public methods are tiny, since the compiler copies them into the hot path. */
+/**
+ * `traceEmit` and `traceTuple` take any tuple, but they allocate. So the hot path first looks at `root.isMarked` and `more`. That test is
+ * written out at each place, because a function for it changes what V8 inlines, and costs a word count several per cent.
+ */
 export class TupleTracer {
   readonly #options: TupleTracerOptions;
   readonly #tracedBelow: number;
@@ -109,14 +106,6 @@ export class TupleTracer {
   }
 
   traceEmit(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {
-    if (mayBeTraced(tuple)) this.#traceEmit(tuple, anchors);
-  }
-
-  traceTuple(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
-    if (mayBeTraced(tuple)) this.#traceTuple(step, tuple);
-  }
-
-  #traceEmit(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {
     for (const edge of listTracedEdges(tuple)) {
       const above: string[] = [];
       for (const anchor of anchors) {
@@ -141,7 +130,7 @@ export class TupleTracer {
     }
   }
 
-  #traceTuple(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
+  traceTuple(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
     const { componentId: source, streamId: stream } = tuple.stream;
     for (const edge of listTracedEdges(tuple)) {
       const tree = this.#getTree(edge.root);
@@ -178,20 +167,11 @@ export class TupleTracer {
   }
 }
 
-/** Most tuples are not followed. This test comes before anything is allocated for them. */
-export function mayBeTraced({ root, more }: TaskTuple): boolean {
-  return more !== null || (root !== null && isMarked(root.hi));
-}
-
-function isMarked(hi: number): boolean {
-  return (hi & markMask) === mark;
-}
-
 /** Returns the tuple's edge in each followed tree. */
 function listTracedEdges(tuple: TaskTuple): ExtraAnchor[] {
   const { root, edgeHi, edgeLo, more } = tuple;
-  const own = root !== null && isMarked(root.hi) ? [{ root, edgeHi, edgeLo }] : [];
-  return more === null ? own : [...own, ...more.filter((edge) => isMarked(edge.root.hi))];
+  const own = root?.isMarked ? [{ root, edgeHi, edgeLo }] : [];
+  return more === null ? own : [...own, ...more.filter((edge) => edge.root.isMarked)];
 }
 
 /** Returns the 44 bits of a followed root's id that are not the mark. */

@@ -4,6 +4,7 @@
  */
 import { type Fields, NamedValues, type Tuple } from "../topology/index.ts";
 import type { StreamInfo } from "./plan.ts";
+import { isMarked } from "./root-mark.ts";
 
 /**
  * The root of a tree in this worker. All its tuples here share it. XORs for the acker gather in it and are sent once a turn, folded into
@@ -13,6 +14,8 @@ import type { StreamInfo } from "./plan.ts";
 export class Root {
   readonly hi: number;
   readonly lo: number;
+  /** True: a tracer reports the steps of this tree. */
+  readonly isMarked: boolean;
   xorHi = 0;
   xorLo = 0;
   /** True: the root is in the list of roots whose XOR has to be sent. */
@@ -25,6 +28,7 @@ export class Root {
   constructor(hi: number, lo: number) {
     this.hi = hi;
     this.lo = lo;
+    this.isMarked = isMarked(hi);
   }
 
   /** Adds an edge to the XOR that the next flush sends. */
