@@ -10,6 +10,8 @@ const sendEveryMs = 1000;
 const requestTimeoutMs = 5000;
 /** Further spans are dropped. This holds some 8,000, four times the queue in OpenTelemetry's own exporters. */
 const waitingBytesMax = 4 * 1024 * 1024;
+/** One step at a time would find the code of spans out of the processor's caches each time. */
+const batchSteps = 1024;
 const warnEveryMs = 60_000;
 
 export class SpanExporter {
@@ -17,6 +19,7 @@ export class SpanExporter {
   readonly #tracing: TracingConf;
   readonly #spans: Spans;
   readonly #timer: Timer;
+  #steps: TupleStep[] = [];
   /** The spans, each after a comma. Texts would outlive the young heap, and the garbage collector would copy them. */
   readonly #waiting = Buffer.allocUnsafeSlow(waitingBytesMax);
   #waitingBytes = 0;
@@ -35,20 +38,27 @@ export class SpanExporter {
     this.#spans = new Spans({ ...of, ended: onSpanEnd });
     const timeoutMs = Number(of.plan.conf["topology.message.timeout.secs"]) * 1000;
     this.#timer = runtime.timers.every(sendEveryMs, () => {
+      this.#buildSpans();
       this.#spans.expire(runtime.clock.nowMs() - timeoutMs);
       this.#sending ??= this.#send().finally(() => (this.#sending = null));
     });
   }
 
   add(step: TupleStep): void {
-    this.#spans.add(step);
+    if (this.#steps.push(step) === batchSteps) this.#buildSpans();
   }
 
   /** Sends what is left. */
   async close(): Promise<void> {
     this.#timer.cancel();
+    this.#buildSpans();
     this.#spans.expire(Number.POSITIVE_INFINITY);
     await Promise.all([this.#sending, this.#send()]);
+  }
+
+  #buildSpans(): void {
+    for (const step of this.#steps) this.#spans.add(step);
+    this.#steps = [];
   }
 
   /** Never rejects. Spans that the collector does not take are dropped. */
