@@ -8,6 +8,18 @@ import { timeouts } from "../kit/timeouts.ts";
 const http = Buffer.from("GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
 /** The signature and the major version of ZMTP 3, with which a peer begins. */
 const zeromq = Buffer.from("ff00000000000000017f03", "hex");
+/** What a Java worker sends after its tuples. Source: ControlMessage.EOB_MESSAGE of Storm 2.8. */
+const endOfBatch = Buffer.from("ff37", "hex");
+/** Server 9 begins to observe: type 16, zxid 0, then its id, protocol and configuration. Source: ZooKeeper's Learner. */
+const observerInfo = Buffer.from(
+  `00000010${"0".repeat(16)}00000014${"9".padStart(16, "0")}00010000${"0".repeat(16)}ffffffff`,
+  "hex",
+);
+/** Server 9 names its election port: the protocol's version, its id, and its address. Source: ZooKeeper's QuorumCnxManager. */
+const electionHello = Buffer.concat([
+  Buffer.from(`ffffffffffff0000${"9".padStart(16, "0")}0000000e`, "hex"),
+  Buffer.from("127.0.0.1:3888"),
+]);
 
 /** A framed call without arguments, in Thrift's binary protocol. */
 function encodeCall(method: string): Buffer {
@@ -19,7 +31,6 @@ function encodeCall(method: string): Buffer {
   return Buffer.concat([Buffer.from([0, 0, 0, call.length]), call]);
 }
 
-/** Peers of ZooKeeper's servers and of Java workers may wait before they speak, so those ports get no bytes. */
 function getRequest(port: number, isJava: boolean): Buffer {
   if (port === 2181) return Buffer.from("ruok");
   if (port === 6627) return encodeCall("getLeader");
@@ -27,7 +38,9 @@ function getRequest(port: number, isJava: boolean): Buffer {
   if (port === 3772) return encodeCall("execute");
   if (port === 3773) return encodeCall("fetchRequest");
   if (port === 3774 || (port >= 7000 && port <= 8080)) return http;
-  return port >= 6700 && !isJava ? zeromq : Buffer.alloc(0);
+  if (port === 2888) return observerInfo;
+  if (port === 3888) return electionHello;
+  return isJava ? endOfBatch : zeromq;
 }
 
 /** Returns all that the server has sent before it closed the connection. Null: it has kept the connection open. */

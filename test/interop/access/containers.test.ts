@@ -1,8 +1,11 @@
 /** A cluster in containers refuses another address of its network on every port. Apache's clients reach it through the published ports. */
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { hostname } from "node:os";
 import { delimiter, join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { fetchZooKeeperJars } from "../../../scripts/interop/apache-zookeeper-jars.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -42,15 +45,17 @@ describe("a cluster in three containers", { skip: interopSkipped }, () => {
     await assertRefused(cluster, sockets, stranger, (node) => addresses[Number(node.at(-1)) - 1] ?? "");
   });
 
-  it("serves Apache's DRPC client on this machine", async () => {
-    const classPath = [join(await fetchStormJars(), "*"), jar].join(delimiter);
-    const output = await runOutside(
-      "java",
-      "-cp",
-      classPath,
-      join(import.meta.dirname, "drpc-client.java"),
-      "127.0.0.1",
-    );
-    assert.match(output, /^answer: hello!/m);
+  it("serves StormSubmitter, zkCli and the DRPC client on this machine", async () => {
+    const storm = ["-cp", [join(await fetchStormJars(), "*"), jar].join(delimiter)];
+    const client = join(import.meta.dirname, "drpc-client.java");
+    assert.match(await runOutside("java", ...storm, client, "127.0.0.1"), /^answer: hello!/m);
+    const zkCli = ["-cp", (await fetchZooKeeperJars()).classPath, "org.apache.zookeeper.ZooKeeperMain"];
+    assert.match(await runOutside("java", ...zkCli, "-server", "127.0.0.1:2181", "ls", "/"), /^\[storm, zookeeper\]$/m);
+    // StormSubmitter follows the leader by its name, as docs/cluster.md says.
+    const hostsFile = lab.folder.join("java-hosts");
+    await writeFile(hostsFile, `127.0.0.1 localhost node1 ${hostname()}\n`);
+    const options = [`-Djdk.net.hosts.file=${hostsFile}`, `-Dstorm.jar=${jar}`];
+    await runOutside("java", ...storm, ...options, "WordCount", "guest", "/tmp", "50", "100");
+    assert.match(await run("list"), /^guest +ACTIVE/m);
   });
 });
