@@ -372,6 +372,7 @@ describe("down and init", { concurrency: 2 }, () => {
       "hosts",
       "home",
       "containers",
+      "allow",
       "pace",
       "ports",
       "zookeeper",
