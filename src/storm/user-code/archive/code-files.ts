@@ -8,7 +8,7 @@ import { basename, dirname, join, relative, toSlashes } from "../../../platform/
 import type { Runtime } from "../../../runtime/index.ts";
 import { codeTooLargeError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
-import type { ImportRecord, RecordedImport } from "./import-record.ts";
+import { type ImportRecord, mapImportPaths, type RecordedImport } from "./import-record.ts";
 import { listNativeAddons } from "./native-addons.ts";
 import { findPackages, type NpmPackage } from "./npm-packages.ts";
 import { findReferences } from "./source-scan.ts";
@@ -40,9 +40,9 @@ export async function collectCode(runtime: Runtime, imports: ImportRecord, other
     addons: listNativeAddons(packages, collected.files),
     /** Imports that Node would not find among these files by itself, such as linked packages. Paths start at the root. */
     imports: [...imports.imports]
-      .filter(({ from, to }) => collected.files.has(from) && collected.files.has(to))
-      .filter((each) => !isFoundByNode(each))
-      .map(({ from, to, ...rest }) => ({ from: toRelative(from), to: toRelative(to), ...rest }))
+      .filter(({ from }) => collected.files.has(from))
+      .filter((each) => each.isOwn === true || (collected.files.has(each.to) && !isFoundByNode(each)))
+      .map((each) => mapImportPaths(each, toRelative))
       .sort((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1)),
   };
 }

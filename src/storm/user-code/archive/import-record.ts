@@ -6,7 +6,7 @@
 import { createRequire, isBuiltin, registerHooks } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { toSlashes } from "../../../platform/base/paths.ts";
-import { decodeSource, isOwnPackage } from "../load/program-package.ts";
+import { decodeSource, findOwnSpecifier, isOwnPackage } from "../load/program-package.ts";
 
 export interface RecordedImport {
   /** Paths of files. */
@@ -15,6 +15,12 @@ export interface RecordedImport {
   readonly specifier: string;
   /** True: by `require`, for which packages may have another file. */
   readonly require: boolean;
+  /** True: the author has named a file of storm-lab by its path, and `to` is the package's specifier for it. Default: false. */
+  readonly isOwn?: boolean;
+}
+
+export function mapImportPaths(recorded: RecordedImport, map: (path: string) => string): RecordedImport {
+  return { ...recorded, from: map(recorded.from), to: recorded.isOwn === true ? recorded.to : map(recorded.to) };
 }
 
 /**
@@ -72,8 +78,8 @@ export class ImportRecord {
 
   /** Returns the file that `specifier` means in `from`, and adds it to the record. Undefined: there is none. */
   resolve(specifier: string, from: string, require: boolean): string | undefined {
-    const known = this.#imports.get(toKey(from, specifier, require));
-    if (known !== undefined) return known.to;
+    const key = toKey(from, specifier, require);
+    if (this.#imports.has(key)) return this.#findFile(key);
     if (isBuiltin(specifier) || isOwnPackage(specifier)) return undefined;
     try {
       const url = require
@@ -85,7 +91,12 @@ export class ImportRecord {
     } catch {
       return undefined;
     }
-    return this.#imports.get(toKey(from, specifier, require))?.to;
+    return this.#findFile(key);
+  }
+
+  #findFile(key: string): string | undefined {
+    const known = this.#imports.get(key);
+    return known?.isOwn === true ? undefined : known?.to;
   }
 
   /** Node accepts only an address as an answer, so it is wrapped in a `data:` URL. */
@@ -105,8 +116,11 @@ export class ImportRecord {
     }
     const from = parentUrl === undefined ? undefined : toFilePath(parentUrl);
     if (from === undefined || !this.files.has(from)) return;
-    this.files.add(to);
-    this.#imports.set(toKey(from, specifier, require), { from, to, specifier, require });
+    const key = toKey(from, specifier, require);
+    // A copy of that file would be useless on a worker, because no import leads to the chunks that it loads.
+    const own = findOwnSpecifier(to);
+    if (own === undefined) this.files.add(to);
+    this.#imports.set(key, { from, to, specifier, require, ...(own === undefined ? {} : { to: own, isOwn: true }) });
   }
 }
 

@@ -5,7 +5,7 @@ import { reservedFileError } from "../errors/code-errors.ts";
 import { stripSources } from "../load/stripped-sources.ts";
 import type { SubmissionArguments } from "../load/submission-arguments.ts";
 import { collectCode, sourceName } from "./code-files.ts";
-import type { ImportRecord } from "./import-record.ts";
+import { type ImportRecord, mapImportPaths } from "./import-record.ts";
 import {
   codeFolder,
   computeChecksum,
@@ -61,11 +61,7 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
     workingDirectory,
     ...(imports.contents.size > 0 ? { resolved: true } : {}),
     root: code.root,
-    imports: code.imports.map(({ from, to, ...rest }) => ({
-      from: toArchivePath(from),
-      to: toArchivePath(to),
-      ...rest,
-    })),
+    imports: code.imports.map((each) => mapImportPaths(each, toArchivePath)),
     files: checksums,
     ...(code.executables.length > 0 ? { executables: code.executables.map(toArchivePath) } : {}),
     ...(imports.typeScriptSources.length > 0 ? { stripped: stripSources(imports.typeScriptSources) } : {}),

@@ -6,13 +6,17 @@ import { registerHooks } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { join } from "../../../platform/base/paths.ts";
 import type { RecordedImport } from "../archive/import-record.ts";
+import { getEntryPointUrl } from "./program-package.ts";
 
 /** `imports`: with paths from `resources`. It lasts as long as the process. */
 export function redirectImports(resources: string, imports: readonly RecordedImport[]): void {
   const targets = new Map<string, string>();
-  for (const { from, to, specifier, require } of imports) {
+  for (const { from, to, specifier, require, isOwn } of imports) {
     const file = toRealUrl(join(resources, from));
-    targets.set(JSON.stringify([file, specifier, require]), toRealUrl(join(resources, to)));
+    targets.set(
+      JSON.stringify([file, specifier, require]),
+      isOwn === true ? getEntryPointUrl(to) : toRealUrl(join(resources, to)),
+    );
   }
   registerHooks({
     resolve: (specifier, context, next) => {

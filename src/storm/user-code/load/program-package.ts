@@ -2,6 +2,7 @@
  * Lets `import … from "storm-lab"` in an author's file mean the running program, wherever the file lies. It also allows TypeScript below
  * node_modules, which Node alone refuses: a topology may be installed as part of a package.
  */
+import { readFileSync } from "node:fs";
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { pathToFileURL } from "node:url";
 import { must } from "../../../platform/base/index.ts";
@@ -47,7 +48,25 @@ export function resolvePackageToThisProgram(): void {
 
 /** Loads what `import … from "storm-lab"` means. */
 export async function importOwnPackage(): Promise<void> {
-  await import(must(entryPoints.get("storm-lab"), "the package's entry point")().href);
+  await import(getEntryPointUrl("storm-lab"));
+}
+
+/** `specifier`: one for which `isOwnPackage` is true. */
+export function getEntryPointUrl(specifier: string): string {
+  return must(entryPoints.get(specifier), `the entry point ${specifier}`)().href;
+}
+
+/** Returns the specifier that stands for a built file of any copy of storm-lab, such as `storm-lab` for its dist/index.js. */
+export function findOwnSpecifier(path: string): string | undefined {
+  const [, folder, name] = /^(.*)\/dist\/(\w+)\.js$/.exec(path) ?? [];
+  const specifier = name === "index" ? "storm-lab" : `storm-lab/${name}`;
+  if (!isOwnPackage(specifier)) return undefined;
+  try {
+    const packageFile = JSON.parse(readFileSync(`${folder}/package.json`, "utf8")) as { readonly name?: unknown };
+    return packageFile.name === "storm-lab" ? specifier : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 export function isOwnPackage(specifier: string): boolean {

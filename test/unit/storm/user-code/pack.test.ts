@@ -115,6 +115,21 @@ describe("the archive of a topology", () => {
     assert.equal((await late.late()).x, 7);
   });
 
+  it("leaves out a copy of storm-lab that is imported by its path, and a worker uses its own program", async () => {
+    await using userDir = await createTemporaryDirectory();
+    await using worker = await createTemporaryDirectory();
+    await writeFiles(userDir, {
+      "package.json": '{ "type": "module" }',
+      "topology.ts": buildTopologySource('import { Spout } from "./spout.ts";'),
+      "spout.ts": `import { Config } from "./clone/dist/index.js";\n${buildSpoutSource("Config.name")}`,
+      "clone/package.json": '{ "name": "storm-lab", "type": "module" }',
+      "clone/dist/index.js": 'export const Config = { name: "the copy" };',
+    });
+    const packed = await packOne(userDir.join("topology.ts"));
+    assert.doesNotMatch(listNames(packed).join(), /clone/);
+    assert.equal((await onAWorker(userDir, worker, packed))[0]?.says(), "Config");
+  });
+
   it("has the same bytes for the same files, whatever their times", async () => {
     await using userDir = await createTemporaryDirectory();
     await writeFiles(userDir, fullProject);
