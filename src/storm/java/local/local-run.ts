@@ -43,7 +43,7 @@ interface FoundTopology extends TopologyCode {
 const pollIntervalMs = 500;
 /** A topology in which nothing has moved for this time has done its work. */
 const idleMs = 5000;
-/** Tuples that are still pending may fail, and come again. Storm's time-out for them is 30 s. */
+/** Tuples that are still pending may fail, and come again. Storm's time-out for them is 30 s. Executors get as long to start. */
 const pendingIdleMs = 40_000;
 /** Longer than anybody waits. This process ends the program before. */
 const ttlSecs = 10 ** 7;
@@ -55,6 +55,7 @@ const mark = "storm-lab: ";
 const linePattern = "%d{HH:mm:ss} %c{1} [%p] %msg%n";
 /** Storm ends its threads by interrupting them. One that is at work just then logs an error, although nothing is wrong. */
 const interruptedEvent = "(?s)^.*(InterruptedException|ClosedByInterruptException|InterruptedIOException).*";
+const executorAppenders = '<appender-ref ref="STARTED"/><appender-ref ref="APACHE" level="error"/>';
 
 /** Storm's own lines stay away, except errors. The program's lines are shown. Marked lines are for this process. */
 const logging = `<configuration>
@@ -62,6 +63,10 @@ const logging = `<configuration>
     <Console name="SHOWN" target="SYSTEM_ERR"><PatternLayout pattern="${linePattern}"/></Console>
     <Console name="APACHE" target="SYSTEM_ERR">
       <PatternLayout alwaysWriteExceptions="false" pattern="%replace{${linePattern}%ex}{${interruptedEvent}}{}"/>
+    </Console>
+    <Console name="STARTED" target="SYSTEM_ERR">
+      <RegexFilter regex="(Opened spout|Prepared bolt) .*" onMatch="ACCEPT" onMismatch="DENY"/>
+      <PatternLayout pattern="${mark}%msg%n"/>
     </Console>
     <Console name="TOLD" target="SYSTEM_ERR"><PatternLayout pattern="${mark}%replace{%msg}{\\s+}{ }%n"/></Console>
   </appenders>
@@ -74,6 +79,8 @@ const logging = `<configuration>
     <logger name="org.apache.storm.starter" level="info" additivity="false"><appender-ref ref="SHOWN"/></logger>
     <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
     <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
+    <logger name="org.apache.storm.executor.spout.SpoutExecutor" level="info" additivity="false">${executorAppenders}</logger>
+    <logger name="org.apache.storm.executor.bolt.BoltExecutor" level="info" additivity="false">${executorAppenders}</logger>
     <root level="info"><appender-ref ref="SHOWN"/></root>
   </loggers>
 </configuration>
@@ -109,6 +116,8 @@ export class JavaProgram {
   readonly #states = new Map<number, ClusterState>();
   /** The code of each topology that was seen, by its id. */
   readonly #codes = new Map<string, TopologyCode>();
+  /** The tasks whose `open` or `prepare` has returned. */
+  readonly #startedTasks = new Set<number>();
   #child: Child | null = null;
   #exitCode: number | null | undefined;
   #hasReturned = false;
@@ -191,9 +200,11 @@ export class JavaProgram {
       const report = buildReport(counted);
       // A cluster that is closing has fewer tasks from look to look.
       if (countTasks(report) >= countTasks(this.report)) this.report = report;
-      const now = serializeCounts(this.report);
-      if (now !== before || now === "" || !this.#hasReturned) [before, movedMs] = [now, clock.monotonicMs()];
-      const idleTimeoutMs = (counted?.pending ?? 0) > 0 ? pendingIdleMs : idleMs;
+      const counts = serializeCounts(this.report);
+      const now = `${counts} ${this.#startedTasks.size}`;
+      if (now !== before || counts === "" || !this.#hasReturned) [before, movedMs] = [now, clock.monotonicMs()];
+      const isStarting = counted?.executors.some((task) => !this.#startedTasks.has(task)) === true;
+      const idleTimeoutMs = isStarting || (counted?.pending ?? 0) > 0 ? pendingIdleMs : idleMs;
       if (clock.monotonicMs() - movedMs > idleTimeoutMs) return;
       await pause(timers, pollIntervalMs);
     }
@@ -235,6 +246,8 @@ export class JavaProgram {
       this.#options.onOpenPort(port);
       this.#states.set(port, this.#open(port));
     }
+    const [, tasks] = /^(?:Opened spout|Prepared bolt) .*:\[([\d, ]+)\]$/.exec(outputLine) ?? [];
+    for (const task of tasks?.split(",") ?? []) this.#startedTasks.add(Number(task));
     if (/^\s*RUNNING LOCAL CLUSTER/.test(outputLine)) this.#hasReturned = true;
     if (outputLine.startsWith("Shutting down in process zookeeper")) this.#closeLast();
   }

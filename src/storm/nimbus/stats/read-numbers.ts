@@ -10,6 +10,8 @@ import { aggregateTopologyStats } from "./topology-stats.ts";
 export interface TopologyTotals extends Pick<ReturnType<typeof aggregateTopologyStats>, "spouts" | "bolts"> {
   /** The tuples that spouts have emitted with a message id, and that are neither acked nor failed. */
   readonly pending: number;
+  /** The first task of each assigned executor, also of those without a heartbeat. */
+  readonly executors: readonly number[];
 }
 
 /** Everything is counted since the start. */
@@ -27,7 +29,7 @@ export async function readNumbers(
     for (const [{ streamId }, count] of stats.specific.bolt?.executed.get(allTime) ?? [])
       if (streamId === "__ack_init") pending += count;
   for (const { common_stats } of spouts.values()) pending -= (common_stats?.acked ?? 0) + (common_stats?.failed ?? 0);
-  return { spouts, bolts, pending };
+  return { spouts, bolts, pending, executors: locations.map(({ executor: [first] }) => first) };
 }
 
 const allTime = ":all-time";

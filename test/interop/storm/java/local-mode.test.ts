@@ -1,4 +1,4 @@
-/** Tests that other machines cannot reach a LocalCluster that a Java program makes under `storm-lab local`. */
+/** Tests Java programs under `storm-lab local`: other machines cannot reach their LocalCluster, and a run does not end too early. */
 import assert from "node:assert/strict";
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
@@ -39,3 +39,15 @@ for (const version of [apacheStormVersion, olderApacheStormVersion])
     );
     assert.doesNotMatch(local.stdout + local.stderr, /other machines can reach/);
   });
+
+it("a local run waits for spouts and bolts that start slowly", { skip: interopSkipped }, async () => {
+  await using folder = await createTemporaryDirectory();
+  await mkdir(folder.join("storm"));
+  await symlink(await fetchStormJars(), folder.join("storm/lib"));
+  const classes = await compileJava(folder.join("classes"), [join(import.meta.dirname, "slow-start.java")]);
+  const jar = await buildJar(folder.join("app.jar"), classes, ["."]);
+  const env = { STORM_LAB_HOME: folder.join("home"), STORM_HOME: folder.join("storm") };
+  await using local = startStormLab(["local", jar, "SlowStart"], { cwd: folder.path, env });
+  await local.waitForLine(/executed storm$/, timeouts.largeCluster);
+  await local.assertExit(0, timeouts.process);
+});
