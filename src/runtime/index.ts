@@ -40,6 +40,7 @@ export { asNodeVariable } from "./real/environment.ts";
 export { realFileSystem } from "./real/file-system.ts";
 export { createOutputSink } from "./real/log-sinks.ts";
 export { createLineSplitter } from "./real/output-lines.ts";
+export { readPackageName } from "./real/package-name.ts";
 export { getHomeFolder, getLabHome, platform, thisSystem } from "./real/platform.ts";
 export { listProcessTree } from "./real/process-tree.ts";
 export { raiseSignal } from "./real/processes.ts";

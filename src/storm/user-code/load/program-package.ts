@@ -2,12 +2,11 @@
  * Lets `import … from "storm-lab"` in an author's file mean the running program, wherever the file lies. It also allows TypeScript below
  * node_modules, which Node alone refuses: a topology may be installed as part of a package.
  */
-import { readFileSync } from "node:fs";
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { pathToFileURL } from "node:url";
 import { must } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
-import { getPackageFolder } from "../../../runtime/index.ts";
+import { getPackageFolder, readPackageName } from "../../../runtime/index.ts";
 
 const bundled = !import.meta.url.endsWith(".ts");
 
@@ -58,15 +57,9 @@ export function getEntryPointUrl(specifier: string): string {
 
 /** Returns the specifier that stands for a built file of any copy of storm-lab, such as `storm-lab` for its dist/index.js. */
 export function findOwnSpecifier(path: string): string | undefined {
-  const [, folder, name] = /^(.*)\/dist\/(\w+)\.js$/.exec(path) ?? [];
+  const [, folder = "", name] = /^(.*)\/dist\/(\w+)\.js$/.exec(path) ?? [];
   const specifier = name === "index" ? "storm-lab" : `storm-lab/${name}`;
-  if (!isOwnPackage(specifier)) return undefined;
-  try {
-    const packageFile = JSON.parse(readFileSync(`${folder}/package.json`, "utf8")) as { readonly name?: unknown };
-    return packageFile.name === "storm-lab" ? specifier : undefined;
-  } catch {
-    return undefined;
-  }
+  return isOwnPackage(specifier) && readPackageName(folder) === "storm-lab" ? specifier : undefined;
 }
 
 export function isOwnPackage(specifier: string): boolean {

@@ -1,0 +1,11 @@
+/** Reads the name of an npm package at once, for Node's module hooks, which cannot wait. */
+import { readFileSync } from "node:fs";
+
+/** Undefined: the folder has no package.json that can be read, or that has no name. */
+export function readPackageName(folder: string): string | undefined {
+  try {
+    return (JSON.parse(readFileSync(`${folder}/package.json`, "utf8")) as { readonly name?: string }).name;
+  } catch {
+    return undefined;
+  }
+}
