@@ -365,25 +365,10 @@ describe("down and init", { concurrency: 2 }, () => {
     assert.match(await lab.run(["init", "--print", "--target", "containers", ...hosts], 2), /SL-USAGE/);
     assert.match(await lab.run(["init", "--print", "--nodes", "2", "--supervisors", "2"], 2), /SL-USAGE/);
     const schema = JSON.parse(await lab.run(["init", "--schema"])) as { properties: Record<string, unknown> };
-    assert.deepEqual(Object.keys(schema.properties), [
-      "name",
-      "target",
-      "engine",
-      "hosts",
-      "home",
-      "containers",
-      "allow",
-      "pace",
-      "ports",
-      "zookeeper",
-      "nimbus",
-      "supervisors",
-      "drpc",
-      "ui",
-      "prometheus",
-      "apache",
-      "storm",
-    ]);
+    assert.equal(
+      Object.keys(schema.properties).join(" "),
+      "name target engine hosts home containers allow pace ports zookeeper nimbus supervisors drpc ui prometheus apache storm",
+    );
   });
 });
 
