@@ -2,6 +2,7 @@
 
 import { splitLines } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
+import { getArtifactsPath } from "../../src/storm/cluster-state/index.ts";
 import {
   type ClusterLayout,
   createSite,
@@ -109,14 +110,14 @@ async function readWorkerExits(
   const fresh = parseWorkerExits(log).filter(({ atMs }) => nowMs - atMs <= freshMs);
   const bySlot = Map.groupBy(fresh, ({ topologyId, port }) => `${topologyId}/${port}`);
   return Promise.all(
-    [...bySlot].map(async ([slot, exits]) => {
-      const logFile = `${folder}/logs/workers-artifacts/${slot}/worker.log`;
+    [...bySlot.values()].map(async (exits) => {
+      const [{ topologyId, port } = { topologyId: "", port: "" }] = exits;
+      const logFile = `${getArtifactsPath(`${folder}/logs`, topologyId, Number(port))}/worker.log`;
       const lines = splitLines((await readTail(runtime, logFile)) ?? "");
       const lastError =
         lines.findLast((line) => line.includes("Halting process: Worker died: ")) ??
         lines.findLast((line) => line.includes("[ERROR]")) ??
         "";
-      const [{ topologyId, port } = { topologyId: "", port: "" }] = exits;
       return {
         topologyId,
         slot: `${name}:${port}`,

@@ -46,11 +46,13 @@ const releaseAfterMs = 1000;
 const standbyTopologyId = "-";
 
 async function run(context: CommandContext, input: CommandInput<typeof workerCommand>): Promise<number> {
-  const [{ ClusterWorker, WorkerLog }, { createZeromqLinks, preloadZeromq }, userCode] = await Promise.all([
-    import("../../storm/worker/cluster/index.ts"),
-    import("../../storm/transport/index.ts"),
-    import("../../storm/user-code/index.ts"),
-  ]);
+  const [{ ClusterWorker, WorkerLog }, { createZeromqLinks, preloadZeromq }, userCode, { getArtifactsPath }] =
+    await Promise.all([
+      import("../../storm/worker/cluster/index.ts"),
+      import("../../storm/transport/index.ts"),
+      import("../../storm/user-code/index.ts"),
+      import("../../storm/cluster-state/index.ts"),
+    ]);
   const { storm_id: givenId, node, port, worker_id: workerId } = input.args;
   let file: RotatingFile | null = null;
   const log = new WorkerLog({
@@ -67,7 +69,7 @@ async function run(context: CommandContext, input: CommandInput<typeof workerCom
   if (isStandby) await Promise.all([userCode.preloadLoader(), preloadZeromq()]);
   const topologyId = isStandby ? await receiveTopologyId(runtime, context.interrupted) : givenId;
   if (topologyId === null) return exitCodes.done;
-  const artifacts = `${conf.getString("storm.log.dir")}/workers-artifacts/${topologyId}/${port}`;
+  const artifacts = getArtifactsPath(conf.getString("storm.log.dir"), topologyId, port);
   file = openRotatingFile({ path: `${artifacts}/worker.log`, bytesMax: logBytesMax, keptMax: logsKeptMax });
   const release = captureOutput(process, (_stream, line) => log.writeOutput(line));
   const slot = { topologyId, node, port, workerId };
