@@ -13,21 +13,27 @@ import {
   findFreePort,
   findListeningSockets,
   startStormLab,
+  type TemporaryDirectory,
   timeouts,
 } from "../../../kit/index.ts";
 import { interopSkipped } from "../../interop.ts";
 import { buildJar, compileJava } from "../../word-count-jar.ts";
 
+/** Builds a jar from `source` of this folder, and runs it on that version of Storm. `argv`: the main class and its arguments. */
+async function startLocal(folder: TemporaryDirectory, version: string, source: string, argv: readonly string[]) {
+  await mkdir(folder.join("storm"));
+  await symlink(await fetchStormJars(version), folder.join("storm/lib"));
+  const classes = await compileJava(folder.join("classes"), [join(import.meta.dirname, source)]);
+  const jar = await buildJar(folder.join("app.jar"), classes, ["."]);
+  const env = { STORM_LAB_HOME: folder.join("home"), STORM_HOME: folder.join("storm") };
+  return startStormLab(["local", jar, ...argv], { cwd: folder.path, env });
+}
+
 for (const version of [apacheStormVersion, olderApacheStormVersion])
   it(`a LocalCluster of Storm ${version} listens only on loopback`, { skip: interopSkipped }, async () => {
     await using folder = await createTemporaryDirectory();
-    await mkdir(folder.join("storm"));
-    await symlink(await fetchStormJars(version), folder.join("storm/lib"));
-    const classes = await compileJava(folder.join("classes"), [join(import.meta.dirname, "own-cluster.java")]);
-    const jar = await buildJar(folder.join("app.jar"), classes, ["."]);
-    const env = { STORM_LAB_HOME: folder.join("home"), STORM_HOME: folder.join("storm") };
     const nimbusPort = await findFreePort();
-    await using local = startStormLab(["local", jar, "OwnCluster", `${nimbusPort}`], { cwd: folder.path, env });
+    await using local = await startLocal(folder, version, "own-cluster.java", ["OwnCluster", `${nimbusPort}`]);
     const [, pid] = await local.waitForLine(/a word came in process (\d+)/, timeouts.largeCluster);
     const sockets = findListeningSockets(Number(pid));
     local.signal("SIGINT");
@@ -42,12 +48,7 @@ for (const version of [apacheStormVersion, olderApacheStormVersion])
 
 it("a local run waits for spouts and bolts that start slowly", { skip: interopSkipped }, async () => {
   await using folder = await createTemporaryDirectory();
-  await mkdir(folder.join("storm"));
-  await symlink(await fetchStormJars(), folder.join("storm/lib"));
-  const classes = await compileJava(folder.join("classes"), [join(import.meta.dirname, "slow-start.java")]);
-  const jar = await buildJar(folder.join("app.jar"), classes, ["."]);
-  const env = { STORM_LAB_HOME: folder.join("home"), STORM_HOME: folder.join("storm") };
-  await using local = startStormLab(["local", jar, "SlowStart"], { cwd: folder.path, env });
+  await using local = await startLocal(folder, apacheStormVersion, "slow-start.java", ["SlowStart"]);
   await local.waitForLine(/executed storm$/, timeouts.largeCluster);
   await local.assertExit(0, timeouts.process);
 });
