@@ -37,7 +37,7 @@ export interface TupleTracerOptions {
 
 /**
  * `traceEmit` and `traceTuple` take any tuple, but they allocate. So the hot path first looks at `root.isMarked` and `more`. That test is
- * written out at each place, because a function for it changes what V8 inlines, and costs a word count several per cent.
+ * written out at each place, because a function for it changes what V8 inlines.
  */
 export class TupleTracer {
   readonly #options: TupleTracerOptions;
