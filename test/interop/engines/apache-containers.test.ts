@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { defaultSpec } from "../../../provision/index.ts";
+import { fetchZooKeeperJars } from "../../../scripts/interop/apache-zookeeper-jars.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -24,6 +26,8 @@ const lastResults =
 describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
   let lab: ContainerLab;
   before(async () => {
+    // The lab has no network, so ZooKeeper's jars must be in Maven's folder.
+    await fetchZooKeeperJars(defaultSpec.apache.zookeeper);
     lab = await startContainerLab();
     await writeFile(lab.folder.join("cluster.yaml"), small);
   });
