@@ -17,22 +17,48 @@ export interface ApplyOnHostsOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Rejects with the first error when all hosts have finished. */
+/**
+ * No host starts a daemon while another still gets its programs. The supervisor of Apache Storm 2.8.3 ends after about 20 s without
+ * ZooKeeper, and an upload can take much longer. Rejects with the first error when all hosts have finished.
+ */
 export async function applyOnHosts(
   context: ProvisionContext,
   { do: what, parts }: Extract<Action, { readonly kind: "hosts" }>,
   options: ApplyOnHostsOptions,
 ): Promise<void> {
-  const outcomes = await Promise.allSettled(parts.map((part) => applyPart(context, what, part, options)));
+  const uploads = parts.map((part) => uploadPrograms(context, part, options));
+  await Promise.allSettled(uploads);
+  const outcomes = await Promise.allSettled(
+    parts.map(async (part, index) => {
+      await uploads[index];
+      await applyPart(context, what, part, options);
+    }),
+  );
   for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
 }
 
-/** The host gets the program first. Then it does by itself, in one go, what needs nothing from here. */
+async function uploadPrograms(
+  context: ProvisionContext,
+  part: HostPart,
+  { steps, software, signal }: ApplyOnHostsOptions,
+): Promise<void> {
+  for (const action of part.actions) {
+    if (action.kind !== "install" && action.kind !== "put") continue;
+    const text = onNode(part.name, describeAction(action));
+    const host = await openPartHost(context, part);
+    const options = { onProgress: steps.begin(text), signal };
+    if (action.kind === "put") await software?.install(host, action.software, options);
+    else await host.upload(context.executable ?? "", getProgramPath(host), { mode: 0o755, ...options });
+    steps.reportDone(text);
+  }
+}
+
+/** The host does by itself, in one go, what needs nothing from here. */
 async function applyPart(
   context: ProvisionContext,
   what: "up" | "down",
   part: HostPart,
-  { steps, software, signal }: ApplyOnHostsOptions,
+  { steps, signal }: ApplyOnHostsOptions,
 ): Promise<void> {
   const own = part.actions.filter(({ kind }) => !["install", "put", "service", "left"].includes(kind));
   for (const action of part.actions) {
@@ -46,12 +72,6 @@ async function applyPart(
       const trouble = await changeService(await openPartHost(context, part), action);
       if (trouble === null) steps.reportDone(text);
       else steps.reportSkipped({ en: `${text.en}: ${trouble}`, zh: `${text.zh}：${trouble}` });
-    } else if (action.kind === "install" || action.kind === "put") {
-      const host = await openPartHost(context, part);
-      const options = { onProgress: steps.begin(text), signal };
-      if (action.kind === "put") await software?.install(host, action.software, options);
-      else await host.upload(context.executable ?? "", getProgramPath(host), { mode: 0o755, ...options });
-      steps.reportDone(text);
     }
   }
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { chmod, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { examineParts } from "../../provision/doctor/index.ts";
 import {
   createSite,
@@ -14,6 +15,7 @@ import {
   prepareUp,
   readDeployedEngine,
 } from "../../provision/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
 import { LocalHost } from "../kit/local-hosts.ts";
@@ -127,6 +129,30 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       for (const host of hosts) host.isOff = false;
       await down().catch(() => {});
       await rm(directory.path, { recursive: true, force: true });
+    }
+  });
+
+  it("starts no daemon while a host gets its program, and starts the others if that upload fails", async (context) => {
+    const { directory, hosts, up, down, rows } = await createThreeHosts();
+    const [slow, ...others] = hosts as [LocalHost, ...LocalHost[]];
+    const uploads = others.map((host) => context.mock.method(host, "upload").mock);
+    const runs = others.map((host) => context.mock.method(host, "run").mock);
+    const countRuns = () => runs.map((run) => run.callCount());
+    context.mock.method(slow, "upload", async () => {
+      const before = countRuns();
+      await setImmediate();
+      await Promise.all(uploads.map(({ calls }) => must(calls[0]?.result, "an upload")));
+      await setImmediate();
+      assert.deepEqual(countRuns(), before);
+      throw new Error("the upload has failed");
+    });
+    try {
+      await assert.rejects(up(), /the upload has failed/);
+      const running = (await rows()).filter(({ state }) => state === "running").map(({ id }) => id);
+      assert.deepEqual(running, ["zookeeper2", "supervisor1", "zookeeper3", "supervisor2"]);
+    } finally {
+      await down(true);
+      await directory[Symbol.asyncDispose]();
     }
   });
 
