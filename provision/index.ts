@@ -8,6 +8,7 @@ import type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
 import type { Host, ProgramFile } from "./site/host.ts";
 
 export type { NetworkFault } from "../src/runtime/index.ts";
+export { lacksAllowList } from "./access/closing.ts";
 export { applyFirewall, checkFirewall } from "./access/firewall.ts";
 export { forwardPort } from "./access/forward-port.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
@@ -66,7 +67,7 @@ export {
   type Role,
   toInternalLayout,
 } from "./cluster/layout.ts";
-export { listUncheckedDaemons, openPortLines, toPortRanges } from "./cluster/open-ports.ts";
+export { describeUncheckedPorts, listUncheckedDaemons, openPortLines, toPortRanges } from "./cluster/open-ports.ts";
 export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluster/read-cluster-file.ts";
 export { getTraits } from "./cluster/target-traits.ts";
 export { formatClusterFile } from "./cluster/template.ts";
@@ -90,7 +91,7 @@ export {
 } from "./machine/user-command.ts";
 export { adoptFromFile } from "./operations/adopt-from-file.ts";
 export { findBusyPort } from "./operations/busy-ports.ts";
-export { changeAllowList } from "./operations/change-allow-list.ts";
+export { changeAllowList, readAllowList } from "./operations/change-allow-list.ts";
 export {
   type ClusterRequest,
   createScale,

@@ -1,7 +1,9 @@
 /** A cluster of an older version accepts everybody. Before it gets its allow list, this finds out who would be shut out. */
+import { isStormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { getAllowListPath, isLoopback, parseSubnet, parseTcpTable, tcpTableFiles } from "../../src/runtime/index.ts";
 import { formatAllowEntry } from "../cluster/allow-list.ts";
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listSteps, type Plan } from "../plan/actions.ts";
@@ -15,6 +17,32 @@ export function isClosing(plan: Plan, { folder }: ClusterLayout): boolean {
   return writes.some(({ node }) => isNew(node, getAllowListPath(folder)) && !isNew(node, `${folder}/start-all.sh`));
 }
 
+/**
+ * True: other machines can reach a node that has the cluster, but no allow list. So that node accepts everybody. Hosts that cannot be
+ * reached do not count.
+ */
+export async function lacksAllowList(
+  { runtime, hosts }: ProvisionContext,
+  { spec, folder, nodes }: ClusterLayout,
+): Promise<boolean> {
+  const path = getAllowListPath(folder);
+  if (!getTraits(spec).usesHostList) return hasOpenUi(spec) && (await runtime.fs.stat(path)) === null;
+  const answers = nodes.map(async (_, index) => {
+    try {
+      const host = await hosts.getHost(spec, index + 1);
+      return (await host.run(["test", "-e", `${folder}/start-all.sh`, "-a", "!", "-e", path])).code === 0;
+    } catch (error) {
+      if (isStormLabError(error)) return false;
+      throw error;
+    }
+  });
+  return (await Promise.all(answers)).includes(true);
+}
+
+function hasOpenUi(spec: ClusterSpec): boolean {
+  return getTraits(spec).sharesMachine && !isLoopback(String(spec.storm["ui.host"] ?? "localhost"));
+}
+
 /** Returns what the person must agree to, such as `close the cluster …`. Null: the plan shuts nobody out. */
 export async function describeClosing(
   context: ProvisionContext,
@@ -22,9 +50,8 @@ export async function describeClosing(
   plan: Plan,
 ): Promise<Text | null> {
   const { spec } = layout;
-  const { usesHostList, sharesMachine } = getTraits(spec);
-  const hasOpenUi = sharesMachine && !isLoopback(String(spec.storm["ui.host"] ?? "localhost"));
-  if (!(usesHostList || hasOpenUi) || !isClosing(plan, layout)) return null;
+  const { usesHostList } = getTraits(spec);
+  if (!(usesHostList || hasOpenUi(spec)) || !isClosing(plan, layout)) return null;
   const entries = spec.allow.map(formatAllowEntry);
   const peers = usesHostList ? await listOutsidePeers(context, layout) : [];
   const allow = `storm-lab allow ADDRESS --cluster ${spec.name}`;

@@ -13,8 +13,8 @@ export function openPortLines(layout: ClusterLayout): Text[] {
   const onHosts = getTraits(layout.spec).usesHostList
     ? [describeFirewallPorts(toInternalLayout(layout)), describeAllowed(layout)]
     : [];
-  const unchecked = listUncheckedDaemons(layout).flatMap(({ ports }) => ports);
-  return unchecked.length === 0 ? onHosts : [...onHosts, describeUncheckedPorts(unchecked)];
+  const unchecked = describeUncheckedPorts(layout);
+  return unchecked === null ? onHosts : [...onHosts, unchecked];
 }
 
 /**
@@ -29,7 +29,10 @@ export function listUncheckedDaemons(layout: ClusterLayout): Daemon[] {
   );
 }
 
-function describeUncheckedPorts(unchecked: readonly PlannedPort[]): Text {
+/** Returns the line that names the ports of `listUncheckedDaemons`. Null: there are none. */
+export function describeUncheckedPorts(layout: ClusterLayout): Text | null {
+  const unchecked = listUncheckedDaemons(layout).flatMap(({ ports }) => ports);
+  if (unchecked.length === 0) return null;
   const ports = formatPorts(unchecked);
   return {
     en: `Apache's programs know no allow list: anybody who can connect to port ${ports} can run programs there. Use a firewall.`,

@@ -1,6 +1,7 @@
 /** Chooses what the doctor examines: this machine with all its clusters, or what the user names. */
 
 import { getErrorMessage } from "../../src/platform/base/index.ts";
+import { getAllowListPath } from "../../src/runtime/index.ts";
 import {
   type ClusterLayout,
   type ClusterSpec,
@@ -8,6 +9,7 @@ import {
   defaultSpec,
   getClusterFilePath,
   getTraits,
+  lacksAllowList,
   listClusterNames,
   loadCluster,
   type ProvisionContext,
@@ -20,7 +22,7 @@ import { checkCluster } from "./cluster-checks.ts";
 import { gatherClusterFacts } from "./cluster-facts.ts";
 import { type ExaminedHosts, examineHosts } from "./examine-hosts.ts";
 import { checkFiles } from "./files/check-files.ts";
-import { error, type Finding } from "./finding.ts";
+import { error, type Finding, warning } from "./finding.ts";
 import type { LocalMachine } from "./machine.ts";
 import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
@@ -111,22 +113,31 @@ export async function examineAll(
   const here = layouts.flatMap((layout) => createSite(context, layout).localLayout ?? []);
   const needed = layouts.length > 0 ? here : [await resolveClusterLayout(context, defaultSpec)];
   const away = layouts.filter((layout) => !here.includes(layout));
-  const [local, hosts, clusters] = await Promise.all([
+  const [local, hosts, clusters, open] = await Promise.all([
     gatherMachineFacts(context, machine, needed, known),
     Promise.all(away.map((layout) => examineAway(context, machine, layout, withFiles))),
     Promise.all(here.map((layout) => gatherClusterFacts(context, machine, layout))),
+    Promise.all(layouts.map((layout) => examineAllowList(context, layout))),
   ]);
   const findings = [
     ...checkMachine(local),
     ...broken,
     ...hosts.flatMap((one) => one.findings),
     ...clusters.flatMap(({ facts, missed }) => [...checkCluster(facts), ...missed]),
+    ...open.flat(),
   ];
   const facts = {
     machine: local,
     clusters: [...clusters.map((one) => one.facts), ...hosts.flatMap((one) => one.facts)],
   };
   return { findings, layouts, hosts, configurations: [], files: hosts.flatMap(({ files }) => files), facts };
+}
+
+async function examineAllowList(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {
+  if (!(await lacksAllowList(context, layout))) return [];
+  const { name: cluster } = layout.spec;
+  const path = getAllowListPath(layout.folder);
+  return [warning("SL-DOCTOR-NO-ALLOW-LIST", { cluster }, path, `storm-lab upgrade --cluster ${cluster}`)];
 }
 
 /** Examines a cluster's other machines, and the files on them. */

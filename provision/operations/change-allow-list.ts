@@ -1,7 +1,7 @@
-/** Changes who may connect to a cluster. It writes files, and starts or stops nothing. */
+/** Reads and changes who may connect to a cluster. It writes files, and starts or stops nothing. */
 import { basename } from "../../src/platform/base/paths.ts";
 import { type AllowEntry, getAllowListPath } from "../../src/runtime/index.ts";
-import { isClosing } from "../access/closing.ts";
+import { isClosing, lacksAllowList } from "../access/closing.ts";
 import { type AllowChange, changeAllowEntries, toAllowValue } from "../cluster/allow-list.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
@@ -12,7 +12,7 @@ import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { readHostState } from "../hosts/read-host-state.ts";
 import type { Action } from "../plan/actions.ts";
-import { type ProvisionContext, requireCluster } from "../site/provision-context.ts";
+import { loadCluster, type ProvisionContext, requireCluster } from "../site/provision-context.ts";
 import { readEditableFile, readRunningFile, withSource } from "./cluster-file.ts";
 import { createSite } from "./create-site.ts";
 import { withClusterLock } from "./lock.ts";
@@ -25,6 +25,14 @@ export interface AllowResult {
   readonly before: readonly AllowEntry[];
   /** False: an older version has made the cluster, so it accepts everybody until it is upgraded. */
   readonly isEnforced: boolean;
+}
+
+/** Returns the list as the nodes have it. Rejects with SL-CLUSTER-NONE, and with the error of a first host that cannot be reached. */
+export async function readAllowList(context: ProvisionContext, name: string): Promise<AllowResult> {
+  const layout = await loadCluster(context, name);
+  const allow = await readDeployedEntries(context, name, await readRunningFile(context, name));
+  const isEnforced = !(await lacksAllowList(context, layout));
+  return { layout: { ...layout, spec: { ...layout.spec, allow } }, before: allow, isEnforced };
 }
 
 /**

@@ -119,9 +119,12 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
       question,
       new RegExp(`shut out everybody but the cluster's hosts.*connected now: ${lab.ownAddress} \\(port [\\d, ]*8080`),
     );
-    await using allow = startStormLab(lab, "allow", "teacher", "--service", "ui");
-    await allow.assertExit(0, timeouts.largeCluster);
-    assert.match(allow.stderr, /it accepts everybody\. To close it: storm-lab upgrade --cluster three/);
+    for (const change of [[], ["teacher", "--service", "ui"]]) {
+      await using allow = startStormLab(lab, "allow", ...change);
+      await allow.assertExit(0, timeouts.largeCluster);
+      assert.match(allow.stderr, /it accepts everybody\. To close it: storm-lab upgrade --cluster three/);
+    }
+    assert.match(await run("doctor"), /the cluster three accepts everybody who can reach it/);
     assert.match(
       await runFailing(lab, exitCodes.usage, "upgrade"),
       /everybody but the cluster's hosts, teacher \(ui\)/,
@@ -129,6 +132,7 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.equal((await getPage()).status, 200);
     await run("upgrade", "--yes");
     assert.equal((await getPage()).status, 403);
+    assert.doesNotMatch(await run("doctor"), /accepts everybody/);
   });
 
   it("names a host that connects from a second address, and the hint repairs the cluster", async () => {

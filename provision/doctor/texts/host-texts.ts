@@ -86,6 +86,14 @@ export const hostTexts = {
     ],
     ["storm-lab allow ADDRESS   lets it in", "storm-lab allow 地址   允许它连接"],
   ),
+  "SL-DOCTOR-NO-ALLOW-LIST": text(
+    ["the cluster {cluster} accepts everybody who can reach it", "集群 {cluster} 接受所有能连到它的人"],
+    [
+      "a node has no allow list, usually because an older version has made the cluster",
+      "有节点没有允许列表，通常是因为集群是旧版本创建的",
+    ],
+    ["storm-lab upgrade   asks, and closes it", "storm-lab upgrade   会先询问，再让列表生效"],
+  ),
   "SL-DOCTOR-HOST-AWAY": text(
     ["it does not reach {places} ({problem})", "它连不到 {places}（{problem}）"],
     [

@@ -25,6 +25,12 @@ describe("Apache's daemons on hosts with a login as root", { skip: interopSkippe
     );
   const listOpen = () => Promise.all([isOpen(address, 6627), isOpen(lab.toIpv6(address), 6627), isOpen(address, 2181)]);
 
+  async function readAllowWarnings(): Promise<string> {
+    await using command = startStormLab(lab, "allow");
+    await command.assertExit(0, timeouts.job);
+    return command.stderr;
+  }
+
   before(async () => {
     lab = await startKnownHosts(quickHosts, 2);
     address = must(lab.hosts[0], "node1").address;
@@ -44,9 +50,11 @@ describe("Apache's daemons on hosts with a login as root", { skip: interopSkippe
       /^Apache's programs know no allow list: anybody who can connect to port 2181, .*6627-6628, 6700-6703 can/m,
     );
     assert.deepEqual(await listOpen(), [true, true, true]);
+    assert.match(await readAllowWarnings(), /Apache's programs know no allow list/);
     const [, command = ""] = /storm-lab (allow --firewall --cluster two) /.exec(text) ?? [];
     await run(...command.split(" "), "--yes");
     assert.deepEqual(await listOpen(), [false, false, false]);
+    assert.equal(await readAllowWarnings(), "");
     await run("restart", "supervisor1");
     assert.match(await run("up", "--yes"), /The firewall lines in \/opt\/lab\/clusters\/two\/firewall.sh are in force/);
   });

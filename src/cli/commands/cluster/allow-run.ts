@@ -5,12 +5,14 @@ import {
   applyFirewall,
   type ClusterLayout,
   changeAllowList,
+  checkFirewall,
+  describeUncheckedPorts,
   getFirewallScriptPath,
   getTraits,
   isAllowSource,
   listUncheckedDaemons,
-  loadCluster,
   type ProvisionContext,
+  readAllowList,
   toInternalLayout,
 } from "../../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
@@ -34,20 +36,21 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
   const name = await resolveTargetCluster(provisionContext, input);
   const t = getAccessTranslator(context);
   const change = { sources, services, isRemoval };
-  const changed =
-    sources.length === 0 ? null : await changeAllowList(provisionContext, name, change, context.interrupted);
-  const layout = changed?.layout ?? (await loadCluster(provisionContext, name));
+  const { layout, before, isEnforced } =
+    sources.length === 0
+      ? await readAllowList(provisionContext, name)
+      : await changeAllowList(provisionContext, name, change, context.interrupted);
   printAllowList(context, layout);
-  if (changed?.isEnforced === false) warn(context, t("notEnforced", { name }));
-  const missing = sources.filter((source) => isRemoval && !changed?.before.some(({ from }) => from === source));
+  if (!isEnforced) warn(context, t("notEnforced", { name }));
+  const missing = sources.filter((source) => isRemoval && !before.some(({ from }) => from === source));
   for (const source of missing) warn(context, t("notListed", { source }));
-  if (changed !== null && !isRemoval) {
+  if (sources.length > 0 && !isRemoval) {
     const { usesHostList, sharesMachine } = getTraits(layout.spec);
     const canRun = services.length === 0 || services.includes("nimbus");
     if (sharesMachine && layout.spec.storm["ui.host"] === undefined && !firewall) warn(context, t("onLoopback"));
     if (usesHostList && canRun) warn(context, t("runsPrograms", { sources: sources.join(", ") }));
   }
-  if (!firewall) return;
+  if (!firewall) return warnOfUncheckedPorts(context, provisionContext, layout);
   await confirmAndApplyFirewall(context, provisionContext, layout, input.options.yes);
   printText(context, `${t("firewallDone")}\n`);
 }
@@ -65,6 +68,17 @@ function printAllowList(context: CommandContext, layout: ClusterLayout): void {
     { v: 1, type: "allow", name, hosts, allow },
     `${t("title", { name })}\n${formatLeftTable(rows).join("\n")}\n`,
   );
+}
+
+/** Without the firewall, the printed list does not hold for Apache's daemons. */
+async function warnOfUncheckedPorts(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+) {
+  const unchecked = describeUncheckedPorts(layout);
+  if (unchecked !== null && (await checkFirewall(provisionContext, layout)) !== "applied")
+    warn(context, unchecked[context.globals.language]);
 }
 
 async function confirmAndApplyFirewall(
