@@ -156,7 +156,7 @@ export class HostLogins implements AsyncDisposable {
     const t = this.#t;
     return this.#subPrompt.choose({
       message: t("keysAsk"),
-      notes: [t("keysMissing", { hosts: locked.map(({ address }) => address).join(", ") })],
+      notes: [t("keysMissing", { hosts: locked.map(({ address }) => address).join(", ") }), t("keysOtherUser")],
       choices: [
         { text: "keys", label: t("keysSetUp"), note: t("keysSetUpNote") },
         { text: "password", label: t("keysPassword"), note: t("keysPasswordNote") },

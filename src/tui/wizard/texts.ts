@@ -89,6 +89,10 @@ const texts = {
 
   keysAsk: { en: "How should storm-lab log in?", zh: "storm-lab 怎么登录？" },
   keysMissing: { en: "None of your keys works for {hosts}.", zh: "你的密钥都无法登录 {hosts}。" },
+  keysOtherUser: {
+    en: "To log in as another user, press Esc and write user@name.",
+    zh: "要用别的用户登录，请按 Esc，然后写成 用户@主机名。",
+  },
   keysSetUp: { en: "copy my key there: it asks for the password once", zh: "把我的公钥复制过去：只问一次密码" },
   keysSetUpNote: {
     en: "Then you log in without a password, as in the tutorial. It does what ssh-keygen and ssh-copy-id do.",
@@ -96,8 +100,8 @@ const texts = {
   },
   keysPassword: { en: "use the password each time", zh: "每次都用密码" },
   keysPasswordNote: {
-    en: "Every command asks for it. It is not saved.",
-    zh: "每条命令都会问；密码不会保存在任何地方。",
+    en: "Every command asks for it, once for each host. It is not saved.",
+    zh: "每条命令都会问，每台主机问一次；密码不会保存在任何地方。",
   },
   keysHelp: {
     en: "It adds a line to ~/.ssh/authorized_keys there, so that you can log in from this machine. The line stays there after down.",
@@ -251,7 +255,7 @@ const texts = {
     zh: "UI 在浏览器里显示集群，并提供 Storm 的 REST API。DRPC 接收函数调用，由 topology 来回答。",
   },
 
-  allowAsk: { en: "Who else may look?", zh: "还有谁可以查看？" },
+  allowAsk: { en: "Who else may see the web page?", zh: "还有谁可以看网页？" },
   allowShort: { en: "others", zh: "其他人" },
   allowNobody: { en: "nobody", zh: "没有别人" },
   allowNobodyNote: {
