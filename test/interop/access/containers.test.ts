@@ -50,7 +50,9 @@ describe("a cluster in three containers", { skip: interopSkipped }, () => {
     const client = join(import.meta.dirname, "drpc-client.java");
     assert.match(await runOutside("java", ...storm, client, "127.0.0.1"), /^answer: hello!/m);
     const zkCli = ["-cp", (await fetchZooKeeperJars()).classPath, "org.apache.zookeeper.ZooKeeperMain"];
-    assert.match(await runOutside("java", ...zkCli, "-server", "127.0.0.1:2181", "ls", "/"), /^\[storm, zookeeper\]$/m);
+    // Without -waitforconnection, another thread of zkCli prints the connection's event into the list.
+    const list = ["-waitforconnection", "-server", "127.0.0.1:2181", "ls", "/"];
+    assert.match(await runOutside("java", ...zkCli, ...list), /^\[storm, zookeeper\]$/m);
     // StormSubmitter follows the leader by its name, as docs/cluster.md says.
     const hostsFile = lab.folder.join("java-hosts");
     await writeFile(hostsFile, `127.0.0.1 localhost node1 ${hostname()}\n`);
