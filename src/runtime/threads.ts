@@ -12,7 +12,7 @@ export interface Threads {
   wait(cells: Int32Array, index: number, seen: number, woken: () => void): void;
   /** Wakes those who wait for this cell. Change the cell first. */
   notify(cells: Int32Array, index: number): void;
-  /** Tunes V8's compiler for the path of a tuple, in all threads. Code that is loaded afterwards loads more slowly. */
+  /** Tunes V8's compiler and its allocation for the path of a tuple, in all threads. Code that is loaded afterwards loads more slowly. */
   tuneCompiler(): void;
   /** Prints a line for another thread, as if code of this thread had printed it. The simulated world has no such output. */
   print(stream: "stdout" | "stderr", line: string): void;

@@ -16,6 +16,12 @@ import { createPulse, watchThread } from "./watchdogs.ts";
  */
 const inlinedBytes = 3000;
 
+/**
+ * When V8 once finds most objects of an allocation site alive, it allocates the later ones in the old generation. A batch or a full queue
+ * looks like that, but its tuples die young. With this pretenuring, Trident's word count on two workers had 0.6 of its speed.
+ */
+const noPretenuringFlag = "--no-allocation-site-pretenuring";
+
 export const realThreads: Threads = {
   get cores() {
     return availableParallelism();
@@ -27,7 +33,10 @@ export const realThreads: Threads = {
     else setImmediate(woken);
   },
   notify: (cells, index) => void Atomics.notify(cells, index),
-  tuneCompiler: () => setV8Flag(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`),
+  tuneCompiler: () => {
+    setV8Flag(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`);
+    setV8Flag(noPretenuringFlag);
+  },
   print: (stream, line) => void process[stream].write(`${line}\n`),
   watchMainThreadCalls,
 };
