@@ -17,6 +17,7 @@ const cases: Readonly<Record<string, readonly string[]>> = {
   "one process, acked": ["1", "--acked"],
   "two processes": ["2"],
   "two processes, acked": ["2", "--acked"],
+  "two processes, Trident": ["2", "--trident"],
 };
 /** The turns are short, so that both sides have the same machine. */
 const turnMs = 200;
