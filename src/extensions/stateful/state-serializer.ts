@@ -1,16 +1,9 @@
-/** Writes a state's values as text. That is JSON; values that only tuples can carry are written as `{"$": [kind, …]}`. */
+/** Writes a state's values as tagged JSON, which `readTaggedJson` reads. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 
 /** Throws SL-STATEFUL-VALUE for functions, instances of classes and the like. */
 export function serializeValue(value: unknown): string {
   return JSON.stringify(toPlain(value, ""));
-}
-
-export function deserializeValue(text: string): unknown {
-  return JSON.parse(text, (_key, value: unknown) => {
-    const isMarked = typeof value === "object" && value !== null && Object.hasOwn(value, "$");
-    return isMarked ? restoreTagged((value as { $: TaggedValue }).$) : value;
-  });
 }
 
 type TaggedValue = readonly [kind: string, content: unknown];
@@ -48,26 +41,6 @@ function objectToPlain(value: object, path: string): unknown {
   const entries = Object.entries(value).map(([key, item]) => [key, toPlain(item, `${path}.${key}`)] as const);
   // An object with its own key `$` would look like such a mark.
   return Object.hasOwn(value, "$") ? mark("object", entries) : Object.fromEntries(entries);
-}
-
-function restoreTagged([kind, content]: TaggedValue): unknown {
-  const list = content as readonly unknown[];
-  switch (kind) {
-    case "map":
-      return new Map(list.flatMap((key, index) => (index % 2 === 0 ? [[key, list[index + 1]] as const] : [])));
-    case "set":
-      return new Set(list);
-    case "date":
-      return new Date(content as number);
-    case "bytes":
-      return new Uint8Array(Buffer.from(content as string, "base64"));
-    case "bigint":
-      return BigInt(content as string);
-    case "number":
-      return Number(content);
-    default:
-      return Object.fromEntries(content as readonly (readonly [string, unknown])[]);
-  }
 }
 
 function invalidValueError(path: string, kind: string): StormLabError {

@@ -2,8 +2,10 @@
  * Saves a state's changes in two steps: `prepare` writes them where nobody reads them, `commit` makes them all count at once. A restarted
  * worker can still commit what was prepared. Source of the protocol: RedisKeyValueState of Storm 2.8.
  */
+import { readTaggedJson } from "../../platform/base/index.ts";
+import { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "../../storm/topology/index.ts";
 import type { KeyValueState, StateKey } from "./key-value-state.ts";
-import { deserializeValue, serializeValue } from "./state-serializer.ts";
+import { serializeValue } from "./state-serializer.ts";
 import type { StateStore } from "./state-store.ts";
 
 /** A change under the store's key. Null: removed. */
@@ -18,9 +20,11 @@ export class StoredState<V> implements KeyValueState<StateKey, V> {
   readonly #store: StateStore;
   readonly #valuesAt: string;
   readonly #preparedAt: string;
-  #values = new Map<StateKey, V>();
+  #values = new Map<MapKey, V>();
   /** The keys that were changed since the last `prepare`. */
-  #changed = new Set<StateKey>();
+  #changed = new Set<MapKey>();
+  /** An older storm-lab saved an object's members unsorted. Such a key stays under the text that it has. */
+  #oldTexts = new Map<MapKey, string>();
 
   /** `name`: the state's name among all in the store. */
   constructor(store: StateStore, name: string) {
@@ -36,38 +40,45 @@ export class StoredState<V> implements KeyValueState<StateKey, V> {
   get(key: StateKey): V | undefined;
   get(key: StateKey, otherwise: V): V;
   get(key: StateKey, otherwise?: V): V | undefined {
-    return this.#values.get(key) ?? otherwise;
+    return this.#values.get(toMapKey(key)) ?? otherwise;
   }
 
   put(key: StateKey, value: V): void {
-    this.#values.set(key, value);
-    this.#changed.add(key);
+    const mapKey = toMapKey(key);
+    this.#values.set(mapKey, value);
+    this.#changed.add(mapKey);
   }
 
   delete(key: StateKey): V | undefined {
-    const value = this.#values.get(key);
-    if (this.#values.delete(key)) this.#changed.add(key);
+    const mapKey = toMapKey(key);
+    const value = this.#values.get(mapKey);
+    if (this.#values.delete(mapKey)) this.#changed.add(mapKey);
     return value;
   }
 
-  [Symbol.iterator](): Iterator<readonly [StateKey, V]> {
-    return this.#values.entries();
+  *[Symbol.iterator](): Iterator<readonly [StateKey, V]> {
+    for (const [mapKey, value] of this.#values) yield [fromMapKey(mapKey) as StateKey, value];
   }
 
   /** Loads what was committed last. */
   async load(): Promise<void> {
     const texts = await this.#store.scan(this.#valuesAt);
-    const entries = [...texts].map(([key, text]) => {
-      return [JSON.parse(key.slice(this.#valuesAt.length)) as StateKey, deserializeValue(text) as V] as const;
-    });
-    this.#values = new Map(entries);
+    this.#values = new Map();
     this.#changed = new Set();
+    this.#oldTexts = new Map();
+    for (const [at, text] of texts) {
+      const keyText = at.slice(this.#valuesAt.length);
+      const key = decodeKey(keyText);
+      const mapKey = toMapKey(key);
+      this.#values.set(mapKey, readTaggedJson(text) as V);
+      if (typeof key === "object" && keyText !== encodeKey(key)) this.#oldTexts.set(mapKey, keyText);
+    }
   }
 
   /** Saves the changes for `commit`. Throws SL-STATEFUL-VALUE. */
   async prepare(txid: number): Promise<void> {
     const changes = [...this.#changed].map((key): Change => {
-      const at = `${this.#valuesAt}${JSON.stringify(key)}`;
+      const at = `${this.#valuesAt}${this.#oldTexts.get(key) ?? encodeKey(fromMapKey(key))}`;
       return [at, this.#values.has(key) ? serializeValue(this.#values.get(key)) : null];
     });
     this.#changed = new Set();

@@ -55,3 +55,4 @@ export {
   textPrograms,
 } from "./shell.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";
+export { readTaggedJson } from "./tagged-json.ts";

@@ -33,6 +33,17 @@ export const topologyErrorCodes: ErrorCodes = {
       hint: "如果结果需要旧数据，请先复制文件，再指定新主机。",
     },
   },
+  "SL-KEY-VALUE": {
+    meaning:
+      "The key of a state, a group or a join holds a function or an instance of a class, or it contains itself. Keys are compared by " +
+      "value, and only plain data can be compared so.",
+    hint: "Make the key of strings, numbers, lists, plain objects, Map, Set, Date or bytes.",
+    zh: {
+      meaning:
+        "状态、分组或 join 的 key 里含有函数或类的实例，或者含有它自己。key 按值比较，而只有普通数据才能这样比较。",
+      hint: "请用字符串、数字、列表、普通对象、Map、Set、Date 或字节来构成 key。",
+    },
+  },
   "SL-NO-SPOUT": {
     meaning: "A topology needs at least one spout: nothing else brings tuples in.",
     hint: "Add one with setSpout.",

@@ -46,6 +46,7 @@ export type {
   TaskHook,
 } from "./hooks.ts";
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
+export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
 export { NamedValues } from "./named-values.ts";
 export {
   getFileOffsetsPath,

@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { deserializeValue, serializeValue } from "../../../../src/extensions/stateful/state-serializer.ts";
+import type { StateKey } from "../../../../src/extensions/stateful/index.ts";
+import { serializeValue } from "../../../../src/extensions/stateful/state-serializer.ts";
 import { MemoryStore } from "../../../../src/extensions/stateful/state-store.ts";
 import { StoredState } from "../../../../src/extensions/stateful/stored-state.ts";
+import { readTaggedJson } from "../../../../src/platform/base/index.ts";
+import { equalKeys } from "../../storm/topology/equal-keys.ts";
 
 const toMap = (state: StoredState<unknown>) => new Map(state);
 
@@ -90,6 +93,51 @@ describe("a stored state", () => {
   });
 });
 
+describe("the keys of a stored state", () => {
+  async function saveAndReopen(state: StoredState<unknown>, store: MemoryStore): Promise<StoredState<unknown>> {
+    await state.prepare(0);
+    await state.commit(0);
+    return openState(store);
+  }
+
+  it("are equal by value, also after a restart", async () => {
+    const store = new MemoryStore();
+    let state = await openState(store);
+    const rows = equalKeys as readonly (readonly StateKey[])[];
+    for (const round of [1, 2]) {
+      for (const key of rows.flat()) state.put(key, Number(state.get(key, 0)) + 1);
+      state = await saveAndReopen(state, store);
+      assert.deepEqual(
+        rows.map((row) => state.get(row[0] as StateKey)),
+        rows.map((row) => round * row.length),
+      );
+    }
+    for (const [key] of [...state]) state.delete(key);
+    assert.equal((await saveAndReopen(state, store)).size, 0);
+  });
+
+  it("do not change with the list that was put", async () => {
+    const state = await openState(new MemoryStore());
+    const key = ["north"];
+    state.put(key, 1);
+    key.push("tea");
+    assert.deepEqual([...state], [[["north"], 1]]);
+  });
+
+  it("are found in what storm-lab saved while it wrote keys as plain JSON", async () => {
+    const store = new MemoryStore();
+    const saved = ['"storm"', '"\\u0000a"', "7", "1e+21", "9007199254740992", '["north","tea"]', '{"y":2,"x":1}'];
+    await store.write(new Map(saved.map((text, index) => [`topology/count-3/value/${text}`, String(index + 1)])));
+    const keys = ["storm", "\0a", 7n, 1e21, 2 ** 53, ["north", "tea"], { x: 1, y: 2 }];
+    const state = await openState(store);
+    assert.deepEqual(
+      keys.map((key) => state.delete(key)),
+      [1, 2, 3, 4, 5, 6, 7],
+    );
+    assert.equal((await saveAndReopen(state, store)).size, 0);
+  });
+});
+
 describe("a state value encoded as text", () => {
   it("round-trips for every type that a tuple can carry", () => {
     const leaf = fc.oneof(
@@ -117,7 +165,7 @@ describe("a state value encoded as text", () => {
     });
     fc.assert(
       fc.property(value, (each) => {
-        assert.deepEqual(deserializeValue(serializeValue(each)), each);
+        assert.deepEqual(readTaggedJson(serializeValue(each)), each);
       }),
       { numRuns: 1000 },
     );

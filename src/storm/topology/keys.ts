@@ -1,0 +1,119 @@
+/**
+ * The one rule that says when two keys are equal: by value, as `equals` says for what the values are in Java. Equal keys have the same
+ * hash in java-hash.ts, so they reach the same task. Decision 088 has the rule.
+ */
+import { exitCodes, readTaggedJson, StormLabError } from "../../platform/base/index.ts";
+
+/** Stands for a key in a `Map` or a `Set`. */
+export type MapKey = string | number;
+
+/** Marks a map key that is the text of `encodeKey`. */
+const encodedMark = "\0";
+/** The deepest nesting, as in a tuple. It also stops at a key that contains itself. */
+const depthMax = 64;
+
+/**
+ * Returns what a `Map` needs to find a key by value: the results for two keys are the same exactly if the keys are equal. A string or a
+ * number stands for itself, and costs nothing. For a key of several fields, pass their values as a list. Throws SL-KEY-VALUE.
+ *
+ * @example
+ * groups.get(toMapKey(tuple.getValueByField("user")));
+ */
+export function toMapKey(key: unknown): MapKey {
+  if (typeof key === "string") return key.length > 0 && key.charCodeAt(0) === 0 ? encodedMark + encodeKey(key) : key;
+  if (typeof key === "number") return key;
+  return typeof key === "bigint" && isSafe(key) ? Number(key) : encodedMark + encodeKey(key);
+}
+
+/** Returns a new key that equals the one that `toMapKey` was given, in the form of `decodeKey`. */
+export function fromMapKey(mapKey: MapKey): unknown {
+  return typeof mapKey === "string" && mapKey.startsWith(encodedMark) ? decodeKey(mapKey.slice(1)) : mapKey;
+}
+
+/**
+ * Returns the text under which a key is saved: the texts of two keys are the same exactly if the keys are equal. It is tagged JSON, with
+ * the members of objects, Maps and Sets sorted. For strings, finite numbers, booleans, null and lists of them, it is their plain JSON.
+ * Throws SL-KEY-VALUE.
+ */
+export function encodeKey(key: unknown): string {
+  return encode(key, 0);
+}
+
+/** Returns a key that equals the encoded one. A small bigint comes back as a number, and a Map whose keys are strings as an object. */
+export function decodeKey(text: string): unknown {
+  return readTaggedJson(text);
+}
+
+function encode(value: unknown, depth: number): string {
+  switch (typeof value) {
+    case "string":
+    case "boolean":
+      return JSON.stringify(value);
+    case "number":
+      return Number.isFinite(value) ? String(value) : tag("number", `"${value}"`);
+    case "bigint":
+      return isSafe(value) ? String(value) : tag("bigint", `"${value}"`);
+    case "undefined":
+      return "null";
+    case "object":
+      return value === null ? "null" : encodeObject(value, depth + 1);
+    default:
+      throw invalidKeyError({ en: `a ${typeof value}`, zh: `一个 ${typeof value}` });
+  }
+}
+
+function encodeObject(value: object, depth: number): string {
+  if (depth > depthMax)
+    throw invalidKeyError({ en: `itself, or more than ${depthMax} levels`, zh: `它自己，或超过 ${depthMax} 层的嵌套` });
+  if (Array.isArray(value))
+    return value.every(isJsonScalar) ? JSON.stringify(value) : `[${encodeEach(value, depth).join()}]`;
+  if (value instanceof Set) return tag("set", `[${encodeEach(value, depth).sort().join()}]`);
+  if (value instanceof Map) return encodeEntries([...value], depth);
+  if (value instanceof Date) return tag("date", encode(value.getTime(), depth));
+  if (value instanceof Uint8Array) return tag("bytes", `"${Buffer.from(value).toString("base64")}"`);
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype === Object.prototype || prototype === null) return encodeEntries(Object.entries(value), depth);
+  const { name } = value.constructor;
+  throw invalidKeyError({ en: `an instance of ${name}`, zh: `${name} 的实例` });
+}
+
+function encodeEach(items: Iterable<unknown>, depth: number): string[] {
+  return Array.from(items, (item) => encode(item, depth));
+}
+
+/** An object and a Map are both a Map in Java. An object with its own key `$` would look like a tag. */
+function encodeEntries(entries: readonly (readonly [unknown, unknown])[], depth: number): string {
+  const isObject = entries.every(([key]) => typeof key === "string" && key !== "$");
+  const separator = isObject ? ":" : ",";
+  const members = entries.map(([key, item]) => encode(key, depth) + separator + encode(item, depth)).sort();
+  return isObject ? `{${members.join()}}` : tag("map", `[${members.join()}]`);
+}
+
+function tag(kind: string, content: string): string {
+  return `{"$":["${kind}",${content}]}`;
+}
+
+function isJsonScalar(value: unknown): boolean {
+  return typeof value === "string" || Number.isFinite(value);
+}
+
+/** A larger `number` is a Double in Java, and equals no Long. */
+function isSafe(value: bigint): boolean {
+  return value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER;
+}
+
+function invalidKeyError(part: { readonly en: string; readonly zh: string }): StormLabError {
+  return new StormLabError({
+    code: "SL-KEY-VALUE",
+    what: { en: `a key holds ${part.en}`, zh: `key 里含有${part.zh}` },
+    why: {
+      en: "keys are compared by value, and only plain data can be compared so",
+      zh: "key 按值比较，而只有普通数据才能这样比较",
+    },
+    hint: {
+      en: "make the key of strings, numbers, lists, plain objects, Map, Set, Date or bytes",
+      zh: "请用字符串、数字、列表、普通对象、Map、Set、Date 或字节来构成 key",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
