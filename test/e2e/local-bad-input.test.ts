@@ -85,6 +85,13 @@ describe("a local run rejects a topology file", () => {
       /a\.js:\d imports Utils, but "storm-lab" has no Utils/,
     ],
     [
+      "that imports Storm's Streams API",
+      "a.ts",
+      'import { StreamBuilder } from "storm-lab/trident";\nexport default () => new StreamBuilder();',
+      "SL-TOPOLOGY-LOAD",
+      /use Trident.*import \{ TridentTopology \}/s,
+    ],
+    [
       "that imports a type as if it were there",
       "a.ts",
       'import { OutputCollector } from "storm-lab";\nexport default (): OutputCollector => {};',

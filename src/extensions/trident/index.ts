@@ -27,10 +27,3 @@ export type {
 export type { ChainedAggregators, GroupedStream, StaticState, Stream, TridentState } from "./stream.ts";
 export { type Joined, TridentTopology } from "./trident-topology.ts";
 export type { TridentTuple } from "./trident-tuple.ts";
-export {
-  type PairStream,
-  StreamBuilder,
-  type ValueStream,
-  type WindowedPairStream,
-  type WindowedStream,
-} from "./typed/value-stream.ts";

@@ -146,9 +146,9 @@ async function sourceError(
     /^(?:file:\/\/)?(\/.*:\d+)$/.exec(first)?.[1] ?? (await locateSyntaxError(runtime, imported)) ?? path;
   const [, from, name] =
     /^The requested module '(.*)' does not provide an export named '(.*)'/.exec(error.message) ?? [];
-  return name === undefined || from === undefined
-    ? parseError(location, error)
-    : missingExportError(location, from, name, error);
+  if (name === undefined || from === undefined) return parseError(location, error);
+  if (name === "StreamBuilder" && from.startsWith("storm-lab")) return streamsApiError(location, error);
+  return missingExportError(location, from, name, error);
 }
 
 /** Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is. Null: no file is wrong as such. */
@@ -194,6 +194,26 @@ function missingExportError(location: string, from: string, name: string, cause:
           zh: `改正这个名字；类型要写成   import { type ${name} } from "${from}"`,
         }
       : { en: "correct the name, or leave it out", zh: "改正或去掉这个名字" },
+    exitCode: exitCodes.usage,
+    cause,
+  });
+}
+
+function streamsApiError(location: string, cause: Error): StormLabError {
+  return new StormLabError({
+    code: "SL-TOPOLOGY-LOAD",
+    what: {
+      en: `${location} imports StreamBuilder, but storm-lab has no StreamBuilder`,
+      zh: `${location} import 了 StreamBuilder，但 storm-lab 里没有 StreamBuilder`,
+    },
+    why: {
+      en: "Storm's Streams API exists only in Java",
+      zh: "Storm 的 Streams API 只能在 Java 中使用",
+    },
+    hint: {
+      en: 'use Trident, which has map, filter, groupBy, joins and windows:   import { TridentTopology } from "storm-lab/trident"',
+      zh: '请使用 Trident，它有 map、filter、groupBy、join 和窗口：   import { TridentTopology } from "storm-lab/trident"',
+    },
     exitCode: exitCodes.usage,
     cause,
   });
