@@ -6,9 +6,9 @@
 import { type CustomStreamGrouping, type FieldList, toFieldNames, type Values } from "../../storm/topology/index.ts";
 import type { Duration } from "../stateful/index.ts";
 import { type AggregateSpec, aggregateBatch, aggregatePartitions } from "./aggregating.ts";
+import { createExtremeAggregator } from "./extremes.ts";
 import { addOperation, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
 import type {
-  Aggregator,
   AnyAggregator,
   CombinerAggregator,
   Filter,
@@ -159,14 +159,17 @@ export class Stream<F extends string = string> {
     return new Stream(addOperation([this.flow], { fields: names, make: () => new ProjectStep([selection]) }));
   }
 
-  /** Keeps the tuple with the smallest value in a field, for each task's part of a batch. */
+  /**
+   * Keeps the tuple with the smallest value in a field, for each task's part of a batch. Tuples with null there are skipped. Of equal
+   * values the last one stays. The task throws SL-TUPLE-TYPE if two values cannot be compared.
+   */
   minBy(field: F): Stream<F> {
-    return this.keepFirst(([a], [b]) => (a as number) < (b as number), [field]);
+    return this.keepExtreme("min", field);
   }
 
-  /** Keeps the tuple with the largest value in a field, for each task's part of a batch. */
+  /** Keeps the tuple with the largest value in a field, by the rules of `minBy`. */
   maxBy(field: F): Stream<F> {
-    return this.keepFirst(([a], [b]) => (a as number) > (b as number), [field]);
+    return this.keepExtreme("max", field);
   }
 
   /** Aggregates each task's part of a batch; only the results go on. */
@@ -302,20 +305,9 @@ export class Stream<F extends string = string> {
     return this.repartition({ type: "custom", grouping });
   }
 
-  /** Keeps the tuple that comes before all others, compared by these fields. */
-  private keepFirst(isBefore: (a: Values, b: Values) => boolean, by: readonly F[]): Stream<F> {
-    const { indexes } = select(this.flow, by);
-    const getKey = (values: Values) => indexes.map((index) => values[index]);
-    const aggregator: Aggregator<{ best: Values | null }> = {
-      init: () => ({ best: null }),
-      aggregate: (state, { values }) => {
-        if (state.best === null || isBefore(getKey(values), getKey(state.best))) state.best = values;
-      },
-      complete: ({ best }, collector) => {
-        if (best !== null) collector.emit(best);
-      },
-    };
-    return this.partitionAggregate(this.fields, aggregator, this.fields);
+  private keepExtreme(extreme: "min" | "max", field: F): Stream<F> {
+    const index = select(this.flow, [field]).indexes[0] as number;
+    return this.partitionAggregate(this.fields, createExtremeAggregator(extreme, field, index), this.fields);
   }
 
   private get fields(): FieldList<F> {
