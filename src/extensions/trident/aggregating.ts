@@ -46,11 +46,14 @@ export function aggregateBatch(flow: Flow, specs: readonly AggregateSpec[], grou
   return aggregatePartitions(withRepartition(parts, together), merged, groupedBy, isSingle);
 }
 
-/** Combines the results of the partitions. */
-function toPartialCombiner(aggregator: CombinerAggregator<unknown>): CombinerAggregator<unknown> {
+/** Combines the results of partitions or batches. A null is no result, so the author's `combine` does not get it. */
+export function toPartialCombiner<T>(aggregator: CombinerAggregator<T>): CombinerAggregator<T> {
   return {
-    init: (tuple) => tuple.getValue(0),
-    combine: (first, second) => aggregator.combine(first, second),
+    init: (tuple) => tuple.getValue(0) as T,
+    combine: (first, second) => {
+      if (first === null) return second;
+      return second === null && aggregator.zero() === null ? first : aggregator.combine(first, second);
+    },
     zero: () => aggregator.zero(),
   };
 }

@@ -42,7 +42,7 @@ export interface CombinerAggregator<T> {
   init(tuple: TridentTuple): T;
   /** Combines two values into one. The result must not depend on the order in which values are combined. */
   combine(first: T, second: T): T;
-  /** The value for no tuples at all. */
+  /** The value for no tuples at all. It may be null, as for a minimum: the first value is then taken as it is. */
   zero(): T;
 }
 

@@ -1,6 +1,6 @@
 /** Writes streams into states. */
 import type { AggregateSpec } from "./aggregating.ts";
-import { aggregateBatch } from "./aggregating.ts";
+import { aggregateBatch, toPartialCombiner } from "./aggregating.ts";
 import { addOperation, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { type CombinerAggregator, isCombiner, type ReducerAggregator } from "./operations.ts";
 import type { PersistedState } from "./plan/node.ts";
@@ -42,7 +42,10 @@ export function persistAggregate<T>(
   if (isCombiner(aggregator)) {
     const added = aggregateBatch(flow, [{ input, aggregator, output }], groupFields);
     const createUpdater = () =>
-      createCombiningUpdater<T>(copyForTask(aggregator) as CombinerAggregator<T>, groupFields.length);
+      createCombiningUpdater<T>(
+        toPartialCombiner(copyForTask(aggregator) as CombinerAggregator<T>),
+        groupFields.length,
+      );
     return persistPartitions(added, factory, fields, createUpdater, fields);
   }
   const grouped = withRepartition(flow, { type: "fields", fields: groupFields });

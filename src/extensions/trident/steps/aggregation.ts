@@ -30,7 +30,10 @@ export function createRunner(
     const nothing = new TridentTuple([], new Fields());
     return {
       init: () => aggregator.zero(),
-      add: (value, values) => aggregator.combine(value, aggregator.init(isBlind ? nothing : input.toTuple(values))),
+      add: (value, values) => {
+        const added = aggregator.init(isBlind ? nothing : input.toTuple(values));
+        return value === null ? added : aggregator.combine(value, added);
+      },
       complete: (value) => [[value]],
     };
   }
