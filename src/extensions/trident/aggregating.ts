@@ -1,5 +1,5 @@
 /** Adds aggregations to a stream. Where an aggregator's results can be combined, each partition adds up its own tuples first. */
-import { addOperation, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
+import { addOperation, addPassThrough, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { type AnyAggregator, type CombinerAggregator, isCombiner } from "./operations.ts";
 import type { Repartition } from "./plan/node.ts";
 import { AggregateStep } from "./steps/aggregate-step.ts";
@@ -12,12 +12,22 @@ export interface AggregateSpec {
   readonly output: readonly string[];
 }
 
-/** Aggregates each task's part of a batch. `groupedBy`: the fields of the groups, which come before the results. Null: no groups. */
-export function aggregatePartitions(
+/** Aggregates each task's part of a batch. */
+export function aggregatePartitions(flow: Flow, spec: AggregateSpec): Flow {
+  return addAggregation(addCombinerInits(flow, [spec]), [spec], null, false);
+}
+
+/** Storm calls the `init` of each combiner in an operation of its own. */
+function addCombinerInits(flow: Flow, specs: readonly AggregateSpec[]): Flow {
+  return specs.filter(({ aggregator }) => isCombiner(aggregator)).reduce(addPassThrough, flow);
+}
+
+/** `groupedBy`: the fields of the groups, which come before the results. Null: no groups. */
+function addAggregation(
   flow: Flow,
   specs: readonly AggregateSpec[],
   groupedBy: readonly string[] | null,
-  isSingle = false,
+  isSingle: boolean,
 ): Flow {
   const inputs = specs.map(({ input }) => select(flow, input));
   const groups = groupedBy === null ? null : select(flow, groupedBy);
@@ -35,15 +45,16 @@ export function aggregatePartitions(
 export function aggregateBatch(flow: Flow, specs: readonly AggregateSpec[], groupedBy: readonly string[] | null): Flow {
   const together: Repartition = groupedBy === null ? { type: "batch" } : { type: "fields", fields: groupedBy };
   const isSingle = groupedBy === null;
+  const initialized = addCombinerInits(flow, specs);
   if (!specs.every(({ aggregator }) => isCombiner(aggregator)))
-    return aggregatePartitions(withRepartition(flow, together), specs, groupedBy, isSingle);
-  const parts = aggregatePartitions(flow, specs, groupedBy);
+    return addAggregation(withRepartition(initialized, together), specs, groupedBy, isSingle);
+  const parts = addAggregation(initialized, specs, groupedBy, false);
   const merged = specs.map(({ aggregator, output }) => ({
     input: output,
     aggregator: toPartialCombiner(aggregator as CombinerAggregator<unknown>),
     output,
   }));
-  return aggregatePartitions(withRepartition(parts, together), merged, groupedBy, isSingle);
+  return addAggregation(withRepartition(parts, together), merged, groupedBy, isSingle);
 }
 
 /** Combines the results of partitions or batches. A null is no result, so the author's `combine` does not get it. */

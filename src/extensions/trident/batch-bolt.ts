@@ -174,6 +174,8 @@ export class BatchBolt implements IRichBolt {
   private createNext({ children, outputs }: StepPlan): Next {
     const [only] = children;
     if (children.length === 1 && outputs.length === 0 && only !== undefined) {
+      const child = this.plan.steps[only.step] as StepPlan;
+      if (child.isPassThrough) return this.createNext(child);
       const { input } = only;
       const step = this.steps[only.step] as Step;
       return (batch, values) => step.execute(batch, values, input);

@@ -2,6 +2,7 @@
 import { exitCodes, findNearest, StormLabError } from "../../platform/base/index.ts";
 import { copyComponent } from "../../storm/topology/index.ts";
 import type { Edge, Node, Repartition } from "./plan/node.ts";
+import { ProjectStep } from "./steps/join-step.ts";
 import { Selection } from "./trident-tuple.ts";
 
 export interface Flow {
@@ -32,7 +33,18 @@ function addNode(nodes: Node[], inputs: readonly Edge[], draft: Draft): Node {
 }
 
 export function withRepartition(flow: Flow, repartition: Repartition): Flow {
-  return { ...flow, repartition };
+  // As in Storm, the tuples pass a task between two repartitionings.
+  return { ...(flow.repartition === null ? flow : addPassThrough(flow)), repartition };
+}
+
+/** Adds an operation that changes nothing; see `Node.isPassThrough`. */
+export function addPassThrough(flow: Flow): Flow {
+  const { fields } = flow.node;
+  return addOperation([flow], {
+    fields,
+    make: () => new ProjectStep([new Selection(fields, fields)]),
+    isPassThrough: true,
+  });
 }
 
 /** Throws SL-FIELD-UNKNOWN. */

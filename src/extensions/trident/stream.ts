@@ -178,7 +178,7 @@ export class Stream<F extends string = string> {
     aggregator: AnyAggregator,
     functionFields: FieldList<O>,
   ): Stream<O> {
-    return new Stream(aggregatePartitions(this.flow, [toSpec(inputFields, aggregator, functionFields)], null));
+    return new Stream(aggregatePartitions(this.flow, toSpec(inputFields, aggregator, functionFields)));
   }
 
   /** Aggregates each batch; only the results go on. */
@@ -255,7 +255,11 @@ export class Stream<F extends string = string> {
     );
   }
 
-  /** Adds the state's answer to each tuple. The state gets one call for each batch. */
+  /**
+   * Adds the state's answer to each tuple. The state gets one call for each batch. If the same batch writes the state, Storm's order
+   * holds: of the query and the update, the one with fewer operations before it in their component comes first, and otherwise the one
+   * that was written first. So a query sees the values before a `persistentAggregate` with a combiner, and after one with a reducer.
+   */
   stateQuery<S, T, I extends F, const O extends string>(
     state: StaticState<S>,
     inputFields: FieldList<I>,

@@ -92,11 +92,14 @@ class Blueprint {
   }
 
   private step(segment: Segment, node: Node): StepPlan {
-    const children = segment.nodes.flatMap((child, step) =>
-      child.inputs.flatMap((edge, input) => (edge.from === node && edge.repartition === null ? [{ step, input }] : [])),
-    );
+    const children = sortByNumber(segment.nodes).flatMap((child) => {
+      const step = segment.nodes.indexOf(child);
+      return child.inputs.flatMap((edge, input) =>
+        edge.from === node && edge.repartition === null ? [{ step, input }] : [],
+      );
+    });
     const outputs = this.links.filter(({ edge }) => edge.from === node);
-    return { make: node.make, fields: node.fields, children, outputs };
+    return { make: node.make, fields: node.fields, isPassThrough: node.isPassThrough === true, children, outputs };
   }
 
   private group(segment: Segment, name: string): GroupPlan {
@@ -190,8 +193,12 @@ function formatCoordinatorId(group: string): string {
 
 /** Returns the component's id: `b-0-name` as in Storm, `spout-…` for one that takes calls. */
 function formatSegmentId(segment: Segment): string {
-  const names = segment.nodes.flatMap(({ name }) => name ?? []);
+  const names = sortByNumber(segment.nodes).flatMap(({ name }) => name ?? []);
   return [isCalls(segment) ? "spout" : "b", segment.index, ...new Set(names)].join("-");
+}
+
+function sortByNumber(nodes: readonly Node[]): readonly Node[] {
+  return nodes.toSorted((a, b) => a.number - b.number);
 }
 
 /** A state of the author's own may lie anywhere, so it counts as a database. */

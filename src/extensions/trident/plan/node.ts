@@ -13,7 +13,7 @@ export type Repartition =
 
 export interface Edge {
   readonly from: Node;
-  /** Null: tuples stay in their task, if possible. */
+  /** Null: tuples stay in their partition. */
   readonly repartition: Repartition | null;
 }
 
@@ -41,6 +41,8 @@ export interface Node {
   readonly state?: PersistedState;
   /** True: the node writes its state. */
   readonly isPersisting?: boolean;
+  /** True: the node changes nothing. It stands where Storm has an operation, since the plan depends on the shape of the graph. */
+  readonly isPassThrough?: boolean;
   /** The author's name for the operation, which becomes part of the component's id. */
   name?: string;
   parallelism?: number;

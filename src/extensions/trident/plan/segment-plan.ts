@@ -4,6 +4,8 @@ import type { Step } from "../steps/step.ts";
 export interface StepPlan {
   readonly make: () => Step;
   readonly fields: readonly string[];
+  /** True: the step changes nothing, so tuples may skip it. */
+  readonly isPassThrough: boolean;
   /** The next steps in the same component, and which of their inputs this step feeds. */
   readonly children: readonly { readonly step: number; readonly input: number }[];
   /** Streams to other components. */

@@ -1,55 +1,40 @@
 /**
- * Cuts the operations of a Trident topology into components. An operation stays in the same component as the one before it until tuples are
- * repartitioned or streams of different components meet. Operations that share a state run in the same tasks. This code is pure.
+ * Cuts the operations of a Trident topology into components. These are Storm's bolts, except that a bolt that only reads one spout, without
+ * a repartitioning, runs in the spout's own tasks. This code is pure.
  */
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { findCycles } from "../../../storm/topology/index.ts";
+import { DisjointSets } from "./disjoint-sets.ts";
 import type { Node } from "./node.ts";
+import { groupOperations } from "./operation-groups.ts";
 
 /** The operations of one future component. */
 export interface Segment {
   readonly index: number;
-  /** Sorted by their numbers. */
+  /** In the order in which they finish a batch. */
   readonly nodes: readonly Node[];
-}
-
-/** Keeps nodes in sets, and joins sets. */
-class DisjointSets {
-  private readonly parents = new Map<Node, Node>();
-
-  /** Returns the node that stands for the set. */
-  find(node: Node): Node {
-    let found = node;
-    for (let up = this.parents.get(found); up !== undefined; up = this.parents.get(found)) found = up;
-    return found;
-  }
-
-  join(first: Node, second: Node): void {
-    const [a, b] = [this.find(first), this.find(second)];
-    if (a === b) return;
-    // The node with the lowest number stands for the set.
-    if (a.number < b.number) this.parents.set(b, a);
-    else this.parents.set(a, b);
-  }
 }
 
 /** Throws SL-TRIDENT-CYCLE. */
 export function buildSegments(nodes: readonly Node[]): Segment[] {
-  const sets = new DisjointSets();
-  for (const node of nodes) {
-    const first = node.inputs[0]?.from;
-    if (first === undefined || first.calls !== undefined) continue;
-    const home = sets.find(first);
-    const isThere = node.inputs.every(({ from, repartition }) => repartition === null && sets.find(from) === home);
-    if (isThere) sets.join(home, node);
-  }
-  for (const [index, node] of nodes.entries())
-    for (const other of nodes.slice(index + 1))
-      if (node.state !== undefined && node.state === other.state) sets.join(node, other);
-  const roots = [...new Set(nodes.map((node) => sets.find(node)))];
-  const segments = roots.map((root, index) => ({ index, nodes: nodes.filter((node) => sets.find(node) === root) }));
+  const groups = groupOperations(nodes);
+  const spouts = nodes.filter(({ inputs }) => inputs.length === 0);
+  const withSpouts = spouts.map((spout) => [spout, ...groups.filter((group) => readsOnly(group, spout)).flat()]);
+  const others = groups.filter((group) => !spouts.some((spout) => readsOnly(group, spout)));
+  const findFirst = (group: readonly Node[]) => nodes.findIndex((node) => group.includes(node));
+  const sorted = [...withSpouts, ...others].sort((a, b) => findFirst(a) - findFirst(b));
+  const segments = sorted.map((group, index) => ({ index, nodes: group }));
   refuseCycles(segments);
   return segments;
+}
+
+/** True: all tuples of the group come straight from this source of batches. A spout of calls runs no operations. */
+function readsOnly(group: readonly Node[], spout: Node): boolean {
+  const edges = group.flatMap(({ inputs }) => inputs);
+  const isInside = edges.every(
+    ({ from, repartition }) => repartition === null && (from === spout || group.includes(from)),
+  );
+  return spout.source !== undefined && isInside;
 }
 
 /** Assigns streams to groups of batches. Streams that meet belong to the same group. */

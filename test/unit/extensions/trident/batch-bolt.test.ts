@@ -14,7 +14,7 @@ async function createTask() {
     reporters: [{ id: "spout", isAlone: false, isLate: true }],
     inputs: [{ streamId: "data", step: 0, input: 0 }],
   };
-  const step = { make: () => new ProjectStep([]), fields: [], children: [], outputs: [] };
+  const step = { make: () => new ProjectStep([]), fields: [], isPassThrough: false, children: [], outputs: [] };
   const bolt = new BatchBolt({ id: "b-0", steps: [step], groups: [group] });
   const answers: string[] = [];
   const record = (what: string) => (tuple: Tuple) => void answers.push(`${what} ${tuple.getSourceStreamId()}`);

@@ -1,0 +1,21 @@
+/** Keeps operations in sets, and joins sets. */
+import type { Node } from "./node.ts";
+
+export class DisjointSets {
+  private readonly parents = new Map<Node, Node>();
+
+  /** Returns the node that stands for the set. */
+  find(node: Node): Node {
+    let found = node;
+    for (let up = this.parents.get(found); up !== undefined; up = this.parents.get(found)) found = up;
+    return found;
+  }
+
+  join(first: Node, second: Node): void {
+    const [a, b] = [this.find(first), this.find(second)];
+    if (a === b) return;
+    // The node with the lowest number stands for the set.
+    if (a.number < b.number) this.parents.set(b, a);
+    else this.parents.set(a, b);
+  }
+}
