@@ -86,9 +86,13 @@ export class Stream<F extends string = string> {
     return this;
   }
 
-  /** Sets the number of executors for all operations back to the last repartitioning. If there are several hints, the largest counts. */
+  /**
+   * Sets the number of executors for all operations between the repartitionings before and after this one. That includes spouts, merged
+   * streams and the queries of a state. If there are several hints, the largest counts. As in Storm, a hint right after a repartitioning
+   * has no effect, and a spout may limit the number: `FixedBatchSpout` allows only one. Default: 1.
+   */
   parallelismHint(executors: number): this {
-    this.flow.node.parallelism = executors;
+    if (this.flow.repartition === null) this.flow.node.parallelism = executors;
     return this;
   }
 

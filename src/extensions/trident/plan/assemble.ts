@@ -14,8 +14,10 @@ import { BatchBolt } from "../batch-bolt.ts";
 import { CallSpout } from "../call-spout.ts";
 import { MasterBatchCoordinator } from "../coordinator.ts";
 import { groupStreams } from "../group-streams.ts";
+import { createBatchGrouping, createIdentityGrouping } from "../groupings.ts";
 import { MemoryMapStateFactory } from "../state/memory-map-state.ts";
 import type { Edge, Node, Repartition } from "./node.ts";
+import { computeParallelism } from "./parallelism.ts";
 import type { GroupPlan, Reporter, SegmentPlan, StepPlan } from "./segment-plan.ts";
 import { assignBatchGroups, buildSegments, type Segment } from "./segments.ts";
 
@@ -43,8 +45,9 @@ export function assemble(nodes: readonly Node[]): StormTopology {
         .setSpout(formatCoordinatorId(group), () => new MasterBatchCoordinator(group, sources))
         .addConfigurations({ ...generation, [stateKeys.kind]: hasDatabase ? "database" : "position" });
   }
+  const parallelismByNode = computeParallelism(nodes);
   for (const segment of blueprint.segments) {
-    const parallelism = Math.max(1, ...segment.nodes.map((node) => node.parallelism ?? 1));
+    const parallelism = parallelismByNode.get(segment.nodes[0] as Node);
     const calls = segment.nodes[0]?.calls;
     const plan = blueprint.plan(segment);
     if (calls === undefined)
@@ -174,7 +177,7 @@ function declareGrouping(
       declarer.globalGrouping(source, streamId);
       return;
     case "batch":
-      declarer.fieldsGrouping(source, streamId, ["$txid"]);
+      declarer.customGrouping(source, createBatchGrouping, streamId);
       return;
     case "fields":
       declarer.fieldsGrouping(source, streamId, repartition.fields);
@@ -182,8 +185,11 @@ function declareGrouping(
     case "custom":
       declarer.customGrouping(source, repartition.grouping, streamId);
       return;
-    default:
+    case "local-or-shuffle":
       declarer.localOrShuffleGrouping(source, streamId);
+      return;
+    default:
+      declarer.customGrouping(source, createIdentityGrouping, streamId);
   }
 }
 

@@ -34,6 +34,11 @@ export class FixedBatchSpout implements ITridentSpout<null> {
     return this.fields;
   }
 
+  /** Limits the spout to one task, and with it the operations up to the first repartitioning. */
+  getComponentConfiguration(): Conf {
+    return { "topology.max.task.parallelism": 1 };
+  }
+
   getCoordinator(): BatchCoordinator<null> {
     const { batches } = this;
     let latest = 0;

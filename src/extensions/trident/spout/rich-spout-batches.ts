@@ -35,6 +35,10 @@ export class RichSpoutBatchExecutor implements ITridentSpout<null> {
     return declared.declared.find(({ id }) => id === defaultStreamId)?.fields ?? [];
   }
 
+  getComponentConfiguration(): Conf | null {
+    return this.spout().getComponentConfiguration?.() ?? null;
+  }
+
   getCoordinator(): BatchCoordinator<null> {
     return { initializeTransaction: () => null };
   }

@@ -23,6 +23,8 @@ export interface ITridentSpout<M> {
   readonly guarantee: Guarantee;
   /** Returns the field names of the spout's tuples. */
   getOutputFields(): FieldList;
+  /** Only `topology.max.task.parallelism` is read: it limits the tasks of the spout and of the operations behind it. Default: no limit. */
+  getComponentConfiguration?(): Conf | null;
   /** Makes the coordinator, which decides what each batch contains. `streamId` is the id that was given to `newStream`. */
   getCoordinator(streamId: string, conf: Conf, context: TopologyContext): MaybeAsync<BatchCoordinator<M>>;
   /** Makes the emitter of one task, which emits that task's part of each batch. */

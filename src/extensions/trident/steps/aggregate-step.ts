@@ -1,5 +1,6 @@
 /** Aggregates a task's part of a batch, as a whole or for each group. */
-import { chooseFieldsTask, type Values } from "../../../storm/topology/index.ts";
+import type { Values } from "../../../storm/topology/index.ts";
+import { chooseBatchPartition } from "../groupings.ts";
 import type { Selection } from "../trident-tuple.ts";
 import { type Aggregation, type AggregationRunner, createRunner } from "./aggregation.ts";
 import { type Batch, Step, type StepContext } from "./step.ts";
@@ -84,7 +85,7 @@ export class AggregateStep extends Step {
     const { thisTaskIndex, thisComponentId } = this.step.context;
     if (!this.options.isSingle) return true;
     const tasks = this.step.context.getComponentTasks(thisComponentId).length;
-    return chooseFieldsTask([txid], [0], tasks) === thisTaskIndex;
+    return chooseBatchPartition(txid, tasks) === thisTaskIndex;
   }
 }
 

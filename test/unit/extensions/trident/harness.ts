@@ -1,6 +1,11 @@
 /** Runs Trident topologies to their end on virtual time. */
 
-import { FixedBatchSpout, type Stream, TridentTopology } from "../../../../src/extensions/trident/index.ts";
+import {
+  FixedBatchSpout,
+  type ITridentSpout,
+  type Stream,
+  TridentTopology,
+} from "../../../../src/extensions/trident/index.ts";
 import type { Values } from "../../../../src/storm/topology/index.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
@@ -17,6 +22,20 @@ export async function collectOutput(
   const cluster = new VirtualCluster();
   await cluster.complete(topology.build(), { ...quick, ...conf });
   return seen.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
+}
+
+/** Makes a spout whose tasks each emit their index, in each of so many batches. */
+export function createIndexSpout(batches: number): ITridentSpout<null> {
+  const fixed = new FixedBatchSpout(["index"], 1, ...Array.from({ length: batches }, () => [0]));
+  return {
+    componentKind: "trident-spout",
+    guarantee: "transactional",
+    getOutputFields: () => ["index"],
+    getCoordinator: () => fixed.getCoordinator(),
+    getEmitter: (_streamId, _conf, context) => ({
+      emitBatch: (_transaction, _metadata, collector) => collector.emit([context.thisTaskIndex]),
+    }),
+  };
 }
 
 /** Makes a spout. Each list is a batch. */
