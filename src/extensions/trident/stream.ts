@@ -246,7 +246,10 @@ export class Stream<F extends string = string> {
     return new Stream(persistWindows(this.flow, window, factory, toSpec(inputFields, aggregator, functionFields)));
   }
 
-  /** Applies each batch to a state, in each task with its own tuples. `functionFields`: the names of what the updater emits. */
+  /**
+   * Applies each batch to a state, in each task with its own tuples. A task without tuples does not call the updater. `functionFields`:
+   * the names of what the updater emits.
+   */
   partitionPersist<S extends State, I extends F, const O extends string = never>(
     factory: StateFactory<S>,
     inputFields: FieldList<I>,

@@ -127,6 +127,12 @@ export class KeyedMapState<T> implements MapState<T> {
     if (guarantee !== "none") this.last = note;
   }
 
+  /** An earlier attempt may have had tuples for this task. The note also shows that no transaction is missing. */
+  async commitEmpty(txid: number): Promise<void> {
+    await this.beginCommit(txid);
+    await this.commit(txid);
+  }
+
   close(): Promise<void> {
     return this.options.backing.close();
   }

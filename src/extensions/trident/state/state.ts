@@ -13,6 +13,11 @@ export interface State {
   beginCommit(txid: number): MaybeAsync;
   /** Ends the transaction that `beginCommit` has begun. A replay may commit the same `txid` again. */
   commit(txid: number): MaybeAsync;
+  /**
+   * Called instead of `beginCommit`, the updater and `commit` when the task has no tuples of the batch. Storm calls nothing then. An opaque
+   * state can undo an earlier attempt at `txid` here. Default: nothing is done.
+   */
+  commitEmpty?(txid: number): MaybeAsync;
   /** Releases the state's resources. A killed worker never calls it. */
   close?(): MaybeAsync;
 }
@@ -52,7 +57,7 @@ export interface MapState<T> extends State, ReadOnlyMapState<T> {
 
 /** For `partitionPersist`: applies a batch to the state. What it emits becomes the state's stream of new values. */
 export interface StateUpdater<S> extends Operation {
-  /** Applies this task's tuples of a batch to the state, between `beginCommit` and `commit`. */
+  /** Applies this task's tuples of a batch to the state, between `beginCommit` and `commit`. There is at least one tuple. */
   updateState(state: S, tuples: readonly TridentTuple[], collector: TridentCollector): MaybeAsync;
 }
 

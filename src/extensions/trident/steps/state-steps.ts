@@ -35,6 +35,11 @@ export class PersistStep extends StateStep<StateUpdater<State>, State> {
   }
 
   override async finish(batch: Batch): Promise<void> {
+    if (this.getTuples(batch).length === 0) await this.state.commitEmpty?.(batch.txid);
+    else await this.update(batch);
+  }
+
+  protected async update(batch: Batch): Promise<void> {
     // New values are emitted only after the state has been saved.
     const changed: Values[] = [];
     const collector = { emit: (values: Values) => void changed.push(values), reportError: this.step.report };

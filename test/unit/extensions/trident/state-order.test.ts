@@ -4,10 +4,12 @@ import { describe, it } from "node:test";
 import {
   type CombinerAggregator,
   Count,
+  type ITridentSpout,
   MapGet,
   MemoryMapStateFactory,
   type ReducerAggregator,
 } from "../../../../src/extensions/trident/index.ts";
+import { FailedException } from "../../../../src/storm/topology/index.ts";
 import { collectOutput, createBatchSpout } from "./harness.ts";
 
 describe("a query of a state that the same batch writes", () => {
@@ -24,5 +26,55 @@ describe("a query of a state that the same batch writes", () => {
 
   it("comes after the update of a reducer", async () => {
     assert.deepEqual(await countAndQuery({ init: () => 0, reduce: (count) => count + 1 }), [[1], [2]]);
+  });
+});
+
+describe("a task without tuples of a batch", () => {
+  it("calls neither its state nor its updater", async () => {
+    const calls: string[] = [];
+    const state = {
+      beginCommit: (txid: number) => void calls.push(`begin ${txid}`),
+      commit: (txid: number) => void calls.push(`commit ${txid}`),
+    };
+    await collectOutput((topology) =>
+      topology
+        .newStream("words", createBatchSpout(["word"], [["a"]], [[""]], [["b"]]))
+        .filter((tuple) => tuple.getString(0) !== "")
+        .global()
+        .partitionPersist({ guarantee: "none", makeState: () => state }, ["word"], {
+          updateState: (_state, tuples) => void calls.push(`update ${tuples.length}`),
+        })
+        .parallelismHint(2)
+        .newValuesStream(),
+    );
+    assert.deepEqual(calls, ["begin 1", "update 1", "commit 1", "begin 3", "update 1", "commit 3"]);
+  });
+
+  it("undoes what an earlier attempt has written into an opaque state", async () => {
+    // The word is in the first attempt at batch 1, not in its replay, and then in batch 2.
+    const twoBatches = createBatchSpout(["word"], [["a"]], [["a"]]);
+    const spout: ITridentSpout<null> = {
+      componentKind: "trident-spout",
+      guarantee: "opaque",
+      getOutputFields: () => ["word"],
+      getCoordinator: () => twoBatches.getCoordinator(),
+      getEmitter: () => ({
+        emitBatch: ({ attempt }, _metadata, collector) => {
+          if (attempt === 0) collector.emit(["a"]);
+        },
+      }),
+    };
+    let passed = 0;
+    const counts = await collectOutput((topology) =>
+      topology
+        .newStream("words", spout)
+        .groupBy(["word"])
+        .persistentAggregate(new MemoryMapStateFactory<number>("counts"), [], new Count(), ["count"])
+        .newValuesStream()
+        .peek(() => {
+          if (passed++ === 0) throw new FailedException("after the commit");
+        }),
+    );
+    assert.deepEqual(counts, [["a", 1]]);
   });
 });
