@@ -49,12 +49,18 @@ export function aggregateBatch(flow: Flow, specs: readonly AggregateSpec[], grou
   if (!specs.every(({ aggregator }) => isCombiner(aggregator)))
     return addAggregation(withRepartition(initialized, together), specs, groupedBy, isSingle);
   const parts = addAggregation(initialized, specs, groupedBy, false);
-  const merged = specs.map(({ aggregator, output }) => ({
-    input: output,
-    aggregator: toPartialCombiner(aggregator as CombinerAggregator<unknown>),
-    output,
-  }));
-  return addAggregation(withRepartition(parts, together), merged, groupedBy, isSingle);
+  return addAggregation(withRepartition(parts, together), specs.map(toPartialSpec), groupedBy, isSingle);
+}
+
+/** Combines each batch in the first task, which keeps a total. An empty batch gives the combiner's zero. */
+export function combineGlobally(flow: Flow, spec: AggregateSpec): Flow {
+  const parts = withRepartition(aggregatePartitions(flow, spec), { type: "global" });
+  // This is one group without fields, so the other tasks emit nothing.
+  return addAggregation(parts, [toPartialSpec(spec)], [], false);
+}
+
+function toPartialSpec({ aggregator, output }: AggregateSpec): AggregateSpec {
+  return { input: output, aggregator: toPartialCombiner(aggregator as CombinerAggregator<unknown>), output };
 }
 
 /** Combines the results of partitions or batches. A null is no result, so the author's `combine` does not get it. */

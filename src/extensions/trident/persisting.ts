@@ -1,6 +1,6 @@
 /** Writes streams into states. */
 import type { AggregateSpec } from "./aggregating.ts";
-import { aggregateBatch, toPartialCombiner } from "./aggregating.ts";
+import { aggregateBatch, combineGlobally, toPartialCombiner } from "./aggregating.ts";
 import { addOperation, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { type CombinerAggregator, isCombiner, type ReducerAggregator } from "./operations.ts";
 import type { PersistedState } from "./plan/node.ts";
@@ -31,16 +31,18 @@ export function persistPartitions<S extends State>(
   return { state, values: addOperation([flow], draft) };
 }
 
-/** Keeps an aggregate over all batches for each group. Without fields there is one group, whose key has no values. */
+/** Keeps an aggregate over all batches for each group. `groupedBy` is null for one total, whose key has no values. */
 export function persistAggregate<T>(
   flow: Flow,
-  groupFields: readonly string[],
+  groupedBy: readonly string[] | null,
   factory: StateFactory<MapState<T>>,
   { input, aggregator, output }: AggregateSpec,
 ): Persisted {
+  const groupFields = groupedBy ?? [];
   const fields = [...groupFields, ...output];
   if (isCombiner(aggregator)) {
-    const added = aggregateBatch(flow, [{ input, aggregator, output }], groupFields);
+    const spec = { input, aggregator, output };
+    const added = groupedBy === null ? combineGlobally(flow, spec) : aggregateBatch(flow, [spec], groupedBy);
     const createUpdater = () =>
       createCombiningUpdater<T>(
         toPartialCombiner(copyForTask(aggregator) as CombinerAggregator<T>),

@@ -210,7 +210,10 @@ export class Stream<F extends string = string> {
     return new GroupedStream(this.flow, toFieldNames(fields) as readonly K[]);
   }
 
-  /** Keeps one aggregate over all batches. `MapGet` finds it under the empty key. */
+  /**
+   * Keeps one aggregate over all batches, in the first task. `MapGet` finds it under the empty key. With a combiner, the stream of new
+   * values has the total after each batch, also after an empty one.
+   */
   persistentAggregate<T, I extends F, const O extends string>(
     factory: StateFactory<MapState<T>>,
     inputFields: FieldList<I>,
@@ -218,7 +221,7 @@ export class Stream<F extends string = string> {
     functionFields: FieldList<O>,
   ): TridentState<MapState<T>, O> {
     const spec = toSpec(inputFields, aggregator, functionFields);
-    return toTridentState(persistAggregate(this.flow, [], factory, spec));
+    return toTridentState(persistAggregate(this.flow, null, factory, spec));
   }
 
   /**

@@ -161,6 +161,8 @@ function findLastCommit<T>(notes: readonly CommitRecord<T>[], options: MapStateO
     throw halfCommittedError(name, first, partitions);
   const isOwn = (key: string) => {
     const values = JSON.parse(key) as Values;
+    // A grouping by no fields sends everything to the first task.
+    if (values.length === 0) return partition === 0;
     const indexes = values.map((_, index) => index);
     return chooseFieldsTask(values, indexes, partitions) === partition;
   };

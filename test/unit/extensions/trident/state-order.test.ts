@@ -78,3 +78,17 @@ describe("a task without tuples of a batch", () => {
     assert.deepEqual(counts, [["a", 1]]);
   });
 });
+
+describe("a total over all batches", () => {
+  it("is emitted once for each batch, also for an empty one", async () => {
+    const totals = await collectOutput((topology) =>
+      topology
+        .newStream("words", createBatchSpout(["word"], [[""]], [["a"]], [[""]]))
+        .filter((tuple) => tuple.getString(0) !== "")
+        .persistentAggregate(new MemoryMapStateFactory<number>("total"), [], new Count(), ["count"])
+        .parallelismHint(3)
+        .newValuesStream(),
+    );
+    assert.deepEqual(totals, [[0], [1], [1]]);
+  });
+});
