@@ -1,13 +1,14 @@
 /** Writes streams into states. */
 import type { AggregateSpec } from "./aggregating.ts";
 import { aggregateBatch, combineGlobally, toPartialCombiner } from "./aggregating.ts";
-import { addOperation, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
+import { addOperation, addPassThrough, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { type CombinerAggregator, isCombiner, type ReducerAggregator } from "./operations.ts";
 import type { PersistedState } from "./plan/node.ts";
 import { createCombiningUpdater, createReducingUpdater } from "./state/map-updater.ts";
 import type { MapState, State, StateFactory, StateUpdater } from "./state/state.ts";
-import { createWindowUpdater, type TridentWindow, type WindowContents } from "./state/windows.ts";
+import { checkWindow, type TridentWindow, type WindowContents } from "./state/windows.ts";
 import { PersistStep } from "./steps/state-steps.ts";
+import { WindowStep } from "./steps/window-step.ts";
 import { Selection } from "./trident-tuple.ts";
 
 export interface Persisted {
@@ -56,17 +57,24 @@ export function persistAggregate<T>(
   return persistPartitions(grouped, factory, [...groupFields, ...input], createUpdater, fields);
 }
 
-/** Keeps windows, and aggregates each. */
+/** Keeps the windows of each partition, and aggregates each. Throws SL-WINDOW. */
 export function persistWindows(
   flow: Flow,
   window: TridentWindow,
   factory: StateFactory<MapState<WindowContents>>,
   { input, aggregator, output }: AggregateSpec,
 ): Flow {
-  const together = withRepartition(flow, { type: "fields", fields: [] });
-  // The state gets only these fields.
-  const selection = new Selection(input, input);
-  const createUpdater = () =>
-    createWindowUpdater(window, { aggregator: copyForTask(aggregator), input: selection, output });
-  return persistPartitions(together, factory, input, createUpdater, output).values;
+  checkWindow(window);
+  const kept = select(flow, input);
+  const state: PersistedState = { factory };
+  const make = () =>
+    new WindowStep(state, kept, window, {
+      aggregator: copyForTask(aggregator),
+      input: new Selection(input, input),
+      output,
+    });
+  const name = output.at(-1);
+  const draft = { fields: output, make, state, isPersisting: true, ...(name === undefined ? {} : { name }) };
+  // Storm drops a field of its own behind the window.
+  return addPassThrough(addOperation([flow], draft));
 }

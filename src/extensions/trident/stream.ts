@@ -225,8 +225,8 @@ export class Stream<F extends string = string> {
   }
 
   /**
-   * Aggregates each window: a number of tuples or a length of time, whatever their batches. `factory`: keeps the tuples until their window
-   * ends.
+   * Aggregates each window: a number of tuples or a length of time, whatever their batches. Each partition has its own windows; `global()`
+   * before them puts all tuples into one. `factory`: keeps the tuples until their window ends. Throws SL-WINDOW.
    */
   tumblingWindow<I extends F, const O extends string>(
     length: number | Duration,
@@ -238,7 +238,10 @@ export class Stream<F extends string = string> {
     return this.slidingWindow({ length, slide: length }, factory, inputFields, aggregator, functionFields);
   }
 
-  /** Aggregates the last `length` tuples after every `slide` tuples, or the last `length` of time after every `slide` of time. */
+  /**
+   * Aggregates the last `length` tuples after every `slide` tuples, or the last `length` of time after every `slide` of time, in each
+   * partition. Throws SL-WINDOW, as Storm does if the slide exceeds the length.
+   */
   slidingWindow<I extends F, const O extends string>(
     window: TridentWindow,
     factory: StateFactory<MapState<WindowContents>>,

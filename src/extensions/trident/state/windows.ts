@@ -2,14 +2,11 @@
  * Windows over a stream of batches. Their tuples are kept in a state, so they survive a worker and count once. A window ends with the batch
  * that completes it. Source: WindowTridentProcessor of Storm 2.8.
  */
-import { must } from "../../../platform/base/index.ts";
-import type { Runtime } from "../../../runtime/index.ts";
-import { toSystemContext, type Values } from "../../../storm/topology/index.ts";
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { Values } from "../../../storm/topology/index.ts";
 import type { Duration } from "../../stateful/index.ts";
-import { type Aggregation, createRunner } from "../steps/aggregation.ts";
-import type { MapState, StateUpdater } from "./state.ts";
 
-/** Both are numbers of tuples, or both are times. */
+/** Both are numbers of tuples, or both are times. The slide is at most the length. */
 export interface TridentWindow {
   readonly length: number | Duration;
   readonly slide: number | Duration;
@@ -26,37 +23,33 @@ export interface WindowContents {
   readonly completed: readonly (readonly Values[])[];
 }
 
-/** All tuples are kept under one key, so the stream must be in one task. */
-const key: Values = [];
-
-export function createWindowUpdater(
-  window: TridentWindow,
-  aggregation: Aggregation,
-): StateUpdater<MapState<WindowContents>> {
-  const { aggregator } = aggregation;
-  let clock: Runtime["clock"] | null = null;
-  return {
-    prepare: async (conf, context) => {
-      clock = toSystemContext(context).runtime.clock;
-      if ("aggregate" in aggregator) await aggregator.prepare?.(conf, context);
+/** Throws SL-WINDOW. */
+export function checkWindow({ length, slide }: TridentWindow): void {
+  const lengthValue = typeof length === "number" ? length : length.value;
+  const slideValue = typeof slide === "number" ? slide : slide.value;
+  const areWhole = Number.isSafeInteger(lengthValue) && Number.isSafeInteger(slideValue);
+  if (typeof length === typeof slide && areWhole && slideValue > 0 && slideValue <= lengthValue) return;
+  const format = (size: number | Duration) => (typeof size === "number" ? String(size) : `${size.value} ms`);
+  throw new StormLabError({
+    code: "SL-WINDOW",
+    what: {
+      en: `a Trident window cannot have the length ${format(length)} and the slide ${format(slide)}`,
+      zh: `Trident 窗口的长度不能是 ${format(length)} 而滑动间隔是 ${format(slide)}`,
     },
-    updateState: async (state, tuples, collector) => {
-      const nowMs = must(clock, "a clock").nowMs();
-      const rows = tuples.map(({ values }) => values);
-      const advance = (stored: WindowContents | undefined, added: readonly Values[]) =>
-        slide(window, stored, added, nowMs);
-      const [contents] = await state.multiUpdate([key], [rows], advance);
-      const worker = createRunner(aggregation, (error) => collector.reportError(error));
-      for (const completed of contents?.completed ?? []) {
-        const result = completed.reduce<unknown>((state, row) => worker.add(state, row), worker.init(0));
-        for (const values of worker.complete(result)) collector.emit(values);
-      }
+    why: {
+      en: "both must be numbers of tuples above 0, or both durations; as in Storm, the slide must not exceed the length",
+      zh: "两者必须都是大于 0 的 tuple 个数，或都是时长；和 Storm 一样，滑动间隔不能超过长度",
     },
-    cleanup: () => ("aggregate" in aggregator ? aggregator.cleanup?.() : undefined),
-  };
+    hint: {
+      en: "give the window a length and a slide such as { length: 10, slide: 5 }",
+      zh: "给窗口一个长度和滑动间隔，例如 { length: 10, slide: 5 }",
+    },
+    exitCode: exitCodes.usage,
+  });
 }
 
-function slide(
+/** Adds the tuples of a batch, and completes the windows that are full or whose time is over. */
+export function slideWindow(
   { length, slide: step }: TridentWindow,
   stored: WindowContents | undefined,
   added: readonly Values[],

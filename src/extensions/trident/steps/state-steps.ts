@@ -5,7 +5,7 @@ import type { QueryFunction, State, StateUpdater } from "../state/state.ts";
 import type { Selection, TridentTuple } from "../trident-tuple.ts";
 import { type Batch, type StateNode, Step, type StepContext } from "./step.ts";
 
-abstract class StateStep<O extends Operation, S> extends Step {
+export abstract class StateStep<O extends Operation, S> extends Step {
   protected readonly operation: O;
   protected readonly input: Selection;
   protected state!: S;
@@ -39,7 +39,7 @@ export class PersistStep extends StateStep<StateUpdater<State>, State> {
     else await this.update(batch);
   }
 
-  protected async update(batch: Batch): Promise<void> {
+  private async update(batch: Batch): Promise<void> {
     // New values are emitted only after the state has been saved.
     const changed: Values[] = [];
     const collector = { emit: (values: Values) => void changed.push(values), reportError: this.step.report };

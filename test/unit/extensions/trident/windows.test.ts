@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Duration } from "../../../../src/extensions/stateful/index.ts";
-import { Sum } from "../../../../src/extensions/trident/index.ts";
+import { DatabaseMapStateFactory, Sum, type TridentTuple } from "../../../../src/extensions/trident/index.ts";
 import { MemoryMapStateFactory } from "../../../../src/extensions/trident/state/memory-map-state.ts";
 import type { WindowContents } from "../../../../src/extensions/trident/state/windows.ts";
+import { withCode } from "../../../kit/virtual-cluster.ts";
 import { collectOutput, createBatchSpout } from "./harness.ts";
 
 /** The numbers 1 … 10 in batches of three. */
@@ -21,7 +22,29 @@ describe("windows of a Trident stream", () => {
     };
     assert.deepEqual(await computeSums(4, 4), [10, 26]);
     assert.deepEqual(await computeSums(4, 2), [3, 10, 18, 26, 34]);
-    assert.deepEqual(await computeSums(2, 5), [9, 19]);
+  });
+
+  it("are refused if the slide exceeds the length, is 0, or has another unit", async () => {
+    for (const slide of [5, 0, Duration.of(1)]) {
+      const run = collectOutput((topology) =>
+        topology.newStream<"n">("n", ten()).slidingWindow({ length: 2, slide }, store(), ["n"], new Sum(), ["sum"]),
+      );
+      await assert.rejects(run, withCode("SL-WINDOW"));
+    }
+  });
+
+  it("belong to each partition, also in a shared database", async () => {
+    const join = { init: () => "", reduce: (text: string, tuple: TridentTuple) => text + tuple.getString(0) };
+    for (const factory of [store(), new DatabaseMapStateFactory<WindowContents>("sqlite:/windows.db", "windows")]) {
+      const made = await collectOutput((topology) =>
+        topology
+          .newStream("words", createBatchSpout(["word"], [["a"]], [["b"]], [["a"]], [["b"]]))
+          .partitionBy(["word"])
+          .tumblingWindow(2, factory, ["word"], join, ["text"])
+          .parallelismHint(2),
+      );
+      assert.deepEqual(made, [["aa"], ["bb"]]);
+    }
   });
 
   it("by time aggregate the batches that arrive within their duration", async () => {
