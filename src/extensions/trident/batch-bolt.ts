@@ -19,7 +19,7 @@ import { BatchesInProgress, type BatchProgress } from "./batch-group.ts";
 import { declareStreams, groupStreams } from "./group-streams.ts";
 import type { GroupPlan, SegmentPlan, StepPlan } from "./plan/segment-plan.ts";
 import type { State } from "./state/state.ts";
-import { SourceStep } from "./steps/source-step.ts";
+import { type BatchMetadata, SourceStep } from "./steps/source-step.ts";
 import type { Next, StateNode, Step } from "./steps/step.ts";
 
 interface Group {
@@ -108,8 +108,10 @@ export class BatchBolt implements IRichBolt {
       if (group.lateReporters.has(tuple.getSourceComponent())) batch.late++;
       else batch.early++;
       batch.announced += tuple.getNumber(2);
-    } else if (route.kind === "commit") batch.isCommitting = true;
-    else await this.begin(group, batch, tuple.getValue(2) as Readonly<Record<string, unknown>>);
+    } else if (route.kind === "commit") {
+      batch.isCommitting = true;
+      batch.isLast = tuple.getValues()[2] === true;
+    } else await this.begin(group, batch, tuple.getValue(2) as BatchMetadata | null);
     const { expected } = group.batches;
     const isComplete = batch.early === expected.early && batch.late === expected.late;
     // A task sends its tuples before the message that counts them, so whatever has not come by now is lost.
@@ -136,8 +138,10 @@ export class BatchBolt implements IRichBolt {
     }
   }
 
-  private async begin(group: Group, batch: BatchProgress, metadata: Readonly<Record<string, unknown>>): Promise<void> {
+  /** `metadata` is null for a batch that no source is asked for. */
+  private async begin(group: Group, batch: BatchProgress, metadata: BatchMetadata | null): Promise<void> {
     batch.early++;
+    if (metadata === null) return;
     try {
       for (const step of group.steps) if (step instanceof SourceStep) await step.begin(batch, metadata);
     } catch (thrown) {

@@ -23,6 +23,7 @@ export class BatchProgress implements Batch {
   early = 0;
   late = 0;
   isCommitting = false;
+  isLast = false;
   /** True: the batch needs nothing more from this task. */
   isOver = false;
   failure: Error | null = null;

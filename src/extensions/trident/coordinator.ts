@@ -15,6 +15,7 @@ import {
   toSystemContext,
 } from "../../storm/topology/index.ts";
 import { groupStreams } from "./group-streams.ts";
+import { type EmptyBatch, OpenWindows } from "./open-windows.ts";
 import type { BatchCoordinator, ITridentSpout, TransactionAttempt } from "./spout/spout.ts";
 
 export interface CoordinatedSource {
@@ -29,6 +30,8 @@ interface StoredProgress {
   readonly attempts: Readonly<Record<string, number>>;
   /** Each transaction's metadata for each stream. The transaction before `currtx` is included. */
   readonly metadata: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  /** The transactions that no source is asked for. Their metadata repeats that of the batch before. */
+  readonly empty?: Readonly<Record<string, EmptyBatch>>;
   /** The coordinator that wrote it. Two coordinators never write the same text. */
   readonly by: string;
 }
@@ -48,6 +51,8 @@ interface Source {
 export class MasterBatchCoordinator extends BaseRichSpout {
   private readonly group: string;
   private readonly given: readonly CoordinatedSource[];
+  private readonly windowLengthsMs: readonly number[];
+  private windows!: OpenWindows;
   private sources: readonly Source[] = [];
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
@@ -60,27 +65,31 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   private current = 1;
   private readonly attempts = new Map<number, number>();
   private readonly metadata = new Map<number, Readonly<Record<string, unknown>>>();
+  private readonly empty = new Map<number, EmptyBatch>();
   private readonly active = new Map<number, ActiveBatch>();
   /** A transaction that was committed, while ZooKeeper does not know it yet. */
   private committed: TransactionAttempt | null = null;
 
-  /** `group`: the name of the batches whose streams meet. */
-  constructor(group: string, sources: readonly CoordinatedSource[]) {
+  /** `group`: the name of the batches whose streams meet. `windowLengthsMs`: the length of each window by time that they pass. */
+  constructor(group: string, sources: readonly CoordinatedSource[], windowLengthsMs: readonly number[]) {
     super();
     this.group = group;
     this.given = sources;
+    this.windowLengthsMs = windowLengthsMs;
   }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
     const { batch, commit, success } = groupStreams(this.group);
     declarer.declareStream(batch, ["$txid", "$attempt", "metadata"]);
-    declarer.declareStream(commit, ["$txid", "$attempt"]);
+    declarer.declareStream(commit, ["$txid", "$attempt", "is-last"]);
     return declarer.declareStream(success, ["$txid", "$attempt"]);
   }
 
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.context = toSystemContext(context);
     this.collector = collector;
+    this.windows = new OpenWindows(this.context.runtime.clock, this.windowLengthsMs);
+    this.context.holder = this.windows;
     this.pendingMax = (conf["topology.max.spout.pending"] as number | null) ?? 1;
     this.everyMs = conf["topology.trident.batch.emit.interval.millis"] as number;
     this.by = Buffer.from(this.context.runtime.random.bytes(8)).toString("hex");
@@ -97,6 +106,9 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     this.current = remembered.currtx;
     for (const [txid, attempt] of Object.entries(remembered.attempts)) this.attempts.set(Number(txid), attempt);
     for (const [txid, each] of Object.entries(remembered.metadata)) this.metadata.set(Number(txid), each);
+    for (const [txid, kind] of Object.entries(remembered.empty ?? {})) this.empty.set(Number(txid), kind);
+    // The batches of the coordinator before this one may have left windows open.
+    this.windows.onCommit(undefined);
   }
 
   override nextTuple(): void | Promise<void> {
@@ -104,7 +116,8 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     const next = this.active.get(this.current);
     if (next?.phase === "processed") {
       next.phase = "committing";
-      this.collector.emit(groupStreams(this.group).commit, [next.txid, next.attempt], next);
+      const isLast = this.empty.get(next.txid) === "last";
+      this.collector.emit(groupStreams(this.group).commit, [next.txid, next.attempt, isLast], next);
       return undefined;
     }
     const txid = this.nextToBegin();
@@ -149,8 +162,11 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   /** Records a commit, begins a batch, or does both in one write. No task is told before the write is done. */
   private async step(requestedTxid: number | null): Promise<void> {
     const { committed } = this;
+    const committedKind = committed === null ? undefined : this.empty.get(committed.txid);
     if (committed !== null) {
       this.current = committed.txid + 1;
+      this.windows.onCommit(committedKind);
+      this.empty.delete(committed.txid);
       for (const txid of this.attempts.keys()) if (txid < this.current) this.attempts.delete(txid);
       for (const txid of this.metadata.keys()) if (txid < committed.txid) this.metadata.delete(txid);
     }
@@ -163,7 +179,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     await this.saveProgress();
     this.committed = null;
     const streams = groupStreams(this.group);
-    if (committed !== null) {
+    if (committed !== null && committedKind === undefined) {
       for (const { coordinator } of this.sources) coordinator.success?.(committed.txid);
       this.collector.emit(streams.success, [committed.txid, committed.attempt]);
     }
@@ -171,28 +187,36 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     this.begunMs = this.context.runtime.clock.monotonicMs();
     const batch: ActiveBatch = { txid, attempt: this.attempts.get(txid) ?? 0, phase: "processing" };
     this.active.set(txid, batch);
-    this.collector.emit(streams.batch, [txid, batch.attempt, this.metadata.get(txid)], batch);
+    const metadata = this.empty.has(txid) ? null : this.metadata.get(txid);
+    this.collector.emit(streams.batch, [txid, batch.attempt, metadata], batch);
   }
 
-  /** Returns false when the sources have nothing for the batch yet. */
+  /** Returns false when there is nothing for the batch yet. */
   private async initialize(txid: number): Promise<boolean> {
-    if (!this.metadata.has(txid)) {
-      const getPrevious = ({ streamId }: Source) => this.metadata.get(txid - 1)?.[streamId] ?? null;
-      const ready = await Promise.all(
-        this.sources.map(async (source) => {
-          const { coordinator } = source;
-          return (
-            (await coordinator.isReady?.(txid, getPrevious(source))) !== false || coordinator.isExhausted?.() === true
-          );
-        }),
-      );
-      if (this.isOver || ready.includes(false)) return false;
-      const metadata: Record<string, unknown> = {};
-      for (const source of this.sources)
-        metadata[source.streamId] = await source.coordinator.initializeTransaction(txid, getPrevious(source));
-      this.metadata.set(txid, metadata);
-    }
+    if (!this.metadata.has(txid) && !(await this.askSources(txid)) && !this.addEmptyBatch(txid)) return false;
     this.attempts.set(txid, (this.attempts.get(txid) ?? -1) + 1);
+    return true;
+  }
+
+  /** As in Storm, the batch begins if any source is ready. */
+  private async askSources(txid: number): Promise<boolean> {
+    const getPrevious = ({ streamId }: Source) => this.metadata.get(txid - 1)?.[streamId] ?? null;
+    const ready = await Promise.all(
+      this.sources.map(async (source) => (await source.coordinator.isReady?.(txid, getPrevious(source))) !== false),
+    );
+    if (this.isOver || !ready.includes(true)) return false;
+    const metadata: Record<string, unknown> = {};
+    for (const source of this.sources)
+      metadata[source.streamId] = await source.coordinator.initializeTransaction(txid, getPrevious(source));
+    this.metadata.set(txid, metadata);
+    return true;
+  }
+
+  private addEmptyBatch(txid: number): boolean {
+    const kind = this.isOver && this.active.size === 0 ? this.windows.takeBatch() : null;
+    if (kind === null) return false;
+    this.empty.set(txid, kind);
+    this.metadata.set(txid, this.metadata.get(txid - 1) ?? {});
     return true;
   }
 
@@ -201,6 +225,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
       currtx: this.current,
       attempts: Object.fromEntries(this.attempts),
       metadata: Object.fromEntries(this.metadata),
+      empty: Object.fromEntries(this.empty),
       by: this.by,
     };
     const text = JSON.stringify(remembered);

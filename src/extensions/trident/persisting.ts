@@ -5,6 +5,7 @@ import { addOperation, addPassThrough, copyForTask, type Flow, select, withRepar
 import { type CombinerAggregator, isCombiner, type ReducerAggregator } from "./operations.ts";
 import type { PersistedState } from "./plan/node.ts";
 import { createCombiningUpdater, createReducingUpdater } from "./state/map-updater.ts";
+import { MemoryMapStateFactory } from "./state/memory-map-state.ts";
 import type { MapState, State, StateFactory, StateUpdater } from "./state/state.ts";
 import { checkWindow, type TridentWindow, type WindowContents } from "./state/windows.ts";
 import { PersistStep } from "./steps/state-steps.ts";
@@ -66,7 +67,10 @@ export function persistWindows(
 ): Flow {
   checkWindow(window);
   const kept = select(flow, input);
-  const state: PersistedState = { factory };
+  // The tuples of open windows are not a result of the topology.
+  const state: PersistedState = {
+    factory: factory instanceof MemoryMapStateFactory ? factory.withoutResults() : factory,
+  };
   const make = () =>
     new WindowStep(state, kept, window, {
       aggregator: copyForTask(aggregator),
@@ -75,6 +79,7 @@ export function persistWindows(
     });
   const name = output.at(-1);
   const draft = { fields: output, make, state, isPersisting: true, ...(name === undefined ? {} : { name }) };
+  const byTime = typeof window.length === "number" ? {} : { windowLengthMs: window.length.value };
   // Storm drops a field of its own behind the window.
-  return addPassThrough(addOperation([flow], draft));
+  return addPassThrough(addOperation([flow], { ...draft, ...byTime }));
 }

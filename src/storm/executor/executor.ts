@@ -25,6 +25,7 @@ const idleWaitMsMax = 25;
 
 export abstract class Executor implements TaskScope {
   readonly componentId: string;
+  abstract readonly tasks: readonly (BoltTask | SpoutTask)[];
   readonly taskIds: readonly number[];
   readonly queue: ExecutorQueue;
   /** The executors of this worker that feed the queue, and wait when it is full. */
@@ -86,6 +87,11 @@ export abstract class Executor implements TaskScope {
   /** True: nothing moves, though a component may hold tuples until others come. */
   abstract get resting(): boolean;
 
+  /** The number of tuples that the components hold until others come. */
+  get kept(): number {
+    return this.tasks.reduce((sum, { context }) => sum + (context.holder?.size ?? 0), 0);
+  }
+
   #adjustPressure(change: 1 | -1): void {
     for (const producer of this.producers) producer.blocked += change;
     this.environment.listener.onPressure(this.taskIds, change === 1);
@@ -123,11 +129,6 @@ export class BoltExecutor extends Executor {
 
   get resting(): boolean {
     return this.queue.size === 0 && this.tasks.every((task) => task.inFlight + task.context.unfinished === 0);
-  }
-
-  /** The number of tuples that the components hold until others come. */
-  get kept(): number {
-    return this.tasks.reduce((sum, { context }) => sum + (context.holder?.size ?? 0), 0);
   }
 
   step(limit: number): boolean {
@@ -183,7 +184,7 @@ export class SpoutExecutor extends Executor {
   }
 
   get quiet(): boolean {
-    return this.resting && this.tasks.every((task) => task.pendingCount === 0);
+    return this.resting && this.kept === 0 && this.tasks.every((task) => task.pendingCount === 0);
   }
 
   get resting(): boolean {

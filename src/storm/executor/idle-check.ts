@@ -31,14 +31,19 @@ export class IdleCheck {
 
   /** The lowest depth of a component that holds tuples until others come. Null: there is none. */
   get keptAt(): number | null {
-    const keeping = this.#options.bolts.filter((bolt) => bolt.kept > 0);
-    return keeping.length === 0 ? null : Math.min(...keeping.map((bolt) => this.#getDepth(bolt)));
+    const keeping = this.#listComponents().filter((executor) => executor.kept > 0);
+    return keeping.length === 0 ? null : Math.min(...keeping.map((executor) => this.#getDepth(executor)));
   }
 
   /** Tells the components at this depth that no further tuples will come. */
   releaseHeld(depth: number): void {
-    for (const bolt of this.#options.bolts)
-      if (this.#getDepth(bolt) === depth) for (const { context } of bolt.tasks) context.holder?.releaseHeld();
+    for (const executor of this.#listComponents())
+      if (this.#getDepth(executor) === depth) for (const { context } of executor.tasks) context.holder?.releaseHeld();
+  }
+
+  /** A spout can hold tuples too: Trident's coordinator does so for the windows of its batches. */
+  #listComponents(): readonly Executor[] {
+    return [...this.#options.spouts, ...this.#options.bolts];
   }
 
   #checkAll(isStill: (executor: Executor) => boolean): boolean {

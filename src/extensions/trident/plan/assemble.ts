@@ -39,10 +39,12 @@ export function assemble(nodes: readonly Node[]): StormTopology {
   const hasDatabase = nodes.some(writesDatabase);
   const generation = hasDatabase ? { [stateKeys.generation]: 0 } : {};
   for (const group of blueprint.groups) {
-    const sources = nodes.filter((node) => blueprint.getGroup(node) === group).flatMap(({ source }) => source ?? []);
+    const own = nodes.filter((node) => blueprint.getGroup(node) === group);
+    const sources = own.flatMap(({ source }) => source ?? []);
+    const windowLengthsMs = own.flatMap(({ windowLengthMs }) => windowLengthMs ?? []);
     if (sources.length > 0)
       builder
-        .setSpout(formatCoordinatorId(group), () => new MasterBatchCoordinator(group, sources))
+        .setSpout(formatCoordinatorId(group), () => new MasterBatchCoordinator(group, sources, windowLengthsMs))
         .addConfigurations({ ...generation, [stateKeys.kind]: hasDatabase ? "database" : "position" });
   }
   const parallelismByNode = computeParallelism(nodes);

@@ -41,6 +41,8 @@ export interface Node {
   readonly state?: PersistedState;
   /** True: the node writes its state. */
   readonly isPersisting?: boolean;
+  /** Set if the node keeps windows by time. */
+  readonly windowLengthMs?: number;
   /** True: the node changes nothing. It stands where Storm has an operation, since the plan depends on the shape of the graph. */
   readonly isPassThrough?: boolean;
   /** The author's name for the operation, which becomes part of the component's id. */

@@ -33,7 +33,10 @@ export interface ITridentSpout<M> {
 
 /** There is one coordinator for a stream. */
 export interface BatchCoordinator<M> {
-  /** Called before each batch: may it begin? `previous`: see `initializeTransaction`. Default: always. */
+  /**
+   * Called before each batch: may it begin? Where streams meet, a batch of all of them begins if one is ready. `previous`: see
+   * `initializeTransaction`. Default: always.
+   */
   isReady?(txid: number, previous: M | null): MaybeAsync<boolean>;
   /** True: nothing more will come, and `isReady` will always return false. A local run may end then. */
   isExhausted?(): boolean;

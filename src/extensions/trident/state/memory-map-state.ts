@@ -29,17 +29,29 @@ export class MemoryMapStateFactory<T> implements StateFactory<MapState<T>> {
   /** The state is opaque: a replayed batch does not count twice, even if it has other tuples. */
   readonly guarantee = "opaque";
   private readonly name: string;
+  private isPublished = true;
 
   /** `name` is the name under which the topology's results show the state. */
   constructor(name: string) {
     this.name = name;
   }
 
+  /**
+   * Returns a factory whose states the topology's results do not show.
+   *
+   * @internal
+   */
+  withoutResults(): MemoryMapStateFactory<T> {
+    const factory = new MemoryMapStateFactory<T>(this.name);
+    factory.isPublished = false;
+    return factory;
+  }
+
   /** Makes the state of one task, and publishes its contents under the factory's name. */
   makeState(_conf: Conf, context: TopologyContext): Promise<MapState<T>> {
     const { name, guarantee } = this;
     const backing = new MemoryBacking<T>();
-    context.publish(name, () => new Map(backing.entries() as Iterable<[string, Published]>));
+    if (this.isPublished) context.publish(name, () => new Map(backing.entries() as Iterable<[string, Published]>));
     const partitions = context.getComponentTasks(context.thisComponentId).length;
     return KeyedMapState.open({ name, guarantee, backing, partition: context.thisTaskIndex, partitions });
   }

@@ -59,6 +59,13 @@ export function slideWindow(
   return slideByTime((length as Duration).value, (step as Duration).value, stored, added, nowMs);
 }
 
+/** Completes the windows by time that are still open. Windows by count that are not full stay as they are. */
+export function completeOpenWindows(window: TridentWindow, contents: WindowContents, nowMs: number): WindowContents {
+  if (typeof window.length === "number") return contents;
+  const { completed } = slideWindow(window, contents, [], nowMs + window.length.value);
+  return { rows: [], timesMs: [], next: contents.next, completed: [...contents.completed, ...completed] };
+}
+
 function slideByCount(
   length: number,
   step: number,

@@ -3,6 +3,9 @@ import { type MaybeAsync, must } from "../../../platform/base/index.ts";
 import type { Emitter, ITridentSpout } from "../spout/spout.ts";
 import { type Batch, Step, type StepContext } from "./step.ts";
 
+/** The coordinator's decision for each stream. */
+export type BatchMetadata = Readonly<Record<string, unknown>>;
+
 export class SourceStep extends Step {
   readonly streamId: string;
   private readonly spout: ITridentSpout<unknown>;
@@ -19,8 +22,8 @@ export class SourceStep extends Step {
     this.emitter = await this.spout.getEmitter(this.streamId, step.conf, step.context);
   }
 
-  /** `metadata`: the coordinator's decision for each stream. */
-  begin(batch: Batch, metadata: Readonly<Record<string, unknown>>): MaybeAsync {
+  begin(batch: Batch, metadata: BatchMetadata): MaybeAsync {
+    batch.memory[this.step.index] = true;
     return this.emitter.emitBatch(batch, metadata[this.streamId], this.createCollector(batch));
   }
 
@@ -29,7 +32,8 @@ export class SourceStep extends Step {
   }
 
   override finish(batch: Batch): MaybeAsync {
-    return this.emitter.commit?.(batch);
+    const isBegun = batch.memory[this.step.index] === true;
+    return isBegun ? this.emitter.commit?.(batch) : undefined;
   }
 
   onSuccess(txid: number, attempt: number): MaybeAsync {

@@ -7,6 +7,8 @@ import type { TridentCollector } from "../operations.ts";
 export interface Batch {
   readonly txid: number;
   readonly attempt: number;
+  /** True: a local run ends with this batch. It is known only at the commit. */
+  readonly isLast: boolean;
   /** Each step's memory of the batch, at the step's index. */
   readonly memory: unknown[];
 }

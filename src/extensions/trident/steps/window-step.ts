@@ -2,7 +2,7 @@
 import type { Clock } from "../../../runtime/index.ts";
 import { toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import type { MapState } from "../state/state.ts";
-import { slideWindow, type TridentWindow, type WindowContents } from "../state/windows.ts";
+import { completeOpenWindows, slideWindow, type TridentWindow, type WindowContents } from "../state/windows.ts";
 import type { Selection } from "../trident-tuple.ts";
 import { type Aggregation, type AggregationRunner, createRunner } from "./aggregation.ts";
 import { StateStep } from "./state-steps.ts";
@@ -42,9 +42,10 @@ export class WindowStep extends StateStep<object, MapState<WindowContents>> {
     const { state, runner, window } = this;
     const nowMs = this.clock.nowMs();
     await state.beginCommit(batch.txid);
-    const [contents] = await state.multiUpdate([this.key], [this.getRows(batch)], (stored, added) =>
-      slideWindow(window, stored, added, nowMs),
-    );
+    const [contents] = await state.multiUpdate([this.key], [this.getRows(batch)], (stored, added) => {
+      const slid = slideWindow(window, stored, added, nowMs);
+      return batch.isLast ? completeOpenWindows(window, slid, nowMs) : slid;
+    });
     const results = (contents?.completed ?? []).flatMap((rows) =>
       runner.complete(rows.reduce<unknown>((result, row) => runner.add(result, row), runner.init(0))),
     );

@@ -2,11 +2,19 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Duration } from "../../../../src/extensions/stateful/index.ts";
-import { DatabaseMapStateFactory, Sum, type TridentTuple } from "../../../../src/extensions/trident/index.ts";
+import {
+  Count,
+  DatabaseMapStateFactory,
+  FileBatchSpout,
+  type Stream,
+  Sum,
+  TridentTopology,
+  type TridentTuple,
+} from "../../../../src/extensions/trident/index.ts";
 import { MemoryMapStateFactory } from "../../../../src/extensions/trident/state/memory-map-state.ts";
 import type { WindowContents } from "../../../../src/extensions/trident/state/windows.ts";
-import { withCode } from "../../../kit/virtual-cluster.ts";
-import { collectOutput, createBatchSpout } from "./harness.ts";
+import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
+import { collectOutput, createBatchSpout, quick } from "./harness.ts";
 
 /** The numbers 1 … 10 in batches of three. */
 const ten = () => createBatchSpout(["n"], [[1], [2], [3]], [[4], [5], [6]], [[7], [8], [9]], [[10]]);
@@ -46,17 +54,85 @@ describe("windows of a Trident stream", () => {
       assert.deepEqual(made, [["aa"], ["bb"]]);
     }
   });
+});
 
-  it("by time aggregate the batches that arrive within their duration", async () => {
-    // There is one batch in each second, and a window has two seconds. So each window has two batches.
+describe("windows by time of a Trident stream", () => {
+  /** Submits a topology that sums its windows. It does not wait for the end, so it runs as on a cluster. */
+  async function submitSums(make: (topology: TridentTopology) => Stream) {
+    const cluster = new VirtualCluster();
+    const topology = new TridentTopology();
+    const sums: { sum: number; atMs: number }[] = [];
+    make(topology).peek((tuple) => sums.push({ sum: tuple.getNumber(0), atMs: cluster.runtime.clock.nowMs() }));
+    const running = await cluster.submit(topology.build(), quick);
+    return { cluster, running, sums };
+  }
+  const sumEach = (stream: Stream, length: Duration) =>
+    stream.tumblingWindow(length, store(), ["n"], new Sum(), ["m"]).map(({ values }) => values, ["n"]);
+
+  it("close when their time is over, without a later batch", async () => {
+    const { cluster, sums } = await submitSums((topology) =>
+      sumEach(topology.newStream("n", ten()), Duration.seconds(10)),
+    );
+    await cluster.runUntil(() => sums.length > 0, "a window closes");
+    assert.equal(sums[0]?.sum, 55);
+    assert.ok((sums[0]?.atMs ?? 0) % 10_000 < 500, "it closes soon after its end");
+  });
+
+  it("close one after the other, and then no more batches begin", async () => {
+    let batches = 0;
+    const { cluster, sums } = await submitSums((topology) => {
+      const numbers = topology.newStream("n", ten());
+      numbers.aggregate([], new Count(), ["count"]).peek(() => batches++);
+      return sumEach(sumEach(numbers, Duration.seconds(10)).global(), Duration.seconds(10));
+    });
+    await cluster.world.run({ forMs: 25_000 });
+    assert.deepEqual(
+      sums.map(({ sum }) => sum),
+      [55],
+    );
+    const before = batches;
+    await cluster.world.run({ forMs: 25_000 });
+    assert.equal(batches, before);
+  });
+
+  it("close at once at the end of a local run, and are not among its results", async () => {
+    const { cluster, running, sums } = await submitSums((topology) =>
+      sumEach(sumEach(topology.newStream("n", ten()), Duration.hours(1)).global(), Duration.hours(1)),
+    );
+    const { results } = await cluster.finish(running.waitForCompletion(5000), "the run ends");
+    assert.deepEqual(
+      sums.map(({ sum }) => sum),
+      [55],
+    );
+    assert.deepEqual(Object.keys(results), []);
+  });
+
+  it("count each tuple in every window that it lies in", async () => {
     const conf = { "topology.trident.batch.emit.interval.millis": 1000 };
-    const made = await collectOutput(
-      (topology) =>
-        topology.newStream<"n">("n", ten()).tumblingWindow(Duration.seconds(2), store(), ["n"], new Sum(), ["sum"]),
+    const window = { length: Duration.seconds(3), slide: Duration.seconds(1) };
+    const sums = await collectOutput(
+      (topology) => topology.newStream("n", ten()).slidingWindow(window, store(), ["n"], new Sum(), ["sum"]),
       conf,
     );
-    const total = made.flat().reduce<number>((sum, value) => sum + Number(value), 0);
-    // The last window may still be open.
-    assert.ok(total >= 45 - 24 && total <= 55 && made.length <= 2, JSON.stringify(made));
+    // The batches have the sums 6, 15, 24 and 10.
+    assert.deepEqual(sums.flat(), [10, 21, 34, 45, 49, 6]);
+  });
+
+  it("let a file go on after empty batches, with each line once", async () => {
+    const cluster = new VirtualCluster();
+    const write = (text: string) =>
+      cluster.finish(cluster.runtime.fs.writeFile("/lines.txt", Buffer.from(text)), "a write");
+    const topology = new TridentTopology();
+    const counts: number[] = [];
+    topology
+      .newStream("lines", new FileBatchSpout("/lines.txt"))
+      .tumblingWindow(Duration.seconds(10), store(), [], new Count(), ["count"])
+      .peek((tuple) => counts.push(tuple.getNumber(0)));
+    await write("a\nb\n");
+    await cluster.submit(topology.build(), quick);
+    await cluster.runUntil(() => counts.length === 1, "the first window closes");
+    await write("a\nb\nc\n");
+    await cluster.world.run({ forMs: 30_000 });
+    assert.deepEqual(counts, [2, 1]);
   });
 });
