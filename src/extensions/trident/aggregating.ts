@@ -1,5 +1,5 @@
 /** Adds aggregations to a stream. Where an aggregator's results can be combined, each partition adds up its own tuples first. */
-import { addOperation, addPassThrough, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
+import { addOperation, addPassThrough, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
 import { type AnyAggregator, type CombinerAggregator, isCombiner } from "./operations.ts";
 import type { Repartition } from "./plan/node.ts";
 import { AggregateStep } from "./steps/aggregate-step.ts";
@@ -17,9 +17,14 @@ export function aggregatePartitions(flow: Flow, spec: AggregateSpec): Flow {
   return addAggregation(addCombinerInits(flow, [spec]), [spec], null, false);
 }
 
-/** Storm calls the `init` of each combiner in an operation of its own. */
+/** Storm calls the `init` of each combiner in an operation that adds the result's field to the stream. So that field must be new. */
 function addCombinerInits(flow: Flow, specs: readonly AggregateSpec[]): Flow {
-  return specs.filter(({ aggregator }) => isCombiner(aggregator)).reduce(addPassThrough, flow);
+  const combiners = specs.filter(({ aggregator }) => isCombiner(aggregator));
+  withFields(
+    flow,
+    combiners.flatMap(({ output }) => output),
+  );
+  return combiners.reduce(addPassThrough, flow);
 }
 
 /** `groupedBy`: the fields of the groups, which come before the results. Null: no groups. */

@@ -27,6 +27,8 @@ export function begin(nodes: Node[], draft: Draft): Flow {
 }
 
 function addNode(nodes: Node[], inputs: readonly Edge[], draft: Draft): Node {
+  const twice = draft.fields.find((field, index) => draft.fields.indexOf(field) !== index);
+  if (twice !== undefined) throw repeatedFieldError(twice, [...new Set(draft.fields)]);
   const node: Node = { ...draft, number: nodes.length, inputs };
   nodes.push(node);
   return node;
@@ -65,10 +67,14 @@ export function select({ node }: Flow, selected: readonly string[]): Selection {
 export function withFields({ node }: Flow, added: readonly string[]): readonly string[] {
   const twice = added.find((field, index) => node.fields.includes(field) || added.indexOf(field) !== index);
   if (twice === undefined) return [...node.fields, ...added];
-  throw new StormLabError({
+  throw repeatedFieldError(twice, node.fields);
+}
+
+function repeatedFieldError(field: string, fields: readonly string[]): StormLabError {
+  return new StormLabError({
     code: "SL-TRIDENT-FIELD",
-    what: `an operation adds the field "${twice}" to a Trident stream that has it already`,
-    why: `the stream has: ${node.fields.join(", ")}`,
+    what: `an operation adds the field "${field}" to a Trident stream that has it already`,
+    why: `the stream has: ${fields.join(", ")}`,
     hint: "choose another name, or project the stream first",
     exitCode: exitCodes.usage,
   });

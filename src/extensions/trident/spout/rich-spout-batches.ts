@@ -68,7 +68,7 @@ class SpoutEmitter implements Emitter<null> {
     const emit = (first: string | Values, second?: unknown, third?: unknown): readonly number[] => {
       const isNamed = typeof first === "string";
       const messageId = isNamed ? third : second;
-      if (messageId !== undefined) this.ids.push(messageId);
+      if (messageId !== undefined && messageId !== null) this.ids.push(messageId);
       this.emitted++;
       this.collector.emit((isNamed ? second : first) as Values);
       return [];

@@ -244,6 +244,22 @@ describe("a mistake in a Trident topology", () => {
     );
   });
 
+  it("is rejected, as by Storm: a combiner's result with the name of a field, or any result with that of a group's field", async () => {
+    await assert.rejects(
+      deferRun((t) => t.newStream("n", numbers()).aggregate(["a"], new Sum(), ["a"])),
+      withCode("SL-TRIDENT-FIELD"),
+    );
+    await assert.rejects(
+      deferRun((t) =>
+        t
+          .newStream("n", numbers())
+          .groupBy(["a"])
+          .aggregate([], { init: () => 0, reduce: () => 1 }, ["a"]),
+      ),
+      withCode("SL-TRIDENT-FIELD"),
+    );
+  });
+
   it("fails the run if a function emits too many values", async () => {
     await assert.rejects(
       deferRun((t) => t.newStream<string>("n", numbers()).each(["a"], (_, { emit }) => emit([1, 2]), ["z"])),
