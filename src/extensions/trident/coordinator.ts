@@ -198,7 +198,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     return true;
   }
 
-  /** As in Storm, the batch begins if any source is ready. */
+  /** The batch begins if any source is ready, as in Storm. */
   private async askSources(txid: number): Promise<boolean> {
     const getPrevious = ({ streamId }: Source) => this.metadata.get(txid - 1)?.[streamId] ?? null;
     const ready = await Promise.all(

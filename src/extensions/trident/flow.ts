@@ -35,7 +35,7 @@ function addNode(nodes: Node[], inputs: readonly Edge[], draft: Draft): Node {
 }
 
 export function withRepartition(flow: Flow, repartition: Repartition): Flow {
-  // As in Storm, the tuples pass a task between two repartitionings.
+  // The tuples pass a task between two repartitionings, as in Storm.
   return { ...(flow.repartition === null ? flow : addPassThrough(flow)), repartition };
 }
 

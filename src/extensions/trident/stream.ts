@@ -88,8 +88,8 @@ export class Stream<F extends string = string> {
 
   /**
    * Sets the number of executors for all operations between the repartitionings before and after this one. That includes spouts, merged
-   * streams and the queries of a state. If there are several hints, the largest counts. As in Storm, a hint right after a repartitioning
-   * has no effect, and a spout may limit the number: `FixedBatchSpout` allows only one. Default: 1.
+   * streams and the queries of a state. If there are several hints, the largest counts. A hint right after a repartitioning has no
+   * effect, as in Storm, and a spout may limit the number: `FixedBatchSpout` allows only one. Default: 1.
    */
   parallelismHint(executors: number): this {
     if (this.flow.repartition === null) this.flow.node.parallelism = executors;
@@ -164,8 +164,8 @@ export class Stream<F extends string = string> {
   }
 
   /**
-   * Keeps the tuple with the smallest value in a field, for each task's part of a batch. Tuples with null there are skipped. Of equal
-   * values the last one stays. The task throws SL-TUPLE-TYPE if two values cannot be compared.
+   * Keeps the tuple with the smallest value in a field, for each task's part of a batch. Tuples with null there are skipped. The last of
+   * equal values stays. The task throws SL-TUPLE-TYPE if two values cannot be compared.
    */
   minBy(field: F): Stream<F> {
     return this.keepExtreme("min", field);
