@@ -98,6 +98,13 @@ describe("a local run rejects a topology file", () => {
       "SL-TOPOLOGY-LOAD",
       /import \{ type OutputCollector \} from "storm-lab"/,
     ],
+    [
+      "that imports a class that is not there, which no import of a type would bring",
+      "a.ts",
+      'import { HdfsBolt } from "storm-lab";\nexport default (): unknown => new HdfsBolt();',
+      "SL-TOPOLOGY-LOAD",
+      /has no HdfsBolt[\s\S]*correct the name, or leave it out/,
+    ],
     ["that is empty", "a.ts", "", "SL-TOPOLOGY-EXPORT", /it exports nothing/],
     ["that exports nothing", "a.ts", "const x: number = 1;", "SL-TOPOLOGY-EXPORT", /it exports nothing/],
     [

@@ -1,6 +1,6 @@
 /** Checks and imports an author's module, and explains in words what is wrong with it. */
 import { stripTypeScriptTypes } from "node:module";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import {
   type ErrorParts,
   exitCodes,
@@ -12,6 +12,7 @@ import {
 } from "../../../platform/base/index.ts";
 import { extname } from "../../../platform/base/paths.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
+import { missingExportError } from "../errors/missing-export.ts";
 import { findMistakeHint } from "../errors/mistake-hints.ts";
 import { listUserFrames } from "../errors/user-frames.ts";
 import { reportSource } from "./source-observer.ts";
@@ -148,7 +149,19 @@ async function sourceError(
     /^The requested module '(.*)' does not provide an export named '(.*)'/.exec(error.message) ?? [];
   if (name === undefined || from === undefined) return parseError(location, error);
   if (name === "StreamBuilder" && from.startsWith("storm-lab")) return streamsApiError(location, error);
-  return missingExportError(location, from, name, error);
+  return missingExportError({ location, from, name, stripped: await readStripped(runtime, location) }, error);
+}
+
+/** Returns the file of a location without its types. Null: it is not TypeScript, or cannot be read. */
+async function readStripped({ fs }: Runtime, location: string): Promise<string | null> {
+  const [, file] = /^(.*\.[cm]?ts):\d+$/.exec(location) ?? [];
+  if (file === undefined) return null;
+  // The location may come from a URL, in which spaces and Chinese letters are escaped.
+  const bytes = await fs
+    .readFile(file)
+    .catch(() => fs.readFile(fileURLToPath(`file://${file}`)))
+    .catch(() => null);
+  return bytes === null ? null : stripTypes(new TextDecoder().decode(bytes));
 }
 
 /** Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is. Null: no file is wrong as such. */
@@ -163,40 +176,23 @@ async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Prom
 
 /** Returns the number of the first line that is no valid TypeScript. Null: there is none. */
 export function findErrorLine(text: string): string | null {
+  try {
+    stripTypes(text);
+    return null;
+  } catch (error) {
+    return /^.*:(\d+)\n/.exec((error as Error).stack ?? "")?.[1] ?? null;
+  }
+}
+
+function stripTypes(text: string): string {
   const { emitWarning } = process;
   // Node warns that the function is new.
   process.emitWarning = () => {};
   try {
-    stripTypeScriptTypes(text);
-    return null;
-  } catch (error) {
-    return /^.*:(\d+)\n/.exec((error as Error).stack ?? "")?.[1] ?? null;
+    return stripTypeScriptTypes(text);
   } finally {
     process.emitWarning = emitWarning;
   }
-}
-
-function missingExportError(location: string, from: string, name: string, cause: Error): StormLabError {
-  const isTyped = /\.[cm]?ts:\d+$/.test(location);
-  return new StormLabError({
-    code: "SL-TOPOLOGY-LOAD",
-    what: {
-      en: `${location} imports ${name}, but "${from}" has no ${name}`,
-      zh: `${location} import 了 ${name}，但 "${from}" 里没有 ${name}`,
-    },
-    why: {
-      en: "the name is wrong, or it is a type: types are not there when the program runs",
-      zh: "名字写错了，或它是一个类型：程序运行时没有类型",
-    },
-    hint: isTyped
-      ? {
-          en: `correct the name; a type is imported by   import { type ${name} } from "${from}"`,
-          zh: `改正这个名字；类型要写成   import { type ${name} } from "${from}"`,
-        }
-      : { en: "correct the name, or leave it out", zh: "改正或去掉这个名字" },
-    exitCode: exitCodes.usage,
-    cause,
-  });
 }
 
 function streamsApiError(location: string, cause: Error): StormLabError {

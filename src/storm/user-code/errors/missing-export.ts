@@ -1,0 +1,44 @@
+/** Explains an import of a name that its module does not export. */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+
+export interface MissingExport {
+  /** The importing file and line. */
+  readonly location: string;
+  readonly from: string;
+  readonly name: string;
+  /** The importing file without its types. Null: it is not TypeScript. */
+  readonly stripped: string | null;
+}
+
+export function missingExportError({ location, from, name, stripped }: MissingExport, cause: Error): StormLabError {
+  // The import of a type helps only if no code that runs needs the name.
+  const mayBeType = stripped !== null && !isUsedAsValue(stripped, name);
+  return new StormLabError({
+    code: "SL-TOPOLOGY-LOAD",
+    what: {
+      en: `${location} imports ${name}, but "${from}" has no ${name}`,
+      zh: `${location} import 了 ${name}，但 "${from}" 里没有 ${name}`,
+    },
+    why: {
+      en: "the name is wrong, or it is a type: types are not there when the program runs",
+      zh: "名字写错了，或它是一个类型：程序运行时没有类型",
+    },
+    hint: mayBeType
+      ? {
+          en: `correct the name; a type is imported by   import { type ${name} } from "${from}"`,
+          zh: `改正这个名字；类型要写成   import { type ${name} } from "${from}"`,
+        }
+      : { en: "correct the name, or leave it out", zh: "改正或去掉这个名字" },
+    exitCode: exitCodes.usage,
+    cause,
+  });
+}
+
+/** Comments and quoted texts do not count. */
+function isUsedAsValue(code: string, name: string): boolean {
+  const bare = code.replace(/"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\/\/.*|\/\*[\s\S]*?\*\//g, " ");
+  const words: readonly string[] = bare.match(/[\p{ID_Continue}$]+/gu) ?? [];
+  const imported = words.indexOf(name);
+  const local = words[imported + 1] === "as" ? words[imported + 2] : name;
+  return words.filter((word) => word === local).length > 1;
+}
