@@ -21,6 +21,7 @@ export {
   Duration,
   type IStatefulBolt,
   type IWindowedBolt,
+  JoinBolt,
   type KeyValueState,
   type StateKey,
   type TimestampExtractor,

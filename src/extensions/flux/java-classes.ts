@@ -1,7 +1,7 @@
 /** The classes of Storm that Flux files can use by their Java names, and the arguments that they take. */
 import { isRecord, writeJson } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { Count } from "../stateful/index.ts";
+import { Count, Duration, JoinBolt } from "../stateful/index.ts";
 import { LogInfoBolt } from "./classes/log-info-bolt.ts";
 import { FluxShellBolt, FluxShellSpout } from "./classes/shell-components.ts";
 import { NGrouping, TestWordCounter, TestWordSpout } from "./classes/test-components.ts";
@@ -28,6 +28,9 @@ const holds = {
   Map: isRecord,
   Object: (value: unknown) => value !== undefined,
   TimeUnit: isTimeUnit,
+  Count: (value: unknown) => value instanceof Count,
+  Duration: (value: unknown) => value instanceof Duration,
+  Selector: (value: unknown) => typeof value === "string" && Object.hasOwn(JoinBolt.Selector, value),
 } as const;
 
 const shellCalls: JavaClass["calls"] = {
@@ -37,6 +40,30 @@ const shellCalls: JavaClass["calls"] = {
   addComponentConfig: [["String", "Object"]],
   setEnv: [["Map"]],
   changeChildCWD: [["boolean"]],
+};
+
+const joinCalls: JavaClass["calls"] = {
+  new: [
+    ["String", "String"],
+    ["Selector", "String", "String"],
+  ],
+  join: [["String", "String", "String"]],
+  leftJoin: [["String", "String", "String"]],
+  select: [["String"]],
+  withOutputStream: [["String"]],
+  withWindow: [
+    ["Count"],
+    ["Duration"],
+    ["Count", "Count"],
+    ["Count", "Duration"],
+    ["Duration", "Count"],
+    ["Duration", "Duration"],
+  ],
+  withTumblingWindow: [["Count"], ["Duration"]],
+  withTimestampField: [["String"]],
+  withLateTupleStream: [["String"]],
+  withLag: [["Duration"]],
+  withWatermarkInterval: [["Duration"]],
 };
 
 const classes: readonly (readonly [name: string, JavaClass])[] = [
@@ -50,6 +77,7 @@ const classes: readonly (readonly [name: string, JavaClass])[] = [
     "org.apache.storm.topology.base.BaseWindowedBolt$Duration",
     { type: WindowDuration, calls: { new: [["Integer", "TimeUnit"]] } },
   ],
+  ["org.apache.storm.bolt.JoinBolt", { type: JoinBolt, calls: joinCalls }],
   ["org.apache.storm.testing.NGrouping", { type: NGrouping, calls: { new: [["Integer"]] } }],
 ];
 

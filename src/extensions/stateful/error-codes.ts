@@ -2,6 +2,22 @@
 import type { ErrorCodes } from "../../platform/base/index.ts";
 
 export const statefulErrorCodes: ErrorCodes = {
+  "SL-JOIN": {
+    meaning: "A JoinBolt is incomplete, or its join names other inputs than its groupings.",
+    hint: 'Join and subscribe to each input: new JoinBolt("orders", "userId").join("users", "id", "orders").select("item, name").',
+    zh: {
+      meaning: "JoinBolt 不完整，或者 join 里的输入与它的 grouping 不一致。",
+      hint: '每个输入写一次，并订阅每个输入：new JoinBolt("orders", "userId").join("users", "id", "orders").select("item, name")。',
+    },
+  },
+  "SL-JOIN-FIELD": {
+    meaning: "A JoinBolt names a field that its inputs do not have, or a nested key in a value that has no keys.",
+    hint: "Correct the name. Write input:field for the field of one input, and outer.inner for a value in an object or a Map.",
+    zh: {
+      meaning: "JoinBolt 用到了输入里没有的字段，或者在没有键的值里查找嵌套的键。",
+      hint: "改正名字。某个输入的字段写成 input:field，对象或 Map 里的值写成 outer.inner。",
+    },
+  },
   "SL-STATEFUL-ACKERS": {
     meaning: "A topology with stateful bolts has no ackers, so nobody would know when a checkpoint is done.",
     hint: "Leave out `topology.acker.executors: 0`.",

@@ -1,5 +1,6 @@
 /** Bolts keep data from tuple to tuple here: windows, and states that survive a worker. */
 export { BaseStatefulBolt } from "./base-stateful-bolt.ts";
+export { JoinBolt } from "./joins/join-bolt.ts";
 export type { KeyValueState, StateKey } from "./key-value-state.ts";
 export { openStateDatabase } from "./state-database.ts";
 export { MemoryStore } from "./state-store.ts";

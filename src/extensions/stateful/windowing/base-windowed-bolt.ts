@@ -80,12 +80,18 @@ export abstract class BaseWindowedBolt implements IWindowedBolt {
     return this as this & AlsoEmits<Readonly<Record<Id, "late_tuple">>>;
   }
 
-  /** Sets how much later than the latest tuple of its stream a tuple may come. Default: 0. Only for tuples with their own time. */
+  /**
+   * Sets how much later than the latest tuple of its stream a tuple may come. A tuple that comes even later is late only if the watermark
+   * has moved meanwhile, which depends on speed. Default: 0. Only for tuples with their own time.
+   */
   withLag(lag: Duration): this {
     return this.configure({ [windowKeys.lagMs]: lag.value });
   }
 
-  /** Sets how often finished windows are looked for. Default: every second. Only for tuples with their own time. */
+  /**
+   * Sets how often the watermark moves, which ends windows and makes older tuples late. Default: every second. Only for tuples with their
+   * own time. Storm 2.8.3 ignores this call.
+   */
   withWatermarkInterval(interval: Duration): this {
     return this.configure({ [windowKeys.watermarkMs]: interval.value });
   }

@@ -89,6 +89,33 @@ async function buildBolt(more: string): Promise<Bolt> {
 }
 
 describe("a topology in YAML", () => {
+  it("makes a JoinBolt by its Java name, and checks the arguments of its methods", async () => {
+    const createYaml = (window: string) => `name: a
+components:
+  - { id: ten, className: org.apache.storm.topology.base.BaseWindowedBolt$Count, constructorArgs: [10] }
+spouts:
+  - { id: s, className: ${spout} }
+  - { id: t, className: ${spout} }
+bolts:
+  - id: b
+    className: org.apache.storm.bolt.JoinBolt
+    constructorArgs: [SOURCE, s, word]
+    configMethods:
+      - { name: leftJoin, args: [t, word, s] }
+      - { name: select, args: ["s:word, t:word"] }
+      - { name: withTumblingWindow, args: [${window}] }
+  - { id: l, className: ${log} }
+streams:
+  - { from: s, to: b, grouping: { type: FIELDS, args: [word] } }
+  - { from: t, to: b, grouping: { type: FIELDS, args: [word] } }
+  - { from: b, to: l, grouping: { type: FIELDS, args: ["t:word"] } }
+`;
+    const { topology } = await build(createYaml("{ ref: ten }"));
+    const conf = topology.makeComponent("b").getComponentConfiguration?.();
+    assert.equal(conf?.["topology.bolts.window.length.count"], 10);
+    await assert.rejects(build(createYaml("10")), /JoinBolt.withTumblingWindow cannot be called with \[10\]/);
+  });
+
   it("supports Storm's groupings, resource loads and confs", async () => {
     const { name, conf, topology } = await build(`
 name: all
