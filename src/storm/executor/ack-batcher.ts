@@ -29,9 +29,9 @@ export class AckBatcher {
   readonly #streamsOfTask: Array<AckStreams | undefined> = [];
   #dirty: Root[] = [];
   /** Called with a root whose whole tree was processed before the acker was told of it. */
-  readonly #complete: (root: Root, spoutTask: number) => void;
+  readonly #complete: (root: Root) => void;
 
-  constructor(remote: RemoteTasks, loop: Loop, complete: (root: Root, spoutTask: number) => void) {
+  constructor(remote: RemoteTasks, loop: Loop, complete: (root: Root) => void) {
     this.#complete = complete;
     this.#remote = remote;
     this.#loop = loop;
@@ -67,6 +67,7 @@ export class AckBatcher {
   /** Starts a new root of a spout task. The first flush sends the init, even if the tuple went to no task at all. */
   start(root: Root, spoutTask: number): void {
     root.spoutTask = spoutTask;
+    root.needsInit = true;
     this.#mark(root, spoutTask);
   }
 
@@ -119,15 +120,15 @@ export class AckBatcher {
   }
 
   #send(root: Root): void {
-    const { hi, lo, xorHi, xorLo, spoutTask } = root;
+    const { hi, lo, xorHi, xorLo, spoutTask, needsInit } = root;
     root.dirty = false;
     root.xorHi = 0;
     root.xorLo = 0;
-    root.spoutTask = 0;
+    root.needsInit = false;
     const isComplete = xorHi === 0 && xorLo === 0;
-    if (spoutTask === 0) {
+    if (!needsInit) {
       if (!isComplete) this.#emit(root, root.sender, this.#streamsOfTask[root.sender]?.ack, [hi, lo, xorHi, xorLo]);
-    } else if (isComplete) this.#complete(root, spoutTask);
+    } else if (isComplete) this.#complete(root);
     else this.#emit(root, spoutTask, this.#streamsOfTask[spoutTask]?.init, [hi, lo, xorHi, xorLo, spoutTask]);
   }
 

@@ -158,7 +158,7 @@ export class SpoutExecutor extends Executor {
   #sleepUntilMs = 0;
   /** The time since which the spout has had nothing to emit. */
   #idleSinceMs: number | null = null;
-  /** Roots of its tasks (see `sender`) that were complete before an acker heard of them. */
+  /** Roots of its tasks that were complete before an acker heard of them. */
   #completed: Root[] = [];
 
   constructor(
@@ -210,7 +210,7 @@ export class SpoutExecutor extends Executor {
         done += roots.length;
         for (let i = 0; i < roots.length; i++) {
           const root = roots[i] as Root;
-          task = this.tasks[root.sender - this.#firstTask] as SpoutTask;
+          task = this.tasks[root.spoutTask - this.#firstTask] as SpoutTask;
           this.calls++;
           task.onCompleted(root);
         }
@@ -241,8 +241,7 @@ export class SpoutExecutor extends Executor {
     super.wakeUp();
   }
 
-  complete(root: Root, spoutTask: number): void {
-    root.sender = spoutTask;
+  complete(root: Root): void {
     this.#completed.push(root);
   }
 

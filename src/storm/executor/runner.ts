@@ -93,8 +93,8 @@ export class TaskRunner {
     const findExecutor = (taskId: number) => this.#executorOfTask.get(taskId);
     const wiring = new Wiring({ plan, topology, ids: this.#ids, near: new Set(options.worker.tasks), findExecutor });
     this.#wiring = wiring;
-    const acks = new AckBatcher(remote, this.loop, (root, spoutTask) => {
-      (this.#executorOfTask.get(spoutTask) as SpoutExecutor).complete(root, spoutTask);
+    const acks = new AckBatcher(remote, this.loop, (root) => {
+      (this.#executorOfTask.get(root.spoutTask) as SpoutExecutor).complete(root);
     });
     const spouts = this.#spouts;
     const bolts = this.#bolts;

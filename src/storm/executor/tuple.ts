@@ -22,8 +22,10 @@ export class Root {
   dirty = false;
   /** The task in whose name the XOR is sent. */
   sender = 0;
-  /** The spout's task id while the acker has not been told of the root, else 0. */
+  /** The spout's task id if the root was emitted in this thread, else 0. */
   spoutTask = 0;
+  /** True: the acker has not been told of the root yet. */
+  needsInit = false;
 
   constructor(hi: number, lo: number) {
     this.hi = hi;

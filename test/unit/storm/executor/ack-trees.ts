@@ -64,10 +64,10 @@ class TreeWorker {
     const loop = new Loop(idle, () => false);
     const remote = { send: (tuple: TaskTuple) => send(number, tuple) };
     // The tree is complete before the acker has heard of it. This counts like an init of 0.
-    const complete = (root: Root, spoutTask: number) =>
+    const complete = (root: Root) =>
       send(
         number,
-        new TaskTuple([root.hi, root.lo, 0, 0, spoutTask], streams[0] as StreamInfo, number, ackerTask, null, 0, 0),
+        new TaskTuple([root.hi, root.lo, 0, 0, root.spoutTask], streams[0] as StreamInfo, number, ackerTask, null, 0, 0),
       );
     this.acks = new AckBatcher(remote, loop, complete);
     this.acks.setAckers([{ taskId: ackerTask, queue: null, only: [ackerTask] }]);
