@@ -235,10 +235,9 @@ async function isAcked(context: CheckContext): Promise<Evidence> {
   const failed = sum((task) => task.failed);
   const pending = sum((task) => task.pending);
   const areLinesAcked = acked === lines && failed === 0 && pending === 0 && running.isComplete;
-  // Lines are acked also when no word is anchored to them.
-  const untracked = areLinesAcked
-    ? (await readBoltAcks(context.cluster, running.page)).find(({ tracked }) => tracked === 0)
-    : undefined;
+  // Lines are acked also when no word is anchored to them, or when the ack comes before the words.
+  const bolts = acked > 0 ? await readBoltAcks(context.cluster, running.page) : [];
+  const untracked = bolts.find(({ acksEarly, tracked }) => acksEarly || (areLinesAcked && tracked === 0));
   const gap = describeUntracked(untracked);
   return {
     met: areLinesAcked && untracked === undefined,
@@ -257,6 +256,11 @@ function sumCounts(tasks: WordCounts["counts"]): number {
 
 function describeUntracked(bolt: BoltAcks | undefined): Evidence["seen"] {
   if (bolt === undefined) return { en: "", zh: "" };
+  if (bolt.acksEarly)
+    return {
+      en: `; but ${bolt.id} acks a line before it emits the words, so nobody would notice a lost word`,
+      zh: `；但 ${bolt.id} 先 ack 这一行再发出单词，单词丢了也不会有人发现`,
+    };
   if (bolt.acked === 0)
     return { en: `; but ${bolt.id} has acked no tuple`, zh: `；但 ${bolt.id} 还没有 ack 任何 tuple` };
   return {

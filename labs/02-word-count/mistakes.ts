@@ -45,11 +45,7 @@ export const mistakes: Mistakes = {
     resubmitWith("acks no word", /^0 of 8 lines acked, .* 8 waiting/, "solution", noWordAck),
     resubmitWith("acks no line", /^0 of 8 lines acked, .* 8 waiting/, "solution", noLineAck),
     resubmitWith("neither anchors nor acks words", /^8 of 8 .* has acked no tuple/, "solution", noAnchor, noWordAck),
-    {
-      // The bolt dies of this, so the spout's numbers take a moment longer to settle.
-      ...resubmitWith("acks the line before its words", /^0 of 8 lines acked/, "solution", noLineAck, earlyLineAck),
-      holdMs: 3000,
-    },
+    resubmitWith("acks the line before its words", /^[1-8] of 8 .* acks a line before/, "solution", noLineAck, earlyLineAck),
   ],
 };
 

@@ -16,6 +16,8 @@ export interface BoltAcks {
   readonly id: string;
   readonly acked: number;
   readonly tracked: number;
+  /** True: it anchors to tuples that it has acked before. Storm's own worker does not tell that. */
+  readonly acksEarly: boolean;
 }
 
 /** A Java spout that has emitted nothing for this time has nothing to read. Before, its worker may still be starting. */
@@ -40,7 +42,8 @@ export async function readBoltAcks(cluster: LabCluster, { id, bolts }: UiTopolog
     const own = tasks.filter(({ componentId }) => componentId === boltId);
     // A component in Apache Storm's worker does not know the trees of its tuples.
     const tracked = own.reduce((sum, { acked, trackedAcks = acked }) => sum + trackedAcks, 0);
-    return { id: boltId, acked: own.reduce((sum, { acked }) => sum + acked, 0), tracked };
+    const acksEarly = own.some(({ emitsAfterAck = 0 }) => emitsAfterAck > 0);
+    return { id: boltId, acked: own.reduce((sum, { acked }) => sum + acked, 0), tracked, acksEarly };
   });
 }
 
@@ -48,7 +51,8 @@ export async function readBoltAcks(cluster: LabCluster, { id, bolts }: UiTopolog
 async function readJavaAcks(cluster: LabCluster, topologyId: string, id: string): Promise<BoltAcks> {
   const { inputStats = [], outputStats } = await cluster.ui.getComponent(topologyId, id, { query: { sys: "true" } });
   const acked = inputStats.find(({ stream }) => stream === "default")?.acked ?? 0;
-  return { id, acked, tracked: outputStats.find(({ stream }) => stream === "__ack_ack")?.emitted ?? 0 };
+  const tracked = outputStats.find(({ stream }) => stream === "__ack_ack")?.emitted ?? 0;
+  return { id, acked, tracked, acksEarly: false };
 }
 
 async function readJavaCounts(cluster: LabCluster, { id, workers, spouts }: UiTopology): Promise<WordCounts> {

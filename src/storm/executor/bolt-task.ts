@@ -12,6 +12,8 @@ import type { TaskTuple } from "./tuple.ts";
 export class BoltTask {
   /** How many of the acked tuples belonged to a tuple tree. */
   trackedAcks = 0;
+  /** How many tuples it has anchored to a tuple that it had acked or failed before. */
+  emitsAfterAck = 0;
   readonly context: TaskContext;
   readonly outputs: TaskOutputs;
   /** Counters by the number of the input stream. An entry is made when the stream's first tuple comes. */
@@ -42,6 +44,7 @@ export class BoltTask {
     this.outputs = outputs;
     this.environment = environment;
     this.#collector = new BoltCollector(this);
+    outputs.onEmitAfterAck = () => this.#onEmitAfterAck();
     this.#rich = component.componentKind === "rich-bolt" ? component : null;
     this.#basic = component.componentKind === "basic-bolt" ? component : null;
     const rate = context.conf["topology.stats.sample.rate"] as number;
@@ -118,6 +121,15 @@ export class BoltTask {
   report(thrown: unknown): void {
     const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
     this.environment.listener.onReportedError({ componentId, taskId, thrown });
+  }
+
+  /**
+   * On Storm the early ack reaches the acker first and completes the tree, so nobody replays a new tuple that is lost. Here that ack must
+   * leave now. Folded with the new tuple's ack, it would keep the tree open instead.
+   */
+  #onEmitAfterAck(): void {
+    this.emitsAfterAck++;
+    this.environment.acks.flush();
   }
 
   #executeBasic(tuple: TaskTuple): void | Promise<void> {

@@ -49,6 +49,8 @@ export interface TaskSnapshot extends TaskCounters<LatencySnapshot> {
   readonly pending: number;
   /** Only for bolts: how many of the acked tuples belonged to a tuple tree. */
   readonly trackedAcks?: number;
+  /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
+  readonly emitsAfterAck?: number;
 }
 
 /** Copies a spout's counters. It calls no user code. */
@@ -67,7 +69,8 @@ export function snapshotBolt(task: BoltTask, streams: readonly StreamInfo[]): Ta
     const [execute, process] = [stats.execute.snapshot(), stats.process.snapshot()];
     inputs.push({ componentId, streamId, executed, acked, failed, execute, process });
   }
-  return { ...snapshotOutputs(task), kind: "bolt", inputs, pending: 0, trackedAcks: task.trackedAcks };
+  const { trackedAcks, emitsAfterAck } = task;
+  return { ...snapshotOutputs(task), kind: "bolt", inputs, pending: 0, trackedAcks, emitsAfterAck };
 }
 
 function snapshotOutputs(task: SpoutTask | BoltTask) {

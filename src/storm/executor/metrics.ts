@@ -15,6 +15,8 @@ export interface TaskMetrics extends UserMetrics {
   readonly executed: number;
   /** Only for bolts that run in a worker of storm-lab: how many of the acked tuples belonged to a tuple tree. */
   readonly trackedAcks?: number;
+  /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
+  readonly emitsAfterAck?: number;
   /** Only for spouts: the number of tracked tuples that are neither acked nor failed. */
   readonly pending: number;
   readonly execute: LatencySnapshot;
@@ -48,7 +50,7 @@ export interface ComponentMetrics {
 
 /** Adds up a task's streams. `userMetrics` are the counters and gauges that the task has registered. */
 export function summarizeTask(snapshot: TaskSnapshot, userMetrics: UserMetrics): TaskMetrics {
-  const { taskId, componentId, kind, outputs, pending, trackedAcks } = snapshot;
+  const { taskId, componentId, kind, outputs, pending, trackedAcks, emitsAfterAck } = snapshot;
   const inputs = snapshot.inputs.filter(({ executed }) => executed > 0);
   // A spout's acks are counted by the stream that it emits, and a bolt's by the stream that it executes.
   const settled = kind === "spout" ? outputs : inputs;
@@ -65,6 +67,7 @@ export function summarizeTask(snapshot: TaskSnapshot, userMetrics: UserMetrics):
     executed: sumField(inputs, "executed"),
     pending,
     ...(trackedAcks === undefined ? {} : { trackedAcks }),
+    ...(emitsAfterAck === undefined ? {} : { emitsAfterAck }),
     execute: inputs.map(({ execute }) => execute).reduce(addLatency, noLatency),
     process: inputs.map(({ process }) => process).reduce(addLatency, noLatency),
     complete: outputs.map(({ complete }) => complete).reduce(addLatency, noLatency),

@@ -90,6 +90,8 @@ export class TaskOutputs {
   messageId: unknown = null;
   /** Null: no tuple is followed. */
   tracer: TupleTracer | null = null;
+  /** Called before a tuple leaves whose anchor is already acked or failed. */
+  onEmitAfterAck: () => void = () => {};
   /** The stream "default". Null: there is none, or `close` was called. */
   #defaultStream: OutStream | null = null;
   readonly #remote: RemoteTasks;
@@ -235,7 +237,7 @@ export class TaskOutputs {
   #createChild(out: OutStream, values: readonly unknown[], anchor: TaskTuple, target: Target): TaskTuple {
     const ids = this.#ids;
     ids.next();
-    addEdge(ids, anchor);
+    this.#addEdge(ids, anchor);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, anchor.root, ids.hi, ids.lo);
     if (anchor.more !== null) tuple.more = anchor.more.map(({ root }) => ({ root, edgeHi: ids.hi, edgeLo: ids.lo }));
     if (this.tracer !== null && (anchor.root?.isMarked === true || anchor.more !== null))
@@ -255,7 +257,7 @@ export class TaskOutputs {
       if (anchor.root === null) continue;
       const ids = this.#ids;
       ids.next();
-      addEdge(ids, anchor);
+      this.#addEdge(ids, anchor);
       edges.add(anchor.root, ids);
       for (const { root } of anchor.more ?? []) edges.add(root, ids);
     }
@@ -265,6 +267,16 @@ export class TaskOutputs {
     if (rest.length > 0) tuple.more = rest;
     if (this.tracer !== null && edges.all.some(({ root }) => root.isMarked)) this.tracer.traceEmit(tuple, anchors);
     return tuple;
+  }
+
+  /** Adds a new edge below a tuple, in all its trees. If the anchor is already acked or failed, the acker is not told, as in Storm. */
+  #addEdge(edge: EdgeIds, anchor: TaskTuple): void {
+    if (anchor.settled) {
+      this.onEmitAfterAck();
+      return;
+    }
+    anchor.root?.fold(edge.hi, edge.lo);
+    if (anchor.more !== null) for (const { root } of anchor.more) root.fold(edge.hi, edge.lo);
   }
 
   /** The general case: any number of routes, each with one target or a list of targets. */
@@ -295,16 +307,6 @@ export class TaskOutputs {
     const info = { values, stream: out.info.streamId, taskId: this.taskId, outTasks };
     for (const hook of this.#hooks) hook.emit?.(info);
   }
-}
-
-/**
- * Adds a new edge below a tuple, in all its trees. If the anchor is already acked or failed, the acker is not told, as in Storm. The tree
- * then times out.
- */
-function addEdge(edge: EdgeIds, anchor: TaskTuple): void {
-  if (anchor.settled) return;
-  anchor.root?.fold(edge.hi, edge.lo);
-  if (anchor.more !== null) for (const { root } of anchor.more) root.fold(edge.hi, edge.lo);
 }
 
 function wrongValuesError(stream: StreamInfo, values: unknown): StormLabError {

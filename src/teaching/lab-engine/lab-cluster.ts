@@ -36,6 +36,8 @@ export interface WorkerCounts {
     readonly failed: number;
     /** For a bolt: the acked tuples that belonged to a tuple tree. Absent on Apache Storm. */
     readonly trackedAcks?: number;
+    /** How many tuples a bolt has anchored to a tuple that it had acked or failed before. Their loss fails no tree. */
+    readonly emitsAfterAck?: number;
     /** For a spout: tuples that are neither acked nor failed. */
     readonly pending: number;
   }[];

@@ -208,6 +208,7 @@ export class ComponentProcess {
         ack: (tuple) => this.#send({ command: "ack", id: getTupleId(tuple) }),
         // Storm ends the worker of a process that settles a tuple twice.
         prepareRepeat: () => false,
+        flush: () => {},
         fail: (tuple) => this.#send({ command: "fail", id: getTupleId(tuple) }),
         resetTimeout: () => {
           if (!hasReportedTimeout) this.#send({ command: "log", msg: noResetTimeout, level: warnLevel });
