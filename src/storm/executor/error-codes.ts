@@ -18,11 +18,11 @@ export const executorErrorCodes: ErrorCodes = {
   },
   "SL-EMIT-DIRECT": {
     meaning:
-      "emitDirect named a task that does not subscribe to the stream by direct grouping, or the stream is not direct.",
-    hint: "Declare the stream direct, subscribe with directGrouping, take task ids from context.getComponentTasks.",
+      "A direct stream got a plain emit, or emitDirect named a task that does not subscribe to the stream by direct grouping.",
+    hint: "Declare the stream direct, subscribe with directGrouping, and call emitDirect with a task id from context.getComponentTasks.",
     zh: {
-      meaning: "emitDirect 指定的 task 没有用 direct grouping 订阅这个 stream，或这个 stream 不是 direct 的。",
-      hint: "把 stream 声明为 direct，用 directGrouping 订阅，task id 从 context.getComponentTasks 得到。",
+      meaning: "对 direct stream 调用了普通的 emit，或者 emitDirect 指定的 task 没有用 direct grouping 订阅这个 stream。",
+      hint: "把 stream 声明为 direct，用 directGrouping 订阅，再调用 emitDirect；task id 从 context.getComponentTasks 得到。",
     },
   },
   "SL-EMIT-CLOSED": {

@@ -67,6 +67,11 @@ export class OutStream {
     this.#further += tasks - 1;
   }
 
+  /** Throws SL-EMIT-DIRECT if a bolt subscribes by direct grouping. It would never get the tuple of a plain `emit`. */
+  checkNotDirect(): void {
+    if (this.sole === null && this.directTargets.size > 0) throw plainEmitError(this.info);
+  }
+
   /** Throws SL-EMIT-VALUES. */
   check(values: readonly unknown[]): void {
     const width = this.#width;
@@ -281,6 +286,7 @@ export class TaskOutputs {
 
   /** The general case: any number of routes, each with one target or a list of targets. */
   #toEach(out: OutStream, values: readonly unknown[], make: (target: Target) => TaskTuple): readonly number[] {
+    out.checkNotDirect();
     let tasks: number[] | null = null;
     for (const route of out.routes) {
       const index = route.pick(values);
@@ -350,6 +356,16 @@ function directEmitError(out: OutStream, taskId: number): StormLabError {
     what: `emitDirect on stream "${info.streamId}" of "${info.componentId}" cannot send to task ${taskId}`,
     why,
     hint: "declare the stream direct, subscribe with directGrouping, and take task ids from context.getComponentTasks",
+    exitCode: exitCodes.refused,
+  });
+}
+
+function plainEmitError({ streamId, componentId }: StreamInfo): StormLabError {
+  return new StormLabError({
+    code: "SL-EMIT-DIRECT",
+    what: `"${componentId}" called emit on its direct stream "${streamId}"`,
+    why: "the tuple of a direct stream must name its task, and only emitDirect does that",
+    hint: "call emitDirect with a task id from context.getComponentTasks, or subscribe by another grouping to a stream that is not direct",
     exitCode: exitCodes.refused,
   });
 }

@@ -133,16 +133,17 @@ export class SpoutTask {
     }
   }
 
+  /** A message id of null means none, as in Storm. */
   #createCollector(): SpoutOutputCollector {
     return {
       emit: (first: string | readonly unknown[], second?: unknown, third?: unknown) =>
         typeof first === "string"
-          ? this.#emit(first, second as readonly unknown[], third)
-          : this.#emit(null, first, second),
+          ? this.#emit(first, second as readonly unknown[], third ?? undefined)
+          : this.#emit(null, first, second ?? undefined),
       emitDirect: (taskId: number, first: string | readonly unknown[], second?: unknown, third?: unknown) =>
         typeof first === "string"
-          ? this.#emitDirect(taskId, first, second as readonly unknown[], third)
-          : this.#emitDirect(taskId, null, first, second),
+          ? this.#emitDirect(taskId, first, second as readonly unknown[], third ?? undefined)
+          : this.#emitDirect(taskId, null, first, second ?? undefined),
       reportError: (thrown: Error) => this.#report(thrown),
       exhausted: () => {
         this.exhausted = true;
@@ -152,6 +153,8 @@ export class SpoutTask {
 
   #emit(streamId: string | null, values: readonly unknown[], messageId: unknown): readonly number[] {
     const out = this.#begin(streamId, values, messageId);
+    // A refused tuple must not get a root.
+    out.checkNotDirect();
     if (messageId === undefined) return this.outputs.emitUntracked(out, values);
     if (!this.#tracked) {
       const tasks = this.outputs.emitUntracked(out, values);

@@ -11,9 +11,9 @@ export type Anchors = Tuple | readonly Tuple[];
 /** The collector of a spout. */
 export interface SpoutOutputCollector {
   /**
-   * Emits a tuple on the `default` stream, and returns the ids of the tasks that it went to. With a message id (anything but undefined)
-   * the tuple is tracked: the spout's `ack` or `fail` is called for it exactly once. Throws SL-EMIT-VALUES unless there is one value for
-   * each declared field, and none is undefined.
+   * Emits a tuple on the `default` stream, and returns the ids of the tasks that it went to. With a message id (anything but null or
+   * undefined) the tuple is tracked: the spout's `ack` or `fail` is called for it exactly once. Throws SL-EMIT-VALUES unless there is one
+   * value for each declared field, and none is undefined. Throws SL-EMIT-DIRECT if a bolt reads the stream by direct grouping.
    *
    * @example
    * const emitLine = (collector: SpoutOutputCollector, line: string, lineNumber: number) => collector.emit([line], lineNumber);
