@@ -7,9 +7,11 @@ import { commandTable, getErrorExplanations, globalOptionSpecs } from "../src/cl
 import { languages } from "../src/platform/i18n/index.ts";
 import { knownKeys } from "../src/storm/conf/index.ts";
 import { features } from "../src/storm/user-code/index.ts";
+import { differenceGroups } from "../test/differential/differences/index.ts";
 import { writeApiReference } from "./api-reference.ts";
 import { renderCommandsPage } from "./commands-page.ts";
 import { renderDashboardPage } from "./dashboard-page.ts";
+import { renderDifferencesPage } from "./differences-page.ts";
 import { renderEnginesPage } from "./engines-page.ts";
 import { renderErrorsPage } from "./errors-page.ts";
 import { renderStormYamlPage } from "./storm-yaml-page.ts";
@@ -22,6 +24,7 @@ for (const [name, text] of Object.entries(buildGrafanaDashboards())) writeFileSy
 for (const language of languages) {
   const ending = language === "en" ? "md" : `${language}.md`;
   writeFileSync(join(docs, `errors.${ending}`), renderErrorsPage(getErrorExplanations(language), language));
+  writeFileSync(join(docs, `differences.${ending}`), renderDifferencesPage(differenceGroups, language));
   writeFileSync(join(docs, `commands.${ending}`), renderCommandsPage(commandTable, globalOptionSpecs, language));
 }
 await writeApiReference(join(docs, "api"));

@@ -127,6 +127,13 @@ const soaks: Readonly<Record<string, Soak>> = {
     measure: "600 seconds",
     env: { STORM_LAB_TRIDENT_KILL_SECONDS: "600" },
   },
+  differential: {
+    what: "generated topologies on storm-lab and on Apache Storm: acks and groupings, windows and joins, Trident",
+    kind: "interop",
+    tests: "interop/differential",
+    measure: "seeds 1 to 667 of each of the three suites",
+    env: { STORM_LAB_SEEDS: "667" },
+  },
   "java-labs": {
     what: "labs 2 and 6 in Java, from a bundle, with a Maven that reaches no repository",
     kind: "interop",

@@ -1,7 +1,7 @@
 /** Says which test files run in `npm test`, in the gate, and only in `npm run ci:full`. Paths are relative to the repository. */
 
 /** The fastest kinds run first, so that simple faults show early. Tests of e2e wait a lot, and those behind them compute meanwhile. */
-const nodeKinds = ["tidy", "unit", "scenarios", "e2e", "contract", "sim"];
+const nodeKinds = ["tidy", "unit", "scenarios", "differential", "e2e", "contract", "sim"];
 /** These kinds need more than Node. Those with the longest files run first. */
 const furtherKinds = ["binary", "interop", "hosts", "windows", "web", "tui"];
 
@@ -124,7 +124,9 @@ export function findModuleFolder(file: string): string | undefined {
 
 /** A Java cluster's timeouts run out when three clusters start their workers on two cores. */
 export function startsJavaClusters(file: string): boolean {
-  return /^test\/(interop\/(engines|kafka|labs|multilang|nimbus)\/|windows\/(word-count|npm-test))/.test(file);
+  return /^test\/(interop\/(differential|engines|kafka|labs|multilang|nimbus)\/|windows\/(word-count|npm-test))/.test(
+    file,
+  );
 }
 
 function getKind(file: string): string {

@@ -45,7 +45,13 @@ export const mistakes: Mistakes = {
     resubmitWith("acks no word", /^0 of 8 lines acked, .* 8 waiting/, "solution", noWordAck),
     resubmitWith("acks no line", /^0 of 8 lines acked, .* 8 waiting/, "solution", noLineAck),
     resubmitWith("neither anchors nor acks words", /^8 of 8 .* has acked no tuple/, "solution", noAnchor, noWordAck),
-    resubmitWith("acks the line before its words", /^[1-8] of 8 .* acks a line before/, "solution", noLineAck, earlyLineAck),
+    resubmitWith(
+      "acks the line before its words",
+      /^[1-8] of 8 .* acks a line before/,
+      "solution",
+      noLineAck,
+      earlyLineAck,
+    ),
   ],
 };
 

@@ -5,6 +5,7 @@ import { describe, it } from "node:test";
 import ts from "typescript";
 import { renderCommandsPage } from "../../scripts/commands-page.ts";
 import { renderDashboardPage } from "../../scripts/dashboard-page.ts";
+import { renderDifferencesPage } from "../../scripts/differences-page.ts";
 import { renderEnginesPage } from "../../scripts/engines-page.ts";
 import { renderErrorsPage } from "../../scripts/errors-page.ts";
 import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
@@ -13,6 +14,7 @@ import { allErrorCodes, commandTable, getErrorExplanations, globalOptionSpecs } 
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import { knownKeys } from "../../src/storm/conf/index.ts";
 import { features } from "../../src/storm/user-code/index.ts";
+import { differenceGroups } from "../differential/differences/index.ts";
 import { assertEvery, repositoryRoot } from "../kit/index.ts";
 import { modules } from "./modules.ts";
 import { codeFiles, read, textFiles } from "./repository.ts";
@@ -92,6 +94,11 @@ describe("error codes and generated documents", () => {
 
   it("match the feature table in docs/engines.md (npm run docs)", () => {
     assert.equal(read("docs/engines.md"), renderEnginesPage(features));
+  });
+
+  it("match the allowed differences in docs/differences.md and differences.zh.md (npm run docs)", () => {
+    assert.equal(read("docs/differences.md"), renderDifferencesPage(differenceGroups, "en"));
+    assert.equal(read("docs/differences.zh.md"), renderDifferencesPage(differenceGroups, "zh"));
   });
 
   it("match the sources in docs/errors.md and errors.zh.md (npm run docs)", () => {

@@ -23,7 +23,10 @@ export interface TaskEnvironment {
   readonly log: Log;
   readonly random: Random;
   readonly remote: RemoteTasks;
-  readonly acks: Pick<AckBatcher, "chooseLowHalf" | "start" | "ack" | "prepareRepeat" | "flush" | "fail" | "resetTimeout">;
+  readonly acks: Pick<
+    AckBatcher,
+    "chooseLowHalf" | "start" | "ack" | "prepareRepeat" | "flush" | "fail" | "resetTimeout"
+  >;
   readonly listener: RunnerListener;
   /** A monotonic clock in milliseconds. */
   nowMs(): number;

@@ -21,7 +21,8 @@ export const executorErrorCodes: ErrorCodes = {
       "A direct stream got a plain emit, or emitDirect named a task that does not subscribe to the stream by direct grouping.",
     hint: "Declare the stream direct, subscribe with directGrouping, and call emitDirect with a task id from context.getComponentTasks.",
     zh: {
-      meaning: "对 direct stream 调用了普通的 emit，或者 emitDirect 指定的 task 没有用 direct grouping 订阅这个 stream。",
+      meaning:
+        "对 direct stream 调用了普通的 emit，或者 emitDirect 指定的 task 没有用 direct grouping 订阅这个 stream。",
       hint: "把 stream 声明为 direct，用 directGrouping 订阅，再调用 emitDirect；task id 从 context.getComponentTasks 得到。",
     },
   },

@@ -6,6 +6,7 @@ const empty = ["util", "utils", "helper", "helpers", "manager", "common", "misc"
 const kinds = [
   "unit",
   "scenarios",
+  "differential",
   "contract",
   "sim",
   "e2e",

@@ -71,7 +71,9 @@ export class ChildOutputs extends TaskOutputs {
   }
 
   override emitAnchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
-    return this.#emit(out, values, { anchors: [(anchor as ChildTuple).id] });
+    return this.#emit(out, values, {
+      anchors: anchor.settled ? this.#toAnchorIds([anchor]) : [(anchor as ChildTuple).id],
+    });
   }
 
   override emitMultiAnchored(
@@ -79,7 +81,7 @@ export class ChildOutputs extends TaskOutputs {
     values: readonly unknown[],
     anchors: readonly TaskTuple[],
   ): readonly number[] {
-    return this.#emit(out, values, { anchors: toAnchorIds(anchors) });
+    return this.#emit(out, values, { anchors: this.#toAnchorIds(anchors) });
   }
 
   override emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
@@ -87,10 +89,18 @@ export class ChildOutputs extends TaskOutputs {
   }
 
   override emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
-    this.#emitTo(out, values, target, { anchors: toAnchorIds(anchors) });
+    this.#emitTo(out, values, target, { anchors: this.#toAnchorIds(anchors) });
+  }
+
+  /** Storm ends the worker of a process that anchors to a tuple after its ack. Without that anchor the tree ends as for a bolt in Java. */
+  #toAnchorIds(anchors: readonly TaskTuple[]): string[] {
+    const open = anchors.filter((anchor) => !anchor.settled);
+    if (open.length < anchors.length) this.onEmitAfterAck();
+    return open.map((anchor) => (anchor as ChildTuple).id);
   }
 
   #emit(out: OutStream, tuple: readonly unknown[], tracked: Tracked): readonly number[] {
+    out.checkNotDirect();
     out.emitted++;
     const isAwaited = this.#emitHooks.length > 0;
     const { streamId } = out.info;
@@ -118,10 +128,6 @@ const aboveInt = 2 ** 32;
 type Tracked = Pick<ChildMessage, "anchors" | "id">;
 
 const noAnchors: readonly string[] = [];
-
-function toAnchorIds(anchors: readonly TaskTuple[]): string[] {
-  return anchors.map((anchor) => (anchor as ChildTuple).id);
-}
 
 /** `emit` returns this list. Reading it throws, since the task ids are unknown; an empty list would mean that no task got the tuple. */
 function createUnknownTaskList(componentId: string): readonly number[] {

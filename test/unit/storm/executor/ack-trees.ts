@@ -67,7 +67,15 @@ class TreeWorker {
     const complete = (root: Root) =>
       send(
         number,
-        new TaskTuple([root.hi, root.lo, 0, 0, root.spoutTask], streams[0] as StreamInfo, number, ackerTask, null, 0, 0),
+        new TaskTuple(
+          [root.hi, root.lo, 0, 0, root.spoutTask],
+          streams[0] as StreamInfo,
+          number,
+          ackerTask,
+          null,
+          0,
+          0,
+        ),
       );
     this.acks = new AckBatcher(remote, loop, complete);
     this.acks.setAckers([{ taskId: ackerTask, queue: null, only: [ackerTask] }]);

@@ -1,0 +1,114 @@
+/** Generates descriptions. It draws loose parts, which shrink well, and then joins them into a valid topology. */
+import fc from "fast-check";
+import { awkwardValue } from "../values.ts";
+import type { AcksDescription, Action, BoltDescription, Grouping, Input, Subject, Target } from "./description.ts";
+import { choosesSameTasks } from "./observe.ts";
+
+/** `reader` chooses among the tasks that read the direct stream. Null: a plain emit, which is a mistake on that stream. */
+interface LooseTarget {
+  readonly stream: Target["stream"];
+  readonly reader: number | null;
+}
+
+type LooseAction = Exclude<Action, { type: "emit" }> | { type: "emit"; anchors: Subject[]; target: LooseTarget };
+
+const stream = fc.constantFrom<Target["stream"]>("default", "default", "default", "default", "side", "direct");
+const target: fc.Arbitrary<LooseTarget> = fc.record({ stream, reader: fc.option(fc.nat(5), { freq: 8 }) });
+const subject = fc.constantFrom<Subject>("input", "input", "previous");
+const fields = fc.constantFrom(["key"], ["key"], ["turn", "key"], ["id"]);
+const grouping: fc.Arbitrary<Grouping> = fc.oneof(
+  fc.record({ type: fc.constantFrom("global", "shuffle", "none", "local-or-shuffle", "all", "custom") }),
+  fc.record({ type: fc.constantFrom("fields", "fields", "partial-key"), fields }),
+);
+
+const ack: LooseAction = { type: "ack", subject: "input" };
+const anchoredEmit = target.map((each): LooseAction => ({ type: "emit", anchors: ["input"], target: each }));
+const anyAction: fc.Arbitrary<LooseAction> = fc.oneof(
+  fc.record({ type: fc.constantFrom("ack", "ack", "ack", "fail", "reset-timeout"), subject }),
+  fc.record({ type: fc.constant("emit"), anchors: fc.array(subject, { maxLength: 2 }), target }),
+);
+const correctScript = fc.array(anchoredEmit, { maxLength: 2 }).map((emits) => [...emits, ack]);
+const joiningScript = target.map((each): LooseAction[] => [
+  { type: "emit", anchors: ["input", "previous"], target: each },
+  { type: "ack", subject: "previous" },
+]);
+const script = fc.oneof(
+  { arbitrary: correctScript, weight: 4 },
+  { arbitrary: fc.array(anyAction, { maxLength: 4 }), weight: 3 },
+  { arbitrary: joiningScript, weight: 1 },
+);
+
+const row = fc.record({
+  key: awkwardValue,
+  messageId: fc.constantFrom("given", "given", "given", "given", "given", "null", "none"),
+  target,
+});
+const bolt = fc.record({
+  tasks: fc.constantFrom(1, 1, 2, 3, 4),
+  inputs: fc.array(fc.record({ source: fc.nat(3), stream, grouping }), { minLength: 1, maxLength: 2 }),
+  scripts: fc.array(script, { minLength: 1, maxLength: 3 }),
+});
+const parts = fc.record({
+  spouts: fc.array(fc.array(row, { minLength: 1, maxLength: 8 }), { minLength: 1, maxLength: 2 }),
+  bolts: fc.array(bolt, { minLength: 1, maxLength: 4 }),
+  ackers: fc.constantFrom(1, 1, 1, 1, 1, 1, 1, 0),
+  workers: fc.constantFrom(1, 1, 2),
+});
+type Parts = typeof parts extends fc.Arbitrary<infer Value> ? Value : never;
+type Subscriber = Pick<BoltDescription, "tasks" | "inputs">;
+
+export const acksArbitrary: fc.Arbitrary<AcksDescription> = parts.map(assemble);
+
+function assemble({ spouts, bolts, ackers, workers }: Parts): AcksDescription {
+  const ids = [...spouts.map((_, number) => `s${number}`), ...bolts.map((_, number) => `b${number}`)];
+  const subscribers = bolts.map(({ tasks, inputs }, number) => ({
+    tasks,
+    inputs: resolveInputs(inputs, ids.slice(0, spouts.length + number).reverse()),
+  }));
+  return {
+    spouts: spouts.map((rows, number) => ({
+      rows: rows.map(({ key, messageId, target }) => ({ key, messageId, ...aim(target, `s${number}`, subscribers) })),
+    })),
+    bolts: bolts.map(({ scripts }, number) => ({
+      ...(subscribers[number] as Subscriber),
+      scripts: scripts.map((actions) => actions.map((action) => resolveAction(action, `b${number}`, subscribers))),
+    })),
+    ackers,
+    workers,
+  };
+}
+
+/** A bolt reads each stream only once. `sources` begins with the nearest component. */
+function resolveInputs(inputs: Parts["bolts"][number]["inputs"], sources: readonly string[]): Input[] {
+  const resolved = inputs.map(({ source, stream, grouping }): [string, Input] => {
+    const from = sources[source % sources.length] as string;
+    return [`${from} ${stream}`, { from, stream, grouping: stream === "direct" ? { type: "direct" } : grouping }];
+  });
+  return [...new Map(resolved).values()];
+}
+
+/** `previous` means the same in each run only if the bolt gets its tuples in a fixed order. */
+function resolveAction(action: LooseAction, id: string, subscribers: readonly Subscriber[]): Action {
+  const resolve = (name: Subject) => (hasFixedOrder(id, subscribers) ? name : "input");
+  if (action.type !== "emit") return { type: action.type, subject: resolve(action.subject) };
+  return { type: "emit", anchors: action.anchors.map(resolve), ...aim(action.target, id, subscribers) };
+}
+
+function hasFixedOrder(id: string, subscribers: readonly Subscriber[]): boolean {
+  if (id.startsWith("s")) return true;
+  const { tasks, inputs } = subscribers[Number(id.slice(1))] as Subscriber;
+  const [input] = inputs;
+  if (input === undefined || inputs.length > 1 || (tasks > 1 && !choosesSameTasks(input))) return false;
+  const sourceTasks = input.from.startsWith("s") ? 1 : subscribers[Number(input.from.slice(1))]?.tasks;
+  return sourceTasks === 1 && hasFixedOrder(input.from, subscribers);
+}
+
+function aim({ stream, reader }: LooseTarget, from: string, subscribers: readonly Subscriber[]): Target {
+  const readers = subscribers.flatMap(({ tasks, inputs }, number) =>
+    inputs.some((input) => input.from === from && input.stream === "direct")
+      ? Array.from({ length: tasks }, (_, index) => ({ bolt: `b${number}`, index }))
+      : [],
+  );
+  const direct = stream === "direct" && reader !== null ? readers[reader % readers.length] : undefined;
+  return direct === undefined ? { stream } : { stream, direct };
+}

@@ -1,0 +1,90 @@
+/**
+ * Describes a topology of plain spouts and bolts, whose acks, fails and anchors follow scripts. Each component declares the streams
+ * `default`, `side` and `direct`; the last one is direct. Each stream has the fields `id`, `rows`, `turn` and `key`.
+ *
+ * - `id` is the tuple's path from its row, such as `s0.2/b1.0`.
+ * - `rows` names the rows to whose trees the tuple belongs, with spaces between them.
+ * - `turn` is the number of its row. It chooses a bolt's script, so a script does not depend on which task gets the tuple.
+ * - `key` is the row's value.
+ */
+import type { EncodedValue } from "../values.ts";
+
+export const streamIds = ["default", "side", "direct"] as const;
+export const fieldNames = ["id", "rows", "turn", "key"] as const;
+
+export interface AcksDescription {
+  /** Spout number N is called `sN`. */
+  readonly spouts: readonly SpoutDescription[];
+  /** Bolt number N is called `bN`. It reads only spouts and earlier bolts. */
+  readonly bolts: readonly BoltDescription[];
+  readonly ackers: 0 | 1;
+  /** Only storm-lab uses more than one worker. That must change nothing that is compared. */
+  readonly workers: number;
+}
+
+/** A spout has one task. */
+export interface SpoutDescription {
+  readonly rows: readonly Row[];
+}
+
+export interface Row extends Target {
+  readonly key: EncodedValue;
+  /** `null` passes null as the message id, and `none` passes none. */
+  readonly messageId: "given" | "null" | "none";
+}
+
+export interface Target {
+  readonly stream: (typeof streamIds)[number];
+  /** Asks for `emitDirect`, to the task with this index of this bolt. Default: a plain `emit`. */
+  readonly direct?: { readonly bolt: string; readonly index: number };
+}
+
+export interface BoltDescription {
+  readonly tasks: number;
+  readonly inputs: readonly Input[];
+  /** A tuple gets the script with the number `turn` modulo their count. */
+  readonly scripts: ReadonlyArray<readonly Action[]>;
+}
+
+export interface Input {
+  readonly from: string;
+  readonly stream: Target["stream"];
+  readonly grouping: Grouping;
+}
+
+/** `custom` chooses by `turn`: no task, one task, or one task twice. */
+export type Grouping =
+  | { readonly type: "shuffle" | "none" | "local-or-shuffle" | "all" | "global" | "direct" | "custom" }
+  | { readonly type: "fields" | "partial-key"; readonly fields: readonly string[] };
+
+/** `previous` is the tuple that the task got before this one. An action leaves it out while there is none. */
+export type Subject = "input" | "previous";
+
+export type Action =
+  | { readonly type: "ack" | "fail" | "reset-timeout"; readonly subject: Subject }
+  | ({ readonly type: "emit"; readonly anchors: readonly Subject[] } & Target);
+
+/** What a run returns when nothing moves any more. Tuples do not time out, so a tree that is open then stays open. */
+export interface AcksResult {
+  /** The calls of the spouts' `ack` and `fail`, with their message ids. */
+  readonly callbacks: ReadonlyArray<{ readonly type: "ack" | "fail"; readonly row: string | null }>;
+  readonly executions: readonly Execution[];
+  /** The emits that have thrown, by the id that the tuple would have had. */
+  readonly refusedEmits: readonly string[];
+}
+
+export interface Execution {
+  readonly bolt: string;
+  readonly taskIndex: number;
+  readonly from: string;
+  readonly stream: string;
+  readonly id: string;
+  readonly rows: string;
+  readonly key: EncodedValue;
+  /** How many trees the tuple's message id has. */
+  readonly roots: number;
+  /** What was done with the tuple, in order. `emit` is an emit that was anchored to it and reached a task. */
+  readonly history: Array<"ack" | "fail" | "emit">;
+  /** True: a later execution did some of that. */
+  isHeld: boolean;
+}

@@ -1,0 +1,21 @@
+/** The form of a row in the table of allowed differences. docs/differences.md is generated from that table. */
+import type { Language } from "../../../src/platform/i18n/index.ts";
+
+type Sentences = Readonly<Record<Language, string>>;
+
+export interface Difference {
+  /** A suite names it in `allowed`. A row that no suite names was seen by hand, and no description can show it. */
+  readonly id: string;
+  /** What the program does. */
+  readonly when: Sentences;
+  readonly storm: Sentences;
+  readonly stormLab: Sentences;
+  readonly reason: Sentences;
+  /** True: Storm loses data or gives a wrong result here. The page marks these rows. */
+  readonly isTrap?: boolean;
+}
+
+export interface DifferenceGroup {
+  readonly title: Sentences;
+  readonly rows: readonly Difference[];
+}

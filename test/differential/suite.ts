@@ -1,0 +1,47 @@
+/** What a suite of differential tests consists of. README.md in this folder explains the whole. */
+import type { Arbitrary } from "fast-check";
+
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+
+/** How a run has ended. `error`: the topology was refused, or a component threw. The message is only shown, never compared. */
+export type Outcome<Result> = { readonly result: Result } | { readonly error: string };
+
+/** The parts of a result that are compared one by one, by a name such as `fate of row 3`. */
+export type Observations = Readonly<Record<string, Json>>;
+
+/** `Description` and `Result` are plain JSON, since Java reads the first and writes the second. */
+export interface Suite<Description, Result> {
+  /** The name of the suite's folder. */
+  readonly name: string;
+  /** The subclass of `Interpreter` in that folder. */
+  readonly javaClass: string;
+  /** The hand-written descriptions by their titles. Storm's answers to them are recorded. */
+  readonly examples: Readonly<Record<string, Description>>;
+  readonly arbitrary: Arbitrary<Description>;
+  /** Runs a description on storm-lab. Rejects with a `StormLabError` if the topology is refused or fails. */
+  run(description: Description): Promise<Result>;
+  /** Returns what Storm determines of either side's result. It leaves out what depends on a race or on chance. */
+  observe(description: Description, result: Result): Observations;
+  /**
+   * Recognizes allowed differences. Each name is the id of a row in `differences/`. A test demands an example that shows each of them.
+   * Keep them narrow: whatever one accepts is hidden.
+   */
+  readonly allowed: Readonly<Record<string, (mismatch: Mismatch<Description, Result>) => boolean>>;
+}
+
+/** One observation that differs. If only one side ends with an error, `name` is `error`, and the values are true and false. */
+export interface Mismatch<Description, Result> {
+  readonly description: Description;
+  readonly name: string;
+  /** Undefined: this side has no such observation. */
+  readonly storm: Json | undefined;
+  readonly stormLab: Json | undefined;
+  readonly outcomes: { readonly storm: Outcome<Result>; readonly stormLab: Outcome<Result> };
+}
+
+/** A suite whose types only the suite itself knows. */
+export type AnySuite = Suite<unknown, unknown>;
+
+export function defineSuite<Description, Result>(suite: Suite<Description, Result>): AnySuite {
+  return suite as unknown as AnySuite;
+}

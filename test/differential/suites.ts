@@ -1,0 +1,5 @@
+/** Lists the suites of the differential tests. */
+import { acksSuite } from "./acks/suite.ts";
+import type { AnySuite } from "./suite.ts";
+
+export const suites: readonly AnySuite[] = [acksSuite];
