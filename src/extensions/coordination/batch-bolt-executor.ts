@@ -3,10 +3,12 @@ import {
   type Conf,
   copyComponent,
   type IRichBolt,
+  type MapKey,
   type OutputCollector,
   type OutputFieldsDeclarer,
   type TopologyContext,
   type Tuple,
+  toMapKey,
 } from "../../storm/topology/index.ts";
 import { ackWhenExecuted, failTuple } from "./acked-tuple.ts";
 import type { BatchOutputCollector, IBatchBolt } from "./batch-bolt.ts";
@@ -15,7 +17,7 @@ import type { FinishedCallback, TimeoutCallback } from "./callbacks.ts";
 export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCallback {
   /** The bolt that is copied for each batch, or a function that makes one. */
   private readonly bolt: IBatchBolt | (() => IBatchBolt);
-  private open!: Map<unknown, IBatchBolt>;
+  private open!: Map<MapKey, IBatchBolt>;
   private begin!: (id: unknown) => IBatchBolt;
   private collector!: OutputCollector;
 
@@ -42,7 +44,7 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
     this.begin = (id) => {
       const begun = typeof bolt === "function" ? bolt() : copyComponent(bolt, context.thisComponentId);
       begun.prepare(conf, context, collector as BatchOutputCollector, id);
-      this.open.set(id, begun);
+      this.open.set(toMapKey(id), begun);
       return begun;
     };
   }
@@ -50,7 +52,7 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
   execute(tuple: Tuple): void | Promise<void> {
     const id = tuple.getValue(0);
     try {
-      return ackWhenExecuted(this.collector, tuple, (this.open.get(id) ?? this.begin(id)).execute(tuple));
+      return ackWhenExecuted(this.collector, tuple, (this.open.get(toMapKey(id)) ?? this.begin(id)).execute(tuple));
     } catch (thrown) {
       failTuple(this.collector, tuple, thrown);
       return undefined;
@@ -59,13 +61,13 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
 
   /** Finishes a batch. A batch without tuples gets a bolt here, which only hears that the batch is complete. */
   finishedId(id: unknown): void | Promise<void> {
-    const bolt = this.open.get(id) ?? this.begin(id);
-    this.open.delete(id);
+    const bolt = this.open.get(toMapKey(id)) ?? this.begin(id);
+    this.open.delete(toMapKey(id));
     return bolt.finishBatch();
   }
 
   timeoutId(id: unknown): void {
-    this.open.delete(id);
+    this.open.delete(toMapKey(id));
   }
 
   cleanup(): void {}

@@ -1,17 +1,23 @@
 /**
  * Entries expire after a time, like those of Storm's TimeCacheMap, but without a thread: the map checks the clock whenever an entry is
- * added. An entry expires after one to one and a half times `expiryMs`, or later if nothing more is added.
+ * added. An entry expires after one to one and a half times `expiryMs`, or later if nothing more is added. Keys are equal by value.
  */
 import type { Clock } from "../../runtime/index.ts";
+import { type MapKey, toMapKey } from "../../storm/topology/index.ts";
 
 const bucketCount = 3;
+
+interface Entry<K, V> {
+  readonly key: K;
+  readonly value: V;
+}
 
 export class TimeCacheMap<K, V> {
   readonly #clock: Clock;
   readonly #bucketMs: number;
   readonly #expired: (key: K, value: V) => void;
   /** Newest first. */
-  #buckets: Map<K, V>[] = Array.from({ length: bucketCount }, () => new Map<K, V>());
+  #buckets: Map<MapKey, Entry<K, V>>[] = Array.from({ length: bucketCount }, () => new Map<MapKey, Entry<K, V>>());
   #rotatedMs: number;
 
   constructor(clock: Clock, expiryMs: number, expired: (key: K, value: V) => void = () => {}) {
@@ -26,9 +32,10 @@ export class TimeCacheMap<K, V> {
   }
 
   get(key: K): V | undefined {
+    const mapKey = toMapKey(key);
     for (let i = 0; i < bucketCount; i++) {
-      const value = (this.#buckets[i] as Map<K, V>).get(key);
-      if (value !== undefined) return value;
+      const entry = this.#buckets[i]?.get(mapKey);
+      if (entry !== undefined) return entry.value;
     }
     return undefined;
   }
@@ -36,15 +43,16 @@ export class TimeCacheMap<K, V> {
   /** Adds an entry that the map does not have. */
   set(key: K, value: V): void {
     this.#rotate();
-    this.#buckets[0]?.set(key, value);
+    this.#buckets[0]?.set(toMapKey(key), { key, value });
   }
 
   take(key: K): V | undefined {
+    const mapKey = toMapKey(key);
     for (const bucket of this.#buckets) {
-      const value = bucket.get(key);
-      if (value === undefined) continue;
-      bucket.delete(key);
-      return value;
+      const entry = bucket.get(mapKey);
+      if (entry === undefined) continue;
+      bucket.delete(mapKey);
+      return entry.value;
     }
     return undefined;
   }
@@ -54,9 +62,9 @@ export class TimeCacheMap<K, V> {
     if (due === 0) return;
     this.#rotatedMs += due * this.#bucketMs;
     for (let turn = 0; turn < Math.min(due, bucketCount); turn++) {
-      const oldest = this.#buckets.pop() ?? new Map<K, V>();
+      const oldest = this.#buckets.pop() ?? new Map<MapKey, Entry<K, V>>();
       this.#buckets.unshift(new Map());
-      for (const [key, value] of oldest) this.#expired(key, value);
+      for (const { key, value } of oldest.values()) this.#expired(key, value);
     }
   }
 }

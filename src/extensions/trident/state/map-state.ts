@@ -4,8 +4,16 @@
  * now. Storm stores a transaction id with each value instead. It therefore counts a tuple twice when an opaque batch had it, lacks it in
  * the replay, and a later batch brings it.
  */
-import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
-import { chooseFieldsTask, hashString, ReportedFailedException, type Values } from "../../../storm/topology/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, writeJson } from "../../../platform/base/index.ts";
+import {
+  chooseFieldsTask,
+  decodeKey,
+  encodeKey,
+  hashString,
+  ReportedFailedException,
+  type Values,
+} from "../../../storm/topology/index.ts";
+import { findSavedTexts } from "./old-keys.ts";
 import type { Guarantee, MapState } from "./state.ts";
 
 /** The last batch that a partition has committed. */
@@ -18,6 +26,8 @@ export interface CommitRecord<T> {
   readonly checksum: number;
   /** The values that the batch's keys had before. Null: none. Only in opaque states. */
   readonly before: readonly (readonly [key: string, value: T | null])[];
+  /** True: `encodeKey` has written all keys of the state. Missing in a state that an older storm-lab has begun. */
+  readonly isKeyedByValue?: boolean;
 }
 
 export interface Backing<T> {
@@ -41,6 +51,8 @@ export interface MapStateOptions<T> {
 
 export class KeyedMapState<T> implements MapState<T> {
   private readonly options: MapStateOptions<T>;
+  /** False: the state may have keys of an older storm-lab. A state without notes cannot tell. */
+  private readonly isKeyedByValue: boolean;
   private last: CommitRecord<T> | null;
   /** True: a write has failed but may have been done, so the notes must be read again. */
   private isUnsure = false;
@@ -51,16 +63,17 @@ export class KeyedMapState<T> implements MapState<T> {
   private isDone = false;
 
   static async open<T>(options: MapStateOptions<T>): Promise<KeyedMapState<T>> {
-    return new KeyedMapState(options, findLastCommit(await options.backing.readCommits(), options));
+    return new KeyedMapState(options, await options.backing.readCommits());
   }
 
-  private constructor(options: MapStateOptions<T>, last: CommitRecord<T> | null) {
+  private constructor(options: MapStateOptions<T>, notes: readonly CommitRecord<T>[]) {
     this.options = options;
-    this.last = last;
+    this.isKeyedByValue = options.guarantee !== "none" && notes.every((note) => note.isKeyedByValue === true);
+    this.last = findLastCommit(notes, options);
   }
 
-  multiGet(keys: readonly Values[]): Promise<readonly (T | undefined)[]> {
-    return this.options.backing.get(keys.map(formatKey));
+  async multiGet(keys: readonly Values[]): Promise<readonly (T | undefined)[]> {
+    return this.options.backing.get(await this.toTexts(keys));
   }
 
   async beginCommit(txid: number): Promise<void> {
@@ -87,10 +100,10 @@ export class KeyedMapState<T> implements MapState<T> {
     additions: readonly A[],
     update: (stored: T | undefined, addition: A) => T,
   ): Promise<readonly T[]> {
-    const texts = keys.map(formatKey);
+    const texts = await this.toTexts(keys);
     if (this.options.guarantee === "transactional") {
       for (const [index, key] of texts.entries())
-        this.checksum = (this.checksum + hashString(`${key} ${JSON.stringify(additions[index])}`)) | 0;
+        this.checksum = (this.checksum + hashString(`${key} ${writeJson(additions[index])}`)) | 0;
     }
     const stored = await this.read(texts);
     if (this.isDone) return stored as readonly T[];
@@ -117,6 +130,7 @@ export class KeyedMapState<T> implements MapState<T> {
       partitions,
       checksum: this.checksum,
       before: guarantee === "opaque" ? before : [],
+      isKeyedByValue: this.isKeyedByValue,
     };
     try {
       await backing.write(this.changes, guarantee === "none" ? null : note);
@@ -137,16 +151,16 @@ export class KeyedMapState<T> implements MapState<T> {
     return this.options.backing.close();
   }
 
+  private toTexts(keys: readonly Values[]): readonly string[] | Promise<readonly string[]> {
+    return this.isKeyedByValue ? keys.map(encodeKey) : findSavedTexts(keys, (texts) => this.options.backing.get(texts));
+  }
+
   private async read(keys: readonly string[]): Promise<readonly (T | undefined)[]> {
     const missing = keys.filter((key) => !this.changes.has(key));
     const found = missing.length === 0 ? [] : await this.options.backing.get(missing);
     const values = new Map(missing.map((key, index) => [key, found[index]]));
     return keys.map((key) => (values.has(key) ? values.get(key) : this.changes.get(key)));
   }
-}
-
-function formatKey(key: Values): string {
-  return JSON.stringify(key);
 }
 
 /** Returns the note to continue from. After a restart with another number of tasks, a task has keys of several earlier ones. */
@@ -160,7 +174,7 @@ function findLastCommit<T>(notes: readonly CommitRecord<T>[], options: MapStateO
   if (latest.length < first.partitions && guarantee === "transactional")
     throw halfCommittedError(name, first, partitions);
   const isOwn = (key: string) => {
-    const values = JSON.parse(key) as Values;
+    const values = decodeKey(key) as Values;
     // A grouping by no fields sends everything to the first task.
     if (values.length === 0) return partition === 0;
     const indexes = values.map((_, index) => index);

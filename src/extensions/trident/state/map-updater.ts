@@ -1,5 +1,5 @@
 /** Updates a state with an aggregator, over all batches. Source: MapCombinerAggStateUpdater and MapReducerAggStateUpdater of Storm 2.8. */
-import { Fields, type Values } from "../../../storm/topology/index.ts";
+import { Fields, type MapKey, toMapKey, type Values } from "../../../storm/topology/index.ts";
 import type { CombinerAggregator, ReducerAggregator, TridentCollector } from "../operations.ts";
 import { TridentTuple } from "../trident-tuple.ts";
 import type { MapState, StateUpdater } from "./state.ts";
@@ -29,11 +29,12 @@ export function createReducingUpdater<T>(
   const fields = new Fields(...input);
   return {
     updateState: async (state, tuples, collector) => {
-      const groups = new Map<string, { readonly key: Values; readonly rows: Values[] }>();
+      const groups = new Map<MapKey, { readonly key: Values; readonly rows: Values[] }>();
       for (const { values } of tuples) {
         const key = values.slice(0, keyLength);
-        const group = groups.get(JSON.stringify(key)) ?? { key, rows: [] };
-        groups.set(JSON.stringify(key), group);
+        const mapKey = toMapKey(keyLength === 1 ? key[0] : key);
+        const group = groups.get(mapKey) ?? { key, rows: [] };
+        groups.set(mapKey, group);
         group.rows.push(values.slice(keyLength));
       }
       const keys = [...groups.values()].map(({ key }) => key);

@@ -1,6 +1,13 @@
 /** Keeps a state in the worker's memory. It is fast, and lost with the worker. Source: MemoryMapState of Storm 2.8. */
 
-import type { Conf, Published, TopologyContext } from "../../../storm/topology/index.ts";
+import { writeJson } from "../../../platform/base/index.ts";
+import {
+  type Conf,
+  decodeKey,
+  type Published,
+  type TopologyContext,
+  type Values,
+} from "../../../storm/topology/index.ts";
 import { MemoryStore } from "../../stateful/index.ts";
 import { type Backing, type CommitRecord, KeyedMapState } from "./map-state.ts";
 import type { MapState, StateFactory } from "./state.ts";
@@ -10,13 +17,18 @@ class MemoryBacking<T> extends MemoryStore<T> implements Backing<T> {
     return Promise.resolve([]);
   }
 
-  /** Returns each key and its value. A key that is a single text is returned as that text. */
+  /** Returns each key and its value. */
   *entries(): Iterable<[string, T]> {
-    for (const [text, value] of this.values) {
-      const key = JSON.parse(text) as unknown[];
-      yield [key.length === 1 && typeof key[0] === "string" ? key[0] : text, value];
-    }
+    for (const [text, value] of this.values) yield [formatKey(text), value];
   }
+}
+
+/** A key that is a single text is shown as that text, and a long id by its digits. */
+function formatKey(text: string): string {
+  const key = decodeKey(text) as Values;
+  if (key.length !== 1) return text;
+  if (typeof key[0] === "string") return key[0];
+  return typeof key[0] === "bigint" ? writeJson(key) : text;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Aggregates a task's part of a batch, as a whole or for each group. */
-import type { Values } from "../../../storm/topology/index.ts";
+import { type MapKey, toMapKey, type Values } from "../../../storm/topology/index.ts";
 import { chooseBatchPartition } from "../groupings.ts";
 import type { Selection } from "../trident-tuple.ts";
 import { type Aggregation, type AggregationRunner, createRunner } from "./aggregation.ts";
@@ -21,7 +21,7 @@ interface Group {
 }
 
 const noKey: Values = [];
-const createGroups = () => new Map<unknown, Group>();
+const createGroups = () => new Map<MapKey | null, Group>();
 
 export class AggregateStep extends Step {
   private readonly options: AggregateStepOptions;
@@ -45,8 +45,7 @@ export class AggregateStep extends Step {
 
   execute(batch: Batch, values: Values): void {
     const groups = this.getBatchState(batch, createGroups);
-    const only = this.keyIndex < 0 ? null : values[this.keyIndex];
-    const name = typeof only === "string" ? only : this.toGroupKey(values);
+    const name = this.keyIndex < 0 ? this.toGroupKey(values) : toMapKey(values[this.keyIndex]);
     let group = groups.get(name);
     if (group === undefined) {
       group = this.begin(batch, this.options.groupedBy?.select(values) ?? noKey);
@@ -75,10 +74,9 @@ export class AggregateStep extends Step {
     return { key, states: this.workers.map((worker) => worker.init(batch.txid)) };
   }
 
-  /** Returns a name that is equal for equal keys. It never equals a plain text, since a key of one text stands for itself. */
-  private toGroupKey(values: Values): unknown {
+  private toGroupKey(values: Values): MapKey | null {
     const { groupedBy } = this.options;
-    return groupedBy === null ? null : `\0${JSON.stringify(groupedBy.select(values))}`;
+    return groupedBy === null ? null : toMapKey(groupedBy.select(values));
   }
 
   private isResponsible({ txid }: Batch): boolean {

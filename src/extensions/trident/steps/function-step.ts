@@ -1,5 +1,5 @@
 /** Runs functions and filters, and every operation that takes one tuple at a time. */
-import { exitCodes, type MaybeAsync, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, type MaybeAsync, StormLabError, writeJson } from "../../../platform/base/index.ts";
 import type { Values } from "../../../storm/topology/index.ts";
 import type { TridentCollector, TridentFunction } from "../operations.ts";
 import type { Selection } from "../trident-tuple.ts";
@@ -85,7 +85,7 @@ function concatValues(values: Values, more: Values): Values {
 export function wrongValuesError(fields: readonly string[], values: unknown): StormLabError {
   return new StormLabError({
     code: "SL-EMIT-VALUES",
-    what: `an operation of a Trident stream emitted ${JSON.stringify(values)}`,
+    what: `an operation of a Trident stream emitted ${writeJson(values)}`,
     why: `it must emit a list with one value for each of its fields: ${fields.join(", ") || "none"}`,
     hint: "correct the emit, or the list of output fields that follows the function, as in each(…)",
     exitCode: exitCodes.refused,

@@ -1,5 +1,5 @@
 /** Makes one stream of several: merged, or joined by keys within each batch. */
-import type { Values } from "../../../storm/topology/index.ts";
+import { type MapKey, toMapKey, type Values } from "../../../storm/topology/index.ts";
 import type { Selection } from "../trident-tuple.ts";
 import { type Batch, Step } from "./step.ts";
 
@@ -28,7 +28,7 @@ export interface JoinSide {
 }
 
 /** For each key, the other values of each side. */
-type Rows = Map<string, { readonly key: Values; readonly sides: Values[][] }>;
+type Rows = Map<MapKey, { readonly key: Values; readonly sides: Values[][] }>;
 
 export class JoinStep extends Step {
   private readonly sides: readonly JoinSide[];
@@ -42,9 +42,9 @@ export class JoinStep extends Step {
     const side = this.sides[input] as JoinSide;
     const key = side.key.select(values);
     const rows = this.getRows(batch);
-    const text = JSON.stringify(key);
-    const row = rows.get(text) ?? { key, sides: this.sides.map(() => []) };
-    rows.set(text, row);
+    const mapKey = toMapKey(key.length === 1 ? key[0] : key);
+    const row = rows.get(mapKey) ?? { key, sides: this.sides.map(() => []) };
+    rows.set(mapKey, row);
     row.sides[input]?.push(side.rest.select(values));
   }
 

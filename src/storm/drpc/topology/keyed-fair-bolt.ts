@@ -12,10 +12,12 @@ import {
   type Conf,
   type IBasicBolt,
   type IRichBolt,
+  type MapKey,
   type OutputCollector,
   type SystemContext,
   type TopologyContext,
   type Tuple,
+  toMapKey,
   toSystemContext,
 } from "../../topology/index.ts";
 
@@ -34,7 +36,7 @@ const turnTuplesMax = 100;
 export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
   private context!: SystemContext;
   /** The queues by key, in the order of their turns. */
-  private queues!: Map<unknown, Tuple[]>;
+  private queues!: Map<MapKey, Tuple[]>;
   private queued = 0;
   private isTurning = false;
   private isOver = false;
@@ -52,7 +54,7 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
   }
 
   execute(tuple: Tuple): void | Promise<void> {
-    const key = tuple.getValue(0);
+    const key = toMapKey(tuple.getValue(0));
     const queue = this.queues.get(key);
     if (queue === undefined) this.queues.set(key, [tuple]);
     else queue.push(tuple);
@@ -96,7 +98,7 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
 
   /** Takes the oldest tuple of the next key. A key with more tuples goes to the end of the line. */
   private take(): Tuple {
-    const [[key, queue]] = this.queues as unknown as Iterable<[unknown, Tuple[]]> as [[unknown, Tuple[]]];
+    const [[key, queue]] = this.queues as unknown as Iterable<[MapKey, Tuple[]]> as [[MapKey, Tuple[]]];
     const tuple = queue.shift() as Tuple;
     this.queues.delete(key);
     if (queue.length > 0) this.queues.set(key, queue);

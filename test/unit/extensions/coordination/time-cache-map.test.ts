@@ -22,6 +22,12 @@ describe("a TimeCacheMap", () => {
     assert.deepEqual([map.get("a"), map.get("b"), map.size, expired], [undefined, 2, 2, ["a"]]);
   });
 
+  it("finds a key by value", () => {
+    const map = new TimeCacheMap<unknown, number>(createFixture().clock, 1000);
+    map.set(["request", 7], 1);
+    assert.deepEqual([map.get(["request", 7n]), map.take(["request", 7]), map.size], [1, 1, 0]);
+  });
+
   it("removes a taken entry without the callback, and expires all entries after a long idle time", () => {
     const { clock, expired, map } = createFixture();
     map.set("a", 1);

@@ -6,6 +6,7 @@ import {
   type Stream,
   TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
+import { writeJson } from "../../../../src/platform/base/index.ts";
 import type { Values } from "../../../../src/storm/topology/index.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 
@@ -21,7 +22,7 @@ export async function collectOutput(
   make(topology).peek(({ values }) => seen.push(values));
   const cluster = new VirtualCluster();
   await cluster.complete(topology.build(), { ...quick, ...conf });
-  return seen.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
+  return seen.sort((a, b) => (writeJson(a) < writeJson(b) ? -1 : 1));
 }
 
 /** Makes a spout whose tasks each emit their index, in each of so many batches. */

@@ -1,0 +1,171 @@
+/** Trident compares keys by value: in groups, in joins, and in states in memory and in databases. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { MemoryStore } from "../../../../src/extensions/stateful/index.ts";
+import {
+  Count,
+  DatabaseMapStateFactory,
+  FixedBatchSpout,
+  MemoryMapStateFactory,
+  type TridentTopology,
+} from "../../../../src/extensions/trident/index.ts";
+import type { Guarantee, MapState } from "../../../../src/extensions/trident/state/state.ts";
+import type { TopologyContext, Values } from "../../../../src/storm/topology/index.ts";
+import { equalKeys } from "../../storm/topology/equal-keys.ts";
+import { collectOutput } from "./harness.ts";
+
+/** Each key beside the index of its row. A field cannot be undefined. */
+const tuples = equalKeys.flatMap((row, index) => row.map((key) => [key ?? null, index]));
+const sizes = equalKeys.map((row) => row.length);
+
+function streamKeys(topology: TridentTopology, name: string, batchSize = tuples.length) {
+  return topology.newStream(name, new FixedBatchSpout(["key", name], batchSize, ...tuples));
+}
+
+/** Returns the highest count of each row. `seen` has tuples that begin with a row's index or key, and end with a count. */
+function getCounts(seen: readonly Values[], getRow: (values: Values) => unknown): number[] {
+  const counts = equalKeys.map(() => 0);
+  for (const values of seen) {
+    const row = getRow(values) as number;
+    counts[row] = Math.max(counts[row] ?? 0, values.at(-1) as number);
+  }
+  return counts;
+}
+
+const oneWorker = { "topology.workers": 1 };
+/** One worker passes the keys themselves. */
+const findRow = ([key]: Values) => equalKeys.findIndex((row) => row.includes(key));
+
+describe("keys that are equal by value", () => {
+  it("are one group, in any task of any worker", async () => {
+    for (const fields of [["key"], ["key", "same"]]) {
+      const seen = await collectOutput((topology) =>
+        streamKeys(topology, "row")
+          .each(["row"], (_tuple, collector) => collector.emit(["a"]), ["same"])
+          .groupBy(fields)
+          .chainedAgg()
+          .aggregate(["row"], { init: () => -1, reduce: (_row, tuple) => tuple.getNumber(0) }, ["last"])
+          .aggregate(["row"], new Count(), ["count"])
+          .chainEnd()
+          .parallelismHint(3),
+      );
+      assert.equal(seen.length, equalKeys.length);
+      assert.deepEqual(
+        getCounts(seen, (values) => values.at(-2)),
+        sizes,
+      );
+    }
+  });
+
+  it("are joined with each other, and with no other key", async () => {
+    const seen = await collectOutput((topology) =>
+      topology
+        .join(
+          [
+            { stream: streamKeys(topology, "left"), keyFields: ["key"] },
+            { stream: streamKeys(topology, "right"), keyFields: ["key"] },
+          ],
+          ["key", "left", "right"],
+        )
+        .parallelismHint(3),
+    );
+    const expected = sizes.flatMap((size, row) => Array.from({ length: size * size }, () => `${row},${row}`));
+    assert.deepEqual(seen.map((values) => values.slice(1).join()).sort(), expected.sort());
+  });
+
+  const factories = {
+    memory: () => new MemoryMapStateFactory<number>("counts"),
+    "SQLite, opaque": () => new DatabaseMapStateFactory<number>("sqlite:/data/keys.db", "counts"),
+    "SQLite, transactional": () =>
+      new DatabaseMapStateFactory<number>("sqlite:/data/keys.db", "counts", "transactional"),
+  };
+  const aggregators = { combiner: new Count(), reducer: { init: () => 0, reduce: (count: number) => count + 1 } };
+  for (const [place, createFactory] of Object.entries(factories)) {
+    for (const [kind, aggregator] of Object.entries(aggregators)) {
+      it(`share a value of a ${kind} in ${place}`, async () => {
+        const count = (topology: TridentTopology) =>
+          streamKeys(topology, "row", 5)
+            .groupBy(["key"])
+            .persistentAggregate(createFactory(), ["key"], aggregator, ["count"])
+            .parallelismHint(3)
+            .newValuesStream();
+        assert.deepEqual(getCounts(await collectOutput(count, oneWorker), findRow), sizes);
+      });
+    }
+  }
+});
+
+describe("a state that storm-lab saved while it wrote keys as plain JSON", () => {
+  const keys = [
+    ["storm"],
+    [7],
+    [2 ** 53],
+    ["north", null],
+    [["a", 1]],
+    [{ y: 2, x: 1 }],
+    [new Date(0)],
+    [new Uint8Array([1, 255])],
+  ];
+  /** That version wrote these texts for two batches, each of which counted each key once. */
+  const texts = [
+    '["storm"]',
+    "[7]",
+    "[9007199254740992]",
+    '["north",null]',
+    '[["a",1]]',
+    '[{"y":2,"x":1}]',
+    '["1970-01-01T00:00:00.000Z"]',
+    '[{"0":1,"1":255}]',
+  ];
+  const before = JSON.stringify(texts.map((text) => [text, 1]));
+  const notes = {
+    opaque: `{"txid":2,"partition":0,"partitions":1,"checksum":0,"before":${before}}`,
+    transactional: '{"txid":2,"partition":0,"partitions":1,"checksum":787279884,"before":[]}',
+    none: undefined,
+  };
+
+  function openState(database: MemoryStore, guarantee: Guarantee): Promise<MapState<number>> {
+    const context = {
+      runtime: { databases: { open: async () => database } },
+      getComponentTasks: () => [1],
+      thisTaskIndex: 0,
+    };
+    const factory = new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts", guarantee);
+    return factory.makeState({}, context as unknown as TopologyContext);
+  }
+
+  async function count(state: MapState<number>, txid: number, counted: readonly Values[]): Promise<readonly number[]> {
+    await state.beginCommit(txid);
+    const counts = await state.multiUpdate(
+      counted,
+      counted.map(() => 1),
+      (stored, added) => (stored ?? 0) + added,
+    );
+    await state.commit(txid);
+    return counts;
+  }
+
+  for (const guarantee of ["opaque", "transactional", "none"] as const) {
+    it(`counts on, with the guarantee ${guarantee}`, async () => {
+      const database = new MemoryStore();
+      await database.write(new Map(texts.map((text) => [`counts:${text}`, "2"])));
+      await database.write(new Map([["counts/transaction/0", notes[guarantee]]]));
+      // The last batch is replayed, and each batch meets a new worker.
+      for (const txid of guarantee === "none" ? [3, 4] : [2, 3, 4]) {
+        const counts = await count(await openState(database, guarantee), txid, keys);
+        assert.deepEqual(
+          counts,
+          keys.map(() => txid),
+        );
+      }
+      const state = await openState(database, guarantee);
+      assert.deepEqual(await state.multiGet([...keys, ["north", Number.NaN]]), [...keys.map(() => 4), undefined]);
+    });
+  }
+
+  it("is not assumed where a new state is opened again", async () => {
+    const database = new MemoryStore();
+    await count(await openState(database, "opaque"), 1, [[new Date(0).toISOString()]]);
+    assert.deepEqual(await count(await openState(database, "opaque"), 2, [[new Date(0)]]), [1]);
+  });
+});
