@@ -3,6 +3,7 @@ export { BaseStatefulBolt } from "./base-stateful-bolt.ts";
 export { JoinBolt } from "./joins/join-bolt.ts";
 export type { KeyValueState, StateKey } from "./key-value-state.ts";
 export { openStateDatabase } from "./state-database.ts";
+export { serializeValue } from "./state-serializer.ts";
 export { MemoryStore } from "./state-store.ts";
 export type { IStatefulBolt } from "./stateful-bolt.ts";
 export { BaseWindowedBolt } from "./windowing/base-windowed-bolt.ts";

@@ -1,50 +1,65 @@
 /** Writes a state's values as tagged JSON, which `readTaggedJson` reads. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 
-/** Throws SL-STATEFUL-VALUE for functions, instances of classes and the like. */
-export function serializeValue(value: unknown): string {
-  return JSON.stringify(toPlain(value, ""));
+/** Gets a part that would not be read back as it is, such as an instance of a class. Returns what JSON is to write instead. */
+type OnInvalid = (value: unknown, path: string) => unknown;
+
+/** By default, throws SL-STATEFUL-VALUE for functions, instances of classes and the like. */
+export function serializeValue(value: unknown, onInvalid: OnInvalid = refuseValue): string {
+  return JSON.stringify(isJson(value) ? value : toPlain(value, "", onInvalid));
 }
 
 type TaggedValue = readonly [kind: string, content: unknown];
 
 const mark = (kind: string, content: unknown): { $: TaggedValue } => ({ $: [kind, content] });
 
-function toPlain(value: unknown, path: string): unknown {
+/** True: the value needs no mark. This is the usual case, and the test allocates nothing. */
+function isJson(value: unknown): boolean {
+  if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
+  if (typeof value !== "object") return typeof value === "string" || typeof value === "boolean";
+  if (value === null) return true;
+  if (Array.isArray(value)) return value.every(isJson);
+  if (Object.getPrototypeOf(value) !== Object.prototype) return false;
+  for (const key in value) if (key === "$" || !isJson((value as Record<string, unknown>)[key])) return false;
+  return true;
+}
+
+function toPlain(value: unknown, path: string, onInvalid: OnInvalid): unknown {
   switch (typeof value) {
     case "string":
     case "boolean":
       return value;
     case "number":
-      return Number.isFinite(value) && !Object.is(value, -0)
-        ? value
-        : mark("number", Object.is(value, -0) ? "-0" : String(value));
+      return isJson(value) ? value : mark("number", Object.is(value, -0) ? "-0" : String(value));
     case "bigint":
       return mark("bigint", String(value));
     case "object":
-      return value === null ? null : objectToPlain(value, path);
+      return value === null ? null : objectToPlain(value, path, onInvalid);
     default:
-      throw invalidValueError(path, `is ${value === undefined ? "undefined" : `a ${typeof value}`}`);
+      return onInvalid(value, path);
   }
 }
 
-function objectToPlain(value: object, path: string): unknown {
-  if (Array.isArray(value)) return value.map((item, index) => toPlain(item, `${path}[${index}]`));
-  const list = (items: Iterable<unknown>) => [...items].map((item) => toPlain(item, `${path}[…]`));
+function objectToPlain(value: object, path: string, onInvalid: OnInvalid): unknown {
+  if (Array.isArray(value)) return value.map((item, index) => toPlain(item, `${path}[${index}]`, onInvalid));
+  const list = (items: Iterable<unknown>) => [...items].map((item) => toPlain(item, `${path}[…]`, onInvalid));
   if (value instanceof Map) return mark("map", list([...value].flat()));
   if (value instanceof Set) return mark("set", list(value));
-  if (value instanceof Date) return mark("date", toPlain(value.getTime(), path));
+  if (value instanceof Date) return mark("date", toPlain(value.getTime(), path, onInvalid));
   if (value instanceof Uint8Array) return mark("bytes", Buffer.from(value).toString("base64"));
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null)
-    throw invalidValueError(path, `is a ${value.constructor.name}`);
-  const entries = Object.entries(value).map(([key, item]) => [key, toPlain(item, `${path}.${key}`)] as const);
+  if (prototype !== Object.prototype && prototype !== null) return onInvalid(value, path);
+  const entries = Object.entries(value).map(
+    ([key, item]) => [key, toPlain(item, `${path}.${key}`, onInvalid)] as const,
+  );
   // An object with its own key `$` would look like such a mark.
   return Object.hasOwn(value, "$") ? mark("object", entries) : Object.fromEntries(entries);
 }
 
-function invalidValueError(path: string, kind: string): StormLabError {
-  return new StormLabError({
+function refuseValue(value: unknown, path: string): never {
+  const type = typeof value === "object" && value !== null ? value.constructor.name : typeof value;
+  const kind = value === undefined ? "is undefined" : `is a ${type}`;
+  throw new StormLabError({
     code: "SL-STATEFUL-VALUE",
     what: path === "" ? `a value of a state ${kind}` : `a value of a state has something at ${path} that ${kind}`,
     why: "a state is saved as text, which cannot hold functions and instances of classes",

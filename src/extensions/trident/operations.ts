@@ -40,7 +40,10 @@ export interface Filter extends Operation {
 export interface CombinerAggregator<T> {
   /** Returns the value of a single tuple, such as 1 for a count. */
   init(tuple: TridentTuple): T;
-  /** Combines two values into one. The result must not depend on the order in which values are combined. */
+  /**
+   * Combines two values into one. The result must not depend on the order in which values are combined. It may change `first` and return
+   * it, unless that has functions or `#private` members: Trident cannot copy those for a replay.
+   */
   combine(first: T, second: T): T;
   /** The value for no tuples at all. It may be null, as for a minimum: the first value is then taken as it is. */
   zero(): T;
@@ -50,7 +53,10 @@ export interface CombinerAggregator<T> {
 export interface ReducerAggregator<T> {
   /** Returns the value before the first tuple. */
   init(): T;
-  /** Returns the value after one more tuple. */
+  /**
+   * Returns the value after one more tuple. It may change `before` and return it, unless that has functions or `#private` members: Trident
+   * cannot copy those for a replay.
+   */
   reduce(before: T, tuple: TridentTuple): T;
 }
 

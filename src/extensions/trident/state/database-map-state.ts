@@ -2,9 +2,10 @@
  * Keeps a state in a database, so that it outlives the topology: SQLite on one machine, Redis on several. Each value is a text under its
  * own key, and other programs can read it: `counts:["storm"]` is `3`. Source of the idea: RedisMapState of Storm 2.8.
  */
+import { readTaggedJson } from "../../../platform/base/index.ts";
 import type { Database } from "../../../runtime/index.ts";
 import { type Conf, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
-import { openStateDatabase } from "../../stateful/index.ts";
+import { openStateDatabase, serializeValue } from "../../stateful/index.ts";
 import { type Backing, type CommitRecord, KeyedMapState } from "./map-state.ts";
 import type { Guarantee, MapState, StateFactory } from "./state.ts";
 
@@ -14,7 +15,8 @@ const rememberedMax = 10_000;
 const droppedAtOnce = 1000;
 
 /**
- * Keeps a state in a database, so that it outlives the topology. Values must be JSON data.
+ * Keeps a state in a database, so that it outlives the topology. A value may be anything that a tuple can carry. It is saved as JSON, with
+ * tags for `Map`, `Set`, `Date`, `bigint` and bytes. An instance of a class comes back as a plain object.
  *
  * @example
  * new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts");
@@ -77,8 +79,8 @@ class DatabaseBacking<T> implements Backing<T> {
   async write(changes: ReadonlyMap<string, T | undefined>, note: CommitRecord<T> | null): Promise<void> {
     const texts = new Map<string, string | undefined>();
     for (const [key, value] of changes)
-      texts.set(this.toStoreKey(key), value === undefined ? undefined : JSON.stringify(value));
-    if (note !== null) texts.set(`${this.notesAt}${note.partition}`, JSON.stringify(note));
+      texts.set(this.toStoreKey(key), value === undefined ? undefined : formatValue(value));
+    if (note !== null) texts.set(`${this.notesAt}${note.partition}`, formatValue(note));
     try {
       await this.database.write(texts);
     } catch (error) {
@@ -90,7 +92,9 @@ class DatabaseBacking<T> implements Backing<T> {
   }
 
   async readCommits(): Promise<readonly CommitRecord<T>[]> {
-    return [...(await this.database.scan(this.notesAt)).values()].map((text) => JSON.parse(text) as CommitRecord<T>);
+    return [...(await this.database.scan(this.notesAt)).values()].map(
+      (text) => readTaggedJson(text) as CommitRecord<T>,
+    );
   }
 
   close(): Promise<void> {
@@ -116,6 +120,11 @@ class DatabaseBacking<T> implements Backing<T> {
   }
 }
 
+/** An instance of a class is written as JSON writes it. */
+function formatValue(value: unknown): string {
+  return serializeValue(value, (part) => part);
+}
+
 function parseValue<T>(text: string | undefined): T | undefined {
-  return text === undefined ? undefined : (JSON.parse(text) as T);
+  return text === undefined ? undefined : (readTaggedJson(text) as T);
 }

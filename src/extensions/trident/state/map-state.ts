@@ -2,7 +2,7 @@
  * Keeps values by key, and counts each batch once. A batch is written whole or not at all, together with a note of its transaction. When
  * the batch is replayed, a transactional state skips it. An opaque state first undoes the earlier attempt, since the tuples may be others
  * now. Storm stores a transaction id with each value instead. It therefore counts a tuple twice when an opaque batch had it, lacks it in
- * the replay, and a later batch brings it.
+ * the replay, and a later batch brings it. User code gets only copies of the values, so it may change them.
  */
 import { exitCodes, getErrorMessage, StormLabError, writeJson } from "../../../platform/base/index.ts";
 import {
@@ -13,6 +13,7 @@ import {
   ReportedFailedException,
   type Values,
 } from "../../../storm/topology/index.ts";
+import { copyValue } from "../copy-value.ts";
 import { findSavedTexts } from "./old-keys.ts";
 import type { Guarantee, MapState } from "./state.ts";
 
@@ -73,7 +74,8 @@ export class KeyedMapState<T> implements MapState<T> {
   }
 
   async multiGet(keys: readonly Values[]): Promise<readonly (T | undefined)[]> {
-    return this.options.backing.get(await this.toTexts(keys));
+    const values = await this.options.backing.get(await this.toTexts(keys));
+    return values.map(copyValue);
   }
 
   async beginCommit(txid: number): Promise<void> {
@@ -106,12 +108,13 @@ export class KeyedMapState<T> implements MapState<T> {
         this.checksum = (this.checksum + hashString(`${key} ${writeJson(additions[index])}`)) | 0;
     }
     const stored = await this.read(texts);
-    if (this.isDone) return stored as readonly T[];
+    if (this.isDone) return stored.map(copyValue) as readonly T[];
     return texts.map((key, index) => {
       if (!this.before.has(key)) this.before.set(key, stored[index]);
       // The batch may bring the same key twice.
-      const value = update(this.changes.has(key) ? this.changes.get(key) : stored[index], additions[index] as A);
-      this.changes.set(key, value);
+      const current = this.changes.has(key) ? this.changes.get(key) : stored[index];
+      const value = update(copyValue(current), additions[index] as A);
+      this.changes.set(key, copyValue(value));
       return value;
     });
   }

@@ -1,5 +1,6 @@
 /** Updates a state with an aggregator, over all batches. Source: MapCombinerAggStateUpdater and MapReducerAggStateUpdater of Storm 2.8. */
 import { Fields, type MapKey, toMapKey, type Values } from "../../../storm/topology/index.ts";
+import { copyValue } from "../copy-value.ts";
 import type { CombinerAggregator, ReducerAggregator, TridentCollector } from "../operations.ts";
 import { TridentTuple } from "../trident-tuple.ts";
 import type { MapState, StateUpdater } from "./state.ts";
@@ -42,7 +43,7 @@ export function createReducingUpdater<T>(
       const reduce = (stored: T | undefined, rows: readonly Values[]) =>
         rows.reduce<T>(
           (value, row) => aggregator.reduce(value, new TridentTuple(row, fields)),
-          stored ?? aggregator.init(),
+          stored ?? copyValue(aggregator.init()),
         );
       emitNewValues(collector, keys, await state.multiUpdate(keys, additions, reduce));
     },

@@ -1,5 +1,6 @@
 /** Gives all kinds of aggregators the same interface. */
 import { Fields, type Values } from "../../../storm/topology/index.ts";
+import { copyValue } from "../copy-value.ts";
 import { type Aggregator, type AnyAggregator, isCombiner, type TridentCollector } from "../operations.ts";
 import { type Selection, TridentTuple } from "../trident-tuple.ts";
 import { wrongValuesError } from "./function-step.ts";
@@ -29,17 +30,17 @@ export function createRunner(
     const isBlind = aggregator.init.length === 0;
     const nothing = new TridentTuple([], new Fields());
     return {
-      init: () => aggregator.zero(),
+      init: () => copyValue(aggregator.zero()),
       add: (value, values) => {
         const added = aggregator.init(isBlind ? nothing : input.toTuple(values));
-        return value === null ? added : aggregator.combine(value, added);
+        return value === null ? copyValue(added) : aggregator.combine(value, added);
       },
       complete: (value) => [[value]],
     };
   }
   if ("reduce" in aggregator)
     return {
-      init: () => aggregator.init(),
+      init: () => copyValue(aggregator.init()),
       add: (value, values) => aggregator.reduce(value, input.toTuple(values)),
       complete: (value) => [[value]],
     };

@@ -1,6 +1,7 @@
 /** Keeps a task's windows in a state, and aggregates each window that a batch completes. */
 import type { Clock } from "../../../runtime/index.ts";
 import { toSystemContext, type Values } from "../../../storm/topology/index.ts";
+import { markImmutable } from "../copy-value.ts";
 import type { MapState } from "../state/state.ts";
 import { completeOpenWindows, slideWindow, type TridentWindow, type WindowContents } from "../state/windows.ts";
 import type { Selection } from "../trident-tuple.ts";
@@ -44,7 +45,7 @@ export class WindowStep extends StateStep<object, MapState<WindowContents>> {
     await state.beginCommit(batch.txid);
     const [contents] = await state.multiUpdate([this.key], [this.getRows(batch)], (stored, added) => {
       const slid = slideWindow(window, stored, added, nowMs);
-      return batch.isLast ? completeOpenWindows(window, slid, nowMs) : slid;
+      return markImmutable(batch.isLast ? completeOpenWindows(window, slid, nowMs) : slid);
     });
     const results = (contents?.completed ?? []).flatMap((rows) =>
       runner.complete(rows.reduce<unknown>((result, row) => runner.add(result, row), runner.init(0))),
