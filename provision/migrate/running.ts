@@ -2,7 +2,7 @@
 
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { readJson } from "../../src/platform/base/index.ts";
+import { pushAll, readJson } from "../../src/platform/base/index.ts";
 import { gzipThrift, type StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import { downloadBlob, type NimbusClient } from "../../src/storm/client/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
@@ -62,7 +62,7 @@ export async function keepBlobs(kept: MigrationStore, client: NimbusClient): Pro
   for (let session = ""; ; ) {
     const { keys: more, session: next } = await calls.listBlobs({ session });
     if (more.length === 0) break;
-    keys.push(...more);
+    pushAll(keys, more);
     session = next;
   }
   for (const key of keys.filter(isPeoplesBlob)) await kept.keepBlob(key, await readBlobContent(client, key));

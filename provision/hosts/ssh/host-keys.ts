@@ -1,6 +1,6 @@
 /** Checks that a machine is the right one: compares its host key with known_hosts, and asks a person about a new one. */
 
-import type { StormLabError } from "../../../src/platform/base/index.ts";
+import { pushAll, type StormLabError } from "../../../src/platform/base/index.ts";
 import { dirname } from "../../../src/platform/base/paths.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { readText } from "./config-files.ts";
@@ -51,7 +51,7 @@ const saltBytes = 20;
 
 export async function openHostKeyCheck(runtime: Runtime, target: Target, accept: AcceptHostKey): Promise<HostKeyCheck> {
   const lines: KnownHost[] = [];
-  for (const file of target.knownHostsFiles) lines.push(...parseKnownHosts(await readText(runtime.fs, file), file));
+  for (const file of target.knownHostsFiles) pushAll(lines, parseKnownHosts(await readText(runtime.fs, file), file));
   const kinds = new Set([...listKnownKeyTypes(lines, target.keyName, target.keyPort), ...Object.keys(algorithmsOf)]);
   return {
     algorithms: [...kinds].flatMap((kind) => algorithmsOf[kind] ?? []),

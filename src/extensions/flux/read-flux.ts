@@ -1,4 +1,5 @@
 /** Reads a YAML topology with its variables and the files that it includes. */
+import { pushAll } from "../../platform/base/index.ts";
 import { dirname, join, relative, resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { rebaseClassName } from "./class-names.ts";
@@ -42,7 +43,7 @@ export async function readFlux(runtime: Runtime, file: FluxFile): Promise<FluxTo
     if (found === null) throw includeNotFoundError(locations.get(include, "file"), include);
     onRead(found);
     const included = await readOne(files, found);
-    warnings.push(...included.warnings);
+    pushAll(warnings, included.warnings);
     if (included.definition.includes !== undefined)
       warnings.push(
         `${locations.get(included.definition, "includes")} includes of an included file are not read, as in Flux`,

@@ -2,6 +2,7 @@
  * Property substitution replaces `${key}` in a Flux file before it is read as YAML, so that a value may be a list. Source: Storm's
  * FluxParser, 2.8. Storm replaces one variable in a line, and storm-lab replaces all.
  */
+import { pushAll } from "../../platform/base/index.ts";
 
 export interface VariableSources {
   /** The properties of `--filter`. Null: it was not given. */
@@ -27,7 +28,10 @@ export function fillVariables(source: string, from: VariableSources): FilledText
       if (value === undefined) left.add(name);
       return value ?? match;
     });
-    lines.push(...text.split("\n").map(() => index + 1));
+    pushAll(
+      lines,
+      text.split("\n").map(() => index + 1),
+    );
     return text;
   });
   return { text: filled.join("\n"), lines, left };

@@ -4,7 +4,7 @@ import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 /** Gets a part that would not be read back as it is, such as an instance of a class. Returns what JSON is to write instead. */
 type OnInvalid = (value: unknown, path: string) => unknown;
 
-/** By default, throws SL-STATEFUL-VALUE for functions, instances of classes and the like. */
+/** Throws SL-STATEFUL-VALUE for functions, instances of classes and the like, unless `onInvalid` is given. */
 export function serializeValue(value: unknown, onInvalid: OnInvalid = refuseValue): string {
   return JSON.stringify(isJson(value) ? value : toPlain(value, "", onInvalid));
 }

@@ -3,6 +3,7 @@
  * Source: StatefulBoltExecutor of Storm 2.8.
  */
 
+import { pushAll } from "../../platform/base/index.ts";
 import {
   type Conf,
   type OutputCollector,
@@ -100,7 +101,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
         // After a restart, the last checkpoint must be finished first.
         if (!this.hasState) return false;
         await this.bolt.prePrepare(txid);
-        this.prepared.push(...this.acked.splice(0));
+        pushAll(this.prepared, this.acked.splice(0));
         await this.state.prepare(txid);
         return true;
       case "COMMIT":

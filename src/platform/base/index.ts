@@ -20,6 +20,7 @@ export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
 export { splitLines } from "./lines.ts";
+export { findMax, findMin, pushAll } from "./lists.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";

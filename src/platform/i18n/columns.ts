@@ -25,7 +25,9 @@ export function formatLeftTable(rows: readonly Row[]): string[] {
 }
 
 function measureColumns(rows: readonly Row[]): number[] {
-  return (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => displayWidth(row[column] ?? ""))));
+  return (rows[0] ?? []).map((_, column) =>
+    rows.reduce((width, row) => Math.max(width, displayWidth(row[column] ?? "")), 0),
+  );
 }
 
 /** Shortens a line that would wrap. */

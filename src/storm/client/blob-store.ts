@@ -1,4 +1,5 @@
 /** Lists and writes the blobs of a cluster, for `storm-lab blobstore`. Source: Blobstore and NimbusBlobStore of Storm 2.8. */
+import { pushAll } from "../../platform/base/index.ts";
 import {
   type AccessControl,
   blobAccess,
@@ -99,7 +100,7 @@ function formatAccessControl({ type, name = "", access }: AccessControl): string
 async function listKeys(calls: NimbusCalls): Promise<string[]> {
   const all: string[] = [];
   for (let page = await calls.listBlobs({ session: "" }); page.keys.length > 0; ) {
-    all.push(...page.keys);
+    pushAll(all, page.keys);
     page = await calls.listBlobs({ session: page.session });
   }
   return all.sort();

@@ -1,4 +1,5 @@
 /** Supervisors tell nimbus which Java their nodes have, among the facts about nodes that Storm has for schedulers. */
+import { findMin } from "../../platform/base/index.ts";
 import type { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
 
 /** The major version. Absent: none. */
@@ -16,7 +17,7 @@ export function findOldestJava(supervisors: ReadonlyMap<string, SupervisorInfo>)
   const versions = [...supervisors.values()]
     .filter(canRunJava)
     .map((info) => Number(info.scheduler_meta?.get(javaVersionKey)));
-  return versions.length === 0 ? null : Math.min(...versions);
+  return versions.length === 0 ? null : findMin(versions);
 }
 
 /** Returns which Java each node has, such as `host-1: none, host-2: Java 11`. Null: there is a node that runs Java topologies. */

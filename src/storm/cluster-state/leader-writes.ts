@@ -1,4 +1,5 @@
 /** These writes belong to the leading nimbus. Each is one transaction with a check that it still leads. */
+import { pushAll } from "../../platform/base/index.ts";
 import { Assignment, Credentials, LogConfig, ProfileRequest, StormBase } from "../../platform/wire/thrift/index.ts";
 import type { Acl } from "../../platform/wire/zookeeper/index.ts";
 import type { MultiPart } from "../../zookeeper/index.ts";
@@ -154,7 +155,7 @@ function* splitIntoBatches(changes: readonly (readonly MultiPart[])[]): Iterable
       batch = [];
       bytes = 0;
     }
-    batch.push(...parts);
+    pushAll(batch, parts);
     bytes += more;
   }
   if (batch.length > 0) yield batch;

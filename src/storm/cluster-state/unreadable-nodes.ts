@@ -1,5 +1,5 @@
 /** Finds foreign data among Storm's znodes. Daemons ignore it, but a person may want to remove it. */
-import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import { getErrorMessage, isStormLabError, pushAll } from "../../platform/base/index.ts";
 import { detectCompression } from "../../platform/wire/thrift/index.ts";
 import type { NodeData, ZooKeeperClient } from "../../zookeeper/index.ts";
 import { isHandMadeCandidate } from "./leader-latch.ts";
@@ -37,7 +37,7 @@ export async function findUnreadableNodes(client: ZooKeeperClient, root: string)
         const isOfStorm = detectCompression(nodes[index]?.data ?? new Uint8Array()) !== null;
         if (what !== null) found.push({ path, what, ...(isOfStorm ? { isOfStorm } : {}) });
       }
-      next.push(...below);
+      pushAll(next, below);
     }
     level = next;
   }

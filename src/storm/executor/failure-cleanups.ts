@@ -1,5 +1,5 @@
 /** Releases what storm-lab's own components hold when their worker has failed, since `close` and `cleanup` are not called then. */
-import { getErrorMessage } from "../../platform/base/index.ts";
+import { getErrorMessage, pushAll } from "../../platform/base/index.ts";
 import type { Log } from "../../runtime/index.ts";
 
 /** Runs each clean-up once. An error in one is only logged, so that it never replaces the error that ended the worker. */
@@ -22,7 +22,10 @@ export class FailureCleanups {
   /** Starts the clean-ups that have not started, and resolves when all have ended. Never rejects. */
   async run(): Promise<void> {
     this.#hasFailed = true;
-    this.#started.push(...this.#waiting.splice(0).map((cleanup) => this.#runOne(cleanup)));
+    pushAll(
+      this.#started,
+      this.#waiting.splice(0).map((cleanup) => this.#runOne(cleanup)),
+    );
     await Promise.all(this.#started);
   }
 

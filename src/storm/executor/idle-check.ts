@@ -1,4 +1,5 @@
 /** Finds out whether anything in a worker still moves. At the end of a local run, it makes components release the tuples that they hold. */
+import { findMin } from "../../platform/base/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
 import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
 import { computeDepths, type TopologyPlan } from "./plan.ts";
@@ -32,7 +33,7 @@ export class IdleCheck {
   /** The lowest depth of a component that holds tuples until others come. Null: there is none. */
   get keptAt(): number | null {
     const keeping = this.#listComponents().filter((executor) => executor.kept > 0);
-    return keeping.length === 0 ? null : Math.min(...keeping.map((executor) => this.#getDepth(executor)));
+    return keeping.length === 0 ? null : findMin(keeping.map((executor) => this.#getDepth(executor)));
   }
 
   /** Tells the components at this depth that no further tuples will come. */

@@ -3,6 +3,7 @@
  * worker. When their mean load passes the higher bound it uses all targets, and when the local mean falls below the lower bound it uses
  * only the local ones again. Source: Storm's LoadAwareShuffleGrouping (weights 100, +1 near the lowest load, −10 otherwise).
  */
+import { findMin } from "../../platform/base/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { isNear, type LoadLookup, Route, shuffle, type Target } from "./groupings.ts";
 
@@ -51,7 +52,7 @@ export class LoadAwareShuffleRoute extends Route {
   override refreshLoad(getLoad: LoadLookup, busy: number): void {
     const loads = this.targets.map((target) => getLoad(target.taskId));
     this.#moveScope(loads, busy);
-    const lowest = Math.min(...this.#scope.map((index) => loads[index] as number));
+    const lowest = findMin(this.#scope.map((index) => loads[index] as number));
     for (const index of this.#scope) {
       const near = (loads[index] as number) <= lowest + nearLowest;
       const weight = (this.#weights[index] as number) + (near ? weightGain : -weightLoss);

@@ -1,4 +1,5 @@
 /** Sums up the snapshots of tasks, by task and by component. This code is pure. */
+import { findMax } from "../../platform/base/index.ts";
 import type { TaskSnapshot } from "./counters.ts";
 import { addLatency, computeMeanMs, computeQuantileMs, type LatencySnapshot, noLatency } from "./stats.ts";
 import type { UserMetrics } from "./task-context.ts";
@@ -100,7 +101,7 @@ function sumUp(tasks: readonly TaskMetrics[], uptimeMs: number): ComponentMetric
     processLatencyMs: computeMeanMs(sumLatencies((task) => task.process)),
     completeLatencyMs: computeMeanMs(complete),
     completeLatencyP99Ms: computeQuantileMs(complete, 0.99),
-    capacity: Math.max(0, ...capacities),
+    capacity: findMax(capacities, 0),
     ...sumUserMetrics(tasks),
   };
 }

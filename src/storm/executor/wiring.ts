@@ -1,4 +1,5 @@
 /** Makes the routes from the plan: which queues and which tasks of other workers each task of this worker feeds. */
+import { pushAll } from "../../platform/base/index.ts";
 import { findCycles, type InputSpec, type StormTopology } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { Executor } from "./executor.ts";
@@ -85,7 +86,7 @@ export class Wiring {
         if (consumer === undefined) feeders.set(taskId, [...(feeders.get(taskId) ?? []), ...producers]);
         else consumers.add(consumer);
       }
-      for (const consumer of consumers) consumer.producers.push(...producers);
+      for (const consumer of consumers) pushAll(consumer.producers, producers);
     }
     return feeders;
   }

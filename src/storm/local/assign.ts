@@ -1,4 +1,5 @@
 /** Deals executors to workers in turn, by task number, as Storm's default scheduler deals them to a topology's slots. */
+import { pushAll } from "../../platform/base/index.ts";
 import type { TopologyPlan } from "../executor/index.ts";
 import type { TasksByWorker } from "../worker/index.ts";
 
@@ -6,6 +7,6 @@ import type { TasksByWorker } from "../worker/index.ts";
 export function assignTasks(plan: TopologyPlan, workers: number): TasksByWorker {
   const used = Math.min(workers, plan.executors.length);
   const assignment: number[][] = Array.from({ length: used }, () => []);
-  for (const [index, executor] of plan.executors.entries()) assignment[index % used]?.push(...executor.tasks);
+  for (const [index, executor] of plan.executors.entries()) pushAll(assignment[index % used] ?? [], executor.tasks);
   return new Map(assignment.entries());
 }

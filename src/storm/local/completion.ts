@@ -4,6 +4,7 @@
  * windows, hold tuples until others come. They are told that none will come, those nearest to the spouts first, since they may send tuples
  * to the others.
  */
+import { findMin } from "../../platform/base/index.ts";
 import type { LocalProgress } from "../worker/index.ts";
 
 /** `over`: the run has ended. `keptAt`: components at this depth must release the tuples that they hold. */
@@ -29,5 +30,5 @@ function computeState(progress: readonly LocalProgress[]): CompletionState | nul
   if (sent !== received) return null;
   if (progress.every((worker) => worker.quiet)) return "over";
   const depths = progress.flatMap(({ keptAt }) => (keptAt === null ? [] : [keptAt]));
-  return progress.every((worker) => worker.resting) && depths.length > 0 ? { keptAt: Math.min(...depths) } : null;
+  return progress.every((worker) => worker.resting) && depths.length > 0 ? { keptAt: findMin(depths) } : null;
 }

@@ -1,5 +1,5 @@
 /** Turns results into lines for a terminal. The lines hold no control characters. This code is pure. */
-import { escapeControls } from "../../platform/base/index.ts";
+import { escapeControls, findMax } from "../../platform/base/index.ts";
 import { createTranslator, displayWidth, type Language, padEnd, truncateLine } from "../../platform/i18n/index.ts";
 import type { UiResults, UiResultTable } from "../client/index.ts";
 import { tabulate } from "./tables.ts";
@@ -79,7 +79,7 @@ function formatResultTable(table: UiResultTable, { language, columns, ascii }: F
 /** Columns of numbers are right-aligned, except the first. */
 function alignCells(rows: readonly (readonly string[])[], headRows: number): string[] {
   const layout = (rows[0] ?? []).map((_, column) => ({
-    width: Math.max(...rows.map((row) => displayWidth(row[column] ?? ""))),
+    width: findMax(rows.map((row) => displayWidth(row[column] ?? ""))),
     isRight: column > 0 && rows.slice(headRows).every((row) => /^-?[\d,.]*$/.test(row[column] ?? "")),
   }));
   const align = (cell: string, column: number) => {

@@ -1,4 +1,5 @@
 /** Chooses the form in which a published value is shown. This code does not know what the topology computes, and goes by the type. */
+import { findMax } from "../../platform/base/index.ts";
 import type { UiResultTable } from "../client/index.ts";
 import { isObject, type PublishedValues, type ResultValue, toNumberEntries } from "./values.ts";
 
@@ -30,7 +31,7 @@ function toTable(value: ResultValue, rowsMax: number): Pick<UiResultTable, "size
   const shown = value.slice(0, rowsMax);
   const isList = (item: ResultValue) => Array.isArray(item);
   if (shown.every(isList)) {
-    const width = Math.max(...shown.map(({ length }) => length));
+    const width = findMax(shown.map(({ length }) => length));
     const rows = toRows(shown.map((row) => Array.from({ length: width }, (_, column) => row[column])));
     return width === 0 || width > columnsMax ? null : { size: value.length, head: [], rows };
   }
@@ -46,7 +47,7 @@ function toRows(rows: readonly (readonly (ResultValue | undefined)[])[]): UiResu
     row.findIndex((cell) => typeof cell === "number") === row.length - 1 ? row.at(-1) : -1,
   );
   const hasBars = lengths.every((length) => typeof length === "number" && length >= 0);
-  const longest = hasBars ? Math.max(...(lengths as number[])) : 0;
+  const longest = hasBars ? findMax(lengths as number[]) : 0;
   return rows.map((row, index) => ({
     cells: row.map(formatCell),
     share: longest > 0 ? (lengths[index] as number) / longest : null,

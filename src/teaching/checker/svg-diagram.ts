@@ -1,5 +1,5 @@
 /** Draws a run as an SVG picture. An arrow begins in the row in which its message was sent. This code is pure. */
-import { escapeMarkup } from "../../platform/base/index.ts";
+import { escapeMarkup, findMax } from "../../platform/base/index.ts";
 import { displayWidth, type Language, wrapText } from "../../platform/i18n/index.ts";
 import { diagramMessages, getRowTexts } from "./diagram.ts";
 import type { Run } from "./trial.ts";
@@ -9,12 +9,15 @@ const [cell, rowHeight, margin, laneMin] = [8.5, 28, 24, 84];
 const [ink, faint, red] = ["#1f2937", "#9ca3af", "#c0262d"];
 
 export function renderSvg({ processes, rows, broken }: Run, promise: string, language: Language): string {
-  const lane = Math.max(laneMin, ...processes.map((name) => (displayWidth(name) + 2) * cell));
+  const lane = findMax(
+    processes.map((name) => (displayWidth(name) + 2) * cell),
+    laneMin,
+  );
   const getX = (name: string) => margin + (processes.indexOf(name) + 0.5) * lane;
   const textX = margin + processes.length * lane;
   const labels = rows.map((row, index) => `${index + 1}  ${getRowTexts(row, language).join(" · ")}`);
   const last = `${diagramMessages.broken[language]}${promise}`;
-  const width = Math.ceil(textX + Math.max(...[last, ...labels].map(displayWidth)) * cell + margin);
+  const width = Math.ceil(textX + findMax([last, ...labels].map(displayWidth)) * cell + margin);
   const title = wrapText(broken.sentence[language], Math.floor((width - 2 * margin) / cell));
   const getY = (row: number) => margin + (title.length + 2 + row) * rowHeight;
   const end = getY(rows.length);

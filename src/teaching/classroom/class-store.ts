@@ -110,7 +110,7 @@ export class ClassStore {
   }
 
   async readNotes(): Promise<void> {
-    this.#notes.push(...(await this.#notesFile.read()).map((line) => parseNote(parseJson(line))));
+    for (const line of await this.#notesFile.read()) this.#notes.push(parseNote(parseJson(line)));
   }
 
   async postNote(note: NewNote): Promise<void> {

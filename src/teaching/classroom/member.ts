@@ -3,7 +3,7 @@
  * student's own file, so nothing is lost when nobody answers.
  */
 import { createHash } from "node:crypto";
-import { exitCodes, isRecord, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, isRecord, pushAll, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { FsError, type RequestLink, type Runtime } from "../../runtime/index.ts";
 import { LineFile } from "../lab-engine/index.ts";
 import { generateId } from "./class-store.ts";
@@ -134,7 +134,7 @@ export class ClassMember implements AsyncDisposable {
     const lines = await this.#events.read();
     // An event must not be sent before it is on stable storage: after a power failure, the next event would get its number.
     if (lines.length > 0) await this.#events.sync();
-    this.#lines.push(...lines);
+    pushAll(this.#lines, lines);
     const notes: SentNote[] = [];
     for (;;) {
       const before = this.#next;
@@ -145,7 +145,7 @@ export class ClassMember implements AsyncDisposable {
         return notes.length > 0 ? this.#toSyncResult(notes) : { kind: "away", waiting: this.#waiting };
       this.#next = reply.next;
       this.#note = reply.note;
-      notes.push(...reply.notes);
+      pushAll(notes, reply.notes);
       const hasMore = this.#waiting > 0 && before !== reply.next;
       if (!hasMore && reply.note <= note) return this.#toSyncResult(notes);
     }
@@ -162,7 +162,7 @@ export class ClassMember implements AsyncDisposable {
     for (let from: number | null = 0; from !== null; ) {
       const reply: Reply | null = await this.#request({ ask: "data", from }, joinMs);
       if (reply?.said !== "data") throw this.#toError(reply);
-      lines.push(...reply.lines);
+      pushAll(lines, reply.lines);
       from = reply.next;
     }
     return lines;

@@ -1,7 +1,7 @@
 /** Reads a lab's texts, and writes its files into the student's folder. */
 
 import { createHash } from "node:crypto";
-import { exitCodes, quoteTypedArg, StormLabError, shellKind } from "../../platform/base/index.ts";
+import { exitCodes, findMax, quoteTypedArg, StormLabError, shellKind } from "../../platform/base/index.ts";
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { type Language, languages } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -155,5 +155,8 @@ export async function requireEmpty({ fs }: Runtime, folder: string, { number, in
 export async function findLastChangeMs({ fs }: Runtime, folder: string): Promise<number> {
   if ((await fs.stat(folder))?.kind !== "directory") return 0;
   const stats = await Promise.all((await fs.list(folder)).map((name) => fs.stat(`${folder}/${name}`)));
-  return Math.max(0, ...stats.flatMap((stat) => (stat?.kind === "file" ? [stat.modifiedMs] : [])));
+  return findMax(
+    stats.flatMap((stat) => (stat?.kind === "file" ? [stat.modifiedMs] : [])),
+    0,
+  );
 }

@@ -1,4 +1,5 @@
 /** Fits a view to a size: lines above, the rows around the chosen one, lines below. This code is pure. */
+import { findMax } from "../../platform/base/index.ts";
 import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import { fit, type Line, type Span, span, toPlainText } from "../cells.ts";
 import type { Column, Row, View } from "./view.ts";
@@ -47,7 +48,10 @@ export function renderView(view: View, { chosen, sortedBy }: TableSelection, wid
 export function computeNaturalWidth(view: View): number {
   const { top = [], bottom = [] } = view;
   const table = computeColumnWidths(view, undefined).reduce((sum, each) => sum + each + roomyGap, 2);
-  return Math.max(table, ...[...top, ...bottom].map((line) => displayWidth(toPlainText(line))));
+  return findMax(
+    [...top, ...bottom].map((line) => displayWidth(toPlainText(line))),
+    table,
+  );
 }
 
 /** Shows as many rows as there is room for. The chosen row is among them, and complete. */
@@ -81,7 +85,7 @@ function renderWrappedRow(
     const width = layout.widths[column] ?? 0;
     return displayWidth(text) <= width || columns[column]?.isWide !== true ? [text] : wrapText(text, width);
   });
-  const count = Math.min(rowLinesMax, Math.max(...parts.map((lines) => lines.length)));
+  const count = Math.min(rowLinesMax, findMax(parts.map((lines) => lines.length)));
   return Array.from({ length: count }, (_, part) => {
     const isCut = part === count - 1;
     const cells = row.cells.map(({ style }, column) => {

@@ -1,4 +1,5 @@
 /** Defines a view: lines above, a table of rows, lines below. */
+import { findMax } from "../../platform/base/index.ts";
 import type { Translator } from "../../platform/i18n/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, type Line, type Span, type Style, span } from "../cells.ts";
@@ -69,7 +70,10 @@ export function formatCountWithNoun(count: number, noun: "executors" | "tasks", 
 export function renderNumbers(titles: readonly string[], rows: readonly (readonly (string | Span)[])[]): Line[] {
   const cells = rows.map((row) => row.map((each) => (typeof each === "string" ? cell(each) : each)));
   const widths = titles.map((title, column) =>
-    Math.max(displayWidth(title), ...cells.map((row) => displayWidth(row[column]?.text ?? ""))),
+    findMax(
+      cells.map((row) => displayWidth(row[column]?.text ?? "")),
+      displayWidth(title),
+    ),
   );
   const renderRow = (row: readonly Span[]): Line =>
     row.map(({ text, style }, column) => {

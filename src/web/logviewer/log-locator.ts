@@ -2,6 +2,7 @@
  * Finds logs by name: `<topology id>/<port>/worker.log` and similar files under a node's workers-artifacts, and daemons' logs in a node's
  * log folder. A name never leads outside of these folders, even through a link that a worker has made.
  */
+import { pushAll } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 
 /** A node's folders of logs, by its host name in the UI. */
@@ -57,7 +58,7 @@ export class LogLocator {
     for (const [host, folder] of await this.#listFolders()) {
       for (const id of await this.#list(`${folder}/${artifacts}`, topologyId)) {
         for (const slot of await this.#list(`${folder}/${artifacts}/${id}`, port))
-          found.push(...(await this.#listLogs(host, folder, `${id}/${slot}`, false)));
+          pushAll(found, await this.#listLogs(host, folder, `${id}/${slot}`, false));
       }
     }
     return found;

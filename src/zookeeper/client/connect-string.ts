@@ -1,4 +1,5 @@
 /** Reads ZooKeeper's connect string, and decides in which order the servers are tried. */
+import { pushAll } from "../../platform/base/index.ts";
 import { formatAddress, type Random } from "../../runtime/index.ts";
 import { clientError } from "./client-errors.ts";
 
@@ -77,7 +78,7 @@ function parseHost(part: string, text: string): Host {
 function shuffle(hosts: readonly Host[], random: Random): Host[] {
   const left = [...hosts];
   const order: Host[] = [];
-  while (left.length > 0) order.push(...left.splice(random.below(left.length), 1));
+  while (left.length > 0) pushAll(order, left.splice(random.below(left.length), 1));
   return order;
 }
 

@@ -13,7 +13,44 @@ const mayExportDefault = [
   /\.d\.ts$/,
 ];
 
+/** In these folders, lists grow with a user's data: with tuples, keys, znodes, lines or results. */
+const dataFolders = [
+  /^src\/(extensions|zookeeper|web\/(ui|logviewer)|teaching\/(topology-check|classroom))\//,
+  /^src\/storm\/(cluster-state|drpc|executor|local|multilang|results|transport|worker)\//,
+];
+/** These methods take any number of arguments, so they invite a spread. */
+const variadicMethods = new Set([
+  "push",
+  "unshift",
+  "splice",
+  "toSpliced",
+  "max",
+  "min",
+  "fromCharCode",
+  "fromCodePoint",
+]);
+
 export const languageRules: readonly Rule[] = [
+  {
+    name: "that handles a user's data spreads no list into push, Math.max and their like",
+    check: (file) =>
+      dataFolders.some((folder) => folder.test(file.path))
+        ? findMatchingNodes(
+            file,
+            isVariadicSpread,
+            "a long list overflows the stack; use pushAll, findMax, findMin or a loop",
+          )
+        : [],
+    bad: [
+      ["src/extensions/stateful/a.ts", "prepared.push(...acked);"],
+      ["src/storm/results/a.ts", "Math.max(0, ...widths);"],
+      ["src/storm/executor/a.ts", "lists[0]?.splice(0, 0, ...tuples);"],
+    ],
+    good: [
+      ["src/extensions/stateful/a.ts", "rows.push([...key, value]);"],
+      ["src/cli/a.ts", "Math.max(...titles.map(displayWidth));"],
+    ],
+  },
   {
     name: "exports no variable that can change",
     check: (file) =>
@@ -114,6 +151,11 @@ function isNotErasable(node: ts.Node): boolean {
   if (ts.isModuleDeclaration(node))
     return ts.isIdentifier(node.name) && (node.flags & ts.NodeFlags.GlobalAugmentation) === 0;
   return ts.isParameter(node) && ts.isParameterPropertyDeclaration(node, node.parent);
+}
+
+function isVariadicSpread(node: ts.Node): boolean {
+  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return false;
+  return variadicMethods.has(node.expression.name.text) && node.arguments.some(ts.isSpreadElement);
 }
 
 function findMatchingNodes(file: SourceFile, matches: (node: ts.Node) => boolean, message: string): string[] {

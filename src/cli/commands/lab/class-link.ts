@@ -4,7 +4,7 @@
  */
 
 import { runTool } from "../../../../provision/index.ts";
-import { isStormLabError } from "../../../platform/base/index.ts";
+import { isStormLabError, pushAll } from "../../../platform/base/index.ts";
 import { pause } from "../../../runtime/index.ts";
 import {
   type ClassFault,
@@ -67,7 +67,7 @@ export class ClassLink implements AsyncDisposable {
     const { signal } = this.#closed;
     while (!signal.aborted) {
       this.#member ??= await ClassMember.open(createMemberContext(this.#labContext.runtime));
-      if (this.#member !== null) this.#notes.push(...(await receiveNotes(this.#labContext, this.#member)));
+      if (this.#member !== null) pushAll(this.#notes, await receiveNotes(this.#labContext, this.#member));
       await pause(this.#labContext.runtime.timers, syncEveryMs, signal);
     }
   }

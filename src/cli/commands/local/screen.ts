@@ -84,14 +84,15 @@ export function endRun(
     return;
   }
   const t = getCommandTranslator(context);
-  const lines = [...renderMetrics(components, flow, t), ...lastLines];
+  let lines = [...renderMetrics(components, flow, t), ...lastLines];
   const getRate = (id: string) => countHandled(components[id]) / Math.max(0.001, seconds);
   if (live !== null) live.end(report, seconds);
   else
-    lines.unshift(
+    lines = [
       ...renderComponentTable(components, flow, getRate, context.stdout.columns, t),
       "",
       ...renderResults(report, t),
-    );
+      ...lines,
+    ];
   context.stdout.write(`${lines.join("\n")}\n`);
 }

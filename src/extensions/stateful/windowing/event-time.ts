@@ -1,4 +1,5 @@
 /** Sorts tuples by their own time. Each waits here until the watermark has passed its time. Source: Storm 2.8, WaterMarkEventGenerator. */
+import { findMin } from "../../../platform/base/index.ts";
 import type { StreamId } from "../../../storm/topology/index.ts";
 
 export interface Timed<T> {
@@ -49,7 +50,7 @@ export class EventTime<T> {
   /** Moves the watermark as far as all input streams allow. Returns the tuples that it has passed. */
   advance(): readonly Timed<T>[] {
     if (this.#streams.length < this.#inputs) return [];
-    return this.#moveTo(Math.min(...this.#streams.map(({ latestMs }) => latestMs)) - this.#lagMs);
+    return this.#moveTo(findMin(this.#streams.map(({ latestMs }) => latestMs)) - this.#lagMs);
   }
 
   /** Ends the stream: returns all tuples that are left. */

@@ -2,7 +2,7 @@
  * Reads sources that have several partitions, such as a Kafka topic. ZooKeeper keeps for each partition what its latest batches had.
  * Source: PartitionedTridentSpoutExecutor and OpaquePartitionedTridentSpoutExecutor of Storm 2.8.
  */
-import type { MaybeAsync } from "../../../platform/base/index.ts";
+import { findMax, type MaybeAsync } from "../../../platform/base/index.ts";
 import {
   type Conf,
   type FieldList,
@@ -204,7 +204,7 @@ class PartitionEmitter<M> implements Emitter<PartitionSlots> {
 
 function findLatestBefore<M>(known: MetadataByTxid<M>, txid: number): M | null {
   const earlier = [...known].filter(([each, metadata]) => each < txid && metadata !== null).map(([each]) => each);
-  return earlier.length === 0 ? null : (known.get(Math.max(...earlier)) as M);
+  return earlier.length === 0 ? null : (known.get(findMax(earlier)) as M);
 }
 
 function assignSlots(partitions: readonly string[], previous: PartitionSlots): PartitionSlots {

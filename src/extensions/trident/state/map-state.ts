@@ -4,7 +4,7 @@
  * now. Storm stores a transaction id with each value instead. It therefore counts a tuple twice when an opaque batch had it, lacks it in
  * the replay, and a later batch brings it. User code gets only copies of the values, so it may change them.
  */
-import { exitCodes, getErrorMessage, StormLabError, writeJson } from "../../../platform/base/index.ts";
+import { exitCodes, findMax, getErrorMessage, StormLabError, writeJson } from "../../../platform/base/index.ts";
 import {
   chooseFieldsTask,
   decodeKey,
@@ -169,7 +169,10 @@ export class KeyedMapState<T> implements MapState<T> {
 /** Returns the note to continue from. After a restart with another number of tasks, a task has keys of several earlier ones. */
 function findLastCommit<T>(notes: readonly CommitRecord<T>[], options: MapStateOptions<T>): CommitRecord<T> | null {
   const { partition, partitions, guarantee, name } = options;
-  const newest = Math.max(0, ...notes.map(({ txid }) => txid));
+  const newest = findMax(
+    notes.map(({ txid }) => txid),
+    0,
+  );
   const latest = notes.filter((note) => note.txid === newest);
   const first = latest[0];
   if (first === undefined || guarantee === "none") return null;

@@ -1,4 +1,5 @@
 /** Finds the files that belong to a Java source file or folder. */
+import { pushAll } from "../../../platform/base/index.ts";
 import { dirname, join, relative, resolve } from "../../../platform/base/paths.ts";
 import { type FileSystem, listFiles, readTextIfExists } from "../../../runtime/index.ts";
 import { type Pom, parsePom } from "./pom.ts";
@@ -41,7 +42,7 @@ export async function listInputs(fs: FileSystem, { folder, pom, sources, resourc
   for (const module of new Set(sources.flatMap(({ path }) => inStandardFolder.exec(path)?.[1] ?? []))) {
     if (module === folder || (await fs.stat(join(module, "pom.xml"))) === null) continue;
     const files = await listFiles(fs, join(module, "src/main/resources"));
-    inputs.push(join(module, "pom.xml"), ...files.map((file) => join(module, "src/main/resources", file)));
+    pushAll(inputs, [join(module, "pom.xml"), ...files.map((file) => join(module, "src/main/resources", file))]);
   }
   return inputs;
 }
@@ -80,10 +81,14 @@ async function findSourcePaths(fs: FileSystem, root: string): Promise<string[]> 
   const folders = [root];
   for (const folder of folders) {
     const entries = await listEntries(fs, folder);
-    found.push(...entries.sources);
+    pushAll(found, entries.sources);
     // Below `src/main/java`, each folder is a package.
     const isSkipped = (path: string) => !inStandardFolder.test(path) && skipped.test(relative(root, path));
-    if (folders.length < foldersMax) folders.push(...entries.folders.filter((path) => !isSkipped(path)));
+    if (folders.length < foldersMax)
+      pushAll(
+        folders,
+        entries.folders.filter((path) => !isSkipped(path)),
+      );
   }
   return found.sort();
 }
@@ -117,12 +122,12 @@ async function collectNeeded(fs: FileSystem, first: SourceFile): Promise<SourceF
     const names = listIdentifiers(source);
     for (const packageName of new Set([source.packageName, ...listPackages(source)])) {
       const nearby: SourceFile[] = [];
-      for (const folder of listPackageFolders(source, packageName)) nearby.push(...(await readFolder(folder)));
+      for (const folder of listPackageFolders(source, packageName)) pushAll(nearby, await readFolder(folder));
       const members = nearby.filter((each) => each.packageName === packageName);
       for (const type of members.flatMap(({ types }) => types).filter((name) => names.has(name))) {
         if (needed.some((each) => each.packageName === packageName && each.types.includes(type))) continue;
         const declaring = members.filter(({ types }) => types.includes(type));
-        needed.push(...[declaring.find(({ name }) => name === type) ?? declaring[0] ?? []].flat());
+        pushAll(needed, [declaring.find(({ name }) => name === type) ?? declaring[0] ?? []].flat());
       }
     }
   }

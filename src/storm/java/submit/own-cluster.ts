@@ -4,6 +4,7 @@
  */
 
 import { localClusterMark } from "../../../../provision/index.ts";
+import { pushAll } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 import type { Child, FileSystem } from "../../../runtime/index.ts";
 
@@ -31,7 +32,10 @@ export class OwnClusterGuard {
       // After SIGTERM, the cluster would go on starting while the shutdown hooks run.
       this.#child.signal("SIGKILL");
       this.hasOwnCluster = true;
-      this.#folders.push(...found.slice(1).filter((path) => uuid.test(basename(path))));
+      pushAll(
+        this.#folders,
+        found.slice(1).filter((path) => uuid.test(basename(path))),
+      );
     }
     return true;
   }

@@ -1,5 +1,6 @@
 /** Builds a topology plan, as a worker has it, from what the handshake tells. */
 
+import { findMax, pushAll } from "../../../platform/base/index.ts";
 import type { Handshake, HandshakeContext, HandshakeGrouping } from "../../../platform/wire/multilang/index.ts";
 import {
   ackerId,
@@ -30,7 +31,7 @@ export function planFromHandshake({ conf: handshakeConf, context }: Handshake, k
       const isDirect = listTargets(context, streamId).some(({ grouping }) => grouping.type === "direct");
       return new StreamInfo(streams.length, id, streamId, fields, id === context.componentid && isDirect);
     });
-    streams.push(...own);
+    pushAll(streams, own);
     components.set(id, {
       id,
       kind: isSystem ? "acker" : id === context.componentid ? kind : "rich-bolt",
@@ -60,7 +61,12 @@ export function findDirectTargets(
 /** Returns the component of each task, at the index task id − 1. */
 function listTaskComponents(context: HandshakeContext): string[] {
   const entries = Object.entries(context["task->component"]).map(([id, name]) => [Number(id), name] as const);
-  const names = new Array<string>(Math.max(0, ...entries.map(([id]) => id))).fill("");
+  const names = new Array<string>(
+    findMax(
+      entries.map(([id]) => id),
+      0,
+    ),
+  ).fill("");
   // The system's own task is −1.
   for (const [id, name] of entries) if (id > 0) names[id - 1] = name;
   return names;

@@ -3,6 +3,7 @@
  * the beginning of the window. Each window has `num.stat.buckets` buckets, and the last snapshot before each bucket's end is kept. So a
  * window may be longer than its name says, by up to one bucket and one call of `record`. This code is pure.
  */
+import { findMin } from "../../../platform/base/index.ts";
 
 /** Storm's windows in seconds; there is also `:all-time`. */
 export const windowsSecs = [600, 10_800, 86_400] as const;
@@ -32,7 +33,7 @@ export class SnapshotWindows<S> {
 
   /** `record` must be called at least this often, for the shortest bucket. */
   get periodMs(): number {
-    return Math.min(...[...this.#windows.values()].map(({ bucketMs }) => bucketMs));
+    return findMin([...this.#windows.values()].map(({ bucketMs }) => bucketMs));
   }
 
   /** Takes the counters at this time on the monotonic clock. */

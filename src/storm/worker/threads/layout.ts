@@ -1,4 +1,5 @@
 /** Decides which executors compute, and which thread runs which. This code is pure. */
+import { findMin } from "../../../platform/base/index.ts";
 
 /** A tuple that crosses threads costs about a microsecond. A call that prints a line, or runs for the first time, stays below this. */
 const computingMsMin = 0.25;
@@ -31,7 +32,7 @@ export function assignToThreads<T>(executors: readonly T[], staying: number, thr
   const counts = Array.from({ length: threads }, (_, thread) => (thread === 0 ? staying : 0));
   const dealt = counts.map((): T[] => []);
   for (const executor of executors) {
-    const thread = counts.indexOf(Math.min(...counts));
+    const thread = counts.indexOf(findMin(counts));
     counts[thread] = (counts[thread] as number) + 1;
     dealt[thread]?.push(executor);
   }

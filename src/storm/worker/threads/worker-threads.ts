@@ -2,7 +2,7 @@
  * Gives executors of a worker to further threads, before they are prepared (docs/decisions/058). `storm-lab.worker.threads` spreads all of
  * them. Without it, only bolts that compute are spread, and a worker whose components are light keeps its one thread.
  */
-import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
+import { findMin, getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import { type Timer, withTimeout } from "../../../runtime/index.ts";
 import {
   BoltExecutor,
@@ -98,7 +98,7 @@ export class WorkerThreads {
     return {
       quiet: !this.#isDeciding && all.every(({ quiet }) => quiet),
       resting: !this.#isDeciding && all.every(({ resting }) => resting),
-      keptAt: depths.length === 0 ? null : Math.min(...depths),
+      keptAt: depths.length === 0 ? null : findMin(depths),
       sent: all.reduce((sum, { sent }) => sum + sent, stats?.tuplesSent ?? 0),
       received: all.reduce((sum, { received }) => sum + received, stats?.tuplesReceived ?? 0),
     };

@@ -1,4 +1,5 @@
 /** One run on Java's workers: starts them, carries their tuples, kills and restarts them, and records their events. */
+import { findMax } from "../../../platform/base/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
 import { formatJavaException, mainFailed, readJavaException } from "../../../storm/java/program/index.ts";
 import type { Fault, RunRecord, Scenario, TaskEvent } from "../runner.ts";
@@ -73,7 +74,7 @@ export class JavaRun {
     this.#options = options;
     this.#scenario = scenario;
     this.#faults = [...scenario.faults];
-    const workers = 1 + Math.max(0, ...Object.values(scenario.placement).flat());
+    const workers = 1 + findMax(Object.values(scenario.placement).flat(), 0);
     this.#slots = Array.from({ length: workers }, () => ({ java: null, isReady: false, inbox: [], status: null }));
   }
 

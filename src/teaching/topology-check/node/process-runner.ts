@@ -1,5 +1,5 @@
 /** Runs scenarios on real worker processes, with ZeroMQ between them, and kills them with SIGKILL. It is for code that reaches outside. */
-import { type ErrorData, fromErrorData, must } from "../../../platform/base/index.ts";
+import { type ErrorData, findMax, fromErrorData, must } from "../../../platform/base/index.ts";
 import { type Child, type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { checkWorkerCommand } from "../check-file.ts";
@@ -135,7 +135,10 @@ class RealWorkers implements WorkerProcesses, AsyncDisposable {
 
   /** The time from a worker's first event to its last ack, for the slowest worker. */
   get workMs(): number {
-    return Math.max(0, ...[...this.#running.values()].map((worker) => worker.workMs));
+    return findMax(
+      [...this.#running.values()].map((worker) => worker.workMs),
+      0,
+    );
   }
 
   async start(

@@ -3,6 +3,7 @@
  * own clock. So a restarted worker makes no jump, and it does not matter when the daemon looks. This code is pure.
  */
 
+import { findMax } from "../../../platform/base/index.ts";
 import type { ExecutorSummary } from "../../../platform/wire/thrift/index.ts";
 import type { UiCurves } from "../../../storm/client/index.ts";
 import { isSystemId } from "../../../storm/client/ui-snapshot.ts";
@@ -85,7 +86,7 @@ function addPoint(kept: ComponentSeries, work: readonly Work[] | null): void {
   const timed = sum(pluck("timed"));
   kept.tuplesPerSecond.push(work === null ? null : round(sum(pluck("tuples"))));
   kept.latencyMs.push(timed === 0 ? null : round(sum(pluck("timeMs")) / timed));
-  kept.capacity.push(work === null || kept.type === "spout" ? null : round(Math.max(0, ...pluck("timeMs")) / 1000));
+  kept.capacity.push(work === null || kept.type === "spout" ? null : round(findMax(pluck("timeMs"), 0) / 1000));
 }
 
 function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, nowMs: number): ExecutorSample {

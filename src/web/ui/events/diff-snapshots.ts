@@ -1,4 +1,5 @@
 /** Finds the events between two pictures of a cluster. This code is pure. */
+import { pushAll } from "../../../platform/base/index.ts";
 import type { UiAddress } from "../../../storm/client/index.ts";
 import type { ClusterSnapshot, TopologySnapshot, WorkerSnapshot } from "./cluster-snapshot.ts";
 import type { NewEvent } from "./event-log.ts";
@@ -13,13 +14,13 @@ export function diffSnapshots(before: ClusterSnapshot, after: ClusterSnapshot): 
     if (!before.nimbuses.has(key)) happened.push({ event: "nimbus-joined", ...address });
   for (const [key, address] of before.nimbuses)
     if (!after.nimbuses.has(key)) happened.push({ event: "nimbus-lost", ...address });
-  happened.push(...diffLeader(before, after));
+  pushAll(happened, diffLeader(before, after));
   for (const [id, { host, slots }] of after.supervisors)
     if (!before.supervisors.has(id)) happened.push({ event: "supervisor-joined", id, host, slots });
   for (const [id, { host }] of before.supervisors)
     if (!after.supervisors.has(id)) happened.push({ event: "supervisor-lost", id, host });
   for (const [id, topology] of after.topologies)
-    happened.push(...diffTopology(id, before.topologies.get(id), topology));
+    pushAll(happened, diffTopology(id, before.topologies.get(id), topology));
   for (const [id, topology] of before.topologies) {
     if (after.topologies.has(id)) continue;
     for (const address of topology.beating.values())
@@ -54,7 +55,7 @@ function diffTopology(id: string, before: TopologySnapshot | undefined, after: T
       given: given.sort(compareAddresses),
       taken: taken.sort(compareAddresses),
     });
-  happened.push(...diffWorkers(id, before, after), ...diffErrors(id, before, after));
+  pushAll(happened, [...diffWorkers(id, before, after), ...diffErrors(id, before, after)]);
   return happened;
 }
 

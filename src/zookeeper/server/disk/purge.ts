@@ -2,7 +2,7 @@
  * Removes snapshots and logs that no recovery can need. It keeps the newest N valid snapshots, and all logs from the one that covers the
  * oldest of them. Source: DatadirCleanupManager, PurgeTxnLog of ZooKeeper 3.8.
  */
-import { getErrorMessage } from "../../../platform/base/index.ts";
+import { getErrorMessage, pushAll } from "../../../platform/base/index.ts";
 import type { FileSystem, Runtime } from "../../../runtime/index.ts";
 import type { FileDatabase } from "./file-database.ts";
 import { listNumberedFiles } from "./recovery.ts";
@@ -65,7 +65,10 @@ export async function purge(
   const removed = snapshots.filter((file) => file.zxid < oldestKept).map((file) => file.path);
   const logs = await listNumberedFiles(fs, logDirectory, "log");
   const covering = logs.findLast((file) => file.zxid <= oldestKept)?.zxid ?? 0;
-  removed.push(...logs.filter((file) => file.zxid < covering).map((file) => file.path));
+  pushAll(
+    removed,
+    logs.filter((file) => file.zxid < covering).map((file) => file.path),
+  );
   for (const path of removed) await fs.remove(path);
   return removed;
 }

@@ -15,7 +15,7 @@ import {
   type TupleWindow,
 } from "../../../../src/index.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
-import { basicBolt, bolt } from "../../../kit/scripted-components.ts";
+import { basicBolt, bolt, spout } from "../../../kit/scripted-components.ts";
 import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 import { Join, numberTuples, Seen } from "./components.ts";
 
@@ -65,6 +65,20 @@ class WordCount extends BaseStatefulBolt<Counts> {
 const words = "a b a c a b".split(" ").map((word) => [word]);
 
 describe("a stateful bolt", () => {
+  it("takes more tuples between two checkpoints than a call can have arguments", async () => {
+    const count = 200_000;
+    let emitted = 0;
+    const many = spout({
+      declares: ["word"],
+      nextTuple: (collector) => (emitted++ < count ? void collector.emit(["a"]) : collector.exhausted()),
+    });
+    const builder = new TopologyBuilder();
+    builder.setSpout("words", many);
+    builder.setBolt("count", () => new WordCount()).shuffleGrouping("words");
+    const { results } = await new VirtualCluster().complete(builder.createTopology());
+    assert.deepEqual({ ...(results.count as object) }, { a: count });
+  });
+
   it("gets its state before the first tuple, and its tuples are acked after a commit", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
