@@ -1,5 +1,5 @@
 /** Answers a DRPC call with the tuples of the function's stream, as a JSON list. Source: ReturnResultsReducer of Storm 2.8. */
-import { getErrorMessage } from "../../../platform/base/index.ts";
+import { getErrorMessage, writeJson } from "../../../platform/base/index.ts";
 import { ResultSenders } from "../../../storm/drpc/topology/index.ts";
 import { ReportedFailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import { type Batch, Step, type StepContext } from "./step.ts";
@@ -29,7 +29,7 @@ export class ReturnStep extends Step {
     // One task gets everything that belongs to a call.
     if (returnInfo === undefined) return;
     try {
-      await this.senders.send(returnInfo, JSON.stringify(results));
+      await this.senders.send(returnInfo, writeJson(results));
     } catch (error) {
       throw new ReportedFailedException(getErrorMessage(error));
     }
