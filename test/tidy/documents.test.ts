@@ -9,6 +9,7 @@ import { renderDifferencesPage } from "../../scripts/differences-page.ts";
 import { renderEnginesPage } from "../../scripts/engines-page.ts";
 import { renderErrorsPage } from "../../scripts/errors-page.ts";
 import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
+import { soaks } from "../../scripts/soak-table.ts";
 import { renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
 import { allErrorCodes, commandTable, getErrorExplanations, globalOptionSpecs } from "../../src/cli/index.ts";
 import { dirname, join } from "../../src/platform/base/paths.ts";
@@ -203,6 +204,13 @@ describe("docs/topologies.zh.md", () => {
     const english = readOutline("docs/topologies.md");
     assert.ok(english.length > 20);
     assert.deepEqual(readOutline("docs/topologies.zh.md"), english);
+  });
+});
+
+describe("the soaks", () => {
+  it("select tests that exist", () => {
+    const testFiles = codeFiles.filter(({ path }) => path.endsWith(".test.ts"));
+    assertEvery(Object.values(soaks), ({ tests }) => testFiles.some(({ path }) => path.includes(tests)));
   });
 });
 

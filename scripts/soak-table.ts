@@ -1,0 +1,160 @@
+/** The soaks that `npm run soak -- NAME` runs. */
+
+interface Soak {
+  readonly what: string;
+  readonly kind: "sim" | "e2e" | "web" | "hosts" | "interop";
+  /** Selects the test files. */
+  readonly tests: string;
+  /** How many seeds or minutes. */
+  readonly measure: string;
+  readonly env: Readonly<Record<string, string>>;
+}
+
+function createSeedSoak(what: string, tests: string, seeds: number): Soak {
+  return { what, kind: "sim", tests, measure: `seeds 1 to ${seeds}`, env: { STORM_LAB_SEEDS: String(seeds) } };
+}
+
+export const soaks: Readonly<Record<string, Soak>> = {
+  "word-count-kills": createSeedSoak(
+    "a tracked word count whose workers are killed",
+    "sim/storm/executor/word-count",
+    1000,
+  ),
+  threads: createSeedSoak("a worker whose threads stall and die", "sim/storm/worker/threads", 300),
+  "zookeeper-seeds": createSeedSoak(
+    "ensembles of three and five under crashes, power cuts, pauses, partitions and bad networks",
+    "sim/zookeeper/ensemble-seeds",
+    2000,
+  ),
+  "cluster-seeds": createSeedSoak(
+    "clusters of 3 to 1000 nodes under crashes, pauses, partitions, ended sessions and wrong clocks",
+    "sim/teaching/simulation/cluster-seeds",
+    1000,
+  ),
+  decoders: createSeedSoak("every decoder before changed, cut, joined and made-up messages", "sim/platform/wire", 2000),
+  "drpc-calls": {
+    what: "calls at two real DRPC servers that are killed in turn, every answer checked",
+    kind: "e2e",
+    tests: "e2e/drpc-calls",
+    measure: "1000000 calls",
+    env: { STORM_LAB_DRPC_CALLS: "1000000" },
+  },
+  "drpc-seeds": createSeedSoak(
+    "a DRPC server, its clients and its topologies, killed all the time",
+    "sim/storm/drpc/calls-seeds",
+    500,
+  ),
+  "drpc-topology-seeds": createSeedSoak(
+    "a DRPC topology on three workers before two servers, all of them killed",
+    "sim/storm/drpc/topology-seeds",
+    1000,
+  ),
+  "zookeeper-leader-kill": {
+    what: "three real servers whose leader is killed again and again under eight writers",
+    kind: "e2e",
+    tests: "e2e/zookeeper-leader-kill",
+    measure: "60 seconds",
+    env: { STORM_LAB_KILL_SECONDS: "60" },
+  },
+  "page-crowd": {
+    what: "the page before 200 supervisors and 100 topologies whose workers die, no frame above 100 ms",
+    kind: "web",
+    tests: "web/crowd",
+    measure: "20 rounds",
+    env: { STORM_LAB_CROWD_ROUNDS: "20", STORM_LAB_CROWD_FRAME_MS: "100" },
+  },
+  playground: {
+    what: "the playground in Chromium beside storm-lab simulate, the same timeline for each seed",
+    kind: "web",
+    tests: "web/playground",
+    measure: "seeds 1 to 50",
+    env: { STORM_LAB_SEEDS: "50" },
+  },
+  "playground-acts": createSeedSoak(
+    "a person's faults, repeated by their command",
+    "sim/teaching/simulation/playground",
+    100,
+  ),
+  "cluster-kills": {
+    what: "a tracked word count on a cluster all parts of which are killed, one at a time and in pairs",
+    kind: "e2e",
+    tests: "e2e/cluster-kills",
+    measure: "600 seconds",
+    env: { STORM_LAB_CLUSTER_KILL_SECONDS: "600" },
+  },
+  "java-kills": {
+    what: "a tracked word count in Java whose workers, supervisors and nimbus are killed, one at a time and in pairs",
+    kind: "interop",
+    tests: "interop/engines/java-kills",
+    measure: "600 seconds",
+    env: { STORM_LAB_CLUSTER_KILL_SECONDS: "600" },
+  },
+  check: {
+    what: "storm-lab check on each TypeScript topology of the corpus; check-java has the others",
+    kind: "e2e",
+    tests: "e2e/check-corpus",
+    measure: "1000 seeds for each correct one, 200 for each wrong one",
+    env: { STORM_LAB_SEEDS: "1000" },
+  },
+  "check-java": {
+    what: "storm-lab check on each Java topology of the corpus, with real workers and real kills",
+    kind: "interop",
+    tests: "interop/check/java-corpus",
+    measure: "all of test/corpus/java",
+    env: { STORM_LAB_WHOLE_CORPUS: "1" },
+  },
+  hostile: {
+    what: "strangers at every port of a cluster, while words are counted and functions are called",
+    kind: "e2e",
+    tests: "e2e/hostile-ports",
+    measure: "600 seconds",
+    env: { STORM_LAB_HOSTILE_SECONDS: "600" },
+  },
+  "trident-seeds": createSeedSoak(
+    "words counted through Trident while workers and the database are killed, with spouts of both kinds",
+    "sim/extensions/trident",
+    2000,
+  ),
+  "trident-kills": {
+    what: "words counted through Trident into SQLite on a cluster all parts of which are killed",
+    kind: "e2e",
+    tests: "e2e/trident-kills",
+    measure: "600 seconds",
+    env: { STORM_LAB_TRIDENT_KILL_SECONDS: "600" },
+  },
+  "trident-redis-kills": {
+    what: "the same into Redis, which is killed as well",
+    kind: "interop",
+    tests: "interop/trident",
+    measure: "600 seconds",
+    env: { STORM_LAB_TRIDENT_KILL_SECONDS: "600" },
+  },
+  differential: {
+    what: "generated topologies on storm-lab and on Apache Storm: acks and groupings, windows and joins, Trident",
+    kind: "interop",
+    tests: "interop/differential",
+    measure: "seeds 1 to 667 of each of the three suites",
+    env: { STORM_LAB_SEEDS: "667" },
+  },
+  "java-labs": {
+    what: "labs 2 and 6 in Java, from a bundle, with a Maven that reaches no repository",
+    kind: "interop",
+    tests: "interop/labs/java-classroom",
+    measure: "every step",
+    env: { STORM_LAB_EVERY_STEP: "1" },
+  },
+  "second-day": {
+    what: "a stateful and a Java word count on three hosts: stop-all and start-all, reboots, new addresses, full disks, pauses",
+    kind: "hosts",
+    tests: "hosts/second-day",
+    measure: "seeds 1 to 3, pauses of 180 seconds",
+    env: { STORM_LAB_SEEDS: "3", STORM_LAB_PAUSE_SECONDS: "180" },
+  },
+  "hosts-outages": {
+    what: "a tracked word count on three hosts: a cable out, a host switched off and on, another version",
+    kind: "hosts",
+    tests: "hosts/ssh-outages",
+    measure: "60 seconds without the cable",
+    env: { STORM_LAB_CUT_SECONDS: "60" },
+  },
+};
