@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.core.config.Configurator;
 import org.apache.storm.Config;
 import org.apache.storm.LocalCluster;
 import org.apache.storm.generated.InvalidTopologyException;
@@ -37,11 +39,16 @@ public final class Oracle {
     public static void main(String[] args) throws Exception {
         PrintStream responses = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         System.setOut(System.err);
+        System.setProperty("zookeeper.forceSync", "no");
+        Configurator.setRootLevel(Level.WARN);
         int runs = Integer.parseInt(args[0]);
         // A slot needs some seconds to become free again.
         LocalCluster.Builder builder = new LocalCluster.Builder().withSupervisors(1).withPortsPerSupervisor(runs * 3);
         builder.withDaemonConf("supervisor.monitor.frequency.secs", 1).withDaemonConf("nimbus.monitor.freq.secs", 1);
         builder.withDaemonConf("supervisor.worker.shutdown.sleep.secs", 1);
+        builder.withDaemonConf("nimbus.blobstore.class", MemoryBlobStore.class.getName());
+        builder.withDaemonConf("storm.metricstore.class", "org.apache.storm.metricstore.NoOpMetricStore");
+        builder.withDaemonConf("nimbus.topology.blobstore.deletion.delay.ms", 10_000);
         Oracle oracle = new Oracle(builder.build(), Long.parseLong(args[1]));
         ExecutorService pool = Executors.newFixedThreadPool(runs);
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
