@@ -12,7 +12,10 @@ interface LooseTarget {
 
 type LooseAction = Exclude<Action, { type: "emit" }> | { type: "emit"; anchors: Subject[]; target: LooseTarget };
 
-const stream = fc.constantFrom<Target["stream"]>("default", "default", "default", "default", "side", "direct");
+const stream = fc.oneof(
+  { arbitrary: fc.constant<Target["stream"]>("default"), weight: 4 },
+  { arbitrary: fc.constantFrom<Target["stream"]>("side", "direct"), weight: 1 },
+);
 const target: fc.Arbitrary<LooseTarget> = fc.record({ stream, reader: fc.option(fc.nat(5), { freq: 8 }) });
 const subject = fc.constantFrom<Subject>("input", "input", "previous");
 const fields = fc.constantFrom(["key"], ["key"], ["turn", "key"], ["id"]);
@@ -25,17 +28,18 @@ const ack: LooseAction = { type: "ack", subject: "input" };
 const anchoredEmit = target.map((each): LooseAction => ({ type: "emit", anchors: ["input"], target: each }));
 const anyAction: fc.Arbitrary<LooseAction> = fc.oneof(
   fc.record({ type: fc.constantFrom("ack", "ack", "ack", "fail", "reset-timeout"), subject }),
+  anchoredEmit,
   fc.record({ type: fc.constant("emit"), anchors: fc.array(subject, { maxLength: 2 }), target }),
 );
-const correctScript = fc.array(anchoredEmit, { maxLength: 2 }).map((emits) => [...emits, ack]);
+const correctScript = fc.array(anchoredEmit, { minLength: 1, maxLength: 2 }).map((emits) => [...emits, ack]);
 const joiningScript = target.map((each): LooseAction[] => [
   { type: "emit", anchors: ["input", "previous"], target: each },
   { type: "ack", subject: "previous" },
 ]);
 const script = fc.oneof(
-  { arbitrary: correctScript, weight: 4 },
-  { arbitrary: fc.array(anyAction, { maxLength: 4 }), weight: 3 },
-  { arbitrary: joiningScript, weight: 1 },
+  { arbitrary: correctScript, weight: 3 },
+  { arbitrary: fc.array(anyAction, { minLength: 1, maxLength: 4 }), weight: 3 },
+  { arbitrary: joiningScript, weight: 2 },
 );
 
 const row = fc.record({
@@ -44,13 +48,13 @@ const row = fc.record({
   target,
 });
 const bolt = fc.record({
-  tasks: fc.constantFrom(1, 1, 2, 3, 4),
-  inputs: fc.array(fc.record({ source: fc.nat(3), stream, grouping }), { minLength: 1, maxLength: 2 }),
+  tasks: fc.constantFrom(1, 1, 1, 2, 3, 4),
+  inputs: fc.array(fc.record({ source: fc.constantFrom(0, 0, 0, 0, 1, 2, 3), stream, grouping }), { minLength: 1, maxLength: 2 }),
   scripts: fc.array(script, { minLength: 1, maxLength: 3 }),
 });
 const parts = fc.record({
-  spouts: fc.array(fc.array(row, { minLength: 1, maxLength: 8 }), { minLength: 1, maxLength: 2 }),
-  bolts: fc.array(bolt, { minLength: 1, maxLength: 4 }),
+  spouts: fc.array(fc.array(row, { minLength: 1, maxLength: 10 }), { minLength: 1, maxLength: 2 }),
+  bolts: fc.array(bolt, { minLength: 1, maxLength: 5 }),
   ackers: fc.constantFrom(1, 1, 1, 1, 1, 1, 1, 0),
   workers: fc.constantFrom(1, 1, 2),
 });
