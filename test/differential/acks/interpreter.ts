@@ -9,6 +9,7 @@ import {
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   StormLabError,
+  type StreamFields,
   TopologyBuilder,
   type TopologyContext,
   type Tuple,
@@ -29,6 +30,8 @@ import {
 } from "./description.ts";
 
 type Log = { [Name in keyof AcksResult]: Array<AcksResult[Name][number]> };
+
+type Declarer = BoltDeclarer<StreamFields>;
 
 interface Received {
   readonly tuple: Tuple;
@@ -190,7 +193,7 @@ class TurnGrouping implements CustomStreamGrouping {
   }
 }
 
-function subscribe(declarer: BoltDeclarer, { from, stream, grouping }: Input): BoltDeclarer {
+function subscribe(declarer: Declarer, { from, stream, grouping }: Input): Declarer {
   switch (grouping.type) {
     case "shuffle":
       return declarer.shuffleGrouping(from, stream);
