@@ -30,3 +30,17 @@ export function createBatchGrouping(): CustomStreamGrouping {
 export function chooseBatchPartition(txid: number, partitions: number): number {
   return txid % partitions;
 }
+
+/** Gives an author's grouping the values that it gets in Storm: the attempt at the batch is one value, and the stream's fields follow. */
+export function adaptCustomGrouping(grouping: CustomStreamGrouping): CustomStreamGrouping {
+  const { refreshLoad } = grouping;
+  return {
+    prepare: (context, stream, targetTasks) => grouping.prepare(context, stream, targetTasks),
+    chooseTasks: (taskId, values) => {
+      const own = values.slice(1);
+      own[0] = { txid: values[0], attempt: values[1] };
+      return grouping.chooseTasks(taskId, own);
+    },
+    ...(refreshLoad === undefined ? {} : { refreshLoad: refreshLoad.bind(grouping) }),
+  };
+}

@@ -8,6 +8,7 @@ import type { Duration } from "../stateful/index.ts";
 import { type AggregateSpec, aggregateBatch, aggregatePartitions } from "./aggregating.ts";
 import { createExtremeAggregator } from "./extremes.ts";
 import { addOperation, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
+import { adaptCustomGrouping } from "./groupings.ts";
 import type {
   AnyAggregator,
   CombinerAggregator,
@@ -317,9 +318,9 @@ export class Stream<F extends string = string> {
     return this.repartition({ type: "batch" });
   }
 
-  /** `grouping` makes a grouping for each emitting task. The values that it gets begin with the batch's transaction and attempt. */
+  /** `grouping` makes a grouping for each emitting task. That gets the batch's `TransactionAttempt`, and then the tuple's values. */
   partition(grouping: () => CustomStreamGrouping): Stream<F> {
-    return this.repartition({ type: "custom", grouping });
+    return this.repartition({ type: "custom", grouping: () => adaptCustomGrouping(grouping()) });
   }
 
   private keepExtreme(extreme: "min" | "max", field: F): Stream<F> {

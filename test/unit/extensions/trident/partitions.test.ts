@@ -7,7 +7,7 @@ import {
   type TridentFunction,
   type TridentTuple,
 } from "../../../../src/extensions/trident/index.ts";
-import type { Conf, TopologyContext } from "../../../../src/storm/topology/index.ts";
+import type { Conf, CustomStreamGrouping, TopologyContext } from "../../../../src/storm/topology/index.ts";
 import { collectOutput, createBatchSpout, createIndexSpout } from "./harness.ts";
 
 class AddPartition implements TridentFunction {
@@ -61,5 +61,27 @@ describe("batchGlobal", () => {
         .parallelismHint(3),
     );
     assert.deepEqual(seen.map(String), ["1,1", "2,2", "3,0"]);
+  });
+});
+
+describe("a custom grouping", () => {
+  it("gets the attempt at the batch as one value, and then the fields", async () => {
+    const seen: unknown[] = [];
+    const createGrouping = (): CustomStreamGrouping => {
+      let tasks: readonly number[] = [];
+      return {
+        prepare: (_context, _stream, targetTasks) => {
+          tasks = targetTasks;
+        },
+        chooseTasks: (_taskId, values) => {
+          seen.push(values);
+          return tasks;
+        },
+      };
+    };
+    await collectOutput((topology) =>
+      topology.newStream("s", createBatchSpout(["word"], [["a"]])).partition(createGrouping),
+    );
+    assert.deepEqual(seen, [[{ txid: 1, attempt: 0 }, "a"]]);
   });
 });
