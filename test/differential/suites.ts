@@ -1,5 +1,6 @@
 /** Lists the suites of the differential tests. */
 import { acksSuite } from "./acks/suite.ts";
 import type { AnySuite } from "./suite.ts";
+import { tridentSuite } from "./trident/suite.ts";
 
-export const suites: readonly AnySuite[] = [acksSuite];
+export const suites: readonly AnySuite[] = [acksSuite, tridentSuite];

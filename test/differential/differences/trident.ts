@@ -1,0 +1,259 @@
+/** Where Trident differs from Apache Storm's. */
+import type { DifferenceGroup } from "./difference.ts";
+
+export const tridentDifferences: DifferenceGroup = {
+  title: { en: "Trident", zh: "Trident" },
+  rows: [
+    {
+      id: "trident-exhausted",
+      when: {
+        en: "A source has nothing more.",
+        zh: "数据源已经没有数据。",
+      },
+      storm: {
+        en: "It goes on with empty batches. `Count` finds 0 in each.",
+        zh: "继续发出空的批次，`Count` 在每个批次里得到 0。",
+      },
+      stormLab: {
+        en: "It begins no more batches, unless a window by time is open.",
+        zh: "不再开始新的批次，除非还有时间窗口没有结束。",
+      },
+      reason: {
+        en: "A local run needs an end.",
+        zh: "本地运行需要有结束的时候。",
+      },
+    },
+    {
+      id: "trident-opaque-replay",
+      when: {
+        en: "An opaque spout replays a committed batch without one of its keys, and a later batch brings that key.",
+        zh: "opaque spout 重发一个已提交的批次，其中少了某个 key，而后面的批次又带来这个 key。",
+      },
+      storm: {
+        en: "It undoes only the keys of the replay, so it counts that tuple twice.",
+        zh: "只撤销重发中出现的 key，所以这个 tuple 被数了两次。",
+      },
+      stormLab: {
+        en: "It undoes the whole earlier attempt.",
+        zh: "撤销上一次尝试的全部修改。",
+      },
+      reason: {
+        en: "Each tuple must count once.",
+        zh: "每个 tuple 只能算一次。",
+      },
+      isTrap: true,
+    },
+    {
+      id: "trident-weak-state",
+      when: {
+        en: "A transactional state is written from a spout that may replay other tuples.",
+        zh: "transactional 状态的数据来自重发时可能换成别的 tuple 的 spout。",
+      },
+      storm: {
+        en: "It runs the topology. After a replay the counts may be wrong.",
+        zh: "照常运行。重发之后计数可能出错。",
+      },
+      stormLab: {
+        en: "It refuses the topology with SL-TRIDENT-GUARANTEE.",
+        zh: "以 SL-TRIDENT-GUARANTEE 拒绝这个 topology。",
+      },
+      reason: {
+        en: "No wrong result may be silent.",
+        zh: "错误的结果不能悄悄出现。",
+      },
+      isTrap: true,
+    },
+    {
+      id: "trident-window-replay",
+      when: {
+        en: "A batch that has completed a window is replayed.",
+        zh: "让窗口结束的那个批次被重发。",
+      },
+      storm: {
+        en: "The tuples enter the windows again, and the first result comes back inside a list.",
+        zh: "它的 tuple 再次进入窗口，而且原来的结果被包在一个列表里发出。",
+      },
+      stormLab: {
+        en: "The replay gives the same windows.",
+        zh: "重发得到同样的窗口。",
+      },
+      reason: {
+        en: "Each tuple must count once.",
+        zh: "每个 tuple 只能算一次。",
+      },
+      isTrap: true,
+    },
+    {
+      id: "trident-self-join",
+      when: {
+        en: "Both sides of a `join` are the same stream.",
+        zh: "`join` 的两边是同一个 stream。",
+      },
+      storm: {
+        en: "It gives all tuples to one side, so an inner join is empty.",
+        zh: "把所有 tuple 都交给一边，所以 inner join 的结果是空的。",
+      },
+      stormLab: {
+        en: "It joins the stream with itself.",
+        zh: "把这个 stream 和它自己 join。",
+      },
+      reason: {
+        en: "No loss may be silent.",
+        zh: "数据不能悄悄丢失。",
+      },
+      isTrap: true,
+    },
+    {
+      id: "trident-two-groupings",
+      when: {
+        en: "One stream reaches the same bolt with two different partitionings, as for an update and a query of one state.",
+        zh: "同一个 stream 以两种不同的分区方式到达同一个 bolt，例如同一个状态的更新和查询。",
+      },
+      storm: {
+        en: '`build` throws "no such vertex in graph".',
+        zh: '`build` 抛出 "no such vertex in graph"。',
+      },
+      stormLab: {
+        en: "It runs the topology.",
+        zh: "照常运行。",
+      },
+      reason: {
+        en: "Storm's planner means to allow it, and has a bug there.",
+        zh: "Storm 的规划器本意是允许这样做，只是那里有 bug。",
+      },
+    },
+    {
+      id: "trident-empty-extreme",
+      when: {
+        en: "`minBy` or `maxBy` has no value in a partition of a batch.",
+        zh: "`minBy` 或 `maxBy` 在批次的某个分区里没有任何值。",
+      },
+      storm: {
+        en: "The task throws a NullPointerException.",
+        zh: "task 抛出 NullPointerException。",
+      },
+      stormLab: {
+        en: "It emits nothing.",
+        zh: "不发出任何 tuple。",
+      },
+      reason: {
+        en: "Empty batches are normal.",
+        zh: "空的批次是正常的。",
+      },
+    },
+    {
+      id: "trident-silent-chain",
+      when: {
+        en: "An aggregator of `chainedAgg` emits nothing.",
+        zh: "`chainedAgg` 里的某个 aggregator 没有发出任何值。",
+      },
+      storm: {
+        en: "The task throws an IndexOutOfBoundsException.",
+        zh: "task 抛出 IndexOutOfBoundsException。",
+      },
+      stormLab: {
+        en: "The chain emits nothing.",
+        zh: "整条链不发出任何 tuple。",
+      },
+      reason: {
+        en: "The chain emits each combination of the results, and there is none.",
+        zh: "这条链发出各个结果的每一种组合，而这里一种也没有。",
+      },
+    },
+    {
+      id: "trident-null-zero",
+      when: {
+        en: "A combiner's `zero()` is null, and a partition or batch is empty.",
+        zh: "combiner 的 `zero()` 是 null，而某个分区或批次是空的。",
+      },
+      storm: {
+        en: "It may pass that null to `combine` as the second value.",
+        zh: "可能把这个 null 作为第二个值传给 `combine`。",
+      },
+      stormLab: {
+        en: "It leaves the null out.",
+        zh: "跳过这个 null。",
+      },
+      reason: {
+        en: "JavaScript would take the null for 0, without an error.",
+        zh: "JavaScript 会把 null 当作 0，而且不报错。",
+      },
+    },
+    {
+      id: "trident-failed-batch",
+      when: {
+        en: "An operation throws a `FailedException` in the middle of a batch.",
+        zh: "某个操作在批次中途抛出 `FailedException`。",
+      },
+      storm: {
+        en: "The task still processes the rest of the batch.",
+        zh: "task 仍然处理这个批次剩下的 tuple。",
+      },
+      stormLab: {
+        en: "The task skips the rest.",
+        zh: "task 跳过剩下的 tuple。",
+      },
+      reason: {
+        en: "The whole batch is replayed in both.",
+        zh: "两边都会重发整个批次。",
+      },
+    },
+    {
+      id: "trident-ordinary-spout",
+      when: {
+        en: "An ordinary spout begins a stream.",
+        zh: "用普通的 spout 开始一个 stream。",
+      },
+      storm: {
+        en: "It never calls `activate`. A batch may go on after a `nextTuple` without an emit.",
+        zh: "从不调用 `activate`。某次 `nextTuple` 没有发出 tuple 时，批次可能继续。",
+      },
+      stormLab: {
+        en: "It calls `activate`. The batch ends at such a `nextTuple`.",
+        zh: "调用 `activate`。批次在这样的 `nextTuple` 处结束。",
+      },
+      reason: {
+        en: "A spout that starts to read in `activate` works in Trident, too.",
+        zh: "在 `activate` 里才开始读取的 spout 在 Trident 里也能用。",
+      },
+    },
+    {
+      id: "trident-drpc-ends",
+      when: {
+        en: "The stream of a DRPC function has several ends.",
+        zh: "DRPC 函数的 stream 有多个末端。",
+      },
+      storm: {
+        en: "It answers with the end that was added last.",
+        zh: "用最后添加的末端作为结果。",
+      },
+      stormLab: {
+        en: "It refuses the topology with SL-TRIDENT-ANSWER.",
+        zh: "以 SL-TRIDENT-ANSWER 拒绝这个 topology。",
+      },
+      reason: {
+        en: "The answer should not depend on the order of the lines.",
+        zh: "结果不应该取决于代码行的顺序。",
+      },
+    },
+    {
+      id: "trident-drpc-state",
+      when: {
+        en: "The stream of a DRPC function writes a state.",
+        zh: "DRPC 函数的 stream 写入状态。",
+      },
+      storm: {
+        en: "It writes without a transaction id.",
+        zh: "写入时没有事务编号。",
+      },
+      stormLab: {
+        en: "It refuses the topology with SL-TRIDENT-GUARANTEE.",
+        zh: "以 SL-TRIDENT-GUARANTEE 拒绝这个 topology。",
+      },
+      reason: {
+        en: "Calls have no order, and a failed call is not replayed.",
+        zh: "调用没有顺序，失败的调用也不会重发。",
+      },
+    },
+  ],
+};
