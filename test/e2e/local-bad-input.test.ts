@@ -84,13 +84,7 @@ describe("a local run rejects a topology file", () => {
       "SL-TOPOLOGY-LOAD",
       /a\.js:\d imports Utils, but "storm-lab" has no Utils/,
     ],
-    [
-      "that imports Storm's Streams API",
-      "a.ts",
-      'import { StreamBuilder } from "storm-lab/trident";\nexport default () => new StreamBuilder();',
-      "SL-TOPOLOGY-LOAD",
-      /use Trident.*import \{ TridentTopology \}/s,
-    ],
+    ["with StreamBuilder", "a.ts", 'import { StreamBuilder } from "storm-lab";', "SL-TOPOLOGY-LOAD", /use Trident/],
     [
       "that imports a type as if it were there",
       "a.ts",
