@@ -48,7 +48,8 @@ public final class Oracle {
         builder.withDaemonConf("supervisor.worker.shutdown.sleep.secs", 1);
         builder.withDaemonConf("nimbus.blobstore.class", MemoryBlobStore.class.getName());
         builder.withDaemonConf("storm.metricstore.class", "org.apache.storm.metricstore.NoOpMetricStore");
-        builder.withDaemonConf("nimbus.topology.blobstore.deletion.delay.ms", 10_000);
+        // This delay counts from the submission. If nimbus cleans up before the worker has stopped, the supervisor ends the process.
+        builder.withDaemonConf("nimbus.topology.blobstore.deletion.delay.ms", 2 * Integer.parseInt(args[1]));
         Oracle oracle = new Oracle(builder.build(), Long.parseLong(args[1]));
         ExecutorService pool = Executors.newFixedThreadPool(runs);
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
