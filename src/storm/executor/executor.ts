@@ -35,6 +35,8 @@ export abstract class Executor implements TaskScope {
   calls = 0;
   /** Runs in place of each step, for somebody who times the executor. */
   timed: ((limit: number) => boolean) | null = null;
+  /** Says whether a regular tick is sent. Null: always, as before the last tick of a local run. */
+  needsTick: (() => boolean) | null = null;
   protected readonly environment: TaskEnvironment;
   readonly #scope: AsyncResource;
   #ticks: Timer | null = null;
@@ -60,9 +62,14 @@ export abstract class Executor implements TaskScope {
   /** Sends each task a tick tuple every `seconds`. */
   startTicks(timers: Timers, stream: StreamInfo, seconds: number): void {
     this.#ticks = timers.every(seconds * 1000, () => {
-      for (const taskId of this.taskIds)
-        this.queue.push(new TaskTuple([seconds], stream, systemTask, taskId, null, 0, 0));
+      if (this.needsTick?.() !== false) this.tick(stream, seconds);
     });
+  }
+
+  /** Sends each task a tick tuple now. */
+  tick(stream: StreamInfo, seconds: number): void {
+    for (const taskId of this.taskIds)
+      this.queue.push(new TaskTuple([seconds], stream, systemTask, taskId, null, 0, 0));
   }
 
   stopTicks(): void {

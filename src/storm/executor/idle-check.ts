@@ -1,7 +1,11 @@
-/** Finds out whether anything in a worker still moves. At the end of a local run, it makes components release the tuples that they hold. */
+/**
+ * Finds out whether anything in a worker still moves. At the end of a local run, it makes components release the tuples that they hold, and
+ * sends the last ticks.
+ */
 import { findMin } from "../../platform/base/index.ts";
 import type { AckBatcher } from "./ack-batcher.ts";
 import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
+import { LastTicks } from "./last-ticks.ts";
 import { computeDepths, type TopologyPlan } from "./plan.ts";
 
 export interface IdleCheckOptions {
@@ -14,10 +18,12 @@ export interface IdleCheckOptions {
 
 export class IdleCheck {
   readonly #options: IdleCheckOptions;
+  readonly #lastTicks: LastTicks;
   #depths: ReadonlyMap<string, number> | null = null;
 
   constructor(options: IdleCheckOptions) {
     this.#options = options;
+    this.#lastTicks = new LastTicks(options.plan);
   }
 
   /** True: nothing is queued or pending, and every spout task says that it is exhausted. */
@@ -40,6 +46,26 @@ export class IdleCheck {
   releaseHeld(depth: number): void {
     for (const executor of this.#listComponents())
       if (this.#getDepth(executor) === depth) for (const { context } of executor.tasks) context.holder?.releaseHeld();
+  }
+
+  /** The lowest depth of a bolt whose last tick is due. Null: there is none. */
+  get tickAt(): number | null {
+    const due = this.#listDue();
+    return due.length === 0 ? null : findMin(due.map((bolt) => this.#getDepth(bolt)));
+  }
+
+  /** True: such a bolt has inputs that it has not acked, so their spouts may wait for that tick. */
+  get waitsForTick(): boolean {
+    return this.#listDue().some((bolt) => this.#lastTicks.hasOpenInputs(bolt));
+  }
+
+  /** Sends the last ticks that are due at this depth. A second call sends nothing. */
+  sendLastTicks(depth: number): void {
+    for (const bolt of this.#listDue()) if (this.#getDepth(bolt) === depth) this.#lastTicks.send(bolt);
+  }
+
+  #listDue(): readonly BoltExecutor[] {
+    return this.#options.bolts.filter((bolt) => this.#lastTicks.isDue(bolt));
   }
 
   /** A spout can hold tuples too: Trident's coordinator does so for the windows of its batches. */

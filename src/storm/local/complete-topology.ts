@@ -91,6 +91,7 @@ export async function completeTopology(
     workers: (conf["topology.workers"] as number | undefined) ?? 1,
     codeDirectory: ".",
     hooks: [recorder],
+    sendsLastTicks: true,
   });
   try {
     await completeWithin(runtime, running.completed, "complete-topology", options.deadlineMs ?? 30_000);

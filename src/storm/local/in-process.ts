@@ -14,9 +14,9 @@ import {
   type WorkerReport,
 } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
-import { Completion } from "./completion.ts";
+import { Completion, type CompletionSettings } from "./completion.ts";
 
-export interface InProcessOptions {
+export interface InProcessOptions extends CompletionSettings {
   readonly runtime: Runtime;
   readonly topologyId: string;
   readonly name: string;
@@ -85,12 +85,15 @@ export class InProcessTopology {
           },
         }),
     );
-    const completion = new Completion();
+    const completion = new Completion(options);
     this.#poll = runtime.timers.every(completionPollMs, () => {
       const ending = completion.check(this.#workers.map((worker) => worker.localProgress));
       if (ending === null) return;
       if (ending !== "over") {
-        for (const worker of this.#workers) worker.releaseHeld(ending.keptAt);
+        for (const worker of this.#workers) {
+          if ("tickAt" in ending) worker.sendLastTicks(ending.tickAt);
+          else worker.releaseHeld(ending.keptAt);
+        }
         return;
       }
       this.#poll.cancel();

@@ -23,6 +23,7 @@ export type ToWorker =
   | { readonly type: "ask-progress"; readonly round: number }
   | { readonly type: "ask-report"; readonly round: number; readonly results: boolean }
   | { readonly type: "let-go"; readonly depth: number }
+  | { readonly type: "last-ticks"; readonly depth: number }
   | { readonly type: "stop" };
 
 export type FromWorker =

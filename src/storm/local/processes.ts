@@ -126,7 +126,7 @@ export class ProcessesTopology {
   }
 
   #watchCompletion(): void {
-    const completion = new Completion();
+    const completion = new Completion({ sendsLastTicks: true });
     let asking = false;
     this.#poll = this.#options.runtime.timers.every(completionPollMs, () => {
       if (asking) return;
@@ -138,7 +138,8 @@ export class ProcessesTopology {
           const ending = completion.check(progress);
           if (ending === null) return;
           if (ending !== "over") {
-            this.#broadcast({ type: "let-go", depth: ending.keptAt });
+            if ("tickAt" in ending) this.#broadcast({ type: "last-ticks", depth: ending.tickAt });
+            else this.#broadcast({ type: "let-go", depth: ending.keptAt });
             return;
           }
           this.#poll?.cancel();

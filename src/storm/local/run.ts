@@ -85,6 +85,7 @@ function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: s
     topology,
     workers: 1,
     codeDirectory,
+    sendsLastTicks: true,
     onError,
     threads: {
       code: { file: resolve(file), args, conf: { "topology.workers": 1, ...overrides } },

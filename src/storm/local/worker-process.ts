@@ -70,6 +70,9 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
       case "let-go":
         worker?.releaseHeld(message.depth);
         return;
+      case "last-ticks":
+        worker?.sendLastTicks(message.depth);
+        return;
       case "stop":
         await worker?.stop();
         stop();

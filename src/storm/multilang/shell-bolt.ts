@@ -4,6 +4,7 @@ import { type ChildMessage, heartbeatStream, type TupleMessage } from "../../pla
 import {
   BaseRichBolt,
   type Conf,
+  isTick,
   type OutputCollector,
   type SystemContext,
   type TopologyContext,
@@ -15,6 +16,9 @@ import { PendingTuples } from "./pending-tuples.ts";
 import { loadShellSettings } from "./settings.ts";
 import { createShellCommand, type ShellCommand, toShellComponent } from "./shell-command.ts";
 import { ShellProcess } from "./shell-process.ts";
+
+/** A process that has read all its tuples, and says nothing about them for this long, has done its work. */
+const idleMs = 5000;
 
 /**
  * Gives each tuple to a process and does what the process says. Extend it and declare what the process emits, as in Storm.
@@ -43,6 +47,14 @@ export class ShellBolt extends BaseRichBolt {
   private isBeating = false;
   /** True: another heartbeat must follow. */
   private beatsAgain = false;
+  private heartbeatId = 0;
+  /** A local run waits only for the open tuples with a higher id. `unfinished` counts them. */
+  private finishedId = 0;
+  private unfinished = 0;
+  private hasTicks = false;
+  /** True: a tuple or a message other than a sync has passed since the last sync. */
+  private hasMoved = false;
+  private movedMs = 0;
 
   /** The program and its arguments. */
   constructor(...command: readonly string[]) {
@@ -71,6 +83,7 @@ export class ShellBolt extends BaseRichBolt {
   override async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.context = toSystemContext(context);
     this.collector = collector;
+    this.hasTicks = typeof conf["topology.tick.tuple.freq.secs"] === "number";
     this.inputs = new PendingTuples(() => this.sendHeartbeat());
     this.process = await ShellProcess.launch(this.command, this.context, await loadShellSettings(conf), {
       emit: (message, stream, task) => this.emit(message, stream, task),
@@ -84,7 +97,8 @@ export class ShellBolt extends BaseRichBolt {
     const process = this.process as ShellProcess;
     const id = String(++this.lastId);
     this.inputs.add(id, tuple);
-    this.context.unfinished++;
+    this.addUnfinished(1);
+    this.hasMoved = true;
     process.send({
       id,
       comp: tuple.getSourceComponent(),
@@ -92,6 +106,7 @@ export class ShellBolt extends BaseRichBolt {
       task: tuple.getSourceTask(),
       tuple: tuple.getValues(),
     } satisfies TupleMessage);
+    if (isTick(tuple)) this.sendHeartbeat();
     return process.busy ?? this.inputs.whenNotFull ?? undefined;
   }
 
@@ -108,6 +123,7 @@ export class ShellBolt extends BaseRichBolt {
 
   private emit(message: ChildMessage, stream: string, task: number): readonly number[] | null {
     const { tuple = [] } = message;
+    this.hasMoved = true;
     const ids = message.anchors ?? [];
     // There is nearly always one anchor.
     const anchors =
@@ -130,7 +146,8 @@ export class ShellBolt extends BaseRichBolt {
     const tuple =
       this.inputs.get(key) ?? this.refuse(`sent ${command} for the tuple ${key}, which is acked, failed or unknown`);
     this.inputs.delete(key);
-    this.context.unfinished--;
+    this.hasMoved = true;
+    if (Number(key) > this.finishedId) this.addUnfinished(-1);
     return tuple;
   }
 
@@ -148,8 +165,9 @@ export class ShellBolt extends BaseRichBolt {
     this.beatsAgain = this.isBeating;
     if (this.isBeating) return;
     this.isBeating = true;
+    this.heartbeatId = ++this.lastId;
     this.process?.send({
-      id: String(++this.lastId),
+      id: String(this.heartbeatId),
       comp: null,
       stream: heartbeatStream,
       task: -1,
@@ -159,7 +177,26 @@ export class ShellBolt extends BaseRichBolt {
 
   private onSync(): void {
     this.isBeating = false;
+    if (this.heartbeatId === this.lastId) this.finishReadTuples();
     if (this.beatsAgain) this.sendHeartbeat();
     else this.inputs.hasRead();
+  }
+
+  /**
+   * The process has read all its tuples. It need not ack a tick or a tuple that is not tracked, and it may keep others until a tick. So a
+   * local run stops waiting for them: at once if there are ticks, and else when the process has been idle for a while.
+   */
+  private finishReadTuples(): void {
+    const nowMs = this.context.runtime.clock.monotonicMs();
+    if (this.hasMoved) this.movedMs = nowMs;
+    this.hasMoved = false;
+    if (!this.hasTicks && nowMs - this.movedMs < idleMs) return;
+    this.finishedId = this.lastId;
+    this.addUnfinished(-this.unfinished);
+  }
+
+  private addUnfinished(count: number): void {
+    this.unfinished += count;
+    this.context.unfinished += count;
   }
 }

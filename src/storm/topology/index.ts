@@ -61,6 +61,7 @@ export {
   Constants,
   type DeclaredStream,
   defaultStreamId,
+  isTick,
   type OutputFieldsDeclarer,
   StreamCollector,
   type StreamFields,

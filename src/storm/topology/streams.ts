@@ -28,6 +28,11 @@ export const Constants = {
   SYSTEM_TICK_STREAM_ID: "__tick",
 } as const;
 
+/** True for a tick tuple. Source: TupleUtils.isTick of Storm 2.8. */
+export function isTick(tuple: { getSourceStreamId(): string }): boolean {
+  return tuple.getSourceStreamId() === Constants.SYSTEM_TICK_STREAM_ID;
+}
+
 /**
  * Declares the streams that a component emits. Each call returns the declarer. An author who returns it from `declareOutputFields` lets the
  * compiler check every grouping on the component's handle.

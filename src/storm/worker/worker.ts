@@ -93,6 +93,10 @@ export interface LocalProgress extends WorkerProgress {
   readonly resting: boolean;
   /** The smallest depth of a component that holds tuples. Null: none does. */
   readonly keptAt: number | null;
+  /** The smallest depth of a bolt whose last tick is due. Null: there is none. */
+  readonly tickAt: number | null;
+  /** True: such a bolt has inputs that it has not acked. */
+  readonly waitsForTick: boolean;
 }
 
 export class Worker {
@@ -227,6 +231,12 @@ export class Worker {
     this.#threads?.pool?.broadcast({ type: "let-go", depth });
   }
 
+  /** Sends the last ticks of a local run to the bolts at this depth. */
+  sendLastTicks(depth: number): void {
+    this.runner.idleCheck.sendLastTicks(depth);
+    this.#threads?.pool?.broadcast({ type: "last-ticks", depth });
+  }
+
   /** Stops at once and for good, in all threads. */
   abandon(): void {
     this.runner.abandon();
@@ -297,9 +307,17 @@ export class Worker {
   }
 
   #readProgress(): LocalProgress {
-    const { quiet, resting, keptAt } = this.runner.idleCheck;
+    const { quiet, resting, keptAt, tickAt, waitsForTick } = this.runner.idleCheck;
     const stats = this.#endpoint?.stats();
-    const own = { quiet, resting, keptAt, sent: stats?.tuplesSent ?? 0, received: stats?.tuplesReceived ?? 0 };
+    const own = {
+      quiet,
+      resting,
+      keptAt,
+      tickAt,
+      waitsForTick,
+      sent: stats?.tuplesSent ?? 0,
+      received: stats?.tuplesReceived ?? 0,
+    };
     return this.#threads?.mergeProgress(own) ?? own;
   }
 }

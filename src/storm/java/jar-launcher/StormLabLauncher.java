@@ -4,11 +4,20 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import org.apache.storm.Constants;
+import org.apache.storm.daemon.worker.Worker;
+import org.apache.storm.daemon.worker.WorkerState;
+import org.apache.storm.tuple.AddressedTuple;
+import org.apache.storm.tuple.TupleImpl;
+import org.apache.storm.utils.JCQueue;
 import org.apache.storm.utils.Time;
 
 /**
@@ -17,12 +26,15 @@ import org.apache.storm.utils.Time;
  * Without arguments, it waits for the file in the property storm-lab.program.file, which names the jars, the class and its arguments.
  * If main throws, Java ends with exit code 1. By itself it would wait for ever for the threads of a LocalCluster.
  * When the file in the property storm-lab.stop.file appears, the workers of all LocalClusters close their spouts and bolts, and Java ends.
+ * When the file in the property storm-lab.ticks.file appears, the bolts get their last ticks, and the file is removed. See last-ticks.ts.
  * Windows has no SIGTERM. There, Java makes the file that STORM_LAB_STOP_FILE begins to name, and exits in order when it is removed.
  */
 public final class StormLabLauncher implements Runnable {
     private static final long POLL_MS = 50;
     /** The time for the program's shutdown hooks. */
     private static final long EXIT_MS = 3000;
+    /** A tuple may be on its way between two workers, or in the process of a ShellBolt, although all queues are empty. */
+    private static final long TRANSIT_MS = 100;
     /** Java's exit code after SIGTERM. */
     private static final int TERMINATED = 143;
 
@@ -120,6 +132,53 @@ public final class StormLabLauncher implements Runnable {
         }
     }
 
+    /** The file has fields with a NUL between them: for each bolt in turn, its id and its seconds between ticks. */
+    private static void sendLastTicks(File file) {
+        try {
+            String[] fields = new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8).split("\0");
+            List<WorkerState> workers = listWorkers();
+            for (int i = 0; i < fields.length; i += 2) {
+                int seconds = Integer.parseInt(fields[i + 1]);
+                if (seconds > 0) Thread.sleep(TRANSIT_MS);
+                for (WorkerState worker : workers) finishBolt(worker, fields[i], seconds);
+            }
+        } catch (IOException | ReflectiveOperationException | InterruptedException | RuntimeException | LinkageError thrown) {
+            System.err.println("The bolts get no last tick: " + thrown);
+        }
+        file.delete();
+    }
+
+    private static List<WorkerState> listWorkers() throws ReflectiveOperationException {
+        Field state = Worker.class.getDeclaredField("workerState");
+        state.setAccessible(true);
+        List<WorkerState> workers = new ArrayList<>();
+        Object processes = Class.forName("org.apache.storm.ProcessSimulator").getMethod("getAllProcessHandles").invoke(null);
+        for (Object process : (Iterable<?>) processes) {
+            if (process instanceof Worker) workers.add((WorkerState) state.get(process));
+        }
+        return workers;
+    }
+
+    /** Sends the bolt's executors a tick unless seconds is 0. Returns when they have executed all they had, or when the run stops. */
+    private static void finishBolt(WorkerState worker, String id, int seconds) throws InterruptedException {
+        File stopFile = new File(System.getProperty("storm-lab.stop.file"));
+        for (Map.Entry<List<Long>, JCQueue> executor : worker.getExecutorReceiveQueueMap().entrySet()) {
+            if (!id.equals(worker.getTaskToComponent().get(executor.getKey().get(0).intValue()))) continue;
+            JCQueue queue = executor.getValue();
+            if (seconds > 0) queue.publish(createSystemTuple(worker, Constants.SYSTEM_TICK_STREAM_ID, seconds));
+            // The first flush sends what the bolt has emitted. When the executor takes the second, it has done that.
+            for (int i = 0; i < 2; i++) queue.publish(createSystemTuple(worker, Constants.SYSTEM_FLUSH_STREAM_ID));
+            queue.flush();
+            while (queue.size() > 0 && !stopFile.exists()) Thread.sleep(1);
+        }
+    }
+
+    private static AddressedTuple createSystemTuple(WorkerState worker, String stream, Object... values) {
+        TupleImpl tuple = new TupleImpl(worker.getWorkerTopologyContext(), Arrays.asList(values),
+            Constants.SYSTEM_COMPONENT_ID, (int) Constants.SYSTEM_TASK_ID, stream);
+        return new AddressedTuple(AddressedTuple.BROADCAST_DEST, tuple);
+    }
+
     /** At its own end, Java removes the signal's file, too. That must not change the exit code. */
     private static boolean isShuttingDown() {
         try {
@@ -137,9 +196,11 @@ public final class StormLabLauncher implements Runnable {
             return;
         }
         String stopFile = System.getProperty("storm-lab.stop.file");
+        String ticksFile = System.getProperty("storm-lab.ticks.file");
         try {
             while (!exiting && (stopFile == null || !new File(stopFile).exists())) {
                 if (signalFile != null && !signalFile.exists() && !isShuttingDown()) System.exit(TERMINATED);
+                if (ticksFile != null && new File(ticksFile).exists()) sendLastTicks(new File(ticksFile));
                 Thread.sleep(POLL_MS);
             }
             if (exiting) Thread.sleep(EXIT_MS);

@@ -7,13 +7,14 @@ import { gunzipSync } from "node:zlib";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../../provision/index.ts";
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../../platform/wire/thrift/index.ts";
-import { type Child, pause, type Runtime, withTimeout } from "../../../runtime/index.ts";
+import { type Child, pause, type Runtime, replaceFile, withTimeout } from "../../../runtime/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { type ClusterState, NodePaths, openClusterState, stormDistFiles } from "../../cluster-state/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow, type TopologyReport } from "../../local/index.ts";
 import { readNumbers, type TopologyTotals } from "../../nimbus/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
 import { ErrorOutput } from "../program-failure.ts";
+import { planLastTicks } from "./last-ticks.ts";
 import type { LocalProgram } from "./local-command.ts";
 
 export interface JavaRunOptions {
@@ -45,6 +46,8 @@ const pollIntervalMs = 500;
 const idleMs = 5000;
 /** Tuples that are still pending may fail, and come again. Storm's time-out for them is 30 s. Executors get as long to start. */
 const pendingIdleMs = 40_000;
+/** Executors tell their counts each second, and their worker passes them on each second. */
+const countsDelayMs = 2500;
 /** Longer than anybody waits. This process ends the program before. */
 const ttlSecs = 10 ** 7;
 /** The time for `close` and `cleanup` of all components. */
@@ -161,6 +164,7 @@ export class JavaProgram {
       `-Dlog4j.configurationFile=${formatLoggingFile(`${folder}/log4j2.xml`)}`,
       `-Dstorm.local.sleeptime=${ttlSecs}`,
       `-Dstorm-lab.stop.file=${folder}/stop`,
+      `-Dstorm-lab.ticks.file=${folder}/ticks`,
       `-Dstorm-lab.program.file=${folder}/program`,
       `-Dstorm.local.zookeeper=127.0.0.1:${port}`,
     ];
@@ -193,6 +197,9 @@ export class JavaProgram {
   async waitForCompletion(): Promise<void> {
     const { timers, clock } = this.#options.runtime;
     let [before, movedMs] = ["", clock.monotonicMs()];
+    /** The counts after the last ticks. If they change again, the bolts have got more, and need another tick. */
+    let afterTicks = "";
+    let hasJustTicked = false;
     while (!this.#isOver()) {
       const found = await this.#find();
       if (found === null && this.#hasReturned) return;
@@ -202,12 +209,30 @@ export class JavaProgram {
       if (countTasks(report) >= countTasks(this.report)) this.report = report;
       const counts = serializeCounts(this.report);
       const now = `${counts} ${this.#startedTasks.size}`;
+      if (hasJustTicked) before = afterTicks = now;
       if (now !== before || counts === "" || !this.#hasReturned) [before, movedMs] = [now, clock.monotonicMs()];
       const isStarting = counted?.executors.some((task) => !this.#startedTasks.has(task)) === true;
       const idleTimeoutMs = isStarting || (counted?.pending ?? 0) > 0 ? pendingIdleMs : idleMs;
+      const isIdle = clock.monotonicMs() - movedMs > idleMs && !isStarting;
+      hasJustTicked = isIdle && now !== afterTicks && found !== null && (await this.#sendLastTicks(found));
+      if (hasJustTicked) continue;
       if (clock.monotonicMs() - movedMs > idleTimeoutMs) return;
       await pause(timers, pollIntervalMs);
     }
+  }
+
+  /** Resolves when the counts show what the ticks have done. False: no bolt has asked for ticks. */
+  async #sendLastTicks({ topology, conf }: TopologyCode): Promise<boolean> {
+    const plan = planLastTicks(topology, conf);
+    if (plan === null) return false;
+    const { fs, timers, clock } = this.#options.runtime;
+    const file = `${this.#folder}/ticks`;
+    await replaceFile(fs, file, Buffer.from(plan), ".new");
+    const deadlineMs = clock.monotonicMs() + pendingIdleMs;
+    while ((await fs.stat(file)) !== null && !this.#isOver() && clock.monotonicMs() < deadlineMs)
+      await pause(timers, pollIntervalMs);
+    await pause(timers, countsDelayMs);
+    return true;
   }
 
   /** Lets the components close, and ends Java. Returns SL-CLOSE-LATE if they have not closed in time. May be called repeatedly. */

@@ -108,6 +108,8 @@ export class ExecutorThread {
       }
       case "let-go":
         return worker.releaseHeld(message.depth);
+      case "last-ticks":
+        return worker.sendLastTicks(message.depth);
       case "returned": {
         const call = this.#calls.get(message.call);
         this.#calls.delete(message.call);

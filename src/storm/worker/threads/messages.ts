@@ -61,6 +61,7 @@ export type ToThread =
   | { readonly type: "state"; readonly state: ThreadState }
   | { readonly type: "ask"; readonly round: number; readonly results: boolean }
   | { readonly type: "let-go"; readonly depth: number }
+  | { readonly type: "last-ticks"; readonly depth: number }
   | { readonly type: "returned"; readonly call: number; readonly value?: unknown; readonly thrown?: Thrown };
 
 export type FromThread =

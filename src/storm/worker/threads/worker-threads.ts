@@ -95,10 +95,13 @@ export class WorkerThreads {
     const stats = this.#endpoint?.stats();
     const all = [own, ...(this.pool?.responses.map(({ progress }) => progress) ?? [])];
     const depths = all.flatMap(({ keptAt }) => keptAt ?? []);
+    const tickDepths = all.flatMap(({ tickAt }) => tickAt ?? []);
     return {
       quiet: !this.#isDeciding && all.every(({ quiet }) => quiet),
       resting: !this.#isDeciding && all.every(({ resting }) => resting),
       keptAt: depths.length === 0 ? null : findMin(depths),
+      tickAt: tickDepths.length === 0 ? null : findMin(tickDepths),
+      waitsForTick: all.some(({ waitsForTick }) => waitsForTick),
       sent: all.reduce((sum, { sent }) => sum + sent, stats?.tuplesSent ?? 0),
       received: all.reduce((sum, { received }) => sum + received, stats?.tuplesReceived ?? 0),
     };
@@ -256,7 +259,15 @@ export class WorkerThreads {
       order: { ...common, thread: index + 1 },
       componentIds: listComponentIds(dealt[index] ?? []),
       response: {
-        progress: { quiet: false, resting: false, keptAt: null, sent: 0, received: 0 },
+        progress: {
+          quiet: false,
+          resting: false,
+          keptAt: null,
+          tickAt: null,
+          waitsForTick: false,
+          sent: 0,
+          received: 0,
+        },
         counters: counters.filter(({ taskId }) => tasks.includes(taskId)),
         report: { results: {}, tasks: [] },
         facts: { busy: 0, tasks },

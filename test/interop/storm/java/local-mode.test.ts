@@ -52,3 +52,14 @@ it("a local run waits for spouts and bolts that start slowly", { skip: interopSk
   await local.waitForLine(/executed storm$/, timeouts.largeCluster);
   await local.assertExit(0, timeouts.process);
 });
+
+for (const version of [apacheStormVersion, olderApacheStormVersion])
+  it(`a local run on Storm ${version} ends with a tick for each bolt, along the graph`, {
+    skip: interopSkipped,
+  }, async () => {
+    await using folder = await createTemporaryDirectory();
+    await using local = await startLocal(folder, version, "last-ticks.java", ["LastTicks"]);
+    await local.assertExit(0, timeouts.largeCluster);
+    const sums = (local.stdout + local.stderr).match(/(?<=sum of ).*/g);
+    assert.deepEqual(sums, ["first: 6", "first: 6", "second: 12", "last: 18"]);
+  });

@@ -18,6 +18,7 @@ export type Trouble =
   | "hangs"
   | "prints"
   | "acks twice"
+  | "acks no tick"
   | "says no pid"
   | "emits too little";
 
@@ -78,6 +79,7 @@ class Splitter {
     if (++this.#tuples === this.#atTuple) this.#misbehave(id);
     if (this.#hangs) return;
     for (const word of String(tuple[0]).split(" ")) this.#send({ command: "emit", anchors: [id], tuple: [word] });
+    if (this.#trouble === "acks no tick" && stream === "__tick") return;
     this.#gathered.push(id);
     if (this.#trouble === "gathers" && this.#tuples < this.#atTuple) return;
     for (const done of this.#gathered.splice(0)) this.#send({ command: "ack", id: done });

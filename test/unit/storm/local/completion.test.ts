@@ -6,11 +6,19 @@ import { Completion } from "../../../../src/storm/local/completion.ts";
 import { TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 import { bolt, spout } from "../../../kit/scripted-components.ts";
 
+const noTicks = { tickAt: null, waitsForTick: false };
 const worker = (sent: number, received: number, quiet = true) => {
-  return { sent, received, quiet, resting: quiet, keptAt: null };
+  return { sent, received, quiet, resting: quiet, keptAt: null, ...noTicks };
 };
 /** Nothing moves in this worker, but a component at this depth holds tuples. */
-const createHoldingWorker = (keptAt: number | null) => ({ sent: 0, received: 0, quiet: false, resting: true, keptAt });
+const createHoldingWorker = (keptAt: number | null) => ({
+  sent: 0,
+  received: 0,
+  quiet: false,
+  resting: true,
+  keptAt,
+  ...noTicks,
+});
 
 describe("completion detection", () => {
   it("needs two equal snapshots of idle workers that have received all that was sent", () => {
