@@ -7,6 +7,7 @@ import { type Database, findRefusedStatements, type Statement } from "../../runt
 import {
   BaseRichBolt,
   type Conf,
+  isTick,
   type OutputCollector,
   type SystemContext,
   type TopologyContext,
@@ -54,7 +55,7 @@ export abstract class DatabaseWriterBolt extends BaseRichBolt {
 
   override execute(tuple: Tuple): void | Promise<void> {
     // A tick has no data.
-    if (tuple.getSourceStreamId() === "__tick") return;
+    if (isTick(tuple)) return;
     try {
       this.gathered.push({ tuple, statements: this.buildStatements(tuple) });
     } catch (error) {

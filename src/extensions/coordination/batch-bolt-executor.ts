@@ -3,6 +3,7 @@ import {
   type Conf,
   copyComponent,
   type IRichBolt,
+  isTick,
   type MapKey,
   type OutputCollector,
   type OutputFieldsDeclarer,
@@ -50,6 +51,7 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
   }
 
   execute(tuple: Tuple): void | Promise<void> {
+    if (isTick(tuple)) return;
     const id = tuple.getValue(0);
     try {
       return ackWhenExecuted(this.collector, tuple, (this.open.get(toMapKey(id)) ?? this.begin(id)).execute(tuple));

@@ -8,6 +8,7 @@ import {
   type EmitInfo,
   type IRichBolt,
   isFailedException,
+  isTick,
   type OutputCollector,
   type OutputFieldsDeclarer,
   type StreamId,
@@ -89,6 +90,8 @@ export class CoordinatedBolt extends WrappingBolt {
   }
 
   execute(tuple: Tuple): void | Promise<void> {
+    // A tick belongs to no request.
+    if (isTick(tuple)) return this.bolt.execute(tuple);
     const kind = this.getKind(tuple);
     if (kind === "regular") {
       this.getTracking(tuple.getValue(0));

@@ -6,6 +6,7 @@
 import { pushAll } from "../../platform/base/index.ts";
 import {
   type Conf,
+  isTick,
   type OutputCollector,
   type OutputFieldsDeclarer,
   stateKeys,
@@ -64,11 +65,9 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     this.store = await openStateStore(conf, system);
     this.state = new StoredState(this.store, await findState(this.store, system));
     this.foreignStateError = await checkStormRedisState(conf, this.store, context.thisComponentId);
-    await this.bolt.prepare(
-      conf,
-      context,
-      createAnchoringCollector(collector, (tuple) => this.acked.push(tuple)),
-    );
+    // No spout waits for a tick. If ticks were held, too, a local run might never find a moment to end.
+    const onAck = (tuple: Tuple) => (isTick(tuple) ? collector.ack(tuple) : this.acked.push(tuple));
+    await this.bolt.prepare(conf, context, createAnchoringCollector(collector, onAck));
     const { holder } = system;
     const countHeld = () => this.early.length + this.acked.length + this.prepared.length;
     // The next checkpoint acks these tuples.

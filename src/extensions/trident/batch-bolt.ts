@@ -8,6 +8,7 @@ import {
   type Conf,
   type IRichBolt,
   isFailedException,
+  isTick,
   type OutputCollector,
   type OutputFieldsDeclarer,
   type TopologyContext,
@@ -72,6 +73,7 @@ export class BatchBolt implements IRichBolt {
   }
 
   execute(tuple: Tuple): void | Promise<void> {
+    if (isTick(tuple)) return;
     const route = this.routes.get(tuple.getSourceStreamId()) as InputRoute;
     const txid = tuple.getNumber(0);
     const attempt = tuple.getNumber(1);

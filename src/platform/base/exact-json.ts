@@ -5,7 +5,7 @@
 /** A cheap test: only texts that may hold such a number are read the slow way. */
 const longNumber = /(?:^|[\s,:[-])\d{16}/;
 const numberName = /"(?:[^"\\]|\\.)*"|-?\b(?:NaN|Infinity)\b/g;
-/** Stands for NaN while the text is read. No real text looks like this. */
+/** Stands for NaN while a text is read or written. No real text looks like this. */
 const notANumber = "\u0000storm-lab:NaN";
 
 /** Throws what JSON.parse throws. */
@@ -26,9 +26,28 @@ export function readPythonJson(text: string): unknown {
 
 /** Other languages do not know Map, Set and bytes: they get an object, a list, a list of numbers. */
 export function writeJson(message: unknown, indent?: number): string {
+  return JSON.stringify(message, isPlain(message) ? undefined : toPlain, indent);
+}
+
+/**
+ * Works like `writeJson`, but keeps the numbers that JSON would write as null. NaN is the bare `NaN` of Python and of Storm. An infinity is
+ * `1e999`, which is valid JSON.
+ */
+export function writePythonJson(message: unknown): string {
+  if (isPlain(message)) return formatPlain(message);
+  return JSON.stringify(message, toPython).replaceAll(JSON.stringify(notANumber), "NaN");
+}
+
+function formatPlain(message: unknown): string {
   // This is the answer to an emit, the most frequent message to a process.
   if (Array.isArray(message) && message.length === 1 && Number.isInteger(message[0])) return `[${message[0]}]`;
-  return JSON.stringify(message, isPlain(message) ? undefined : toPlain, indent);
+  return JSON.stringify(message);
+}
+
+function toPython(key: string, value: unknown): unknown {
+  if (typeof value !== "number" || Number.isFinite(value)) return toPlain(key, value);
+  if (Number.isNaN(value)) return notANumber;
+  return toRawJson(value > 0 ? "1e999" : "-1e999");
 }
 
 function toJsonNumber(found: string): string {
@@ -45,6 +64,7 @@ function reviveExact(_key: string, value: unknown, context?: { readonly source?:
 
 /** True when `JSON.stringify` loses nothing. */
 function isPlain(value: unknown): boolean {
+  if (typeof value === "number") return Number.isFinite(value);
   if (typeof value !== "object") return typeof value !== "bigint";
   if (value === null) return true;
   if (Array.isArray(value)) return value.every(isPlain);

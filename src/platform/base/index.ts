@@ -17,7 +17,7 @@ export {
   toErrorData,
 } from "./errors.ts";
 export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "./escape-text.ts";
-export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
+export { isRecord, readJson, readPythonJson, writeJson, writePythonJson } from "./exact-json.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
 export { splitLines } from "./lines.ts";
 export { findMax, findMin, pushAll } from "./lists.ts";

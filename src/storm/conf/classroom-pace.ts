@@ -11,6 +11,8 @@ export const classroomTimeouts = {
   "supervisor.monitor.frequency.secs": 1,
   "supervisor.localizer.update.blob.interval.secs": 5,
   "supervisor.worker.timeout.secs": 5,
+  // Without this key, a component's process would have only the worker's time for a tuple. Thirty seconds are what it has on Storm.
+  "topology.subprocess.timeout.secs": 30,
   "supervisor.worker.start.timeout.secs": 30,
   "executor.metrics.frequency.secs": 2,
   "task.refresh.poll.secs": 2,

@@ -2,7 +2,7 @@
  * The tuple in a worker's memory. There is one object for each delivery, since each has its own edge in the tree. The values are shared.
  * Ids have 64 bits, held as two 32-bit integers.
  */
-import { type Fields, NamedValues, type Tuple } from "../topology/index.ts";
+import { type Fields, isTick, NamedValues, type Tuple } from "../topology/index.ts";
 import type { StreamInfo } from "./plan.ts";
 import { isMarked } from "./root-mark.ts";
 
@@ -114,6 +114,10 @@ export class TaskTuple implements Tuple {
       ids.set(toSignedDecimal(anchor.root.hi, anchor.root.lo), toSignedDecimal(anchor.edgeHi, anchor.edgeLo));
     }
     return ids;
+  }
+
+  protected isOfTick(): boolean {
+    return isTick(this);
   }
 
   protected describe(): string {

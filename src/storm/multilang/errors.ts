@@ -68,7 +68,18 @@ export function processEndedError(name: ProcessName, status: string, last: strin
   });
 }
 
-export function processTimeoutError(name: ProcessName, seconds: number, awaited: string): StormLabError {
+/** `topologyName`: null in a local run. */
+export function processTimeoutError(
+  name: ProcessName,
+  seconds: number,
+  awaited: string,
+  topologyName: string | null,
+): StormLabError {
+  const key = "topology.subprocess.timeout.secs";
+  const longer = Math.ceil(4 * seconds);
+  const command =
+    topologyName === null ? null : `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -c ${key}=${longer}`;
+  const entry = `"${key}": ${longer}`;
   return new StormLabError({
     code: "SL-MULTILANG-SILENT",
     what: {
@@ -80,8 +91,8 @@ export function processTimeoutError(name: ProcessName, seconds: number, awaited:
       zh: "它卡住了，或者需要更长的处理时间",
     },
     hint: {
-      en: "make it answer sooner, or raise topology.subprocess.timeout.secs",
-      zh: "让它更快地应答，或调大 topology.subprocess.timeout.secs",
+      en: `make it answer sooner, or give it more time: ${command ?? `put ${entry} into the topology's conf`}`,
+      zh: `让它更快地应答，或给它更多时间：${command ?? `在 topology 的配置里写上 ${entry}`}`,
     },
     exitCode: exitCodes.refused,
   });

@@ -304,8 +304,9 @@ export class ShellProcess {
     if (bytes > memoryBytesMax) this.#end(tooLargeError(this.name, bytes, memoryBytesMax));
     const awaited = this.#listener.checkLiveness();
     if (awaited === null) return;
-    if (this.#context.runtime.clock.monotonicMs() - this.#lastReceivedMs > timeoutMs)
-      this.#end(processTimeoutError(this.name, timeoutMs / 1000, awaited));
+    const { runtime, host, topologyName } = this.#context;
+    if (runtime.clock.monotonicMs() - this.#lastReceivedMs > timeoutMs)
+      this.#end(processTimeoutError(this.name, timeoutMs / 1000, awaited, host === null ? null : topologyName));
   }
 
   /** The process has failed. The worker ends with it, and the supervisor starts another. */

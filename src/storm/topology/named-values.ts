@@ -115,7 +115,13 @@ export abstract class NamedValues {
     return fields.names.map((field) => this.getValueByField(field));
   }
 
+  /** True: these are the values of a tick, which has none of a bolt's usual fields. */
+  protected isOfTick(): boolean {
+    return false;
+  }
+
   private noFieldError(expected: string): StormLabError {
+    if (this.isOfTick()) return tickReadError("SL-TUPLE-FIELD");
     return new StormLabError({
       code: "SL-TUPLE-FIELD",
       what: `${this.describe()} has no ${expected}`,
@@ -126,6 +132,7 @@ export abstract class NamedValues {
   }
 
   private wrongTypeError(where: string, expected: string, got: unknown): StormLabError {
+    if (this.isOfTick()) return tickReadError("SL-TUPLE-TYPE");
     const kind = got === null ? "null" : Array.isArray(got) ? "a list" : `of type ${typeof got}`;
     return new StormLabError({
       code: "SL-TUPLE-TYPE",
@@ -135,4 +142,24 @@ export abstract class NamedValues {
       exitCode: exitCodes.refused,
     });
   }
+}
+
+function tickReadError(code: "SL-TUPLE-FIELD" | "SL-TUPLE-TYPE"): StormLabError {
+  const skip = 'if (tuple.getSourceStreamId() === "__tick") return;';
+  return new StormLabError({
+    code,
+    what: {
+      en: "the bolt has read a tick as if it were a tuple with data",
+      zh: "bolt 把 tick 当成带数据的 tuple 来读了",
+    },
+    why: {
+      en: "topology.tick.tuple.freq.secs sends ticks to execute; in the topology's conf, it does so for every bolt",
+      zh: "topology.tick.tuple.freq.secs 会把 tick 发给 execute；写在 topology 的配置里时，每个 bolt 都会收到",
+    },
+    hint: {
+      en: `set that key only for the bolts that need ticks, or begin execute with: ${skip}`,
+      zh: `只给需要 tick 的 bolt 设置这个配置项，或者在 execute 的开头写上：${skip}`,
+    },
+    exitCode: exitCodes.refused,
+  });
 }

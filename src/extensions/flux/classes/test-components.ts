@@ -6,6 +6,7 @@ import {
   type BasicOutputCollector,
   type Conf,
   type CustomStreamGrouping,
+  isTick,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type StreamId,
@@ -54,6 +55,7 @@ export class TestWordCounter extends BaseBasicBolt {
   private readonly counts = new Map<string, number>();
 
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
+    if (isTick(tuple)) return;
     const word = tuple.getString(0);
     const count = (this.counts.get(word) ?? 0) + 1;
     this.counts.set(word, count);

@@ -7,6 +7,7 @@ import type { Timer } from "../../../runtime/index.ts";
 import {
   type Conf,
   type Counter,
+  isTick,
   type OutputCollector,
   type OutputFieldsDeclarer,
   type SystemContext,
@@ -82,6 +83,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   }
 
   execute(tuple: Tuple): void | Promise<void> {
+    if (isTick(tuple)) return;
     const { eventTime, timestampExtractor } = this;
     if (eventTime !== null && timestampExtractor !== null) {
       const atMs: unknown = timestampExtractor(tuple);

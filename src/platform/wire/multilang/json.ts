@@ -1,6 +1,6 @@
 /** Storm's standard serializer: JSON text, then a line `end`. */
 import { StringDecoder } from "node:string_decoder";
-import { getErrorMessage, readPythonJson, writeJson } from "../../base/index.ts";
+import { getErrorMessage, readPythonJson, writePythonJson } from "../../base/index.ts";
 import { type Codec, MalformedMessageError, type MessageReader, type MessageWriter, messageBytesMax } from "./codec.ts";
 
 export const jsonCodec: Codec = {
@@ -18,7 +18,7 @@ class JsonWriter implements MessageWriter {
   }
 
   write(message: unknown): void {
-    this.#text += writeJson(message) + end;
+    this.#text += writePythonJson(message) + end;
   }
 
   take(): Uint8Array {

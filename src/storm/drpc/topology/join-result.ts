@@ -5,6 +5,7 @@ import { TimeCacheMap } from "../../../extensions/coordination/index.ts";
 import {
   BaseRichBolt,
   type Conf,
+  isTick,
   type OutputCollector,
   type OutputFieldsDeclarer,
   type TopologyContext,
@@ -39,6 +40,7 @@ export class JoinResult extends BaseRichBolt {
   }
 
   override execute(tuple: Tuple): void {
+    if (isTick(tuple)) return;
     const request = tuple.getValue(0);
     const isReturn = tuple.getSourceComponent() === this.returnComponent;
     const [own, others] = isReturn ? [this.returns, this.results] : [this.results, this.returns];

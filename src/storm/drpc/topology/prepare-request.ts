@@ -7,6 +7,7 @@ import {
   type BasicOutputCollector,
   type Conf,
   defaultStreamId,
+  isTick,
   type OutputFieldsDeclarer,
   type TopologyContext,
   type Tuple,
@@ -30,6 +31,7 @@ export class PrepareRequest extends BaseBasicBolt {
   }
 
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
+    if (isTick(tuple)) return;
     // The id is random, as in Storm: a call that is repeated after a loss is a new request. A number holds 53 bits.
     const request = this.random.below(2 ** 21) * 2 ** 32 + this.random.uint32();
     collector.emit(prepareStreams.args, [request, tuple.getString(0)]);

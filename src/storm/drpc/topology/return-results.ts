@@ -4,6 +4,7 @@ import type { Runtime } from "../../../runtime/index.ts";
 import {
   BaseRichBolt,
   type Conf,
+  isTick,
   type OutputCollector,
   type TopologyContext,
   type Tuple,
@@ -33,6 +34,7 @@ export class ReturnResults extends BaseRichBolt {
 
   /** Acks the tuple when the server has the result. Fails it, and so the call, when the server cannot be reached. */
   override execute(tuple: Tuple): void {
+    if (isTick(tuple)) return;
     this.senders.send(tuple.getValue(1), formatResult(tuple.getValue(0))).then(
       () => this.collector.ack(tuple),
       (error: unknown) => {

@@ -61,6 +61,8 @@ export async function writeError(
 /** The UI shows the first line, and the last cause. The causes follow as in Java. */
 export function formatError(thrown: unknown, depth = 0): string {
   const frames = listUserFrames(thrown).map((frame) => `\n    ${frame}`);
+  // Only the conf helps against this error, and nothing else on a cluster shows the command that changes it.
+  if (isStormLabError(thrown, "SL-MULTILANG-SILENT")) return `${thrown.message}: ${thrown.why}; ${thrown.hint}`;
   if (isStormLabError(thrown)) return `${thrown.message}: ${thrown.why}${frames.join("")}`;
   const head = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   const cause = thrown instanceof Error && depth < causesMax ? thrown.cause : undefined;

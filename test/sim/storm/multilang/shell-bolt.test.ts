@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Conf, ShellBolt, TopologyBuilder } from "../../../../src/index.ts";
+import { classroomTimeouts } from "../../../../src/storm/conf/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { basicBolt } from "../../../kit/scripted-components.ts";
@@ -106,6 +107,18 @@ describe("a bolt that is a process", () => {
     const splitting = new Splitting(1, () => ["gathers", 5000], free, many);
     assert.deepEqual(await splitting.run(), []);
     assert.equal(splitting.words.get("cow"), many.length);
+  });
+
+  it("may be silent for 30 s at classroom pace, and the error says how to give it more time", async () => {
+    const { fixture } = new Splitting(1, () => ["hangs", 1], classroomTimeouts);
+    await fixture.begin(here);
+    const life = await fixture.start(1, 6700);
+    await fixture.until(() => life.outcome !== null, "the worker's end", 120_000);
+    assert.ok(life.outcome !== null && life.outcome !== "ended");
+    assert.match(life.outcome.message, /has sent nothing for 30 s/);
+    const command = "-w 0 -c topology.subprocess.timeout.secs=120";
+    assert.match(life.outcome.hint, new RegExp(`storm-lab rebalance \\S+ ${command}$`));
+    assert.ok(fixture.hasLogged(command));
   });
 
   const troubles: readonly (readonly [Trouble, code: string])[] = [

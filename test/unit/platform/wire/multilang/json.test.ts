@@ -51,6 +51,13 @@ describe("multilang JSON", () => {
     assert.equal(Buffer.from(encode(message)).toString(), text.replace("1e300", "1e+300"));
   });
 
+  it("writes NaN and the infinities so that Python reads them", () => {
+    const writer = jsonCodec.createWriter();
+    const tuple = [Number.NaN, { low: Number.NEGATIVE_INFINITY }, new Set([Number.POSITIVE_INFINITY]), "NaN", null];
+    writer.write({ tuple });
+    assert.equal(Buffer.from(writer.take()).toString(), '{"tuple":[NaN,{"low":-1e999},[1e999],"NaN",null]}\nend\n');
+  });
+
   it("accepts Python's NaN, Infinity and -Infinity", () => {
     const [message] = read('{"tuple":[NaN,-Infinity,"NaN, \\"Infinity",Infinity]}\nend\n');
     assert.deepEqual(message, {
