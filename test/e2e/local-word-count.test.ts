@@ -2,10 +2,9 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
-import { readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { createTemporaryDirectory, eventually, repositoryRoot, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
 import { bundledTextTotals, bundledTextUrl, computeDigest, countWords, countWordsOfFile } from "../kit/word-count.ts";
 import {
   type JsonResult,
@@ -16,9 +15,6 @@ import {
   startLocal,
   writeTopologyFile,
 } from "./local-runs.ts";
-
-/** Ctrl-C ended it. */
-const interrupted = 130;
 
 const encodeUtf8 = (text: string) => Buffer.from(text, "utf8");
 const inputs: ReadonlyArray<readonly [name: string, bytes: Buffer]> = [
@@ -49,22 +45,6 @@ const inputs: ReadonlyArray<readonly [name: string, bytes: Buffer]> = [
 function toMap(counts: Readonly<Record<string, number>>): Map<string, number> {
   return new Map(Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
-
-describe("the first example program in the docs", () => {
-  for (const name of ["topologies.md", "topologies.zh.md"]) {
-    it(`runs unchanged as printed in ${name}`, async () => {
-      await using directory = await createTemporaryDirectory();
-      const [, program = ""] =
-        /```js\n(.*?)```/s.exec(await readFile(join(repositoryRoot, "docs", name), "utf8")) ?? [];
-      await writeFile(directory.join("first.mjs"), program);
-      await using run = startLocal([directory.join("first.mjs")]);
-      await run.waitForLine(/^.*(storm|spout|bolt) 2$/, timeouts.command);
-      run.signal("SIGINT");
-      await run.assertExit(interrupted, timeouts.command);
-      assert.doesNotMatch(run.stderr, /✗/);
-    });
-  }
-});
 
 describe("the repaired word count equals the independent count", () => {
   for (const workers of [1, 2, 4]) {

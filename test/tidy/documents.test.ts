@@ -16,6 +16,7 @@ import { dirname, join } from "../../src/platform/base/paths.ts";
 import { knownKeys } from "../../src/storm/conf/index.ts";
 import { features } from "../../src/storm/user-code/index.ts";
 import { differenceGroups } from "../differential/differences/index.ts";
+import { readExamples, testedExamples } from "../e2e/topologies-page.ts";
 import { assertEvery, repositoryRoot } from "../kit/index.ts";
 import { modules } from "./modules.ts";
 import { codeFiles, read, textFiles } from "./repository.ts";
@@ -192,6 +193,14 @@ describe("documents", () => {
       names.filter((name) => read(`docs/decisions/${name}`).trimEnd().split("\n").length > 40),
       [],
     );
+  });
+});
+
+describe("docs/topologies.md", () => {
+  it("has only examples that a test runs; add a new one to test/e2e/topologies-page.test.ts", () => {
+    assert.deepEqual([...readExamples().keys()], testedExamples);
+    const tests = ["e2e", "interop/databases"].map((folder) => read(`test/${folder}/topologies-page.test.ts`)).join();
+    assertEvery(testedExamples, (name) => tests.includes(`getExample("${name}"`));
   });
 });
 

@@ -1,0 +1,104 @@
+/** Reads the examples of docs/topologies.md, and has the code that its fragments take for granted. */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as trident from "../../src/extensions/trident/index.ts";
+import * as stormLab from "../../src/index.ts";
+import { repositoryRoot } from "../kit/index.ts";
+
+/** The name of each code block that a test runs: its section's heading, and its number there from the second on. */
+export const testedExamples = [
+  "Writing a topology",
+  "The module",
+  "A program that submits",
+  "In YAML",
+  "Windows",
+  "Joins",
+  "Joins 2",
+  "State",
+  "Each tuple once: Trident",
+  "Each tuple once: Trident 2",
+  "Files and databases",
+  "Blobs",
+  "Results",
+  "Results 2",
+] as const;
+
+export type ExampleName = (typeof testedExamples)[number];
+
+/** Returns the page's code blocks by name. A tidy test checks that the Chinese page has the same ones. */
+export function readExamples(): Map<string, string> {
+  const page = readFileSync(join(repositoryRoot, "docs", "topologies.md"), "utf8");
+  const examples = new Map<string, string>();
+  let heading = "";
+  let count = 0;
+  for (const [, code, title] of page.matchAll(/^ *```\w*\n([\s\S]*?)^ *```|^#+ (.+)/gm)) {
+    if (title !== undefined) {
+      heading = title;
+      count = 0;
+    } else examples.set(++count === 1 ? heading : `${heading} ${count}`, code ?? "");
+  }
+  return examples;
+}
+
+/** Returns an example as it is printed. `replacements`: paths and addresses that the test's machine does not have. */
+export function getExample(name: ExampleName, replacements: Readonly<Record<string, string>> = {}): string {
+  let code = readExamples().get(name) ?? assert.fail(`docs/topologies.md has no example "${name}"`);
+  for (const [printed, actual] of Object.entries(replacements)) {
+    assert.ok(code.includes(printed), `the example "${name}" has no ${printed}`);
+    code = code.replaceAll(printed, () => actual);
+  }
+  return code;
+}
+
+/** Imports everything, for fragments without imports. Where both packages have a name, `storm-lab` wins. */
+export const imports = `
+import { ${Object.keys(stormLab)} } from "storm-lab";
+import { ${Object.keys(trident).filter((name) => !(name in stormLab))} } from "storm-lab/trident";
+`;
+
+/** The module `components.ts`. */
+export const components = `
+import { readFileSync } from "node:fs";
+import { BaseBasicBolt, BaseRichSpout } from "storm-lab";
+
+/** Its first task emits each row once. */
+export class Rows extends BaseRichSpout {
+  constructor(fields, rows) { super(); this.fields = fields; this.rows = rows; }
+  open(conf, context, collector) { this.collector = collector; this.left = context.thisTaskIndex === 0 ? [...this.rows] : []; }
+  nextTuple() {
+    if (this.left.length === 0) this.collector.exhausted();
+    else this.collector.emit(this.left.shift(), this.left.length);
+  }
+  declareOutputFields(declarer) { declarer.declare(this.fields); }
+}
+export class LineSpout extends Rows {
+  constructor(file) { super(["line"], readFileSync(file, "utf8").trim().split("\\n").map((line) => [line])); }
+}
+export class CountBolt extends BaseBasicBolt {
+  counts = {};
+  prepare(conf, context) { context.publish("counts", this.counts); }
+  execute(tuple, collector) {
+    const word = tuple.getString(0);
+    this.counts[word] = (this.counts[word] ?? 0) + 1;
+    collector.emit([word, this.counts[word]]);
+  }
+  declareOutputFields(declarer) { declarer.declare(["word", "count"]); }
+}
+export class Print extends BaseBasicBolt {
+  execute(tuple) { console.log("got", ...tuple.getValues()); }
+}
+`;
+
+/** Makes a module whose function runs `body` with a `builder`. The body may declare a `conf`. */
+export function wrapInModule(body: string): string {
+  return `${imports}
+import { readFileSync } from "node:fs";
+import { CountBolt, Print, Rows } from "./components.ts";
+const conf = {};
+export default () => {
+  const builder = new TopologyBuilder();
+  ${body}
+  return { name: "example", conf, topology: builder.createTopology() };
+};`;
+}
