@@ -14,7 +14,7 @@ import {
   timeouts,
 } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
-import { assertThreeLines } from "./local-runs.ts";
+import { assertThreeLines, startLocal } from "./local-runs.ts";
 
 const driver = `
 import { BaseRichSpout, BaseBasicBolt, Config, StormSubmitter, TopologyBuilder } from "storm-lab";
@@ -134,3 +134,25 @@ async function writeProgram(folder: TemporaryDirectory, text: string): Promise<s
   await writeFile(folder.join("driver.ts"), text);
   return folder.join("driver.ts");
 }
+
+describe("a program that steers its own LocalCluster", () => {
+  it("is not said to be still loading while it runs", async () => {
+    await using directory = await createTemporaryDirectory();
+    const program = `import { BaseBasicBolt, BaseRichSpout, LocalCluster, TopologyBuilder } from "storm-lab";
+const { promise, resolve } = Promise.withResolvers();
+class Idle extends BaseRichSpout { open() {} nextTuple() {} declareOutputFields() {} }
+class Ticks extends BaseBasicBolt { execute() { resolve(); } }
+const builder = new TopologyBuilder();
+builder.setSpout("idle", new Idle());
+builder.setBolt("ticks", new Ticks()).addConfiguration("topology.tick.tuple.freq.secs", 6);
+const cluster = new LocalCluster();
+await cluster.submitTopology("ticks", {}, builder.createTopology());
+await promise;
+await cluster.shutdown();
+console.log("a tick came");`;
+    await writeFile(directory.join("program.mjs"), program);
+    await using run = startLocal([directory.join("program.mjs")]);
+    await run.assertExit(0, timeouts.command);
+    assert.deepEqual([run.stdout, run.stderr], ["a tick came\n", ""]);
+  });
+});

@@ -3,6 +3,7 @@ import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "..
 import { type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
 import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../storm/local/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
+import { waitForLocalRun } from "../../../storm/user-code/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getShellCommand } from "../../shell.ts";
 import { captureOutput } from "../../user-code-output.ts";
@@ -49,6 +50,8 @@ export async function runLocal(context: CommandContext, localArgs: LocalArgs, lo
   if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
   const slowAfterMs = load === undefined ? slowMs : slowJavaMs;
   const slow = warnWhenSlow(runtime, screen, slowAfterMs, () => screen.t("toBeLoaded", { file: localArgs.file }));
+  // A program that steers its own LocalCluster has been loaded, although it goes on.
+  void waitForLocalRun().then(() => slow.cancel());
   // The module's top-level code may wait for something that never comes. Without this timer, Node would then end the process.
   const alive = runtime.timers.every(slowMs, () => {});
   try {
