@@ -1,8 +1,13 @@
 /** The table of every allowed difference from Apache Storm. Any other difference fails the differential tests. */
 import { ackDifferences } from "./acks.ts";
 import type { Difference, DifferenceGroup } from "./difference.ts";
+import { tickAndValueDifferences } from "./ticks-and-values.ts";
 import { tridentDifferences } from "./trident.ts";
 
-export const differenceGroups: readonly DifferenceGroup[] = [ackDifferences, tridentDifferences];
+export const differenceGroups: readonly DifferenceGroup[] = [
+  ackDifferences,
+  tridentDifferences,
+  tickAndValueDifferences,
+];
 
 export const differences: readonly Difference[] = differenceGroups.flatMap(({ rows }) => rows);

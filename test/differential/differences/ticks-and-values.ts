@@ -1,0 +1,62 @@
+/** Where ticks, keys and the values of other languages differ from Apache Storm's. */
+import type { DifferenceGroup } from "./difference.ts";
+
+export const tickAndValueDifferences: DifferenceGroup = {
+  title: { en: "Ticks and values", zh: "tick 与值" },
+  rows: [
+    {
+      id: "tick-in-window",
+      when: { en: "A windowed bolt gets ticks.", zh: "窗口 bolt 收到 tick。" },
+      storm: { en: "It treats a tick like any other tuple of the window.", zh: "把 tick 当作窗口里普通的 tuple。" },
+      stormLab: { en: "It leaves ticks out.", zh: "不把 tick 放进窗口。" },
+      reason: {
+        en: "A tick has none of the window's fields, and would change its counts.",
+        zh: "tick 没有窗口需要的字段，还会改变窗口的计数。",
+      },
+      isTrap: true,
+    },
+    {
+      id: "last-tick",
+      when: {
+        en: "`storm-lab local` ends, and a bolt has asked for ticks.",
+        zh: "`storm-lab local` 结束，而某个 bolt 需要 tick。",
+      },
+      storm: { en: "A topology has no end, and no last tick.", zh: "topology 没有终点，也没有最后一个 tick。" },
+      stormLab: { en: "The bolt gets one more tick.", zh: "这个 bolt 会再收到一个 tick。" },
+      reason: {
+        en: "A bolt that gives its results at each tick would show nothing in a short run.",
+        zh: "只在 tick 时给出结果的 bolt，在很短的运行里什么也不会显示。",
+      },
+    },
+    {
+      id: "bytes-as-key",
+      when: {
+        en: "The key of a state, a group or a join is an array of bytes.",
+        zh: "状态、分组或 join 的 key 是字节数组。",
+      },
+      storm: { en: "In memory, two arrays are never the same key.", zh: "在内存里，两个数组永远不是同一个 key。" },
+      stormLab: { en: "Arrays with the same content are one key.", zh: "内容相同的数组是同一个 key。" },
+      reason: {
+        en: "Storm's fields grouping goes by the content, too.",
+        zh: "Storm 的 fields grouping 也是按内容来分的。",
+      },
+    },
+    {
+      id: "python-infinity",
+      when: { en: "A Python component emits an infinity.", zh: "Python 组件发出无穷大。" },
+      storm: { en: 'The next bolt gets the string `"Infinity"`.', zh: '下一个 bolt 收到字符串 `"Infinity"`。' },
+      stormLab: { en: "The next bolt gets the number.", zh: "下一个 bolt 收到这个数。" },
+      reason: { en: "A value should arrive as it was emitted.", zh: "值到达时应该和发出时一样。" },
+    },
+    {
+      id: "python-whole-float",
+      when: {
+        en: "A Python component emits a whole float, such as `2.0`.",
+        zh: "Python 组件发出整数值的 float，例如 `2.0`。",
+      },
+      storm: { en: "The next Python bolt gets the float `2.0`.", zh: "下一个 Python bolt 收到 float `2.0`。" },
+      stormLab: { en: "It gets the int `2`.", zh: "它收到 int `2`。" },
+      reason: { en: "JavaScript has one type for both.", zh: "JavaScript 里两者是同一种类型。" },
+    },
+  ],
+};
