@@ -25,6 +25,11 @@ compile(
   (classes) => `bridgeClassesBase64 = [\n  ${classes.map(formatLiteral).join(",\n  ")},\n]`,
 );
 compile(
+  "storm/java/rewriter/StormLabRewriter.java",
+  "rewriter-classes.ts",
+  (classes) => `rewriterClassesBase64 = [\n  ${classes.map(formatLiteral).join(",\n  ")},\n]`,
+);
+compile(
   "storm/java/listening/extension",
   "extension-classes.ts",
   (classes) => `extensionClassesBase64 = [\n  ${classes.map(formatLiteral).join(",\n  ")},\n]`,

@@ -116,7 +116,6 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
   if (type === "NoSuchMethodException" && message.includes(".main(")) return noMain;
   if (type === "InvalidTopologyException") return invalidTopology;
   const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
-  if (isMissingClass && /^(backtype[./]storm|storm[./]trident)/.test(message)) return adviseStorm0(run.stormVersion);
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
   if (isLinkError && /org[./]apache[./]storm[./]LocalCluster$/.test(message)) return adviseLocal(run);
   if (isLinkError && !isMissingClass && /org[./]apache[./]storm/.test(message)) return adviseVersion(run.stormVersion);
@@ -137,19 +136,6 @@ function adviseKill(name: string): Advice {
     hint: {
       en: `${kill}   ends it; or add --replace to the same command`,
       zh: `${kill}   会终止它；也可以在同一条命令后加上 --replace`,
-    },
-  };
-}
-
-function adviseStorm0(version: string): Advice {
-  return {
-    why: {
-      en: "the jar was built for Storm 0.x, whose packages had other names",
-      zh: "这个 jar 是为 Storm 0.x 构建的，那时的包名不同",
-    },
-    hint: {
-      en: `in the imports, write org.apache.storm for backtype.storm; name Storm ${version} in pom.xml; then: mvn clean package`,
-      zh: `把 import 里的 backtype.storm 改成 org.apache.storm；在 pom.xml 里改用 Storm ${version}；再运行：mvn clean package`,
     },
   };
 }

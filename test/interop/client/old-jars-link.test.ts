@@ -21,13 +21,7 @@ const pom = `<project><properties><storm.version>1.1.1</storm.version></properti
 
 /** The jar, its main class, and what the error says: the version, the cause and the hint. Only one.jar has a pom. */
 const refusals: readonly (readonly [string, string, string, RegExp, RegExp])[] = [
-  [
-    "zero",
-    "Backtype",
-    "0.10 or older",
-    /^Backtype\.main uses backtype\.storm\.topology\.TopologyBuilder, /,
-    /org\.apache\.storm for backtype/,
-  ],
+  ["zero", "Transactional", "1.2 or older", /transactional\.TransactionalTopologyBuilder/, /TridentTopology/],
   [
     "one",
     "Json",
@@ -69,7 +63,7 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
     const sources = [getSource("storm-1.java"), getSource("tutorial.java"), directory.join("Library.java")];
     await buildOldJar(directory.join("one"), await fetchStorm1(), sources);
     await buildOldJar(directory.join("zero"), await fetchOldStorm("0.9.7", ["storm-core"]), [
-      getSource("storm-0.java"),
+      getSource("storm-0-transactional.java"),
     ]);
     const storm2 = await fetchOldStorm("2.4.0", ["storm-client", "storm-shaded-deps"]);
     await buildOldJar(directory.join("two"), storm2, [getSource("storm-2.java")]);
@@ -80,8 +74,14 @@ describe("a jar for an older Storm", { skip: interopSkipped }, () => {
     const warnings: string[] = [];
     const stormHome = join(lab.home, "apache", `apache-storm-${apacheStormVersion}`);
     await using linked = await linkJars(
-      { runtime, labHome: lab.home, onEvent: ({ text }) => warnings.push(text.en) },
-      { jars: [lab.directory.join(`${jar}.jar`)], mainClass, stormHome, stormVersion: apacheStormVersion },
+      { runtime, labHome: lab.home, onEvent: (event) => event.type === "jarWarning" && warnings.push(event.text.en) },
+      {
+        jars: [lab.directory.join(`${jar}.jar`)],
+        mainClass,
+        java: "java",
+        stormHome,
+        stormVersion: apacheStormVersion,
+      },
     );
     return { warnings, path: linked.paths[0] ?? "" };
   }

@@ -84,6 +84,20 @@ public final class StormLabLauncher implements Runnable {
         Time.sleep(SUPERVISOR_TIMERS.contains(Thread.currentThread().getName()) ? ms : Math.min(ms, POLL_MS));
     }
 
+    /** An idle slot sleeps for a second. Its other sleeps come from the conf, and stay. */
+    public static void sleepInSlot(long ms) throws InterruptedException {
+        Time.sleep(ms == 1000 ? POLL_MS : ms);
+    }
+
+    public static void sleepInNimbus(long ms) throws InterruptedException {
+        Time.sleep(Math.min(ms, POLL_MS));
+    }
+
+    /** ZooKeeper's client pauses after it has closed its socket. */
+    public static void sleepAfterClose(long ms) throws InterruptedException {
+        Thread.sleep(1);
+    }
+
     private static void startWatcher(boolean watchesParent) {
         StormLabLauncher watcher = new StormLabLauncher();
         watcher.watchesParent = watchesParent;

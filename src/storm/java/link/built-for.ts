@@ -1,11 +1,15 @@
-/** Reads which Storm a jar was built for, from the files that Maven puts into it. */
+/** Reads which Storm a jar was built for, from the files that Maven or storm-lab put into it. */
 import type { JarFile } from "./jar-file.ts";
+
+/** A jar that storm-lab has compiled has this file, with the version of the Storm that its sources were written for. */
+export const builtForFile = "META-INF/storm-lab/storm-version";
 
 const stormArtifact = /<artifactId>\s*storm-(core|client|server)\s*<\/artifactId>/;
 
 /** Returns null if the jar does not tell, or if its poms name several versions. */
 export function readBuiltFor(jar: JarFile): string | null {
   const readText = (name: string) => jar.read(name)?.toString() ?? "";
+  if (jar.has(builtForFile)) return readText(builtForFile);
   for (const artifact of ["storm-core", "storm-client"]) {
     const [, bundled] =
       /^version=(\S+)/m.exec(readText(`META-INF/maven/org.apache.storm/${artifact}/pom.properties`)) ?? [];

@@ -6,7 +6,7 @@ export const tags = {
   ...{ methodHandle: 15, invokeDynamic: 18 },
 } as const;
 export const accessFlags = { private: 0x2, static: 0x8, abstract: 0x400 } as const;
-export const opcodes = { invokeSpecial: 183, invokeStatic: 184, invokeInterface: 185 } as const;
+export const opcodes = { invokeSpecial: 183, invokeStatic: 184 } as const;
 
 /** A field or a method. */
 export interface Member {
@@ -94,6 +94,11 @@ export class ClassFile {
         .filter((arg) => this.getTag(arg) === tags.methodHandle)
         .flatMap((arg) => this.listReferences(arg));
     return tag >= tags.field && tag <= tags.interfaceMethod ? [this.#getMemberReference(index)] : [];
+  }
+
+  /** Returns each name, descriptor, signature and string. */
+  listTexts(): string[] {
+    return this.constants.flatMap((_, index) => (this.getTag(index) === tags.utf8 ? [this.#getText(index)] : []));
   }
 
   listInstructions({ codeAt }: Member): Instruction[] {

@@ -7,9 +7,6 @@ export interface FoundMember {
   readonly member: Member;
 }
 
-/** Nothing in this package of Storm 0 works with a later Storm, even if the jar holds it. */
-const storm0Package = "backtype/storm/";
-
 /** Java's own classes are not read. These are the members of those that Storm's classes often extend. */
 const javaMembers: Readonly<Record<string, readonly string[]>> = {
   "java/lang/Object": "clone equals finalize getClass hashCode notify notifyAll toString wait".split(" "),
@@ -35,6 +32,13 @@ export class ClassPath {
     return this.#storm.some((jar) => jar.has(`${name}.class`));
   }
 
+  /** Returns the full names of Storm's own classes with this simple name. */
+  findStormClasses(simpleName: string): string[] {
+    const ending = `/${simpleName}.class`;
+    const paths = this.#storm.flatMap((jar) => [...jar.names].filter((path) => path.endsWith(ending)));
+    return paths.filter((path) => !path.includes("/shade/")).map((path) => path.slice(0, -".class".length));
+  }
+
   /** True if Storm has a class in the package of this one. */
   isStormPackage(name: string): boolean {
     const folder = name.slice(0, name.lastIndexOf("/") + 1);
@@ -51,7 +55,7 @@ export class ClassPath {
     let file = this.#classes.get(name);
     if (file === undefined) {
       const jar = [...this.#storm, ...this.#jars].find((each) => each.has(`${name}.class`));
-      file = name.startsWith(storm0Package) ? null : parseClass(jar?.read(`${name}.class`) ?? null);
+      file = parseClass(jar?.read(`${name}.class`) ?? null);
       this.#classes.set(name, file);
     }
     return file;

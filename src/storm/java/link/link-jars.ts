@@ -2,18 +2,22 @@
  * Makes a program's jars fit the Storm that will run them, or says why they cannot. A jar that needs a change gets a temporary copy, which
  * the program runs and uploads. So workers need nothing further, on either engine. See docs/decisions/075-old-jars-are-bridged.md.
  */
+import { apacheStormVersion } from "../../../../provision/index.ts";
+import { must } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
-import type { JarWarningEvent, JavaContext } from "../context.ts";
-import { findStormJars } from "../storm-home.ts";
-import { loadBridge, redirectCalls } from "./bridge.ts";
+import type { JarWarningEvent, JavaContext, StormInstallEvent } from "../context.ts";
+import { findRewriter, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
+import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
+import { type AdaptedJar, adaptJars, hasStorm, type ProgramJar, readProgramJar } from "./adapt-jars.ts";
 import { readBuiltFor } from "./built-for.ts";
-import { type ClassFile, parseClass } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import { JarFile } from "./jar-file.ts";
 import { formatBundledStormWarning, formatLinkWarning, linkCheckVariable, linkError } from "./link-errors.ts";
 import { findLinkProblems, type LinkProblem } from "./link-problems.ts";
 import { findChange } from "./storm-changes.ts";
+
+type LinkContext = JavaContext<JarWarningEvent | StormInstallEvent>;
 
 export interface LinkOptions {
   /** The program's jar, and then further ones. */
@@ -21,6 +25,8 @@ export interface LinkOptions {
   /** Jars that the program uses as they are. Default: none. */
   readonly artifacts?: readonly string[];
   readonly mainClass: string;
+  /** The path of the program `java`. It runs only if a class must change. */
+  readonly java: string;
   /** The folder that contains Storm's `lib`. */
   readonly stormHome: string;
   readonly stormVersion: string;
@@ -32,24 +38,12 @@ export interface LinkedJars extends AsyncDisposable {
   readonly paths: readonly string[];
 }
 
-/** The new content of files by name; null leaves one out. */
-type Changes = Map<string, Buffer | null>;
-
-/** Storm refuses a second defaults.yaml. The rest belongs to the logging and the serializer, of which an old Storm brings old versions. */
-const bundledWithStorm = [
-  /^(defaults\.yaml|log4j2\.xml|storm-\w+-version-info\.properties|META-INF\/log4j-provider\.properties)$/,
-  /^(META-INF\/(versions\/\d+\/)?)?(org\/apache\/logging|org\/slf4j|com\/esotericsoftware\/(kryo|minlog|reflectasm))\//,
-  /^META-INF\/services\/(org\.apache\.logging|org\.slf4j)\./,
-];
-/** A signature does not hold for a changed jar. */
-export const signature = /^META-INF\/[^/]+\.(SF|RSA|DSA|EC)$/;
 /** Storm's jar of shaded libraries has 40 MB, and few programs need it. It has Thrift, too, whose classes the generated ones extend. */
-const shadedUse = /storm\/(shade|thrift|generated\/(?!StormTopology|\w+Exception))/;
-/** These classes never call Storm. */
-const unrelatedClass = /^(META-INF|org\/apache\/storm\/shade|backtype\/storm|clojure)\//;
+const shadedUse =
+  /storm\/(shade|thrift|guava|commons|curator|generated\/(?!StormTopology|\w+Exception))|thrift7|shade\/storm/;
 
 /** Warns about libraries that may fail, and about a Storm in the jar. Throws SL-JAR-LINK if the program's own code does not link. */
-export async function linkJars(context: JavaContext<JarWarningEvent>, options: LinkOptions): Promise<LinkedJars> {
+export async function linkJars(context: LinkContext, options: LinkOptions): Promise<LinkedJars> {
   const { runtime, onEvent } = context;
   const { fs, processes } = runtime;
   const open = (paths: readonly string[]) => Promise.all(paths.map((path) => JarFile.open(fs, path)));
@@ -62,21 +56,19 @@ export async function linkJars(context: JavaContext<JarWarningEvent>, options: L
   // Java itself says what is wrong with such a Storm.
   if (first === undefined || !storm.some(hasStorm))
     return { paths: options.jars, [Symbol.asyncDispose]: async () => {} };
-  const programs = jars.map((jar) => ({ jar, classes: readStormUsers(jar, storm) }));
-  const needsShaded =
-    jars.some(hasStorm) ||
-    programs.some(({ classes }) => classes.some(({ bytes }) => shadedUse.test(bytes.toString("latin1"))));
-  if (needsShaded) storm.push(...(await openStormJars(fs, options.stormHome, /^storm-shaded.*\.jar$/)));
-  const classPath = new ClassPath(storm, [...jars, ...artifacts]);
-  const bridge = loadBridge();
-  for (const file of bridge) classPath.define(file);
-  const adapted = programs.map(({ jar, classes }) => ({ jar, ...adaptJar(jar, classes, classPath, bridge) }));
-  const mainClass = options.mainClass.replaceAll(".", "/");
-  const problems = findLinkProblems(
-    classPath,
-    adapted.flatMap(({ files }) => files),
-    mainClass,
+  const addShaded = async () => storm.push(...(await openStormJars(fs, options.stormHome, /^storm-shaded.*\.jar$/)));
+  if (jars.some(hasStorm)) await addShaded();
+  const programs = jars.map((jar) => readProgramJar(jar, storm));
+  if (!jars.some(hasStorm) && programs.some(usesShaded)) await addShaded();
+  const adapted = await adaptJars(programs, storm, async (jobs) =>
+    rewriteClasses(runtime, await requireRewriter(context, options), jobs),
   );
+  const classPath = new ClassPath(storm, [...jars, ...artifacts]);
+  const classes = adapted.flatMap((each) => each.classes);
+  // The first jar wins, as on Java's class path.
+  for (const file of classes.toReversed()) classPath.define(file);
+  const mainClass = options.mainClass.replaceAll(".", "/");
+  const problems = findLinkProblems(classPath, classes, mainClass);
   const facts = { jar: first.path, builtFor: readBuiltFor(first), stormVersion: options.stormVersion };
   const refused = problems.filter((problem) => isCertain(problem, mainClass));
   if (refused.length > 0 && processes.environment[linkCheckVariable] !== "warn") throw linkError(facts, refused);
@@ -93,39 +85,17 @@ export async function openStormJars(fs: FileSystem, home: string, names: RegExp)
   return (await Promise.all(jars)).filter((jar) => jar !== null);
 }
 
-function hasStorm(jar: JarFile): boolean {
-  return jar.has("org/apache/storm/Config.class");
+function usesShaded({ classes }: ProgramJar): boolean {
+  return classes.some(({ bytes }) => shadedUse.test(bytes.toString("latin1")));
 }
 
-/** Returns the jar's classes that may name Storm. */
-function readStormUsers(jar: JarFile, storm: readonly JarFile[]): ClassFile[] {
-  return [...jar.names].flatMap((name) => {
-    if (!name.endsWith(".class") || unrelatedClass.test(name) || storm.some((each) => each.has(name))) return [];
-    const bytes = jar.read(name);
-    const file = bytes?.includes("storm/") ? parseClass(bytes) : null;
-    return file !== null && name === `${file.name}.class` ? [file] : [];
-  });
-}
-
-/** `files` are the `classes` after the changes. */
-function adaptJar(jar: JarFile, classes: readonly ClassFile[], classPath: ClassPath, bridge: readonly ClassFile[]) {
-  const changes: Changes = new Map();
-  const files: ClassFile[] = [];
-  for (const file of classes.filter(({ name }) => !classPath.isInStorm(name))) {
-    const redirected = redirectCalls(file, classPath);
-    if (redirected !== null) changes.set(`${file.name}.class`, redirected.bytes);
-    classPath.define(redirected ?? file);
-    files.push(redirected ?? file);
-  }
-  for (const file of changes.size > 0 ? bridge : []) {
-    changes.set(`${file.name}.class`, file.bytes);
-    files.push(file);
-  }
-  for (const name of hasStorm(jar) ? jar.names : [])
-    if (classPath.isInStorm(name.replace(/\.class$/, "")) || bundledWithStorm.some((pattern) => pattern.test(name)))
-      changes.set(name, null);
-  for (const name of changes.size > 0 ? jar.names : []) if (signature.test(name)) changes.set(name, null);
-  return { changes, files };
+/** An old Storm 2 has no ASM that fits, so that of the default Storm serves. */
+async function requireRewriter(context: LinkContext, { java, stormHome }: LinkOptions): Promise<Rewriter> {
+  const { fs } = context.runtime;
+  const own = await findRewriter(fs, java, stormHome);
+  if (own !== null) return own;
+  const { home } = await installStorm(context, resolveStorm(context.labHome, apacheStormVersion));
+  return must(await findRewriter(fs, java, home), "ASM among the jars of the default Storm");
 }
 
 /** Libraries have many branches that a program never takes, and Storm calls many methods of its interfaces only in special cases. */
@@ -142,8 +112,8 @@ export function isLibrary(className: string, mainClass: string): boolean {
 }
 
 async function writeCopies(
-  { runtime: { fs, random } }: JavaContext<JarWarningEvent>,
-  adapted: readonly { readonly jar: JarFile; readonly changes: Changes }[],
+  { runtime: { fs, random } }: LinkContext,
+  adapted: readonly AdaptedJar[],
 ): Promise<LinkedJars> {
   const folder = `${fs.temporaryDirectory}/storm-lab-jars-${random.uint32().toString(16)}`;
   const paths: string[] = [];

@@ -17,7 +17,7 @@ export interface LinkProblem {
 }
 
 /** Packages of older Storms. Other unknown packages below org.apache.storm belong to libraries, which may be on the nodes. */
-const removedPackage = /^(backtype\/storm|storm\/trident|org\/apache\/storm\/(shade|transactional))\//;
+const removedPackage = /^org\/apache\/storm\/(shade|transactional)\//;
 const workerHook = "org/apache/storm/hooks/IWorkerHook";
 const hookStart = (context: string) => ({
   name: "start",

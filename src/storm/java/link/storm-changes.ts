@@ -20,8 +20,6 @@ const useLibrary = (artifact: string, name: string): Text => ({
 });
 
 const changes: readonly StormChange[] = [
-  { pattern: /^backtype\.storm\./, lastVersion: "0.10", advice: write("org.apache.storm", "backtype.storm") },
-  { pattern: /^storm\.trident\./, lastVersion: "0.10", advice: write("org.apache.storm.trident", "storm.trident") },
   {
     pattern: /\.shade\.org\.joda\./,
     lastVersion: "1.2",

@@ -3,6 +3,7 @@ import { buildJarProcess, listStormJars } from "../../../../provision/index.ts";
 import type { JavaContext } from "../context.ts";
 import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
+import { findRewriter } from "../rewriter/rewrite-classes.ts";
 import { openLocalArchive } from "./local-archive.ts";
 import { localAddress, writeLoopbackJar } from "./loopback-jar.ts";
 import { writeShortSleeps } from "./short-sleeps.ts";
@@ -42,8 +43,9 @@ export async function prepareLocalCommand(
   home: string,
 ): Promise<LocalCommand> {
   const launcher = await writeLauncher(runtime, labHome);
-  const shortSleeps = await writeShortSleeps(runtime, labHome, home);
-  const loopback = await writeLoopbackJar(runtime, labHome, home);
+  const rewriter = await findRewriter(runtime.fs, java, home);
+  const shortSleeps = rewriter && (await writeShortSleeps(runtime, labHome, home, rewriter));
+  const loopback = rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter));
   const replacements = [shortSleeps, loopback].filter((jar) => jar !== null);
   const overrides = [...exactNumbers, ownName, ...(shortSleeps === null ? [] : [noMetricStore])];
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);

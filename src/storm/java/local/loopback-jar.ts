@@ -5,9 +5,10 @@
 import { createHash } from "node:crypto";
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, replaceFile } from "../../../runtime/index.ts";
-import { type ClassFile, parseClass, tags } from "../link/class-file.ts";
+import { type ClassFile, parseClass } from "../link/class-file.ts";
 import { extensionClassesBase64 } from "../listening/extension-classes.ts";
 import { listExtensionFiles } from "../listening/extension-files.ts";
+import { type RewriteJob, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import { findStormJars } from "../storm-home.ts";
 import { loopbackClassBase64 } from "./loopback-class.ts";
 
@@ -27,7 +28,13 @@ const changes: Readonly<Record<string, { readonly from: string; readonly to: str
 };
 
 /** Returns the jar, which must come before Storm's on the class path. Null: this Storm opens its ZooKeeper server in an unknown way. */
-export async function writeLoopbackJar({ fs, random }: Runtime, labHome: string, home: string): Promise<string | null> {
+export async function writeLoopbackJar(
+  runtime: Runtime,
+  labHome: string,
+  home: string,
+  rewriter: Rewriter,
+): Promise<string | null> {
+  const { fs, random } = runtime;
   const jars = (await findStormJars(fs, home)).filter((path) => /^storm-(server|shaded-deps)-/.test(basename(path)));
   const stats = await Promise.all(jars.map((path) => fs.stat(path)));
   const inputs = JSON.stringify([changes, loopbackClassBase64, extensionClassesBase64, jars, stats]);
@@ -35,13 +42,16 @@ export async function writeLoopbackJar({ fs, random }: Runtime, labHome: string,
   if ((await fs.stat(file)) !== null) return file;
   const { readZipEntry, zipFiles } = await import("../../user-code/index.ts");
   const files = listExtensionFiles().set(`${socketAddress.to}.class`, Buffer.from(loopbackClassBase64, "base64"));
+  const jobs: RewriteJob[] = [];
   for (const jar of await Promise.all(jars.map((path) => fs.readFile(path))))
     for (const [name, { from, to }] of Object.entries(changes)) {
       const bytes = await readZipEntry(jar, toPath(name)).catch(() => null);
       const original = parseClass(bytes && Buffer.from(bytes));
-      const copy = original && fitsLoopback(original) ? replaceText(original, from, to) : null;
-      if (copy !== null) files.set(toPath(name), copy);
+      if (original?.bytes.includes(from) === true && fitsLoopback(original))
+        jobs.push({ classes: [original], replacements: [{ pattern: new RegExp(`^${from}$`), to }] });
     }
+  for (const { name, bytes } of (await rewriteClasses(runtime, rewriter, jobs)).flat())
+    files.set(`${name}.class`, bytes);
   if (!files.has(toPath(zooKeeperClass))) return null;
   await fs.makeDirectory(dirname(file));
   await replaceFile(fs, file, await zipFiles(files), `.${random.uint32()}`);
@@ -60,12 +70,4 @@ function fitsLoopback(file: ClassFile): boolean {
   return uses.every(
     (use) => use.owner !== socketAddress.from || use.opcode === newOpcode || use.name + use.descriptor === "<init>(I)V",
   );
-}
-
-/** Returns null if the class has no such constant. A class refers to constants by index, so their lengths may change. */
-function replaceText({ bytes, constants }: ClassFile, from: string, to: string): Buffer | null {
-  const encode = (text: string) => Buffer.concat([Buffer.of(tags.utf8, 0, text.length), Buffer.from(text)]);
-  const old = encode(from);
-  const at = constants.find((start) => start !== undefined && old.equals(bytes.subarray(start, start + old.length)));
-  return at === undefined ? null : Buffer.concat([bytes.subarray(0, at), encode(to), bytes.subarray(at + old.length)]);
 }

@@ -5,5 +5,6 @@ export { parseJavaOptions } from "../jvm.ts";
 export { accessFlags, ClassFile } from "../link/class-file.ts";
 export { openLocalArchive } from "../local/local-archive.ts";
 export { ErrorOutput, mainFailed, programFailedError } from "../program-failure.ts";
+export type { CallRedirects } from "../rewriter/rewrite-classes.ts";
 export { type PreparedProgram, prepareProgram } from "./prepare-program.ts";
-export { type CallRedirects, ProgramCode } from "./program-code.ts";
+export { ProgramCode } from "./program-code.ts";

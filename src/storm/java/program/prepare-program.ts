@@ -35,6 +35,6 @@ export async function prepareProgram(
   const java = await findCompatibleJava(runtime, new Map([[jar, classes]]), mainClass, null, software);
   const { home, version } = await installStorm(context, software);
   const stormVersion = version ?? apacheStormVersion;
-  const linked = await linkJars(context, { jars: [jar, ...jars], mainClass, stormHome: home, stormVersion });
+  const linked = await linkJars(context, { jars: [jar, ...jars], mainClass, java, stormHome: home, stormVersion });
   return { java, home, linked, run: { command, jar, mainClass, args: argv.slice(1), stormVersion } };
 }

@@ -1,15 +1,13 @@
 /** The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some of them go elsewhere. */
-import type { FileSystem } from "../../../runtime/index.ts";
-import { replaceMethod } from "../link/bridge.ts";
-import { ClassFile, getSignature, opcodes, type Reference, tags } from "../link/class-file.ts";
+import type { FileSystem, Runtime } from "../../../runtime/index.ts";
+import { signature } from "../link/adapt-jars.ts";
+import type { ClassFile } from "../link/class-file.ts";
 import { ClassPath } from "../link/class-path.ts";
 import { JarFile } from "../link/jar-file.ts";
-import { isLibrary, openStormJars, signature } from "../link/link-jars.ts";
+import { isLibrary, openStormJars } from "../link/link-jars.ts";
 import { findReachable } from "../link/reachability.ts";
+import { type CallRedirects, findRewriter, formatCall, hasCall, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import type { PreparedProgram } from "./prepare-program.ts";
-
-/** The static method that takes the place of each call. A key is such as `java/lang/Thread.sleep:(J)V`. An object comes first. */
-export type CallRedirects = ReadonlyMap<string, Reference>;
 
 export class ProgramCode {
   /** The calls of the program's own classes, and those of its libraries, in the form of the keys of `CallRedirects`. */
@@ -41,36 +39,14 @@ export class ProgramCode {
     }
   }
 
-  /** Returns a copy of the program's first jar. Null: its own classes make none of these calls. */
-  redirect(redirects: CallRedirects): Buffer | null {
-    const changes = new Map<string, Buffer | null>();
-    for (const file of this.#ownClasses) {
-      const changed = redirectClass(file, redirects);
-      if (changed !== file) changes.set(`${file.name}.class`, changed.bytes);
-    }
-    if (this.#jar === undefined || changes.size === 0) return null;
+  /** Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM. */
+  async redirect(runtime: Runtime, { java, home }: PreparedProgram, redirects: CallRedirects): Promise<Buffer | null> {
+    const classes = this.#ownClasses.filter((file) => hasCall(file, redirects));
+    const rewriter = await findRewriter(runtime.fs, java, home);
+    if (this.#jar === undefined || classes.length === 0 || rewriter === null) return null;
+    const [rewritten = []] = await rewriteClasses(runtime, rewriter, [{ classes, redirects }]);
+    const changes = new Map<string, Buffer | null>(rewritten.map(({ name, bytes }) => [`${name}.class`, bytes]));
     for (const name of this.#jar.names) if (signature.test(name)) changes.set(name, null);
     return this.#jar.copy(changes);
   }
-}
-
-function formatCall(call: Reference): string {
-  return `${call.owner}.${getSignature(call)}`;
-}
-
-function redirectClass(original: ClassFile, redirects: CallRedirects): ClassFile {
-  const { bytes, constants } = original;
-  // A method reference such as `unit::sleep` would need a change of its handle, too.
-  const handled = constants.filter((at) => bytes[at] === tags.methodHandle).map((at) => bytes.readUInt16BE(at + 2));
-  let file = original;
-  for (const index of constants.keys()) {
-    const [call] = original.getTag(index) === tags.method ? original.listReferences(index) : [];
-    const target = call && redirects.get(formatCall(call));
-    if (target === undefined || handled.includes(index)) continue;
-    file = new ClassFile(replaceMethod(file, index, target));
-    for (const member of file.members.values())
-      for (const { at } of file.listInstructions(member).filter((each) => each.index === index))
-        file.bytes.writeUInt8(opcodes.invokeStatic, at);
-  }
-  return file;
 }

@@ -76,7 +76,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const java = await findCompatibleJava(runtime, found, mainClass, oldestJava, software);
   const storm = await installStorm(context, software);
   const artifacts = await downloadArtifacts(context, options);
-  const running = { mainClass, stormHome: storm.home, stormVersion: storm.version ?? version };
+  const running = { mainClass, java, stormHome: storm.home, stormVersion: storm.version ?? version };
   await using linked = await linkJars(context, {
     ...running,
     jars: [jar, ...jars],

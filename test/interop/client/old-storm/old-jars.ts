@@ -27,7 +27,7 @@ export async function buildOldJar(folder: string, storm: string, sources: readon
   await mkdir(folder, { recursive: true });
   await run(
     "javac",
-    ["-nowarn", "-proc:none", "--release", "8", "-d", folder, "-cp", join(storm, "*"), ...sources],
+    ["-nowarn", "-proc:none", "-sourcepath", "", "--release", "8", "-d", folder, "-cp", join(storm, "*"), ...sources],
     folder,
   );
   return buildJar(`${folder}.jar`, folder, ["."]);

@@ -37,11 +37,6 @@ describe("the error of a program that has failed", () => {
     ],
     ["a name that nimbus has", "AlreadyAliveException(msg:wc is already active)", /^storm-lab kill wc -w 0 /m],
     [
-      "Storm 0.9",
-      "java.lang.NoClassDefFoundError: backtype/storm/topology/IRichSpout",
-      /org\.apache\.storm for backtype\.storm/,
-    ],
-    [
       "a call of Storm 1",
       "java.lang.NoSuchMethodError: 'void org.apache.storm.LocalCluster.submitTopology(java.lang.String, java.util.Map)'",
       /another version of Storm.*\nname Storm 2\.8\.3 in pom\.xml/,

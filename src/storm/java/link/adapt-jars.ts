@@ -1,0 +1,94 @@
+/** Works out what the copies of a program's jars need, to run on today's Storm: new names, the bridge, and no Storm of their own. */
+import { type CallRedirects, hasCall, type RewriteJob } from "../rewriter/rewrite-classes.ts";
+import { listBridgeRedirects, loadBridge } from "./bridge.ts";
+import { type ClassFile, parseClass } from "./class-file.ts";
+import { ClassPath } from "./class-path.ts";
+import type { JarFile } from "./jar-file.ts";
+import { findNewName, hasOldNames, listStorm0Replacements } from "./storm-0-names.ts";
+
+export interface AdaptedJar {
+  readonly jar: JarFile;
+  /** The new content of files by name; null leaves one out. Empty: the jar needs no copy. */
+  readonly changes: ReadonlyMap<string, Buffer | null>;
+  /** The jar's classes that may name Storm, after the changes. */
+  readonly classes: readonly ClassFile[];
+}
+
+/** A jar with those of its classes that may name Storm. */
+export interface ProgramJar {
+  readonly jar: JarFile;
+  readonly classes: readonly ClassFile[];
+}
+
+/** Storm refuses a second defaults.yaml. The rest belongs to the logging and the serializer, of which an old Storm brings old versions. */
+const bundledWithStorm = [
+  /^(defaults\.yaml|log4j2\.xml|storm-\w+-version-info\.properties|META-INF\/log4j-provider\.properties)$/,
+  /^(META-INF\/(versions\/\d+\/)?)?(org\/apache\/logging|org\/slf4j|com\/esotericsoftware\/(kryo|minlog|reflectasm))\//,
+  /^META-INF\/services\/(org\.apache\.logging|org\.slf4j)\./,
+];
+/** A signature does not hold for a changed jar. */
+export const signature = /^META-INF\/[^/]+\.(SF|RSA|DSA|EC)$/;
+/** A class that names Storm has one of these texts. */
+const stormMarks = ["storm/", "storm.", "thrift7/"];
+/** These classes never call Storm. */
+const unrelatedClass = /^(META-INF|org\/apache\/storm\/shade|clojure)\//;
+
+/** True if the jar contains a Storm, of any version. */
+export function hasStorm(jar: JarFile): boolean {
+  return jar.has("org/apache/storm/Config.class") || jar.has("backtype/storm/Config.class");
+}
+
+/** Reads the jar's classes that may name Storm. `storm`: the jars of the Storm that will run it. */
+export function readProgramJar(jar: JarFile, storm: readonly JarFile[]): ProgramJar {
+  const classPath = new ClassPath(storm, []);
+  const classes = [...jar.names].flatMap((name) => {
+    if (!name.endsWith(".class") || unrelatedClass.test(name) || belongsToStorm(name, jar, classPath)) return [];
+    const bytes = jar.read(name);
+    const file = stormMarks.some((mark) => bytes?.includes(mark)) ? parseClass(bytes) : null;
+    return file !== null && name === `${file.name}.class` ? [file] : [];
+  });
+  return { jar, classes };
+}
+
+/** `rewrite` is called at most once, and only if a class must change. */
+export async function adaptJars(
+  programs: readonly ProgramJar[],
+  storm: readonly JarFile[],
+  rewrite: (jobs: readonly RewriteJob[]) => Promise<ClassFile[][]>,
+): Promise<AdaptedJar[]> {
+  const classPath = new ClassPath(storm, []);
+  const redirects = listBridgeRedirects(classPath);
+  const ownNames = programs.flatMap(({ classes }) => classes.map(({ name }) => name));
+  const replacements = listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null));
+  const jobs = programs.map(({ classes }) => ({
+    classes: classes.filter((file) => needsRewrite(file, redirects)),
+    replacements,
+    redirects,
+  }));
+  const rewritten = jobs.some(({ classes }) => classes.length > 0) ? await rewrite(jobs) : [];
+  return programs.map((program, index) => collectChanges(program, rewritten[index] ?? [], classPath));
+}
+
+function needsRewrite(file: ClassFile, redirects: CallRedirects): boolean {
+  return hasOldNames(file) || hasCall(file, redirects);
+}
+
+function collectChanges({ jar, classes }: ProgramJar, rewritten: readonly ClassFile[], storm: ClassPath): AdaptedJar {
+  const added = rewritten.length > 0 ? [...rewritten, ...loadBridge()] : [];
+  const changes = new Map<string, Buffer | null>(added.map(({ name, bytes }) => [`${name}.class`, bytes]));
+  const isBundled = (name: string) =>
+    belongsToStorm(name, jar, storm) || bundledWithStorm.some((pattern) => pattern.test(name));
+  for (const name of hasStorm(jar) ? jar.names : []) if (isBundled(name)) changes.set(name, null);
+  for (const name of changes.size > 0 ? jar.names : []) if (signature.test(name)) changes.set(name, null);
+  const unchanged = classes.filter(({ name }) => !changes.has(`${name}.class`));
+  return { jar, changes, classes: [...unchanged, ...added] };
+}
+
+/** Storm's own class comes first on each class path, so a copy of it never runs. A program may have packages below `storm.trident`. */
+function belongsToStorm(path: string, jar: JarFile, storm: ClassPath): boolean {
+  const name = path.replace(/\.class$/, "");
+  const newName = findNewName(name);
+  if (storm.isInStorm(newName ?? name)) return true;
+  if (newName === null || !hasStorm(jar)) return false;
+  return !name.startsWith("storm/trident/") || storm.isStormPackage(newName);
+}

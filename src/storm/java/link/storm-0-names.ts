@@ -1,0 +1,46 @@
+/** Storm 0.x and JStorm had other package names. These are the rules that turn them into today's. This code is pure. */
+import type { Replacement } from "../rewriter/rewrite-classes.ts";
+import type { ClassFile } from "./class-file.ts";
+
+/** The first entry that fits counts. The later ones are libraries, which each Storm keeps under names of its own. */
+const packages: ReadonlyArray<readonly [before: string, now: string]> = [
+  ["backtype/storm/", "org/apache/storm/"],
+  ["storm/trident/", "org/apache/storm/trident/"],
+  ["org/apache/thrift7/", "org/apache/storm/thrift/"],
+  ["org/apache/storm/guava/", "org/apache/storm/shade/com/google/common/"],
+  ["org/apache/storm/commons/", "org/apache/storm/shade/org/apache/commons/"],
+  ["org/apache/storm/curator/", "org/apache/storm/shade/org/apache/curator/"],
+  ["shade/storm/org/apache/thrift/", "org/apache/storm/thrift/"],
+  ["shade/storm/", "org/apache/storm/shade/"],
+];
+
+/** A name begins a text, or follows the `L` of a descriptor. So a package such as `com.example.storm.trident` stays. */
+const nameStart = String.raw`(?<![\w$./])((?:[BCDFIJSZ]*L)?)`;
+const anyOldName = new RegExp(
+  `${nameStart}(?:${packages.map(([before]) => before.replaceAll("/", "[./]")).join("|")})`,
+);
+
+/** Returns today's name of a class or file, with slashes. Null: it is in none of the old packages. */
+export function findNewName(name: string): string | null {
+  const [before, now] = packages.find(([prefix]) => name.startsWith(prefix)) ?? [];
+  return before === undefined ? null : now + name.slice(before.length);
+}
+
+/** True if a class needs `listStorm0Replacements`. */
+export function hasOldNames(file: ClassFile): boolean {
+  return file.listTexts().some((text) => anyOldName.test(text));
+}
+
+/** `kept`: the program's own classes in those packages, with slashes. They keep their names. */
+export function listStorm0Replacements(kept: readonly string[]): Replacement[] {
+  const names = kept.map((name) => name.replaceAll("$", String.raw`\$`).replaceAll("/", "[./]"));
+  const unlessKept = names.length === 0 ? "" : String.raw`(?!(?:${names.join("|")})(?![\w$]))`;
+  return packages.flatMap(([before, now]) => {
+    // A string with dots is renamed only if it names a class, as the value of a setting may. Other strings are the program's data.
+    const className = String.raw`^${unlessKept}${before.replaceAll("/", "[.]")}((?:[a-z]\w*[.])*[A-Z][\w$]*)$`;
+    return [
+      { pattern: new RegExp(nameStart + unlessKept + before), to: `$1${now}` },
+      { pattern: new RegExp(className), to: `${now.replaceAll("/", ".")}$1` },
+    ];
+  });
+}
