@@ -11,6 +11,7 @@ export type { NetworkFault } from "../src/runtime/index.ts";
 export { lacksAllowList } from "./access/closing.ts";
 export { applyFirewall, checkFirewall } from "./access/firewall.ts";
 export { forwardPort } from "./access/forward-port.ts";
+export { type ArtifactRequest, getAvailableArtifacts } from "./apache/available-artifacts.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
 export { getSoftware, install, isSoftwareInstalled } from "./apache/get-software.ts";
 export { describeJdkInstall } from "./apache/install-java.ts";
@@ -27,6 +28,7 @@ export {
 export { localClusterMark, submitterLogging, workerLogging } from "./apache/log-files.ts";
 export {
   type Artifact,
+  type ArtifactName,
   type ArtifactRepository,
   allThatItNeeds,
   buildPom,
@@ -34,6 +36,7 @@ export {
   listArtifacts,
 } from "./apache/maven.ts";
 export { packSoftware, unpackSoftware } from "./apache/pack.ts";
+export { getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
 export {
   type ApacheSoftware,
   apacheStormVersion,

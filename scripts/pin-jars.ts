@@ -1,14 +1,31 @@
 /**
  * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm needs, and writes their sizes and checksums
- * into provision/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion`.
+ * into provision/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion` or `pinnedLibraries`.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
-import { allThatItNeeds, apacheStormVersion, getArtifacts, listArtifacts, storm1Version } from "../provision/index.ts";
+import {
+  allThatItNeeds,
+  apacheStormVersion,
+  getArtifacts,
+  listArtifacts,
+  pinnedLibraries,
+  storm1Version,
+} from "../provision/index.ts";
 import { createRealRuntime } from "../src/runtime/index.ts";
 
 const runtime = createRealRuntime({ name: "pin-jars", self: { command: [] } });
 const storm1 = { group: "org.apache.storm", artifact: "storm-core", version: storm1Version, without: allThatItNeeds };
+
+/** Maven takes only one version of an artifact, so it is asked for each by itself. */
+async function getLibraries(): Promise<Record<string, string>> {
+  const files: Record<string, string> = {};
+  for (const coordinates of Object.values(pinnedLibraries)) {
+    const [group = "", artifact = "", version = ""] = coordinates.split(":");
+    Object.assign(files, await getArtifacts(runtime, [{ group, artifact, version, without: allThatItNeeds }], []));
+  }
+  return files;
+}
 
 function formatJars(files: Readonly<Record<string, string>>): string {
   const lines = Object.entries(files).map(([coordinates, file]) => {
@@ -26,5 +43,7 @@ writeFileSync(
 export const stormChecksums = ${formatJars(await getArtifacts(runtime, listArtifacts("apache-storm", apacheStormVersion), []))};
 
 export const storm1Checksums = ${formatJars(await getArtifacts(runtime, [storm1], []))};
+
+export const libraryChecksums = ${formatJars(await getLibraries())};
 `,
 );

@@ -16,15 +16,25 @@ export async function getArtifacts(
   artifacts: readonly Artifact[],
   repositories: readonly ArtifactRepository[],
 ): Promise<ArtifactFiles> {
+  const { files, run } = await listArtifactFiles(runtime, buildPom(artifacts, repositories));
+  if (files === null) throw artifactDownloadError(run);
+  return files;
+}
+
+/** Has Maven resolve the dependencies of a pom. `files` is null if that has failed, and `run` is null if there is no Maven. */
+export async function listArtifactFiles(
+  runtime: Runtime,
+  pom: string,
+): Promise<{ readonly files: ArtifactFiles | null; readonly run: ToolRun | null }> {
   const { fs, random } = runtime;
   const work = `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
   const list = `${work}/artifacts.txt`;
   await fs.makeDirectory(work);
   try {
     const options = ["-DoutputAbsoluteArtifactFilename=true", `-DoutputFile=${list}`];
-    const run = await runMaven(runtime, work, buildPom(artifacts, repositories), "list", options);
-    if (run?.code !== 0) throw artifactDownloadError(run);
-    return parseArtifactList(Buffer.from(await fs.readFile(list)).toString("utf8"));
+    const run = await runMaven(runtime, work, pom, "list", options);
+    if (run?.code !== 0) return { files: null, run };
+    return { files: parseArtifactList(Buffer.from(await fs.readFile(list)).toString("utf8")), run };
   } finally {
     await fs.remove(work);
   }
@@ -42,7 +52,7 @@ export function parseArtifactList(list: string): ArtifactFiles {
   );
 }
 
-function artifactDownloadError(run: ToolRun | null): StormLabError {
+export function artifactDownloadError(run: ToolRun | null): StormLabError {
   return new StormLabError({
     code: "SL-JAR-ARTIFACTS",
     what: {

@@ -15,6 +15,8 @@ import {
   storm1Version,
 } from "./software.ts";
 
+type PinnedArtifact = PinnedJar & { readonly coordinates: string; readonly artifact: Artifact };
+
 export async function isSoftwareInstalled({ fs }: Runtime, { home }: ApacheSoftware): Promise<boolean> {
   return (await fs.stat(`${home}/lib`))?.kind === "directory";
 }
@@ -41,39 +43,50 @@ async function download(
 ): Promise<void> {
   const pinned = listPinnedJars(software);
   if (pinned.length === 0) await assemble(runtime, software, into, onDownload);
-  else {
-    await runtime.fs.makeDirectory(`${into}/lib`);
-    await downloadJars(runtime, pinned, `${into}/lib`, onDownload).catch(async (error: unknown) => {
-      // Maven also knows encrypted passwords and Java's certificates. It fills its own folder, whose files are checked again.
-      const isFetched = await getArtifacts(
-        runtime,
-        pinned.map(({ artifact }) => artifact),
-        [],
-      ).then(
-        () => true,
-        () => false,
-      );
-      if (!isFetched) throw error;
-      await downloadJars(runtime, pinned, `${into}/lib`, onDownload);
-    });
-  }
+  else await downloadPinnedJars(runtime, pinned, `${into}/lib`, onDownload);
   // Storm's archive has a folder of its own for workers; here it is the same one.
   if (software.program === "apache-storm" && workerLibrary !== "lib")
     await runtime.fs.link("lib", `${into}/${workerLibrary}`);
 }
 
+/** Makes the folder `into`, and puts the jars there. Throws SL-APACHE-MAVEN. */
+export async function downloadPinnedJars(
+  runtime: Runtime,
+  pinned: readonly PinnedArtifact[],
+  into: string,
+  onDownload: OnDownload,
+): Promise<void> {
+  await runtime.fs.makeDirectory(into);
+  await downloadJars(runtime, pinned, into, onDownload).catch(async (error: unknown) => {
+    // Maven also knows encrypted passwords and Java's certificates. It fills its own folder, whose files are checked again.
+    const artifacts = pinned.map(({ artifact }) => artifact);
+    if ((await getArtifacts(runtime, artifacts, []).catch(() => null)) === null) throw error;
+    await downloadJars(runtime, pinned, into, onDownload);
+  });
+}
+
+/** Reads a list of jar-checksums.ts. */
+export function parseChecksums(list: string): PinnedArtifact[] {
+  return list
+    .trim()
+    .split("\n")
+    .map((line) => {
+      const [coordinates = "", bytes, sha256 = ""] = line.split(" ");
+      const [group = "", artifact = "", version = ""] = coordinates.split(":");
+      const path = `${group.replaceAll(".", "/")}/${artifact}/${version}/${artifact}-${version}.jar`;
+      const alone = { group, artifact, version, without: allThatItNeeds };
+      return { coordinates, path, bytes: Number(bytes), sha256, artifact: alone };
+    });
+}
+
 /** Returns no jars for a version that only Maven can resolve. */
-function listPinnedJars({ program, source }: ApacheSoftware): (PinnedJar & { readonly artifact: Artifact })[] {
+function listPinnedJars({ program, source }: ApacheSoftware): PinnedArtifact[] {
   const checksums: Readonly<Record<string, string>> = {
     [apacheStormVersion]: stormChecksums,
     [storm1Version]: storm1Checksums,
   };
-  const lines = program === "apache-storm" ? (checksums[source]?.trim().split("\n") ?? []) : [];
-  return lines.map((line) => {
-    const [group = "", artifact = "", version = "", bytes, sha256 = ""] = line.split(/[: ]/);
-    const path = `${group.replaceAll(".", "/")}/${artifact}/${version}/${artifact}-${version}.jar`;
-    return { path, bytes: Number(bytes), sha256, artifact: { group, artifact, version, without: allThatItNeeds } };
-  });
+  const list = program === "apache-storm" ? checksums[source] : undefined;
+  return list === undefined ? [] : parseChecksums(list);
 }
 
 /** `fill` puts the missing program into a new folder, which then gets its name. */

@@ -52,3 +52,19 @@ org.yaml:snakeyaml:2.2 334352 1467931448a0817696ae2805b7b8b20bfb082652bf9c4efaed
 export const storm1Checksums = `
 org.apache.storm:storm-core:1.1.1 23632995 b730b3f1e9d3f612a7fb8d421e3dc46e0e6a0b1e9581f78c5cb7dd1124518266
 `;
+
+export const libraryChecksums = `
+com.alibaba.jstorm:jstorm-core:2.2.1 11989554 e246ebbbd718c6f28a3e3c0c300232cddc8a5be14ac177072c8c6d84f4bdf592
+com.esotericsoftware:kryo:3.0.3 285211 5c295b23480225ff6e7d6770dfa904bedcec8556c27234fea0a271fe13195f69
+com.google.guava:guava:16.0.1 2228009 a896857d07845d38c7dc5bbc0457b6d9b0f62ecffda010e5e9ec12d561f676d3
+com.googlecode.json-simple:json-simple:1.1.1 23931 4e69696892b88b41c55d49ab2fdcc21eead92bf54acc588c0050596c3b75199c
+com.sun.xml.bind:jaxb-impl:2.3.9 1117377 3ba42e1fe670bc9d04409f2493f5482dc96cac21caa11adb27b897e57386fef6
+commons-collections:commons-collections:3.2.2 588337 eeeae917917144a68a741d4c0dff66aa5c5c5fd85593ff217bced3fc8ca783b8
+commons-io:commons-io:2.5 208700 a10418348d234968600ccb1d988efcbbd08716e1d96936ccc1880e7d22513474
+jakarta.xml.bind:jakarta.xml.bind-api:2.3.3 115638 c04539f472e9a6dd0c7685ea82d677282269ab8e7baca2e14500e381e0c6cec5
+joda-time:joda-time:2.10.14 644257 d65b4f127d36cf52b9b7b439552db22f3de92b892014512870cb3c98a3cf505e
+org.apache.storm:storm-core:0.10.2 16357121 745856208c419bd8550d073cba85d86a652f148ab84ecd6bc9f2b29655a04f54
+org.apache.storm:storm-core:0.9.7 10871644 a289303d5416b4f1890e57ebaaee1c48f953c864de13bfc53e1b662a22254ac6
+org.clojure:clojure:1.5.1 3585371 04c184f977dea1bfc0646e4863c63b58c34b2396cc7a7017c7fbaa8735cd151d
+org.projectlombok:lombok:1.18.42 2031660 3488a4e9994c26596baaceebee58cad36a50e3bdaec5be72b5834d3c3b560306
+`;

@@ -84,14 +84,22 @@ export async function assemble(
 
 const unitBytes: Readonly<Record<string, number>> = { B: 1, kB: 1000, MB: 1_000_000 };
 
-/** Returns the description of a Maven project that needs these artifacts. */
-export function buildPom(artifacts: readonly Artifact[], repositories: readonly ArtifactRepository[] = []): string {
+/** Returns the description of a Maven project that needs these artifacts. An empty version comes from the poms of `managedBy`. */
+export function buildPom(
+  artifacts: readonly Artifact[],
+  repositories: readonly ArtifactRepository[] = [],
+  managedBy: readonly Artifact[] = [],
+): string {
+  const imports = managedBy.map(({ version, ...name }) => {
+    const parts = [formatArtifactName(name), formatElement("version", escapeXml(version))];
+    return formatElement("dependency", `${parts.join("")}<type>pom</type><scope>import</scope>`);
+  });
   const dependencies = artifacts.map(({ version, type = "jar", classifier, without = [], ...name }) => {
     const kind = classifier === undefined ? [] : [formatElement("classifier", escapeXml(classifier))];
     const exclusions = without.map((one) => formatElement("exclusion", formatArtifactName(one)));
     const parts = [
       formatArtifactName(name),
-      formatElement("version", escapeXml(version)),
+      version === "" ? "" : formatElement("version", escapeXml(version)),
       formatElement("type", escapeXml(type)),
       ...kind,
     ];
@@ -103,6 +111,7 @@ export function buildPom(artifacts: readonly Artifact[], repositories: readonly 
   return `<project><modelVersion>4.0.0</modelVersion><groupId>storm-lab</groupId><artifactId>software</artifactId>
 <version>1</version><packaging>pom</packaging>
 ${formatElement("repositories", repositoryElements.join("\n"))}
+${formatElement("dependencyManagement", formatElement("dependencies", imports.join("\n")))}
 ${formatElement("dependencies", dependencies.join("\n"))}</project>
 `;
 }

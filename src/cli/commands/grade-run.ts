@@ -1,10 +1,11 @@
 /** Runs `storm-lab grade`, and prints a line for each submission. */
 
 import { availableParallelism, totalmem } from "node:os";
-import { escapeControls } from "../../platform/base/index.ts";
+import { escapeControls, getErrorMessage } from "../../platform/base/index.ts";
 import { join, resolve } from "../../platform/base/paths.ts";
 import { type Catalogue, createTranslator, padEnd, truncateLine } from "../../platform/i18n/index.ts";
 import { getLabHome, type Runtime } from "../../runtime/index.ts";
+import type { BuildEvent } from "../../storm/java/index.ts";
 import {
   describeIsolation,
   getPoints,
@@ -16,7 +17,7 @@ import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import type { gradeCommand } from "./grade.ts";
 import { openLabCatalog } from "./lab/open-catalog.ts";
-import { printResult, printText, renderStatusMark } from "./texts.ts";
+import { printResult, printText, renderStatusMark, warn } from "./texts.ts";
 import { version } from "./version.ts";
 
 /** The default limit of a submission in Java. */
@@ -112,5 +113,9 @@ async function installStormForJava(context: CommandContext, runtime: Runtime): P
   const { printBuildEvent } = await import("./java-output.ts");
   const labHome = getLabHome();
   const software = resolveStorm(labHome, process.env.STORM_HOME || apacheStormVersion);
-  await installStorm({ runtime, labHome, onEvent: (event) => printBuildEvent(context, event) }, software);
+  const javaContext = { runtime, labHome, onEvent: (event: BuildEvent) => printBuildEvent(context, event) };
+  await installStorm(javaContext, software);
+  const { installCompilerLibraries } = await import("../../storm/java/sources/index.ts");
+  // Only a submission for an old Storm needs them, so a room without a network can still grade the others.
+  await installCompilerLibraries(javaContext).catch((error: unknown) => warn(context, getErrorMessage(error)));
 }

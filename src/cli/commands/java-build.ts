@@ -1,11 +1,18 @@
 /** Gives `local`, `submit` and `check` the jar of what the user has named, and prints what its build reports. */
 
-import { quoteTypedArg } from "../../platform/base/index.ts";
+import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
 import { relative, resolve } from "../../platform/base/paths.ts";
-import { getLabHome, type Runtime } from "../../runtime/index.ts";
-import { type BuildOptions, buildJavaSources, findStaleJar } from "../../storm/java/sources/index.ts";
+import { getLabHome, type Runtime, realFileSystem } from "../../runtime/index.ts";
+import {
+  type BuildOptions,
+  buildJavaSources,
+  findStaleJar,
+  listProgramChoices,
+  type ProgramName,
+} from "../../storm/java/sources/index.ts";
 import type { CommandContext } from "../command.ts";
 import { getShellCommand } from "../shell.ts";
+import { canPrompt, promptLine } from "./cluster/confirm.ts";
 import { printBuildEvent } from "./java-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
@@ -15,6 +22,26 @@ export interface JavaProgramFiles {
   readonly argv: readonly string[];
   /** Those of the options, and the libraries of a pom. */
   readonly jars: readonly string[];
+  /** Null: the program runs in the user's own folder. */
+  readonly workingFolder: string | null;
+}
+
+/** Asks on a terminal which program of a folder is meant. Without an answer it returns `name`, and the build lists the commands. */
+export async function askForProgram(context: CommandContext, name: ProgramName): Promise<ProgramName> {
+  if (name.path.endsWith(".jar") || !canPrompt(context) || process.stdin.isTTY !== true) return name;
+  const choices = await listProgramChoices(realFileSystem, name);
+  if (choices.length === 0) return name;
+  const translate = getCommandTranslator(context);
+  const width = String(choices.length).length;
+  const lines = choices.map(({ title }, index) => `  ${String(index + 1).padStart(width)}  ${escapeControls(title)}\n`);
+  context.stdout.write(
+    `${translate("severalPrograms", { path: name.path, count: choices.length })}\n${lines.join("")}`,
+  );
+  const chosen = choices[Number(await promptLine(context, translate("whichProgram"), "1")) - 1];
+  if (chosen === undefined) return name;
+  const command = `${getShellCommand()} ${name.command} ${formatWords(chosen.path, chosen.argv)}`;
+  context.stdout.write(`${translate("nextTime", { command })}\n`);
+  return { command: name.command, path: chosen.path, argv: chosen.argv };
 }
 
 /** Builds sources. A jar stays as it is, with a warning if it is older than its sources. */
@@ -29,13 +56,13 @@ export async function prepareJavaProgram(
       { runtime, labHome: getLabHome(), onEvent: (event) => printBuildEvent(context, event) },
       options,
     );
-    return { jar: built.jar, argv: [built.mainClass, ...built.args], jars: [...built.jars, ...jars] };
+    const { jar, mainClass, args, workingFolder } = built;
+    return { jar, argv: [mainClass, ...args], jars: [...built.jars, ...jars], workingFolder };
   }
   // The warning must not keep a jar from running.
   const stale = await findStaleJar(runtime.fs, path).catch(() => null);
   if (stale !== null) {
-    const dashes = argv.some((arg) => arg.startsWith("-")) ? ["--"] : [];
-    const words = [relative(".", stale.folder) || ".", ...dashes, ...argv].map(quoteTypedArg).join(" ");
+    const words = formatWords(relative(".", stale.folder) || ".", argv);
     const values = {
       jar: path,
       source: relative(".", stale.source),
@@ -43,5 +70,10 @@ export async function prepareJavaProgram(
     };
     warn(context, getCommandTranslator(context)("staleJar", values));
   }
-  return { jar: command === "submit" ? resolve(path) : path, argv, jars };
+  return { jar: command === "submit" ? resolve(path) : path, argv, jars, workingFolder: null };
+}
+
+function formatWords(path: string, argv: readonly string[]): string {
+  const dashes = argv.some((arg) => arg.startsWith("-")) ? ["--"] : [];
+  return [path, ...dashes, ...argv].map(quoteTypedArg).join(" ");
 }

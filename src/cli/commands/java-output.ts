@@ -34,7 +34,9 @@ export function printBuildEvent(context: CommandContext, event: BuildEvent): voi
   if (event.type === "artifactsDownloadStarted") {
     const names = event.artifacts.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`).join(", ");
     context.stderr.write(`${translate("getArtifacts", { names })}\n`);
-  } else if (event.type === "mavenBuildStarted")
+  } else if (event.type === "librariesDownloadStarted")
+    context.stderr.write(`${translate("getLibraries", { names: event.coordinates.join(", ") })}\n`);
+  else if (event.type === "mavenBuildStarted")
     context.stderr.write(`${translate("mavenBuilds", { folder: event.folder })}\n`);
   else if (event.type === "output") context.stderr.write(`${event.line}\n`);
   else if (event.type === "jarWarning") warn(context, event.text[context.globals.language]);

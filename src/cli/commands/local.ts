@@ -74,7 +74,9 @@ export const localCommand = defineCommand({
     const file = await resolveProgramPath(input.args.file);
     if (await isJavaProgram(file)) {
       const { runLocalJar } = await import("./local/local-jar.ts");
-      return runLocalJar(context, { file, args: input.rest, workers: 1 });
+      const { askForProgram } = await import("./java-build.ts");
+      const { path, argv } = await askForProgram(context, { command: "local", path: file, argv: input.rest });
+      return runLocalJar(context, { file: path, args: argv, workers: 1 });
     }
     const { runLocal } = await import("./local/run-local.ts");
     const workers = input.options.workers;

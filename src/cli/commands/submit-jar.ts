@@ -11,7 +11,7 @@ import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
 import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
-import { prepareJavaProgram } from "./java-build.ts";
+import { askForProgram, prepareJavaProgram } from "./java-build.ts";
 import { printJavaEvent } from "./java-output.ts";
 import { createRetryReporter } from "./nimbus-call.ts";
 import { type ClientContext, openClient } from "./storm-conf.ts";
@@ -34,12 +34,19 @@ export async function runSubmitJar(
     if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }
   const artifacts = parseArtifactsOptions(options);
+  const program = await askForProgram(context, { command: "submit", path, argv: rest });
   const opened = await openClient(context, input, "submit");
   const { runtime, conf } = opened;
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const [first] = await submitJavaProgram(context, opened, client, {
-    ...{ path, argv: rest, overrides: options.conf, stormHome: options.stormHome, wait: options.wait },
+    ...{
+      path: program.path,
+      argv: program.argv,
+      overrides: options.conf,
+      stormHome: options.stormHome,
+      wait: options.wait,
+    },
     ...artifacts,
     jars: (options.jars ?? []).map((path) => resolve(path)),
     replace: options.replace ? () => true : undefined,

@@ -226,6 +226,10 @@ const texts = {
     en: "{option} is an option of the program here; Maven's proxies and its folder stand in ~/.m2/settings.xml",
     zh: "{option} 在这里是程序自己的选项；Maven 的代理和本地仓库写在 ~/.m2/settings.xml",
   },
+  severalPrograms: { en: "{path} has {count} programs:", zh: "{path} 里有 {count} 个程序：" },
+  whichProgram: { en: "Which one?", zh: "运行哪一个？" },
+  nextTime: { en: "This command runs it without the question: {command}", zh: "这条命令可以直接运行它：{command}" },
+  getLibraries: { en: "get {names} from Maven Central", zh: "从 Maven Central 获取 {names}" },
   getArtifacts: {
     en: "get {names} and what they need, by Maven",
     zh: "用 Maven 获取 {names} 及其依赖",

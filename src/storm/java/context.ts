@@ -21,6 +21,8 @@ export interface JarOptions {
   readonly jars?: readonly string[];
   /** Apache Storm's folder, archive or version. Absent or empty: the cluster's version, or storm-lab's default without a cluster. */
   readonly stormHome?: string | undefined;
+  /** The folder in which `main` runs, an absolute path. Absent or null: this process's own. */
+  readonly workingFolder?: string | null;
   /** Further options of `java`, as Storm's STORM_JAR_JVM_OPTS has them. Default: none. */
   readonly jvmOptions?: readonly string[];
 }
@@ -42,9 +44,11 @@ export type BuildEvent =
   | StormInstallEvent
   | JarWarningEvent
   | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
+  /** Jars that storm-lab knows by their checksums are downloaded, without Maven. */
+  | { readonly type: "librariesDownloadStarted"; readonly coordinates: readonly string[] }
   /** The compiler or the program has printed a line. */
   | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly line: string }
-  /** The pom in this folder needs Maven, and its jar is missing or older than its sources. */
+  /** The pom in this folder generates code, and its jar is missing or older than its sources. */
   | { readonly type: "mavenBuildStarted"; readonly folder: string };
 
 export type JavaEvent =

@@ -5,7 +5,7 @@ import type { CheckReport, FileCheckContext } from "../../../teaching/topology-c
 import { checkJar } from "../../../teaching/topology-check/java/index.ts";
 import type { CheckOptions } from "../../../teaching/topology-check/published.ts";
 import type { CommandContext } from "../../command.ts";
-import { prepareJavaProgram } from "../java-build.ts";
+import { askForProgram, prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
 
 /** `args`: the class with `main`, which sources may leave out, and its arguments. */
@@ -17,7 +17,8 @@ export async function checkJava(
 ): Promise<CheckReport> {
   const runtime = context.openRuntime({ name: "check", level: "error", keepsFilesPrivate: true });
   const stormHome = process.env.STORM_HOME;
-  const built = await prepareJavaProgram(context, runtime, { command: "check", path: file, argv: args, stormHome });
+  const program = await askForProgram(context, { command: "check", path: file, argv: args });
+  const built = await prepareJavaProgram(context, runtime, { ...program, stormHome });
   return checkJar({ ...built, stormHome, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) }, options, {
     ...checkContext,
     runtime,

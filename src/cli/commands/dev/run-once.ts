@@ -20,7 +20,10 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
   const run = await loadRun(input, file, isJava, sessionId);
   if (!isJava) await preloadTools();
   const isLocalJava = isJava && parseCluster(input) === null;
-  await using standby = isLocalJava ? await (await import("../local/local-jar.ts")).startStandby(context) : null;
+  const program = { file, args: input.rest };
+  await using standby = isLocalJava
+    ? await (await import("../local/local-jar.ts")).startStandby(context, program)
+    : null;
   // Without a timer, Node would end the process while it waits.
   const alive = runtime.timers.every(60_000, () => {});
   await Promise.race([control.started, waitForAbort(context.interrupted)]);

@@ -7,15 +7,23 @@ import {
   prepareLocalJar,
   startLocalStandby,
 } from "../../../storm/java/local/index.ts";
+import { findWorkingFolder } from "../../../storm/java/sources/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 
 /** Starts Java for a `runLocalJar` that follows. Null: that has to start Java itself, and reports what is wrong. */
-export function startStandby(context: CommandContext): Promise<LocalStandby | null> {
+export async function startStandby(
+  context: CommandContext,
+  { file: path, args: argv }: Pick<LocalArgs, "file" | "args">,
+): Promise<LocalStandby | null> {
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
-  const options = { stormHome: process.env.STORM_HOME, jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS) };
+  const options = {
+    stormHome: process.env.STORM_HOME,
+    jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+    workingFolder: path.endsWith(".jar") ? null : await findWorkingFolder(runtime.fs, { command: "local", path, argv }),
+  };
   return startLocalStandby({ runtime, labHome: getLabHome() }, options).catch(() => null);
 }
 
@@ -29,7 +37,7 @@ export async function runLocalJar(
   given: LocalStandby | null = null,
 ): Promise<void> {
   const { file: path, args: argv } = localArgs;
-  await using standby = given ?? (path.endsWith(".jar") ? null : await startStandby(context));
+  await using standby = given ?? (path.endsWith(".jar") ? null : await startStandby(context, localArgs));
   let program: JavaProgram | null = null;
   const load: RunLoader = async (screen) => {
     const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });

@@ -33,6 +33,7 @@ export async function prepareLocalJar(
   const runOptions: JavaRunOptions = {
     runtime,
     java,
+    workingFolder: options.workingFolder ?? null,
     argsWith: (flags) => command.buildArgs(program, [...jvmOptions, ...flags]),
     onOutput,
     onOpenPort: command.isLoopbackOnly ? () => {} : onOpenPort,

@@ -20,6 +20,8 @@ import type { LocalProgram } from "./local-command.ts";
 export interface JavaRunOptions {
   readonly runtime: Runtime;
   readonly java: string;
+  /** The folder in which Java runs. Null: this process's own. */
+  readonly workingFolder: string | null;
   /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
   readonly argsWith: (flags: readonly string[]) => readonly string[];
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
@@ -169,7 +171,8 @@ export class JavaProgram {
       `-Dstorm.local.zookeeper=127.0.0.1:${port}`,
     ];
     const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
-    const child = await runtime.processes.spawn({ program: java, args: argsWith(flags), env, output: "pipe" });
+    const cwd = this.#options.workingFolder ?? ".";
+    const child = await runtime.processes.spawn({ program: java, args: argsWith(flags), env, cwd, output: "pipe" });
     this.#child = child;
     child.onOutput((stream, line) => {
       if (line.startsWith(mark)) return this.#handleOutputLine(line.slice(mark.length));

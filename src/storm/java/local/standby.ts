@@ -18,7 +18,7 @@ const openClassLoader = "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED";
 /** Returns null if Java or Storm is missing: it downloads nothing. `options` must be those of the program that follows. */
 export async function startLocalStandby(
   context: Pick<JavaContext, "runtime" | "labHome">,
-  { stormHome, jvmOptions = [] }: Pick<JarOptions, "stormHome" | "jvmOptions">,
+  { stormHome, jvmOptions = [], workingFolder = null }: Pick<JarOptions, "stormHome" | "jvmOptions" | "workingFolder">,
 ): Promise<LocalStandby | null> {
   const { runtime, labHome } = context;
   const software = resolveStorm(labHome, stormHome || apacheStormVersion);
@@ -32,6 +32,7 @@ export async function startLocalStandby(
   const waiting = new JavaProgram({
     runtime,
     java,
+    workingFolder,
     argsWith: (flags) => command.buildArgs({ jars: [], argv: [] }, [openClassLoader, ...jvmOptions, ...flags]),
     onOutput: (...output) => (taker === null ? void earlyOutput.push(output) : taker.onOutput(...output)),
     onOpenPort: (port) => taker?.onOpenPort(port),
@@ -45,7 +46,8 @@ export async function startLocalStandby(
   });
   return {
     take: async (program, options) => {
-      if (options.java !== java || !(await waiting.sendProgram(program))) return stop().then(() => null);
+      const isSame = options.java === java && options.workingFolder === workingFolder;
+      if (!isSame || !(await waiting.sendProgram(program))) return stop().then(() => null);
       taker = options;
       for (const output of earlyOutput) options.onOutput(...output);
       return waiting;

@@ -13,6 +13,8 @@ export interface PreparedProgram {
   readonly java: string;
   /** The folder of Apache Storm. */
   readonly home: string;
+  /** The folder in which the program runs. */
+  readonly workingFolder: string;
   /** The caller must dispose of them. */
   readonly linked: LinkedJars;
   /** What an error says about the program. */
@@ -26,7 +28,7 @@ export interface PreparedProgram {
 export async function prepareProgram(
   context: JavaContext<StormInstallEvent | JarWarningEvent>,
   command: JarCommand,
-  { jar, argv, jars = [], stormHome }: JarOptions,
+  { jar, argv, jars = [], stormHome, workingFolder }: JarOptions,
 ): Promise<PreparedProgram> {
   const { runtime, labHome } = context;
   const classes = await listJarClasses(runtime.fs, jar);
@@ -36,5 +38,6 @@ export async function prepareProgram(
   const { home, version } = await installStorm(context, software);
   const stormVersion = version ?? apacheStormVersion;
   const linked = await linkJars(context, { jars: [jar, ...jars], mainClass, java, stormHome: home, stormVersion });
-  return { java, home, linked, run: { command, jar, mainClass, args: argv.slice(1), stormVersion } };
+  const run = { command, jar, mainClass, args: argv.slice(1), stormVersion };
+  return { java, home, workingFolder: workingFolder ?? ".", linked, run };
 }

@@ -5,6 +5,7 @@ import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/
 import { basename, relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { CompileError } from "./javac.ts";
+import type { ProgramName } from "./program.ts";
 
 export function noSourceError(path: string): StormLabError {
   return new StormLabError({
@@ -27,8 +28,8 @@ export function mainClassError(path: string, isAmbiguous: boolean, commands: rea
     code: "SL-JAR-CLASS",
     what: isAmbiguous
       ? {
-          en: `${path} has ${commands.length} classes with a main method`,
-          zh: `${path} 里有 ${commands.length} 个类带有 main 方法`,
+          en: `${path} has ${commands.length} programs`,
+          zh: `${path} 里有 ${commands.length} 个程序`,
         }
       : { en: `${path} has no main method`, zh: `${path} 里没有 main 方法` },
     why: {
@@ -44,6 +45,30 @@ export function mainClassError(path: string, isAmbiguous: boolean, commands: rea
           },
     exitCode: exitCodes.usage,
   });
+}
+
+/** For a folder in a language that storm-lab does not compile. */
+export function otherLanguageError({ command, path }: ProgramName, language: "Scala" | "Clojure"): StormLabError {
+  const build = language === "Scala" ? "sbt assembly" : "lein uberjar";
+  const run = `storm-lab ${command} JAR CLASS`;
+  return new StormLabError({
+    code: "SL-JAR-CLASS",
+    what: { en: `${path} is a project in ${language}`, zh: `${path} 是一个 ${language} 项目` },
+    why: {
+      en: `storm-lab compiles only Java, but it runs a jar in any language`,
+      zh: "storm-lab 只编译 Java，但可以运行任何语言的 jar",
+    },
+    hint: {
+      en: `${build}   in that folder builds a jar with the library of ${language}, below target\n${run}   runs it`,
+      zh: `${build}   在那个文件夹里运行，会在 target 下生成带有 ${language} 库的 jar\n${run}   运行这个 jar`,
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** True if a library or a generated source may mend the error. */
+export function isMissingCode({ message }: CompileError): boolean {
+  return /^(package \S+ does not exist|cannot find symbol|cannot access )/.test(message);
 }
 
 /** Returns javac's lines, with the path of the user's own file from `folder` on. */
@@ -72,11 +97,6 @@ export function compileFailedError(folder: string, errors: readonly CompileError
 
 function advise(errors: readonly CompileError[]): Text {
   const missing = errors.flatMap(({ message }) => /^package (\S+) does not exist/.exec(message)?.[1] ?? []);
-  if (missing.some((name) => /^(backtype\.storm|storm\.trident)\b/.test(name)))
-    return {
-      en: "this code is for Storm 0.x: write org.apache.storm for backtype.storm, and org.apache.storm.trident for storm.trident",
-      zh: "这是 Storm 0.x 的代码：把 backtype.storm 改成 org.apache.storm，把 storm.trident 改成 org.apache.storm.trident",
-    };
   const [name] = missing;
   if (name !== undefined && errors[0]?.message.includes(name) === true)
     return {
@@ -104,8 +124,8 @@ export function mavenBuildError(folder: string, run: ToolRun | null, firstError:
     hint:
       run === null
         ? {
-            en: "install Maven, such as the package maven; this pom has a parent, modules, profiles, folders or plugins that need it",
-            zh: "安装 Maven，例如软件包 maven；这个 pom 里的 parent、module、profile、目录设置或插件需要它",
+            en: "install Maven, such as the package maven; a plugin of this pom generates code",
+            zh: "安装 Maven，例如软件包 maven；这个 pom 里有插件要生成代码",
           }
         : { en: `${command}   shows all of Maven's messages`, zh: `${command}   会显示 Maven 的全部输出` },
     exitCode: run === null ? exitCodes.preflight : exitCodes.usage,

@@ -1,4 +1,5 @@
 /** Turns a Java source file or a folder into a jar and its main class. Decision 076 has the rules. */
 export { type BuildOptions, buildJavaSources } from "./build.ts";
-export { isJavaSource, listJavaSources } from "./project.ts";
+export { installCompilerLibraries } from "./compile-for-storm.ts";
+export { findWorkingFolder, isJavaSource, listJavaSources, listProgramChoices, type ProgramName } from "./program.ts";
 export { findStaleJar } from "./stale-jar.ts";

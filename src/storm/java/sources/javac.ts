@@ -20,6 +20,8 @@ export interface CompileOptions {
   readonly classPath: readonly string[];
   /** The Java that the classes are for; at most that of `java`. */
   readonly release: number;
+  /** The jar of Lombok, which writes methods while javac works. Null: the sources do not use it. */
+  readonly lombok: string | null;
 }
 
 export interface CompileError {
@@ -44,10 +46,12 @@ const plainOutput = [
   ...["file", "stderr", "sun.stderr"].map((name) => `-D${name}.encoding=UTF-8`),
 ];
 
+const noArchive = { flags: [] as string[], keep: async (_isComplete: boolean) => {} };
+
 /** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
 export async function compile(
   { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
-  { java, sources, classPath, release }: CompileOptions,
+  { java, sources, classPath, release, lombok }: CompileOptions,
 ): Promise<Compilation> {
   const { fs } = runtime;
   await using work = await createTemporaryFolder(runtime, "storm-lab-javac-");
@@ -57,12 +61,22 @@ export async function compile(
     await fs.writeFile(copy, Buffer.from(sources[at]?.text ?? ""));
   }
   const out = join(work.path, "classes");
-  const archive = await chooseArchive(runtime, labHome, java);
+  const archive = lombok === null ? await chooseArchive(runtime, labHome, java) : noArchive;
   const args = [
+    ...(lombok === null ? [] : ["--add-modules=ALL-SYSTEM"]),
     ...[...quickStart, ...archive.flags, ...plainOutput, "-m", "jdk.compiler/com.sun.tools.javac.Main"],
-    ...["-encoding", "UTF-8", "-g", "-proc:none", "-nowarn", "-Xlint:none", "-Xmaxerrs", "1000"],
+    ...(lombok === null ? ["-proc:none"] : ["-processorpath", lombok]),
+    ...["-encoding", "UTF-8", "-g", "-nowarn", "-Xlint:none", "-Xmaxerrs", "1000"],
     ...(release < java.version ? ["--release", `${release}`] : []),
-    ...["-cp", classPath.join(delimiter), "-sourcepath", "", "-d", out, ...copies],
+    ...[
+      "-cp",
+      [...classPath, ...(lombok === null ? [] : [lombok])].join(delimiter),
+      "-sourcepath",
+      "",
+      "-d",
+      out,
+      ...copies,
+    ],
   ];
   const lines: string[] = [];
   const run = await runTool(runtime, `${java.home}/bin/java`, args, (line) => lines.push(line));
@@ -80,10 +94,9 @@ async function chooseArchive({ fs, processes, random }: Runtime, labHome: string
   const isTuned = processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:") === true;
   const key = isTuned ? null : await identifyJava(fs, java.home);
   const archive = `${labHome}/java/javac-${key}.jsa`;
-  const keepNothing = async (_isComplete: boolean) => {};
-  if (key === null) return { flags: [], keep: keepNothing };
+  if (key === null) return noArchive;
   if ((await fs.stat(archive)) !== null)
-    return { flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:disable"], keep: keepNothing };
+    return { ...noArchive, flags: [`-XX:SharedArchiveFile=${archive}`, "-Xlog:disable"] };
   const suffix = `.${random.uint32()}`;
   const work = archive + suffix;
   await fs.makeDirectory(dirname(archive));

@@ -1,45 +1,93 @@
 /** Decides which class of some sources runs. This code is pure. */
 import { join, relative, resolve } from "../../../platform/base/paths.ts";
-import { formatCommand, type JarCommand } from "../jar-errors.ts";
+import { formatCommand } from "../jar-errors.ts";
 import { mainClassError } from "./build-errors.ts";
-import type { Project } from "./project.ts";
+import type { ProgramName } from "./program.ts";
 import type { SourceFile } from "./source-file.ts";
+
+/** What a path holds. */
+export interface Programs {
+  /** The file, or all sources of the folder. */
+  readonly sources: readonly SourceFile[];
+  /** The folder, as an absolute path. Null: the path is a file. */
+  readonly given: string | null;
+  /** The main class that the build file names. Null: there is none, or there are several projects. */
+  readonly usual: string | null;
+  /** The sources around a file that has no `main`. */
+  readonly neighbours: readonly SourceFile[];
+}
 
 export interface MainClass {
   readonly source: SourceFile;
+  /** Empty: the source has a `main` that is in no class, so it will hardly compile. */
   readonly mainClass: string;
   /** The program's own arguments. */
   readonly args: readonly string[];
 }
 
+/** A program, and the words that run it. */
+export interface ProgramChoice extends ProgramName {
+  /** The name of its class, or the path of its file if another class has the same name. */
+  readonly title: string;
+}
+
+/** Projects also have a `main` to try a helper, or to make data. One that has a topology names one, or a class that submits. */
+const topologyWord = /Topolog|StormSubmitter|LocalCluster/;
+
 /**
- * The first argument may name the class, as after a jar, also without its package. Otherwise it is the one of the file, the only one of the
- * folder, or the one that the pom names. Throws SL-JAR-CLASS.
+ * The first argument may name the class, as after a jar, also without its package. Otherwise it is the one of the file, the one that the
+ * build file names, or the only one of the folder that has a topology. Throws SL-JAR-CLASS.
  */
-export function chooseMainClass(
-  command: JarCommand,
-  path: string,
-  argv: readonly string[],
-  { sources, pom }: Project,
-): MainClass {
-  const all = sources.flatMap((source) => source.mainClasses.map((mainClass) => ({ source, mainClass })));
-  const isFile = path.endsWith(".java");
-  const own = isFile ? all.filter(({ source }) => source.path === resolve(path)) : all;
+export function chooseMainClass(name: ProgramName, programs: Programs): MainClass {
+  const candidates = listCandidates(name, programs);
+  const [only] = candidates;
+  if (only !== undefined && candidates.length === 1) return only;
+  // A missing brace may hide `main`. Then the compiler's error says more.
+  const broken = programs.sources.find(({ code }) => /\bvoid\s+main\s*\(/.test(code));
+  if (only === undefined && broken !== undefined) return { source: broken, mainClass: "", args: name.argv };
+  const shown = only === undefined ? preferTopologies(listMains(programs.neighbours, name.argv)) : candidates;
+  const commands = shown.map((main) => {
+    const { path, argv } = toChoice(name, programs, main);
+    const isClassNamed = argv.length > main.args.length;
+    return formatCommand(name.command, isClassNamed ? [path, main.mainClass] : [path], main.args);
+  });
+  throw mainClassError(name.path, only !== undefined, commands);
+}
+
+/** Returns the programs among which `chooseMainClass` cannot decide. */
+export function listChoices(name: ProgramName, programs: Programs): ProgramChoice[] {
+  const candidates = listCandidates(name, programs);
+  return candidates.length > 1 ? candidates.map((main) => toChoice(name, programs, main)) : [];
+}
+
+function listCandidates({ argv }: ProgramName, { sources, given, usual }: Programs): MainClass[] {
+  const all = listMains(sources, argv);
   const [first, ...rest] = argv;
+  const exact = all.filter(({ mainClass }) => mainClass === first);
+  const similar = all.filter(({ mainClass }) => first !== undefined && mainClass.endsWith(`.${first}`));
   // After a file with one `main`, a simple name is more likely the name of the topology.
-  const isNamed = (name: string) =>
-    isFile && own.length === 1 ? name === first && name.includes(".") : `.${name}`.endsWith(`.${first}`);
-  const named = own.filter(({ mainClass }) => first !== undefined && isNamed(mainClass));
-  const [exact = named.length === 1 ? named[0] : undefined] = named.filter(({ mainClass }) => mainClass === first);
-  if (exact !== undefined) return { ...exact, args: rest };
-  const usual = isFile || own.length === 1 ? own[0] : own.find(({ mainClass }) => mainClass === pom?.mainClass);
-  if (usual !== undefined && named.length === 0) return { ...usual, args: argv };
-  const commands = all.map(({ source, mainClass }) =>
-    formatCommand(
-      command,
-      isFile ? [join(path, relative(resolve(path), source.path))] : [path, mainClass],
-      named.length > 0 ? rest : argv,
-    ),
-  );
-  throw mainClassError(path, own.length > 1, commands);
+  const isArgument = given === null && all.length === 1 && first?.includes(".") !== true;
+  const named = exact.length > 0 ? exact : similar;
+  if (named.length > 0 && !isArgument) return named.map((main) => ({ ...main, args: rest }));
+  if (given === null) return all.slice(0, 1);
+  const ofBuild = all.filter(({ mainClass }) => mainClass === usual);
+  return ofBuild.length > 0 ? ofBuild : preferTopologies(all);
+}
+
+function listMains(sources: readonly SourceFile[], args: readonly string[]): MainClass[] {
+  return sources.flatMap((source) => source.mainClasses.map((mainClass) => ({ source, mainClass, args })));
+}
+
+function preferTopologies(mains: MainClass[]): MainClass[] {
+  const withTopology = mains.filter(({ source }) => topologyWord.test(source.code));
+  return withTopology.length > 0 ? withTopology : mains;
+}
+
+function toChoice({ command, path }: ProgramName, { sources, given }: Programs, main: MainClass): ProgramChoice {
+  const { source, mainClass, args } = main;
+  const isUnique = sources.filter(({ mainClasses }) => mainClasses.includes(mainClass)).length === 1;
+  if (given !== null && isUnique) return { command, path, argv: [mainClass, ...args], title: mainClass };
+  const below = relative(resolve(path), source.path);
+  const argv = source.mainClasses.length > 1 ? [mainClass, ...args] : args;
+  return { command, path: join(path, below), argv, title: below };
 }

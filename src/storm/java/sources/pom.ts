@@ -1,108 +1,116 @@
-/** Reads from a pom.xml what a build without Maven needs, and whether such a build is right. This code is pure. */
-import {
-  type Artifact,
-  type ArtifactRepository,
-  findXml,
-  parseXml,
-  readXmlText,
-  type XmlElement,
-} from "../../../../provision/index.ts";
-
-export interface Pom {
-  /** True: only Maven builds it right. It has a parent, modules, profiles, folders of its own, or a plugin that may make code. */
-  readonly needsMaven: boolean;
-  /** Null: it names no Storm. */
-  readonly stormVersion: string | null;
-  /** The Java that it compiles for. Null: it names none. */
-  readonly release: number | null;
-  /** The libraries that the program needs besides Storm. */
-  readonly dependencies: readonly Artifact[];
-  /** The libraries that only the compiler needs. */
-  readonly provided: readonly Artifact[];
-  readonly repositories: readonly ArtifactRepository[];
-  /** Null: it names none. */
-  readonly mainClass: string | null;
-}
-
-const stormItself = ["storm-core", "storm-client", "storm-server"].map((artifact) => ({
-  group: "org.apache.storm",
-  artifact,
-}));
-/** Storm's own jars hold these, and come first on each class path. */
-const inStorm =
-  /^(org\.slf4j:(slf4j-api|slf4j-log4j12|log4j-over-slf4j)|org\.apache\.logging\.log4j:log4j-(api|core))$/;
-/** These plugins change no class. */
-const plainPlugin =
-  /^(maven-(clean|resources|compiler|surefire|jar|shade|assembly|dependency|source|javadoc|install|deploy|site)-plugin|exec-maven-plugin)$/;
-const forMavenAlone = [
-  ["parent"],
-  ["modules", "module"],
-  ["profiles", "profile"],
-  ["dependencyManagement", "dependencies", "dependency"],
-  ["dependencies", "dependency", "systemPath"],
-  ["build", "resources", "resource"],
-];
-
-export function parsePom(text: string): Pom {
-  const project = parseXml(text);
-  const read = createReader(project);
-  const declared = findXml(project, "dependencies", "dependency").map((element) => ({
-    scope: read(element, "scope") ?? "compile",
-    artifact: readArtifact(element, read),
-  }));
-  const isStorm = ({ group, artifact }: Artifact) =>
-    stormItself.some((one) => one.group === group && one.artifact === artifact);
-  const others = declared.filter(
-    ({ artifact }) => !isStorm(artifact) && !inStorm.test(`${artifact.group}:${artifact.artifact}`),
-  );
-  const withScope = (...scopes: string[]) =>
-    others.filter(({ scope }) => scopes.includes(scope)).map(({ artifact }) => artifact);
-  const [dependencies, provided] = [withScope("compile", "runtime"), withScope("provided")];
-  const plugins = findXml(project, "build", "plugins", "plugin");
-  const releases = [
-    ...["release", "target"].map((name) => read(project, "properties", `maven.compiler.${name}`)),
-    ...plugins.flatMap((plugin) => ["release", "target"].map((name) => read(plugin, "configuration", name))),
-  ];
-  const mainClass = /<mainClass>\s*([^<\s]+)/.exec(text.replace(/<!--[\s\S]*?-->/g, ""))?.[1] ?? null;
-  return {
-    needsMaven:
-      project.name !== "project" ||
-      forMavenAlone.some((path) => findXml(project, ...path).length > 0) ||
-      !/^(\$\{(project\.)?basedir\}\/)?src\/main\/java\/?$/.test(
-        read(project, "build", "sourceDirectory") ?? "src/main/java",
-      ) ||
-      plugins.some((plugin) => !plainPlugin.test(read(plugin, "artifactId") ?? "")) ||
-      /<(relocation|annotationProcessorPaths|compilerArgs?|compilerArgument)>/.test(text) ||
-      [...dependencies, ...provided].some(({ version, artifact }) => /^$|\$\{/.test(version) || artifact === "lombok"),
-    stormVersion: declared.find(({ artifact }) => isStorm(artifact))?.artifact.version ?? null,
-    release: releases.map((release) => Number(release?.replace(/^1\./, ""))).find((release) => release > 0) ?? null,
-    ...{ dependencies, provided, mainClass },
-    repositories: findXml(project, "repositories", "repository").map((element) => ({
-      id: read(element, "id") ?? "",
-      url: read(element, "url") ?? "",
-    })),
-  };
-}
+/** Reads folders and libraries from a pom.xml and from its parents. This code is pure. Source: Maven, POM Reference. */
+import { type Artifact, findXml, readXmlText, type XmlElement } from "../../../../provision/index.ts";
+import { type BuildFile, createRepositories, type ResourceFolder, splitDependencies } from "./build-file.ts";
 
 type Reader = (element: XmlElement, ...path: string[]) => string | undefined;
 
-/** The reader replaces `${name}` with the pom's properties. An unknown name stays. */
-function createReader(project: XmlElement): Reader {
-  const lookUp = (name: string) =>
-    readXmlText(project, "properties", name) ??
-    (name.startsWith("project.") ? readXmlText(project, name.slice("project.".length)) : undefined);
-  return (element, ...path) =>
-    readXmlText(element, ...path)?.replace(/\$\{([^}]+)\}/g, (whole, name: string) => lookUp(name) ?? whole);
+/** A property may use another. A circle ends here. */
+const propertyDepthMax = 8;
+/** Plugins that write sources, or compile another language. */
+const generator = /protoc|protobuf|thrift|avro|antlr|jaxb|xjc|javacc|cxf|scala|kotlin|groovy|templating|generat|2pojo/;
+
+/** `poms`: a project's own pom, and then those of its parents that lie beside it. */
+export function parsePom(poms: readonly XmlElement[]): BuildFile {
+  const read = createReader(poms);
+  const findAll = (...path: string[]) => poms.flatMap((pom) => findXml(pom, ...path));
+  const managed = findAll("dependencyManagement", "dependencies", "dependency");
+  // Programs for Storm often have one profile for the IDE and one for the cluster, which differ only in Storm's scope.
+  const declared = [
+    ...findAll("dependencies", "dependency"),
+    ...findAll("profiles", "profile", "dependencies", "dependency"),
+  ]
+    .map((element) => readDependency(element, managed, read))
+    .filter(({ scope }) => scope !== "test");
+  const artifacts = declared.filter(({ scope }) => scope !== "system").map(({ artifact }) => artifact);
+  const imported = managed.filter((element) => read(element, "scope") === "import");
+  const remoteParents = poms.slice(-1).flatMap((pom) => findXml(pom, "parent"));
+  const plugins = findAll("build", "plugins", "plugin");
+  return {
+    ...splitDependencies(artifacts.filter((each, index) => artifacts.findIndex(isSameAs(each)) === index)),
+    release: readRelease(poms, plugins, read),
+    managedBy: [...imported, ...remoteParents].map((element) => readArtifact(element, read)),
+    repositories: createRepositories(findAll("repositories", "repository").flatMap((each) => read(each, "url") ?? [])),
+    jars: declared.flatMap(({ systemPath }) => systemPath ?? []),
+    resources: findAll("build", "resources", "resource").map((element) => readResources(element, read)),
+    mainClass: poms.slice(0, 1).flatMap((pom) => findMainClasses(pom, read))[0] ?? null,
+    generatesCode:
+      plugins.some((plugin) => generator.test(read(plugin, "artifactId") ?? "")) ||
+      plugins.some((plugin) => findXml(plugin, "configuration", "annotationProcessorPaths").length > 0),
+  };
+}
+
+/** The reader replaces `${name}` with the properties of the poms. An unknown name stays. */
+function createReader(poms: readonly XmlElement[]): Reader {
+  const findFirst = (...path: string[]) =>
+    poms.map((pom) => readXmlText(pom, ...path)).find((text) => text !== undefined);
+  const lookUp = (name: string) => {
+    if (/^(project\.|pom\.)?basedir$/.test(name)) return ".";
+    const path = name.replace(/^(project|pom)\./, "").split(".");
+    const ofProfile = () => findFirst("profiles", "profile", "properties", name);
+    return findFirst("properties", name) ?? ofProfile() ?? findFirst(...path) ?? findFirst("parent", ...path);
+  };
+  const expand = (text: string, depth: number): string =>
+    depth === 0
+      ? text
+      : text.replace(/\$\{([^}]+)\}/g, (whole, name: string) => expand(lookUp(name) ?? whole, depth - 1));
+  return (element, ...path) => {
+    const text = readXmlText(element, ...path);
+    return text === undefined ? undefined : expand(text, propertyDepthMax);
+  };
+}
+
+function readDependency(element: XmlElement, managed: readonly XmlElement[], read: Reader) {
+  const own = readArtifact(element, read);
+  const entry = managed.find((each) => isSameAs(own)(readArtifact(each, read)));
+  const inherited = entry && readArtifact(entry, read);
+  const without = [...(own.without ?? []), ...(inherited?.without ?? [])];
+  return {
+    artifact: { ...own, version: own.version || (inherited?.version ?? ""), without },
+    scope: read(element, "scope") ?? (entry && read(entry, "scope")),
+    systemPath: read(element, "systemPath"),
+  };
 }
 
 function readArtifact(element: XmlElement, read: Reader): Artifact {
   const readName = (of: XmlElement) => ({ group: read(of, "groupId") ?? "", artifact: read(of, "artifactId") ?? "" });
-  const [type, classifier] = [read(element, "type"), read(element, "classifier")];
+  const version = read(element, "version") ?? "";
+  const type = read(element, "type");
+  const classifier = read(element, "classifier");
   return {
     ...readName(element),
-    version: read(element, "version") ?? "",
+    version: version.includes("${") ? "" : version,
     ...(type === undefined ? {} : { type }),
     ...(classifier === undefined ? {} : { classifier }),
-    without: [...findXml(element, "exclusions", "exclusion").map(readName), ...stormItself],
+    without: findXml(element, "exclusions", "exclusion").map(readName),
   };
+}
+
+function isSameAs(one: Artifact): (other: Artifact) => boolean {
+  return (other) => one.group === other.group && one.artifact === other.artifact && one.classifier === other.classifier;
+}
+
+function readRelease(poms: readonly XmlElement[], plugins: readonly XmlElement[], read: Reader): number | null {
+  const names = ["release", "target"];
+  const releases = [
+    ...poms.flatMap((pom) => names.map((name) => read(pom, "properties", `maven.compiler.${name}`))),
+    ...plugins.flatMap((plugin) => names.map((name) => read(plugin, "configuration", name))),
+  ];
+  return releases.map((release) => Number(release?.replace(/^1\./, ""))).find((release) => release > 0) ?? null;
+}
+
+function readResources(element: XmlElement, read: Reader): ResourceFolder {
+  const includes = findXml(element, "includes", "include").flatMap((each) => read(each) ?? []);
+  const target = read(element, "targetPath");
+  return {
+    folder: read(element, "directory") ?? "src/main/resources",
+    // A path with a property, or one that leads upwards, means a place outside of the jar.
+    ...(target === undefined || /\$\{|\.\.|^\//.test(target) ? {} : { target }),
+    ...(includes.length === 0 ? {} : { includes }),
+  };
+}
+
+/** Each plugin has the element at another depth. */
+function findMainClasses(element: XmlElement, read: Reader): string[] {
+  if (element.name === "mainClass") return [read(element) ?? ""].filter((name) => name !== "");
+  return element.children.flatMap((child) => findMainClasses(child, read));
 }

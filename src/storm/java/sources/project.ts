@@ -1,142 +1,131 @@
-/** Finds the files that belong to a Java source file or folder. */
-import { pushAll } from "../../../platform/base/index.ts";
-import { dirname, join, relative, resolve } from "../../../platform/base/paths.ts";
-import { type FileSystem, listFiles, readTextIfExists } from "../../../runtime/index.ts";
-import { type Pom, parsePom } from "./pom.ts";
-import { listIdentifiers, listPackages, parseSourceFile, type SourceFile } from "./source-file.ts";
+/** Finds the project to which a source belongs. A repository may have many, such as one for each chapter of a book. */
+import { posix } from "node:path";
+import { findXml, parseXml, readXmlText, type XmlElement } from "../../../../provision/index.ts";
+import { basename, dirname, join, relative, resolve } from "../../../platform/base/paths.ts";
+import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
+import { type BuildFile, emptyBuildFile, type ResourceFolder } from "./build-file.ts";
+import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
+import { parsePom } from "./pom.ts";
+import type { SourceTree } from "./source-tree.ts";
 
+/** All paths are absolute. */
 export interface Project {
-  /** The folder of the pom, or else that of the sources. An absolute path. */
   readonly folder: string;
-  /** Null: the sources have none. */
-  readonly pom: Pom | null;
-  readonly sources: readonly SourceFile[];
-  /** The absolute path of each further file, by its path in the jar. */
-  readonly resources: ReadonlyMap<string, string>;
+  /** True: the user has named a file that belongs to no project. `folder` is then the file's own, and may hold anything. */
+  readonly isLoose: boolean;
+  /** The folder with the projects that it may use: that of its outermost parent, or its own. */
+  readonly root: string;
+  /** The name by which a sibling depends on it. Null: it has no pom. */
+  readonly artifactId: string | null;
+  readonly build: BuildFile;
+  /** The files from which `build` comes. */
+  readonly buildFiles: readonly string[];
 }
 
-/** These folders hold what tools have made, or tests. The paths count from the project's folder. */
-const skipped = /(^|\/)(node_modules|src\/test|target)$|^(build|out)$/;
-/** Matches a path in Maven's folder for sources. The group is the folder of its pom. */
-const inStandardFolder = /^(.*)\/src\/main\/java(?:\/|$)/;
-/** A search ends here, so that it ends soon in a home folder, too. */
-const foldersMax = 2000;
+/** The first that a folder has counts. Old copies of storm-starter have m2-pom.xml. */
+const buildFileNames = ["pom.xml", "build.gradle", "build.gradle.kts", "m2-pom.xml", "project.clj"];
+/** Eclipse and IntelliJ IDEA mark a project's folder with these. */
+const ideFileNames = [".classpath", ".idea"];
+/** Poms that name each other as parents end here. */
+const parentsMax = 8;
 
-/** Returns true for a file `.java`, and for a folder with a pom.xml or with Java sources. */
-export async function isJavaSource(fs: FileSystem, path: string): Promise<boolean> {
-  if (path.endsWith(".java")) return true;
-  if ((await fs.stat(path).catch(() => null))?.kind !== "directory") return false;
-  return (await fs.stat(join(path, "pom.xml"))) !== null || (await findSourcePaths(fs, path)).length > 0;
-}
-
-/** Returns the absolute paths of all files that a build reads: sources, resources and poms. An edit may change the list. */
-export async function listJavaSources(fs: FileSystem, path: string): Promise<string[]> {
-  return listInputs(fs, await readProject(fs, path));
-}
-
-export async function listInputs(fs: FileSystem, { folder, pom, sources, resources }: Project): Promise<string[]> {
-  const inputs = [...sources.map(({ path }) => path), ...resources.values()];
-  if (pom === null) return inputs;
-  inputs.push(join(folder, "pom.xml"));
-  // Each module has a pom and resources of its own.
-  for (const module of new Set(sources.flatMap(({ path }) => inStandardFolder.exec(path)?.[1] ?? []))) {
-    if (module === folder || (await fs.stat(join(module, "pom.xml"))) === null) continue;
-    const files = await listFiles(fs, join(module, "src/main/resources"));
-    pushAll(inputs, [join(module, "pom.xml"), ...files.map((file) => join(module, "src/main/resources", file))]);
+/** `given`: the folder that the user has named. Null: it was a file. */
+export async function findProject(tree: SourceTree, source: string, given: string | null): Promise<Project> {
+  const { fs } = tree;
+  const own = dirname(source);
+  const aboveSrc = /^(.*)\/src(?:\/|$)/.exec(own)?.[1];
+  // A build file that lies far above may have nothing to do with the source.
+  const top = [own, aboveSrc, given].reduce<string>((a, b) => (b && b.length < a.length ? b : a), own);
+  for (let folder = own; ; folder = dirname(folder)) {
+    const { files } = await tree.list(folder);
+    const buildFile = buildFileNames.map((name) => join(folder, name)).find((path) => files.includes(path));
+    if (buildFile !== undefined) return readProject(fs, buildFile);
+    if (folder === top || folder === dirname(folder)) break;
   }
-  return inputs;
+  const isLayout = aboveSrc !== undefined && (await isProjectFolder(fs, aboveSrc, own, given));
+  const folder = isLayout ? aboveSrc : (given ?? own);
+  const isLoose = !isLayout && given === null;
+  return { folder, isLoose, root: folder, artifactId: null, build: emptyBuildFile, buildFiles: [] };
 }
 
-/** A file below `src/main/java` of a pom stands for that whole project. Another file brings only the sources that it needs. */
-export async function readProject(fs: FileSystem, given: string): Promise<Project> {
-  const path = resolve(given);
-  const kind = (await fs.stat(path))?.kind;
-  const own = kind === "directory" ? path : dirname(path);
-  const above = inStandardFolder.exec(own)?.[1];
-  const pomText = await readTextIfExists(fs, join(above ?? own, "pom.xml"));
-  const pom = pomText === null ? null : parsePom(pomText);
-  const folder = pom === null ? own : (above ?? own);
-  const standard = join(folder, "src/main/java");
+/** Returns the absolute path of each further file, by its path in the jar. */
+export async function listResources(tree: SourceTree, project: Project): Promise<Map<string, string>> {
   const resources = new Map<string, string>();
-  // A ShellBolt finds its programs in the jar's folder `resources`.
-  for (const [from, to] of [
-    [join(own, "resources"), "resources"],
-    [join(above ?? own, "src/main/resources"), ""],
-  ] as const)
-    for (const file of await listFiles(fs, from)) resources.set(join(to, file), join(from, file));
-  if (kind === undefined) return { folder, pom, sources: [], resources };
-  if (kind === "file" && (pom === null || above === undefined))
-    return { folder, pom, sources: await collectNeeded(fs, await readSource(fs, path)), resources };
-  const isStandard = pom?.needsMaven === false && (await fs.stat(standard)) !== null;
-  const paths = await findSourcePaths(fs, isStandard ? standard : folder);
-  return { folder, pom, sources: await Promise.all(paths.map((each) => readSource(fs, each))), resources };
-}
-
-async function readSource(fs: FileSystem, path: string): Promise<SourceFile> {
-  return parseSourceFile(path, await fs.readFile(path));
-}
-
-async function findSourcePaths(fs: FileSystem, root: string): Promise<string[]> {
-  const found: string[] = [];
-  const folders = [root];
-  for (const folder of folders) {
-    const entries = await listEntries(fs, folder);
-    pushAll(found, entries.sources);
-    // Below `src/main/java`, each folder is a package.
-    const isSkipped = (path: string) => !inStandardFolder.test(path) && skipped.test(relative(root, path));
-    if (folders.length < foldersMax)
-      pushAll(
-        folders,
-        entries.folders.filter((path) => !isSkipped(path)),
-      );
-  }
-  return found.sort();
-}
-
-/** Editors keep locks and copies under names with a dot in front. */
-async function listEntries(fs: FileSystem, folder: string): Promise<{ sources: string[]; folders: string[] }> {
-  const names = (await fs.list(folder).catch(() => [])).filter((name) => !name.startsWith("."));
-  const paths = names.map((name) => join(folder, name));
-  const kinds = await Promise.all(paths.map(async (path) => (await fs.stat(path).catch(() => null))?.kind));
-  return {
-    sources: paths.filter(
-      (path, at) => kinds[at] === "file" && path.endsWith(".java") && !path.endsWith("/module-info.java"),
-    ),
-    folders: paths.filter((_, at) => kinds[at] === "directory"),
-  };
-}
-
-/** Follows the names in the code. So another program in the same folder may be broken, or have a class of the same name. */
-async function collectNeeded(fs: FileSystem, first: SourceFile): Promise<SourceFile[]> {
-  const needed = [first];
-  const inFolder = new Map<string, SourceFile[]>();
-  const readFolder = async (folder: string) => {
-    if (!inFolder.has(folder))
-      inFolder.set(
-        folder,
-        await Promise.all((await listEntries(fs, folder)).sources.map((path) => readSource(fs, path))),
-      );
-    return inFolder.get(folder) ?? [];
-  };
-  for (const source of needed) {
-    const names = listIdentifiers(source);
-    for (const packageName of new Set([source.packageName, ...listPackages(source)])) {
-      const nearby: SourceFile[] = [];
-      for (const folder of listPackageFolders(source, packageName)) pushAll(nearby, await readFolder(folder));
-      const members = nearby.filter((each) => each.packageName === packageName);
-      for (const type of members.flatMap(({ types }) => types).filter((name) => names.has(name))) {
-        if (needed.some((each) => each.packageName === packageName && each.types.includes(type))) continue;
-        const declaring = members.filter(({ types }) => types.includes(type));
-        pushAll(needed, [declaring.find(({ name }) => name === type) ?? declaring[0] ?? []].flat());
-      }
+  for (const { folder, target = "", includes = [] } of listResourceFolders(project)) {
+    const from = resolve(project.folder, folder);
+    // A stranger's pom must not send other files of this machine to a cluster.
+    if (relative(project.root, from).startsWith("..")) continue;
+    const isFlat = includes.length > 0 && includes.every((pattern) => !pattern.includes("/"));
+    for (const path of isFlat ? (await tree.list(from)).files : await tree.listBelow(from)) {
+      const name = relative(from, path);
+      const isIncluded = includes.length === 0 || includes.some((pattern) => matches(name, pattern));
+      if (isIncluded && !name.endsWith(".java")) resources.set(join(target, name), path);
     }
   }
-  return needed;
+  return resources;
 }
 
-/** A package is in the source's own folder, or where its name leads from there. */
-function listPackageFolders({ path, packageName: own }: SourceFile, packageName: string): Set<string> {
-  const toPath = (name: string) => `/${name.replaceAll(".", "/")}`;
-  const folder = dirname(path);
-  return new Set([folder, join(folder, relative(toPath(own), toPath(packageName))), join(folder, toPath(packageName))]);
+/** Returns the libraries that lie in the project, as in those of Eclipse. Storm itself and its logging are left out. */
+export async function listOwnJars(tree: SourceTree, { folder, isLoose, build }: Project): Promise<string[]> {
+  const folders = isLoose ? [] : await Promise.all(["lib", "libs"].map((name) => tree.listBelow(join(folder, name))));
+  const named = build.jars.map((path) => resolve(folder, path));
+  const stats = await Promise.all(named.map((path) => tree.fs.stat(path)));
+  const paths = new Set([...named.filter((_, index) => stats[index] !== null), ...folders.flat()]);
+  const ofStorm = /^(j?storm-(core-|client-|server-|shaded-deps-)?\d|logback|slf4j|log4j|lombok)/;
+  return [...paths].filter((path) => path.endsWith(".jar") && !ofStorm.test(basename(path)));
+}
+
+function listResourceFolders({ isLoose, build, buildFiles }: Project): ResourceFolder[] {
+  // A ShellBolt finds its programs in the jar's folder `resources`.
+  const scripts = { folder: "resources", target: "resources" };
+  if (isLoose) return [scripts];
+  const ofEclipse = { folder: "src", includes: ["*.properties", "*.yaml", "*.xml", "*.txt"] };
+  const usual = [scripts, { folder: "multilang" }, { folder: "src/main/resources" }];
+  return [...(buildFiles.length === 0 ? [ofEclipse] : []), ...usual, ...build.resources];
+}
+
+/** Maven reads a pattern that ends with a slash as all below that folder. */
+function matches(name: string, pattern: string): boolean {
+  return posix.matchesGlob(name, pattern.replace(/\/$/, "/**"));
+}
+
+/** A folder `src` alone is no sign of a project, since many people keep all their code in one. */
+async function isProjectFolder(fs: FileSystem, folder: string, own: string, given: string | null): Promise<boolean> {
+  if (given !== null && folder.length >= given.length) return true;
+  if (`${own}/`.startsWith(`${folder}/src/main/`)) return true;
+  const stats = await Promise.all(ideFileNames.map((name) => fs.stat(join(folder, name))));
+  return stats.some((stat) => stat !== null);
+}
+
+async function readProject(fs: FileSystem, buildFile: string): Promise<Project> {
+  const folder = dirname(buildFile);
+  const text = (await readTextIfExists(fs, buildFile)) ?? "";
+  const project = { folder, isLoose: false, root: folder, artifactId: null, buildFiles: [buildFile] };
+  if (buildFile.endsWith(".clj")) return { ...project, build: parseLeiningenScript(text) };
+  if (!buildFile.endsWith(".xml")) {
+    const properties = (await readTextIfExists(fs, join(folder, "gradle.properties"))) ?? "";
+    return { ...project, build: parseGradleScript(text, properties) };
+  }
+  const own = parseXml(text);
+  const poms = await readParents(fs, buildFile, own);
+  const buildFiles = [...poms.keys()];
+  const root =
+    buildFiles.map((path) => dirname(path)).findLast((each) => `${folder}/`.startsWith(`${each}/`)) ?? folder;
+  const artifactId = readXmlText(own, "artifactId") ?? null;
+  return { ...project, root, artifactId, buildFiles, build: parsePom([...poms.values()]) };
+}
+
+/** Returns a pom and the parents that lie on this machine, by their paths. */
+async function readParents(fs: FileSystem, first: string, pom: XmlElement): Promise<Map<string, XmlElement>> {
+  const poms = new Map([[first, pom]]);
+  for (const [path, child] of poms) {
+    const [parent] = findXml(child, "parent");
+    if (parent === undefined || poms.size > parentsMax) break;
+    const named = resolve(dirname(path), readXmlText(parent, "relativePath") || "..");
+    const file = named.endsWith(".xml") ? named : join(named, "pom.xml");
+    const found = parseXml((await readTextIfExists(fs, file).catch(() => null)) ?? "");
+    if (found.name !== "" && readXmlText(found, "artifactId") === readXmlText(parent, "artifactId"))
+      poms.set(file, found);
+  }
+  return poms;
 }

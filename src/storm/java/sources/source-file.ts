@@ -8,6 +8,8 @@ export interface SourceFile {
   readonly text: string;
   /** The text with blanks for comments and literals. */
   readonly code: string;
+  /** Its string literals, with their quotes. */
+  readonly literals: readonly string[];
   /** Empty: the file has no package line. */
   readonly packageName: string;
   /** The simple names of its top-level types. */
@@ -23,6 +25,8 @@ const commentOrLiteral = /\/\/.*|\/\*[\s\S]*?\*\/|"""(?:\\[\s\S]|[^\\])*?"""|"(?
 /** Web pages indent code with these blanks, which javac refuses. */
 const webBlank = /[\u00a0\u2000-\u200b\u202f\u3000\ufeff]/g;
 const identifier = String.raw`[\p{L}_$][\p{L}\p{N}_$]*`;
+const anyIdentifier = new RegExp(identifier, "gu");
+const typeImport = new RegExp(String.raw`\bimport\s+(?:${identifier}\.)+(${identifier})\s*;`, "gu");
 const typeStart = String.raw`(?<![\w$.])(?:class|interface|enum|record(?=\s+${identifier}\s*[(<]))\s+(?<type>${identifier})`;
 const mainStart = String.raw`(?<main>\bvoid\s+main\s*\(\s*(?:final\s+)?(?:java\.lang\.)?String\b)`;
 const structure = new RegExp(String.raw`[{};]|\bpublic\b|${typeStart}|${mainStart}`, "gu");
@@ -30,12 +34,28 @@ const structure = new RegExp(String.raw`[{};]|\bpublic\b|${typeStart}|${mainStar
 export function parseSourceFile(path: string, bytes: Uint8Array): SourceFile {
   const original = decodeSource(bytes);
   const masked = original.replace(commentOrLiteral, (part) => part.replace(/[^\n]/g, " "));
-  const text = original.replace(webBlank, (blank, at: number) => (masked[at] === blank ? " " : blank));
-  const code = masked.replace(webBlank, " ");
+  const { text, code } = removeUnusedImports(
+    original.replace(webBlank, (blank, at: number) => (masked[at] === blank ? " " : blank)),
+    masked.replace(webBlank, " "),
+  );
+  const literals = original.match(commentOrLiteral)?.filter((part) => part.startsWith('"')) ?? [];
   const packageName = /^\s*package\s+([^;{}()]+);/.exec(code)?.[1]?.replace(/[^\p{L}\p{N}_$.]/gu, "") ?? "";
   const { types, publicType, mains } = readTypes(code);
   const mainClasses = mains.map((main) => (packageName === "" ? main : `${packageName}.${main}`));
-  return { path, text, code, packageName, types, name: publicType ?? basename(path, ".java"), mainClasses };
+  return { path, text, code, literals, packageName, types, name: publicType ?? basename(path, ".java"), mainClasses };
+}
+
+/** An editor leaves such imports behind, often of classes that only its own Java or an old Storm had. Blanks take their place. */
+function removeUnusedImports(text: string, code: string): Pick<SourceFile, "text" | "code"> {
+  const used = new Set(code.replace(typeImport, "").match(anyIdentifier));
+  const unused = [...code.matchAll(typeImport)].filter(([, type = ""]) => !used.has(type));
+  const blank = (whole: string) =>
+    unused.reduce(
+      (rest, { index, 0: line }) =>
+        rest.slice(0, index) + line.replace(/[^\r\n]/g, " ") + rest.slice(index + line.length),
+      whole,
+    );
+  return { text: blank(text), code: blank(code) };
 }
 
 /** Editors of a Chinese Windows save GBK, which GB 18030 contains. Notepad also saves UTF-16. */
@@ -76,13 +96,29 @@ function readTypes(code: string) {
 
 /** Returns every word of the code that could name a type. */
 export function listIdentifiers({ code }: SourceFile): Set<string> {
-  return new Set(code.match(new RegExp(identifier, "gu")));
+  return new Set(code.match(anyIdentifier));
 }
 
 /** Returns the packages that the code names, in imports or in full names. Only a type's name usually begins with a capital. */
 export function listPackages({ code }: SourceFile): Set<string> {
   const names = [...code.matchAll(/(?<![\w.])((?:[a-z_]\w*\.)+)(?:[A-Z]|\*)|\bimport\s+((?:\w+\.)+)[\w*]+\s*;/g)];
   return new Set(names.map(([, named, imported]) => (named ?? imported ?? "").slice(0, -1)));
+}
+
+/** Works like `listPackages`, but leaves out what is more likely a variable, as `conf` is in `conf.TIMEOUT`. */
+export function listLikelyPackages(source: SourceFile): string[] {
+  const isImported = (name: string) => new RegExp(String.raw`\bimport\s+(static\s+)?${name}\.`).test(source.code);
+  return [...listPackages(source)].filter((name) => isImported(name) || /^(?!this\.)\w+\./.test(name));
+}
+
+/** Returns the simple names of the types that the code imports one by one. */
+export function listImportedTypes({ code }: SourceFile): Set<string> {
+  return new Set([...code.matchAll(typeImport)].map(([, type = ""]) => type));
+}
+
+/** Returns the full names of classes in a text, such as `org.example.Driver`. */
+export function listClassNames(text: string): string[] {
+  return text.match(/(?<![\w.])(?:[a-z_]\w*\.)+[A-Z]\w*/g) ?? [];
 }
 
 /** The constructor of LocalCluster has a checked exception from Storm 2 on. */

@@ -1,7 +1,7 @@
 /** Finds out whether a jar is older than the sources of its Maven project. */
 import { basename, dirname, resolve } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
-import { listJavaSources } from "./project.ts";
+import { listJavaSources } from "./program.ts";
 
 export interface StaleJar {
   /** The folder with the pom, an absolute path. */

@@ -10,6 +10,7 @@ import {
   type Site,
   workerLibrary,
 } from "../../../../provision/index.ts";
+import type { SpawnOptions } from "../../../runtime/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
 import { findIgnoredKeys } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
@@ -97,7 +98,8 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
     flags: [quickStart, logging, ...listUtf8Options(options.inheritStdout), ...(options.jvmOptions ?? [])],
   });
   const output = options.inheritStdout === true ? "terminal" : "pipe";
-  const { code, errors, hasOwnCluster } = await runJava(context, java, args, output);
+  const cwd = options.workingFolder ?? ".";
+  const { code, errors, hasOwnCluster } = await runJava(context, { program: java, args, output, cwd });
   if (context.signal.aborted) return { status: "interrupted" };
   if (hasOwnCluster)
     throw ownClusterError(mainClass, argv.slice(1), [...(await fetchSubmittedConfs(run, before, client)).keys()]);
@@ -145,11 +147,9 @@ async function fetchSubmittedConfs(
 /** Returns the program's exit code, which is null after a signal, and the part of its standard error that explains a failure. */
 async function runJava(
   { runtime, signal, onEvent }: SubmitJarContext,
-  program: string,
-  args: readonly string[],
-  output: "terminal" | "pipe",
+  options: Pick<SpawnOptions, "program" | "args" | "cwd"> & { readonly output: "terminal" | "pipe" },
 ) {
-  const child = await runtime.processes.spawn({ program, args, output, pipesErrors: true });
+  const child = await runtime.processes.spawn({ ...options, pipesErrors: true });
   const errors = new ErrorOutput();
   const guard = new OwnClusterGuard(child);
   child.onOutput((stream, line) => {

@@ -18,7 +18,10 @@ export class JavaProcess {
   readonly #child: Child;
   #brokenLine: string | null = null;
 
-  static async start(runtime: Runtime, options: Pick<SpawnOptions, "program" | "args" | "env">): Promise<JavaProcess> {
+  static async start(
+    runtime: Runtime,
+    options: Pick<SpawnOptions, "program" | "args" | "env" | "cwd">,
+  ): Promise<JavaProcess> {
     return new JavaProcess(await runtime.processes.spawn({ ...options, output: "talk" }));
   }
 

@@ -129,6 +129,7 @@ export class WorkerPool implements AsyncDisposable {
       program: program.java,
       args: [...options, "-cp", classPath.join(delimiter), ...args],
       env: this.#env,
+      cwd: program.workingFolder,
     });
     const cleaned = java.exited.then(onExit).then(() => void this.#running.delete(java));
     this.#running.set(java, cleaned);

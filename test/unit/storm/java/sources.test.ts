@@ -2,13 +2,20 @@
 import assert from "node:assert/strict";
 import { mkdir, readFile, utimes, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { type Artifact, parseXml } from "../../../../provision/index.ts";
 import { dirname, relative } from "../../../../src/platform/base/paths.ts";
 import { realFileSystem as fs } from "../../../../src/runtime/index.ts";
-import { findStaleJar, isJavaSource, listJavaSources } from "../../../../src/storm/java/sources/index.ts";
-import { chooseMainClass } from "../../../../src/storm/java/sources/main-class.ts";
+import { parseGradleScript, parseLeiningenScript } from "../../../../src/storm/java/sources/build-scripts.ts";
+import {
+  findStaleJar,
+  findWorkingFolder,
+  isJavaSource,
+  listJavaSources,
+} from "../../../../src/storm/java/sources/index.ts";
 import { parsePom } from "../../../../src/storm/java/sources/pom.ts";
-import { readProject } from "../../../../src/storm/java/sources/project.ts";
+import { findProgram, readProgramFiles } from "../../../../src/storm/java/sources/program.ts";
 import { parseSourceFile } from "../../../../src/storm/java/sources/source-file.ts";
+import { SourceTree } from "../../../../src/storm/java/sources/source-tree.ts";
 import { createTemporaryDirectory, repositoryRoot } from "../../../kit/index.ts";
 
 const main = "public static void main(String[] args) {}";
@@ -25,6 +32,27 @@ async function createFolder(files: Readonly<Record<string, string>>) {
 async function listFor(path: string, files: Readonly<Record<string, string>>): Promise<string[]> {
   await using directory = await createFolder(files);
   return (await listJavaSources(fs, directory.join(path))).map((file) => relative(directory.path, file)).sort();
+}
+
+async function choose(path: string, ...argv: string[]): Promise<string[]> {
+  const { mainClass, args } = await findProgram(new SourceTree(fs), { command: "local", path, argv });
+  return [mainClass, ...args];
+}
+
+/** Returns the sources of the folder's only program, and the names of its resources in the jar. */
+async function listNeeded(files: Readonly<Record<string, string>>, ...argv: string[]) {
+  await using directory = await createFolder(files);
+  const tree = new SourceTree(fs);
+  const { source, given } = await findProgram(tree, { command: "local", path: directory.path, argv });
+  const { sources, resources } = await readProgramFiles(tree, source, given);
+  return {
+    sources: sources.map(({ path }) => relative(directory.path, path)).sort(),
+    resources: [...resources.keys()].sort(),
+  };
+}
+
+function formatArtifacts(artifacts: readonly Artifact[]): string[] {
+  return artifacts.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`);
 }
 
 describe("a Java source file", () => {
@@ -70,12 +98,27 @@ describe("a Java source file", () => {
     assert.deepEqual(await listFor("x/A.java", files), ["util/U.java", "x/A.java", "x/F.java", "x/bolts/B.java"]);
   });
 
-  it("stands for its Maven project, without tests and what was built", async () => {
-    const inputs = ["pom.xml", "src/main/java/A.java", "src/main/java/build/B.java", "src/main/resources/text.txt"];
-    const files = Object.fromEntries(
-      [...inputs, "src/test/java/T.java", "target/G.java"].map((path) => [path, "<project/>"]),
+  it("loses the imports that it does not use, and keeps its lines", () => {
+    const { text } = parseSourceFile(
+      "/A.java",
+      Buffer.from("import a.Gone;\nimport a.B;\n/** Gone */ class A { B b; }"),
     );
-    for (const path of [".", "src/main/java/A.java"]) assert.deepEqual(await listFor(path, files), inputs);
+    assert.equal(text, "              \nimport a.B;\n/** Gone */ class A { B b; }");
+  });
+
+  it("brings the pom and the resources of its project, without tests and what was built", async () => {
+    const inputs = ["pom.xml", "src/main/java/A.java", "src/main/resources/text.txt"];
+    const others = ["src/main/java/build/B.java", "src/test/java/T.java", "target/G.java"];
+    const files = Object.fromEntries([...inputs, ...others].map((path) => [path, "<project/>"]));
+    assert.deepEqual(await listFor("src/main/java/A.java", files), inputs);
+    assert.deepEqual(await listFor(".", files), [...inputs, others[0]].sort());
+  });
+
+  it("runs in its project's folder, or else in the user's", async () => {
+    const code = `class A { ${main} }`;
+    await using directory = await createFolder({ "app/src/main/java/A.java": code, "src/A.java": code });
+    const find = (path: string) => findWorkingFolder(fs, { command: "local", path: directory.join(path), argv: [] });
+    assert.deepEqual([await find("app/src/main/java/A.java"), await find("src/A.java")], [directory.join("app"), null]);
   });
 });
 
@@ -93,18 +136,9 @@ describe("a folder", () => {
     assert.deepEqual(await listFor("java", files), ["java/A.java", "java/src/main/java/a/target/B.java"]);
   });
 
-  it("depends on the poms and resources of its modules", async () => {
-    const inputs = ["app/pom.xml", "app/src/main/java/A.java", "app/src/main/resources/text.txt", "pom.xml"];
-    const pom = "<project><modules><module>app</module></modules></project>";
-    const files = Object.fromEntries([...inputs, "app/target/G.java"].map((path) => [path, pom]));
-    assert.deepEqual(await listFor(".", files), inputs);
-  });
-
   it("runs the class of a file that is named without its package, if the file has several", async () => {
     await using directory = await createFolder({ "A.java": `package p; class A { ${main} } class B { ${main} }` });
-    const path = directory.join("A.java");
-    const { mainClass, args } = chooseMainClass("local", path, ["B", "x"], await readProject(fs, path));
-    assert.deepEqual([mainClass, args], ["p.B", ["x"]]);
+    assert.deepEqual(await choose(directory.join("A.java"), "B", "x"), ["p.B", "x"]);
   });
 
   it("runs the class that is named, and lists the commands if there are several", async () => {
@@ -112,14 +146,67 @@ describe("a folder", () => {
       "A.java": `package p; class A { ${main} }`,
       "B.java": `package p; class B { ${main} }`,
     });
-    const project = await readProject(fs, directory.path);
-    const choose = (path: string, ...argv: string[]) => {
-      const { mainClass, args } = chooseMainClass("local", path, argv, project);
-      return [mainClass, ...args];
-    };
-    assert.deepEqual(choose(".", "B", "x"), ["p.B", "x"]);
-    assert.deepEqual(choose(directory.join("A.java"), "A"), ["p.A", "A"]);
-    assert.throws(() => choose(".", "x"), { code: "SL-JAR-CLASS", hint: /local \. p\.A x.*local \. p\.B x/s });
+    assert.deepEqual(await choose(directory.path, "B", "x"), ["p.B", "x"]);
+    assert.deepEqual(await choose(directory.join("A.java"), "A"), ["p.A", "A"]);
+    await assert.rejects(choose(directory.path, "x"), { code: "SL-JAR-CLASS", hint: / p\.A x.* p\.B x/s });
+  });
+
+  it("runs its only topology, although a helper has a main too", async () => {
+    const files = { "A.java": `class A { LocalCluster cluster; ${main} }`, "Try.java": `class Try { ${main} }` };
+    await using directory = await createFolder(files);
+    assert.deepEqual([await choose(directory.path), await choose(directory.path, "Try")], [["A"], ["Try"]]);
+  });
+
+  it("names the files of programs whose chapters repeat a class", async () => {
+    const code = `package p; class A { ${main} }`;
+    await using directory = await createFolder({ "one/src/p/A.java": code, "two/src/p/A.java": code });
+    await assert.rejects(choose(directory.path, "A"), { hint: /one\/src\/p\/A\.java.*\n.*two\/src\/p\/A\.java/ });
+  });
+
+  it("compiles a chapter with its own classes, and with those that it imports from a sibling", async () => {
+    const { sources } = await listNeeded({
+      "one/pom.xml": "<project/>",
+      "one/src/jvm/p/Bolt.java": "package p; class Bolt {}",
+      "one/src/jvm/p/Old.java": "package p; class Old {",
+      "two/pom.xml": "<project/>",
+      "two/src/jvm/p/A.java": `package p; import shared.Dates; class A { Bolt b; Dates Old; ${main} }`,
+      "two/src/jvm/p/Bolt.java": "package p; class Bolt {}",
+      "two/src/jvm/p/Broken.java": "package p; class Broken {",
+      "common/src/shared/Dates.java": "package shared; public class Dates {}",
+    });
+    assert.deepEqual(sources, ["common/src/shared/Dates.java", "two/src/jvm/p/A.java", "two/src/jvm/p/Bolt.java"]);
+  });
+
+  it("compiles the classes that a string or a resource names", async () => {
+    const { sources } = await listNeeded({
+      "src/main/java/p/A.java": `package p; class A { String name = "q.Named"; ${main} }`,
+      "src/main/java/q/Named.java": "package q; class Named {}",
+      "src/main/java/q/Set.java": "package q; class Set {}",
+      "src/main/java/q/Unused.java": "package q; class Unused {}",
+      "src/main/resources/app.properties": "handler=q.Set",
+    });
+    assert.deepEqual(sources, ["src/main/java/p/A.java", "src/main/java/q/Named.java", "src/main/java/q/Set.java"]);
+  });
+
+  it("packs the resources that its pom names, but none from outside", async () => {
+    const resources = `<resource><directory>\${basedir}/scripts</directory><targetPath>resources</targetPath></resource>
+      <resource><directory>conf</directory><includes><include>**/*.yaml</include></includes></resource>
+      <resource><directory>../other</directory></resource>`;
+    const needed = await listNeeded({
+      "app/pom.xml": `<project><build><resources>${resources}</resources></build></project>`,
+      "app/src/A.java": `class A { ${main} }`,
+      "app/scripts/split.py": "",
+      "app/conf/a/b.yaml": "",
+      "app/conf/notes.txt": "",
+      "other/notes.txt": "",
+    });
+    assert.deepEqual(needed.resources, ["a/b.yaml", "resources/split.py"]);
+  });
+
+  it("in Scala is told how to build a jar", async () => {
+    await using directory = await createFolder({ "build.sbt": "", "src/main/scala/A.scala": "" });
+    assert.equal(await isJavaSource(fs, directory.path), true);
+    await assert.rejects(choose(directory.path), { code: "SL-JAR-CLASS", hint: /^sbt assembly/ });
   });
 
   it("has a stale jar only while a source is newer", async () => {
@@ -144,32 +231,65 @@ describe("a pom", () => {
     `<dependency><groupId>${name.replace(":", "</groupId><artifactId>")}</artifactId><version>${version}</version></dependency>`;
   const storm = formatDependency("org.apache.storm:storm-core", "1.1.1");
 
-  it("needs no Maven with Storm alone, as the tutorial's and that of `new java` have it", async () => {
-    const tutorial = parsePom(`<project><!-- <parent/> --><dependencies>${storm}</dependencies></project>`);
-    const own = parsePom(await readFile(`${repositoryRoot}/labs/projects/java/pom.xml`, "utf8"));
-    assert.deepEqual([tutorial.needsMaven, tutorial.dependencies, tutorial.stormVersion], [false, [], "1.1.1"]);
-    assert.deepEqual([own.needsMaven, own.dependencies, own.stormVersion, own.release], [false, [], "2.8.3", 17]);
+  const parse = (...poms: string[]) => parsePom(poms.map((pom) => parseXml(`<project>${pom}</project>`)));
+
+  it("names no library if it has only Storm, under any of its names", async () => {
+    const own = parsePom([parseXml(await readFile(`${repositoryRoot}/labs/projects/java/pom.xml`, "utf8"))]);
+    assert.deepEqual([own.dependencies, own.stormVersion, own.release], [[], "2.8.3", 17]);
+    for (const name of ["org.apache.storm:storm-core", "storm:storm", "com.alibaba.jstorm:jstorm-core"]) {
+      const { dependencies, stormVersion } = parse(`<dependencies>${formatDependency(name, "0.9")}</dependencies>`);
+      assert.deepEqual([dependencies, stormVersion], [[], "0.9"]);
+    }
   });
 
-  it("names its other libraries with the versions of its properties", () => {
+  it("takes libraries, properties and managed versions from its parent", () => {
     const jedis = formatDependency("redis.clients:jedis", `\${jedis}`);
-    const pom = parsePom(
-      `<project><properties><jedis>2.9.0</jedis></properties><dependencies>${storm}${jedis}</dependencies></project>`,
+    const gson = (version: string) => formatDependency("com.google.code.gson:gson", version);
+    const { dependencies, stormVersion } = parse(
+      `<dependencies>${jedis}${gson("")}${formatDependency("a:b", `\${unknown}`)}</dependencies>`,
+      `<properties><jedis>2.9.0</jedis></properties><dependencies>${storm}</dependencies>
+       <dependencyManagement><dependencies>${gson("2.8.9")}</dependencies></dependencyManagement>`,
     );
-    assert.deepEqual(
-      [pom.needsMaven, pom.dependencies.map(({ artifact, version }) => `${artifact} ${version}`)],
-      [false, ["jedis 2.9.0"]],
-    );
+    assert.deepEqual(formatArtifacts(dependencies), [
+      "redis.clients:jedis:2.9.0",
+      "com.google.code.gson:gson:2.8.9",
+      "a:b:",
+    ]);
+    assert.equal(stormVersion, "1.1.1");
   });
 
-  it("needs Maven where javac alone would build something else", () => {
-    for (const part of [
-      "<parent><version>1</version></parent>",
-      "<build><plugins><plugin><artifactId>avro-maven-plugin</artifactId></plugin></plugins></build>",
-      "<build><sourceDirectory>src/jvm</sourceDirectory></build>",
-      `<dependencies>${formatDependency("a:b", `\${unknown}`)}</dependencies>`,
-      "<dependencies>",
-    ])
-      assert.equal(parsePom(`<project>${part}</project>`).needsMaven, true, part);
+  it("needs `mvn package` only for a plugin that writes sources", () => {
+    const hasPlugin = (name: string) =>
+      parse(`<build><plugins><plugin><artifactId>${name}</artifactId></plugin></plugins></build>`).generatesCode;
+    assert.deepEqual(["avro-maven-plugin", "maven-shade-plugin", "clojure-maven-plugin"].map(hasPlugin), [
+      true,
+      false,
+      false,
+    ]);
+  });
+});
+
+describe("a build script", () => {
+  it("of Gradle names its libraries in either form, with variables", () => {
+    const script = `def jedisVersion = '2.9.0'
+      dependencies {
+        compileOnly "org.apache.storm:storm-client:\${stormVersion}"
+        implementation("redis.clients:jedis:$jedisVersion")
+        compile group: 'joda-time', name: 'joda-time', version: '2.3'
+        testCompile 'junit:junit:4.12'
+        // compile 'a:b:1'
+      }`;
+    const { dependencies, stormVersion } = parseGradleScript(script, "stormVersion=2.4.0\n");
+    assert.deepEqual(formatArtifacts(dependencies), ["redis.clients:jedis:2.9.0", "joda-time:joda-time:2.3"]);
+    assert.equal(stormVersion, "2.4.0");
+  });
+
+  it("of Leiningen names libraries and resources", () => {
+    const script = `(defproject a "1" :resource-paths ["scripts"]
+      :dependencies [[joda-time "2.3"] [redis.clients/jedis "2.9.0" :exclusions [a]]] ; [b "1"]
+      :profiles {:dev {:dependencies [[storm "0.9.0.1"]]}} :plugins [[lein-x "1"]])`;
+    const { dependencies, stormVersion, resources } = parseLeiningenScript(script);
+    assert.deepEqual(formatArtifacts(dependencies), ["joda-time:joda-time:2.3", "redis.clients:jedis:2.9.0"]);
+    assert.deepEqual([stormVersion, resources], ["0.9.0.1", [{ folder: "scripts" }]]);
   });
 });

@@ -1,0 +1,136 @@
+/** Gets the libraries that a program needs: those of its build files, and those that old Storms or Java 8 brought along. */
+import { createHash } from "node:crypto";
+import {
+  type ArtifactRequest,
+  getAvailableArtifacts,
+  getPinnedLibraries,
+  type PinnedLibrary,
+} from "../../../../provision/index.ts";
+import type { StormLabError } from "../../../platform/base/index.ts";
+import { basename, dirname } from "../../../platform/base/paths.ts";
+import { readTextIfExists, replaceFile } from "../../../runtime/index.ts";
+import type { BuildEvent, JavaContext } from "../context.ts";
+import type { ProgramFiles } from "./program.ts";
+import { listClassNames, listLikelyPackages, listPackages, type SourceFile } from "./source-file.ts";
+
+export interface Libraries {
+  /** Absolute paths. */
+  readonly jars: readonly string[];
+  /** Why a library is missing. Null: none is. It matters only if the program does not compile. */
+  readonly failure: StormLabError | null;
+  /** Call it when the program has compiled. Later builds then take the same jars, without Maven. */
+  remember(): Promise<void>;
+}
+
+/** `file` matches the name of a jar that has the package, too. */
+const implied: ReadonlyArray<{ packageName: string; file: RegExp; libraries: readonly PinnedLibrary[] }> = [
+  { packageName: "com.google.common", file: /^guava-/, libraries: ["guava"] },
+  { packageName: "org.json.simple", file: /^json[-_]simple/, libraries: ["jsonSimple"] },
+  { packageName: "org.joda.time", file: /^joda-time-/, libraries: ["jodaTime"] },
+  { packageName: "org.apache.commons.collections", file: /^commons-collections-3/, libraries: ["commonsCollections"] },
+  { packageName: "clojure", file: /^clojure-\d/, libraries: ["clojure"] },
+  { packageName: "javax.xml.bind", file: /^jaxb-(impl|runtime)-/, libraries: ["jaxbApi", "jaxbRuntime"] },
+  { packageName: "com.alibaba.jstorm", file: /^jstorm-core-/, libraries: ["jstorm"] },
+];
+
+/** Java, Storm and its logging have these packages. Connectors such as `org.apache.storm.kafka` are told by the build file. */
+const presentPackage =
+  /^(java|backtype\.storm(?!\.contrib)|storm\.trident|org\.apache\.(storm|thrift7|log4j|logging)|org\.slf4j|lombok)(\.|$)/;
+
+/** Maven runs only if the code names a package that is not there without it. So a library that no needed file uses cannot stop it. */
+export async function findLibraries(context: JavaContext<BuildEvent>, files: ProgramFiles): Promise<Libraries> {
+  const { sources } = files;
+  const request = createRequest(files);
+  const packages = listLibraryPackages(sources, request);
+  const declared = await resolveArtifacts(
+    context,
+    packages.length > 0 ? request : { ...request, artifacts: [] },
+    packages,
+  );
+  const jars = [...declared.jars, ...(packages.length > 0 ? files.jars : [])];
+  const lacking = implied.filter(
+    ({ packageName, file }) => usesPackage(sources, packageName) && !jars.some((path) => file.test(basename(path))),
+  );
+  const supplied = await installLibraries(
+    context,
+    lacking.flatMap(({ libraries }) => libraries),
+  );
+  return { ...declared, jars: [...jars, ...supplied] };
+}
+
+/** Returns the paths of the jars. Throws SL-APACHE-MAVEN. */
+export function installLibraries(context: JavaContext<BuildEvent>, names: readonly PinnedLibrary[]): Promise<string[]> {
+  return getPinnedLibraries(context.runtime, context.labHome, names, (coordinates) =>
+    context.onEvent({ type: "librariesDownloadStarted", coordinates }),
+  );
+}
+
+/**
+ * Gets the artifacts and all that they need, as far as Maven can. `packages`: those that the code takes from libraries. A list that lacks
+ * an artifact is kept only for code with the same ones, since other code may need what is missing.
+ */
+export async function resolveArtifacts(
+  { runtime, labHome, onEvent }: JavaContext<BuildEvent>,
+  request: ArtifactRequest,
+  packages: readonly string[] = [],
+): Promise<Libraries> {
+  const { fs, random } = runtime;
+  const known = { failure: null, remember: async () => {} };
+  if (request.artifacts.length === 0) return { ...known, jars: [] };
+  const getPath = (key: unknown) =>
+    `${labHome}/java/libraries/${createHash("sha256").update(JSON.stringify(key)).digest("hex").slice(0, 16)}.txt`;
+  const complete = getPath(request);
+  const partial = getPath([request, packages]);
+  for (const list of [complete, partial]) {
+    const jars = (await readTextIfExists(fs, list))?.split("\n").filter((line) => line !== "");
+    const stats = await Promise.all(jars?.map((path) => fs.stat(path)) ?? []);
+    if (jars !== undefined && !stats.includes(null)) return { ...known, jars };
+  }
+  onEvent({ type: "artifactsDownloadStarted", artifacts: request.artifacts });
+  const { files, failure } = await getAvailableArtifacts(runtime, request);
+  const jars = Object.values(files).filter((path) => path.endsWith(".jar"));
+  const write = async (list: string) => {
+    await fs.makeDirectory(dirname(list));
+    await replaceFile(fs, list, Buffer.from(jars.join("\n")), `.${random.uint32()}`);
+  };
+  if (failure !== null) return { jars, failure, remember: () => write(partial) };
+  await write(complete);
+  return { ...known, jars };
+}
+
+/** True if the code names this package, or one below it. */
+export function usesPackage(sources: readonly SourceFile[], packageName: string): boolean {
+  return sources.some((source) => [...listPackages(source)].some((each) => `${each}.`.startsWith(`${packageName}.`)));
+}
+
+function createRequest({ projects, sources }: ProgramFiles): ArtifactRequest {
+  const builds = projects.map(({ build }) => build);
+  const artifacts = builds
+    .flatMap(({ dependencies }) => dependencies)
+    // The sources of a sibling are compiled with the program.
+    .filter(({ artifact }) => !projects.some(({ artifactId }) => artifactId === artifact))
+    // Many poms name JUnit without the scope `test`.
+    .filter(({ group }) => group !== "junit" || sources.some(({ code }) => /\bjunit\./.test(code)));
+  return {
+    artifacts: [
+      ...new Map(artifacts.toReversed().map((each) => [`${each.group}:${each.artifact}`, each])).values(),
+    ].reverse(),
+    repositories: [
+      ...new Map(builds.flatMap(({ repositories }) => repositories).map((each) => [each.id, each])).values(),
+    ],
+    managedBy: builds.flatMap(({ managedBy }) => managedBy),
+  };
+}
+
+function listLibraryPackages(sources: readonly SourceFile[], { artifacts }: ArtifactRequest): string[] {
+  const own = new Set(sources.map(({ packageName }) => packageName));
+  const connectors = artifacts.flatMap(({ artifact }) => /^(?:storm-)?([a-z]+)/.exec(artifact)?.[1] ?? []);
+  const isConnector = (name: string) => connectors.some((each) => `${name}.`.startsWith(`org.apache.storm.${each}.`));
+  const named = sources.flatMap((source) => [
+    ...listLikelyPackages(source),
+    ...source.literals.flatMap(listClassNames).map((name) => name.slice(0, name.lastIndexOf("."))),
+  ]);
+  const isForeign = (name: string) => !own.has(name) && (isConnector(name) || !presentPackage.test(name));
+  // No import names the driver of a database.
+  return [...new Set(named)].filter((name) => name === "java.sql" || isForeign(name)).sort();
+}
