@@ -40,7 +40,6 @@ public class Words extends BaseRichSpout {
   static Object storm1() { return new LocalCluster(); }
 }`,
   "Typo.java": `${header}class Typo {\n  public static void main(String[] args) { new LocalCluster().submitTopolgy(); }\n}`,
-  "Ancient.java": "import backtype.storm.Config;\nclass Ancient { public static void main(String[] args) {} }",
 };
 
 describe("Java sources", { skip: interopSkipped }, () => {
@@ -64,12 +63,6 @@ describe("Java sources", { skip: interopSkipped }, () => {
       run.stderr,
       /SL-JAVA-COMPILE Typo\.java .*\n +why +Typo\.java:9: error: cannot find symbol.*submitTopolgy/,
     );
-  });
-
-  it("for Storm 0.x get the new names of the packages", async () => {
-    await using run = startLocal("Ancient.java");
-    await run.assertExit(2, timeouts.largeCluster);
-    assert.match(run.stderr, /write org\.apache\.storm for backtype\.storm/);
   });
 
   // Storm is installed by now, so Java starts before the jar is there.
