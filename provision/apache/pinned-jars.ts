@@ -1,4 +1,4 @@
-/** Gets single jars whose checksums storm-lab knows: old Storms for the compiler, and the libraries that their programs take for granted. */
+/** Gets single jars by their checksums: old Storms for the compiler, and the libraries that their programs take for granted. */
 import { must } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
 import type { Runtime } from "../../src/runtime/index.ts";

@@ -45,6 +45,7 @@ const triedAlone = [
   "src/zookeeper/server/requests/node-reaper.ts: listReapable",
   "src/runtime/real/bsd-machine.ts: parseVmStat",
   "src/runtime/real/bsd-process-info.ts: parsePsRow",
+  "provision/apache/available-artifacts.ts: parseMissingArtifacts",
   "provision/apache/get-artifacts.ts: parseArtifactList",
   "provision/bundle/import.ts: readVerifiedFiles",
   "provision/hosts/containers/node-image.ts: parseLddOutput",

@@ -1,7 +1,7 @@
 /** Reads a class file: its members, and what their code refers to. This code is pure. Source: JVM specification, chapters 4 and 6. */
 
 /** The tags of the constant pool (4.4). */
-export const tags = {
+const tags = {
   ...{ utf8: 1, long: 5, double: 6, class: 7, field: 9, method: 10, interfaceMethod: 11, nameAndType: 12 },
   ...{ methodHandle: 15, invokeDynamic: 18 },
 } as const;

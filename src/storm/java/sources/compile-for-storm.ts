@@ -32,8 +32,10 @@ const oldLibraries: Readonly<Record<string, PinnedLibrary>> = {
 };
 
 /** No other Storm mends an error of syntax, or a package that is not Storm's. */
-const dependsOnStorm =
-  /^(?!.* expected$|illegal |unclosed |reached end of file|not a statement|package (?!org\.apache\.(storm|thrift)|backtype|storm\.trident|shade))/;
+const notOfStorm = [
+  / expected$|^(illegal |unclosed |reached end of file|not a statement)/,
+  /^package (?!org\.apache\.(storm|thrift)|backtype|storm\.trident|shade)/,
+];
 
 /** Tries the likeliest Storm first. If all fail, the one with the fewest errors is taken to be the one that was meant. */
 export async function compileForAnyStorm(
@@ -54,7 +56,7 @@ export async function compileForAnyStorm(
   const [first, ...others] = listTargets(sources, build.stormVersion);
   let best = await compileFor(first);
   for (const target of others) {
-    if (!best.errors.some(({ message }) => dependsOnStorm.test(message))) break;
+    if (best.errors.every(({ message }) => notOfStorm.some((pattern) => pattern.test(message)))) break;
     // Without a network, the user's own error is the better one.
     const next = await compileFor(target).catch(() => best);
     if (next.errors.length < best.errors.length) best = next;

@@ -8,7 +8,7 @@ export interface SourceFile {
   readonly text: string;
   /** The text with blanks for comments and literals. */
   readonly code: string;
-  /** Its string literals, with their quotes. */
+  /** The string literals, with their quotes. */
   readonly literals: readonly string[];
   /** Empty: the file has no package line. */
   readonly packageName: string;
