@@ -2,7 +2,14 @@
 import fc from "fast-check";
 import { StormLabError } from "../../../src/platform/base/index.ts";
 import { awkwardValue } from "../values.ts";
-import { listUpstream, mayFailInCommit, type Operation, type Row, type TridentDescription } from "./description.ts";
+import {
+  delaysItsInput,
+  listUpstream,
+  mayFailInCommit,
+  type Operation,
+  type Row,
+  type TridentDescription,
+} from "./description.ts";
 import { type Draw, GraphBuilder, operationWeights } from "./graph-builder.ts";
 import { buildTrident } from "./interpreter.ts";
 
@@ -69,11 +76,8 @@ export function hasWindowReplay({ operations }: TridentDescription): boolean {
 function commitWhereStreamsMeet(operations: readonly Operation[]): readonly Operation[] {
   const meetings = [...operations.keys()].filter((index) => ["merge", "join"].includes(operations[index]?.type ?? ""));
   const upstream = meetings.flatMap((index) => listUpstream(operations, index));
-  const isNeeded = operations.some(({ type }, index) =>
-    type === "persistentAggregate"
-      ? upstream.includes(index)
-      : ["partitionPersist", "stateQuery", "window"].includes(type),
-  );
+  const isNeeded =
+    operations.some(delaysItsInput) || upstream.some((index) => operations[index]?.type === "persistentAggregate");
   if (!isNeeded) return operations;
   return [
     ...operations,

@@ -153,9 +153,16 @@ export function findOrigin(operations: readonly Operation[], index: number): num
   return operation.type === "repartition" ? findOrigin(operations, operation.input) : index;
 }
 
-/** True: a batch may fail after a state has been written, since tuples reach the failure only at the end of a batch. */
+/** True: the operation may make the bolt before it wait for the commit. A `persistentAggregate` always begins a bolt of its own. */
+export function delaysItsInput({ type }: Operation): boolean {
+  return type === "partitionPersist" || type === "stateQuery" || type === "window";
+}
+
+/** True: a batch may fail after a state has been written. */
 export function mayFailInCommit(operations: readonly Operation[]): boolean {
-  const immediate = ["spout", "each", "filter", "map", "flatMap", "project", "failure", "repartition", "merge"];
+  const immediate = ["spout", "each", "filter", "map", "flatMap", "project", "failure"];
+  // A bolt reports its failure only when the bolt before it has finished the batch.
+  if (!operations.some(delaysItsInput)) immediate.push("repartition", "merge");
   const isImmediate = (index: number) => immediate.includes((operations[index] as Operation).type);
   return operations.some(
     ({ type }, index) => type === "failure" && !listUpstream(operations, index).every(isImmediate),

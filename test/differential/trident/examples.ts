@@ -238,6 +238,13 @@ export const tridentExamples: Readonly<Record<string, TridentDescription>> = {
     { ...window, input: 0, length: 3, slide: 3 },
     { ...failFirst, input: 1 },
   ),
+  "a failure behind a bolt with a window comes after that bolt's commit": describeTopology(
+    words([1, 2, 3], [4]),
+    { type: "project", input: 0, fields: ["word"] },
+    { ...window, input: 1, length: 2, slide: 2 },
+    { type: "repartition", input: 1, by: "global" },
+    { ...failFirst, input: 3 },
+  ),
   "a replay before the commit": describeTopology(
     words(["a", "b"], ["a"]),
     { type: "failure", input: 0, at: 1 },
