@@ -155,6 +155,13 @@ export const tridentExamples: Readonly<Record<string, TridentDescription>> = {
     { ...persist("total"), ...byWord },
     query,
   ),
+  "a query behind a combiner, which is two operations, comes after the update": describeTopology(
+    words(["a"], ["a"]),
+    { type: "repartition", input: 0, by: "global" },
+    { type: "partitionAggregate", input: 1, aggregation: aggregateWords("count") },
+    persist("count"),
+    { ...query, input: 2, state: 3, key: [], isGrouped: false },
+  ),
   "a query of the new values sees them": describeTopology(
     words(["a"], ["a"]),
     { ...persist("count"), ...byWord },
