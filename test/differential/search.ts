@@ -26,7 +26,7 @@ const repeats = 2;
 /** Shrinking ends after this many rounds of `concurrentRuns` candidates, which take a few seconds each. */
 const shrinkRoundsMax = 25;
 
-function generateDescription(suite: AnySuite, seed: number): unknown {
+export function generateDescription(suite: AnySuite, seed: number): unknown {
   return fc.sample(suite.arbitrary, { seed, numRuns: 1, unbiased: true })[0];
 }
 

@@ -2,5 +2,6 @@
 import { acksSuite } from "./acks/suite.ts";
 import type { AnySuite } from "./suite.ts";
 import { tridentSuite } from "./trident/suite.ts";
+import { windowsSuite } from "./windows/suite.ts";
 
-export const suites: readonly AnySuite[] = [acksSuite, tridentSuite];
+export const suites: readonly AnySuite[] = [acksSuite, windowsSuite, tridentSuite];

@@ -49,7 +49,10 @@ const row = fc.record({
 });
 const bolt = fc.record({
   tasks: fc.constantFrom(1, 1, 1, 2, 3, 4),
-  inputs: fc.array(fc.record({ source: fc.constantFrom(0, 0, 0, 0, 1, 2, 3), stream, grouping }), { minLength: 1, maxLength: 2 }),
+  inputs: fc.array(fc.record({ source: fc.constantFrom(0, 0, 0, 0, 1, 2, 3), stream, grouping }), {
+    minLength: 1,
+    maxLength: 2,
+  }),
   scripts: fc.array(script, { minLength: 1, maxLength: 3 }),
 });
 const parts = fc.record({

@@ -1,11 +1,15 @@
 /** The table of every allowed difference from Apache Storm. Any other difference fails the differential tests. */
 import { ackDifferences } from "./acks.ts";
 import type { Difference, DifferenceGroup } from "./difference.ts";
+import { joinDifferences } from "./joins.ts";
 import { tickAndValueDifferences } from "./ticks-and-values.ts";
 import { tridentDifferences } from "./trident.ts";
+import { windowDifferences } from "./windows.ts";
 
 export const differenceGroups: readonly DifferenceGroup[] = [
   ackDifferences,
+  windowDifferences,
+  joinDifferences,
   tridentDifferences,
   tickAndValueDifferences,
 ];

@@ -29,6 +29,14 @@ export const tickAndValueDifferences: DifferenceGroup = {
       },
     },
     {
+      id: "tick-interval-zero",
+      when: { en: "The tick interval is 0.", zh: "tick 的间隔是 0。" },
+      storm: { en: "It floods the bolt with ticks.", zh: "向 bolt 不停地发送大量 tick。" },
+      stormLab: { en: "It refuses the setting with SL-CONF-VALUE.", zh: "以 SL-CONF-VALUE 拒绝这个设置。" },
+      reason: { en: "Nobody means that by 0.", zh: "没有人写 0 是为了这个效果。" },
+      isTrap: true,
+    },
+    {
       id: "bytes-as-key",
       when: {
         en: "The key of a state, a group or a join is an array of bytes.",

@@ -1,6 +1,6 @@
 /**
  * Decides which tuples make a window, and when it ends. This code has no clock: its caller passes the time, and adds items in the order of
- * their time. Source of the rules: WindowManager and its policies, Storm 2.8; decision 040 tells the differences.
+ * their time. Source of the rules: WindowManager and its policies, Storm 2.8; docs/differences.md tells the differences.
  */
 import type { Count, Duration } from "./window-length.ts";
 

@@ -1,0 +1,19 @@
+/** Names the allowed differences that model.ts can switch on. */
+
+/** The ids of rows in the table. A mismatch is put down to the first one that changes its prediction. */
+export const modelledDifferences = [
+  "left-join-null-key",
+  "join-select-blank",
+  "watermark-interval",
+  "time-before-1970",
+  "time-at-watermark",
+  "window-order",
+  "slide-equal-times",
+  "slower-input",
+  "window-without-new-tuples",
+  "expired-after-pause",
+  "window-ack-time",
+  "late-tuple-form",
+] as const;
+
+export type Switches = ReadonlySet<(typeof modelledDifferences)[number]>;
