@@ -1,0 +1,102 @@
+#!/bin/sh
+# Guess: in the Streams API, branch sends a value to the first predicate that matches, since its Javadoc says that they are applied in order.
+# Seen: it tries the predicates in the order of their hash codes, which is chance. Of 30 equal branchings, some send the number 500 to
+#   "above 100", and others to "above 10".
+#   What helps: write predicates that exclude each other.
+# Versions: Storm 2.8.3 in local mode, on Java 17; 2026-12-29.
+# Needs: a JDK from 17, Maven. Exit code: 0 as stated here, 1 it has changed, 2 it could not be tried.
+set -u
+cannot() { echo "cannot try it: $1" >&2; exit 2; }
+for program in java javac mvn; do command -v "$program" >/dev/null || cannot "the program $program is missing"; done
+folder=$(mktemp -d) || cannot "no temporary folder"
+trap 'rm -rf "$folder"' EXIT
+trap 'exit 2' HUP INT TERM
+cd "$folder" || exit 2
+
+cat >pom.xml <<'POM'
+<project>
+  <modelVersion>4.0.0</modelVersion><groupId>findings</groupId><artifactId>window</artifactId><version>1</version>
+  <dependencies>
+    <dependency><groupId>org.apache.storm</groupId><artifactId>storm-server</artifactId><version>2.8.3</version></dependency>
+  </dependencies>
+</project>
+POM
+mvn -q -B -Dmaven.repo.local="$folder/repository" org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies \
+  -DoutputDirectory=lib >maven.log 2>&1 || { cat maven.log >&2; cannot "Maven did not bring the packages"; }
+
+cat >Branch.java <<'JAVA'
+import java.net.*;
+import java.nio.file.*;
+import java.util.*;
+import java.util.concurrent.*;
+import org.apache.storm.*;
+import org.apache.storm.shade.org.apache.zookeeper.server.*;
+import org.apache.storm.spout.SpoutOutputCollector;
+import org.apache.storm.streams.Stream;
+import org.apache.storm.streams.StreamBuilder;
+import org.apache.storm.streams.operations.Predicate;
+import org.apache.storm.task.TopologyContext;
+import org.apache.storm.topology.*;
+import org.apache.storm.topology.base.*;
+import org.apache.storm.tuple.*;
+
+public class Branch {
+  static final List<String> seen = new CopyOnWriteArrayList<>();
+  static final CountDownLatch over = new CountDownLatch(1);
+
+  /** Sends each text. */
+  public static class Rows extends BaseRichSpout {
+    private final Queue<String> waiting;
+    private transient SpoutOutputCollector collector;
+
+    Rows(String names) { waiting = new ArrayDeque<>(List.of(names.split(" "))); }
+    @Override public void open(Map<String, Object> conf, TopologyContext context, SpoutOutputCollector given) { collector = given; }
+    @Override public void nextTuple() {
+      String name = waiting.poll();
+      if (name != null) collector.emit(new Values(name));
+    }
+    @Override public void declareOutputFields(OutputFieldsDeclarer declarer) {
+      declarer.declare(new Fields("name"));
+    }
+  }
+
+  static final int BRANCHINGS = 30;
+
+  static Predicate<Integer> above(int limit) { return number -> number > limit; }
+
+  static synchronized void note(String branch) {
+    seen.add(branch);
+    if (seen.size() == BRANCHINGS) over.countDown();
+  }
+
+  public static void main(String[] none) throws Exception {
+    CompletableFuture.delayedExecutor(75, TimeUnit.SECONDS).execute(() -> Runtime.getRuntime().halt(1));
+    // The ZooKeeper that LocalCluster starts by itself listens on every address of the machine.
+    Path data = Files.createDirectory(Path.of("zookeeper"));
+    ServerCnxnFactory server = ServerCnxnFactory.createFactory(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 60);
+    server.startup(new ZooKeeperServer(data.toFile(), data.toFile(), 2000));
+
+    StreamBuilder builder = new StreamBuilder();
+    Stream<Integer> numbers = builder.newStream(new Rows("500")).map(row -> Integer.parseInt(row.getString(0)));
+    for (int index = 0; index < BRANCHINGS; index++) {
+      Stream<Integer>[] branches = numbers.branch(above(100), above(10));
+      branches[0].forEach(number -> note("first"));
+      branches[1].forEach(number -> note("second"));
+    }
+    try (LocalCluster cluster = new LocalCluster("127.0.0.1", (long) server.getLocalPort())) {
+      cluster.submitTopology("finding", new Config(), builder.build());
+      String end = over.await(40, TimeUnit.SECONDS) ? "" : ", then nothing";
+      System.out.println("SEEN " + "branches taken: " + new TreeSet<>(seen) + end);
+    }
+    Runtime.getRuntime().halt(0);
+  }
+}
+JAVA
+javac -cp 'lib/*' Branch.java >javac.log 2>&1 || { cat javac.log >&2; cannot "the program does not compile"; }
+java -Djava.io.tmpdir="$folder" -cp 'lib/*:.' Branch >storm.log 2>&1 ||
+  { tail -n 20 storm.log >&2; cannot "the program above failed"; }
+seen=$(sed -n 's/^SEEN //p' storm.log)
+stated='branches taken: [first, second]'
+echo "$seen"
+[ "$seen" = "$stated" ] || { echo "CHANGED: it used to be $stated"; exit 1; }
+echo "as stated"
