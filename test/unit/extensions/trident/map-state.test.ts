@@ -122,3 +122,17 @@ describe("a transactional or opaque state", () => {
     }
   });
 });
+
+describe("an opaque total", () => {
+  it("undoes a replayed batch in the first task, after the number of tasks has changed", async () => {
+    const { open } = createFixture("opaque");
+    const addOne = async (state: KeyedMapState<number>) => {
+      await state.beginCommit(1);
+      const totals = await state.multiUpdate([[]], [1], (stored, more) => (stored ?? 0) + more);
+      await state.commit(1);
+      return totals;
+    };
+    await addOne(await open());
+    assert.deepEqual(await addOne(await open(0, 2)), [1]);
+  });
+});

@@ -2,9 +2,15 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { TridentTuple } from "../../../../src/extensions/trident/index.ts";
-import { Count, FilterNull, Sum, type TridentFunction } from "../../../../src/extensions/trident/index.ts";
-import { withCode } from "../../../kit/virtual-cluster.ts";
-import { collectOutput, createBatchSpout } from "./harness.ts";
+import {
+  Count,
+  FilterNull,
+  Sum,
+  type TridentFunction,
+  TridentTopology,
+} from "../../../../src/extensions/trident/index.ts";
+import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
+import { collectOutput, createBatchSpout, quick } from "./harness.ts";
 
 const numbers = () =>
   createBatchSpout(
@@ -196,6 +202,18 @@ describe("several streams", () => {
       ["one", "b"],
       ["two", "c"],
     ]);
+  });
+
+  it("begin a batch if one of their spouts is ready", async () => {
+    const cluster = new VirtualCluster();
+    const topology = new TridentTopology();
+    const idle = Object.assign(createBatchSpout(["key", "x"]), {
+      getCoordinator: () => ({ isReady: () => false, initializeTransaction: () => null }),
+    });
+    let seen = 0;
+    topology.merge(topology.newStream("l", left()), topology.newStream("idle", idle)).peek(() => seen++);
+    await cluster.submit(topology.build(), quick);
+    await cluster.runUntil(() => seen === 3, "the tuples of the ready spout come");
   });
 
   it("are joined within a batch, with nulls on an outer side", async () => {
