@@ -69,7 +69,7 @@ web page mark such workers with \`(Java)\`.
 - The first worker on a machine leaves an archive of Storm's classes (54 MB) beside Storm's jars. Later workers start sooner with it.
   An archive that \`JAVA_TOOL_OPTIONS\` names is used instead.
 - \`submit\` refuses a jar if any class needs a newer Java than the nodes have. It skips \`META-INF/versions\` and \`module-info\`.
-- Most jars for old Storms run unchanged. \`submit\` and \`local\` name what does not link ([list](java-programs.md#jars-for-older-storms)).
+- Most old jars run unchanged. \`submit\` and \`local\` name what does not link ([list](java-programs.md#jars-for-older-storms)).
 - Nimbus deletes the jar of a topology that it refuses. Storm's client leaves the blobs of \`--jars\` if the topology was too large.
 - Metrics consumers (\`conf.registerMetricsConsumer\`) get the topology's metrics.
 - Components get the credentials of the submit, and those of \`topology.auto-credentials\`. New ones from

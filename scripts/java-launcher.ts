@@ -20,7 +20,7 @@ compile(
   (classes) => `launcherClassBase64 = ${classes.map(formatLiteral)}`,
 );
 compile(
-  "storm/java/link/StormLabBridge.java",
+  "storm/java/link/bridge",
   "bridge-classes.ts",
   (classes) => `bridgeClassesBase64 = [\n  ${classes.map(formatLiteral).join(",\n  ")},\n]`,
 );

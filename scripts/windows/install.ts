@@ -1,6 +1,6 @@
 /**
- * Installs what the tests under Wine need, from Debian, npm, conda-forge and Maven Central. Each part stays in the system's temporary
- * folder for later runs.
+ * Installs what the tests under Wine and those of old Storms need, from Debian, npm, conda-forge and Maven Central. Each part stays in the
+ * system's temporary folder for later runs.
  */
 
 import { createHash } from "node:crypto";
@@ -72,6 +72,14 @@ export function installPowerShell(): string {
     installCondaPackage(folder, `powershell=${powerShellVersion}`),
   );
   return join(folder, "conda/bin");
+}
+
+/** Returns the folder of a JDK 8 for this system, on which Storm 0.x and 1.x run. It needs micromamba. */
+export function installJdk8(): string {
+  return join(
+    installOnce("jdk-8", (folder) => installCondaPackage(folder, "openjdk=8")),
+    "conda",
+  );
 }
 
 /** Installs into `conda` in the folder. `spec`: a package of conda-forge with its version. */

@@ -1,5 +1,6 @@
 /** Prints what the functions for Java programs report. */
 import { getSoftwareKind, getText, storm1Version } from "../../../provision/index.ts";
+import { escapeControls } from "../../platform/base/index.ts";
 import type { BuildEvent, JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printSubmitEvent, renderBar } from "./submit-output.ts";
@@ -38,6 +39,8 @@ export function printBuildEvent(context: CommandContext, event: BuildEvent): voi
     context.stderr.write(`${translate("getLibraries", { names: event.coordinates.join(", ") })}\n`);
   else if (event.type === "mavenBuildStarted")
     context.stderr.write(`${translate("mavenBuilds", { folder: event.folder })}\n`);
+  else if (event.type === "oldStormDetected")
+    context.stderr.write(`${translate("oldStorm", { version: escapeControls(event.builtFor ?? "0.x/1.x") })}\n`);
   else if (event.type === "output") context.stderr.write(`${event.line}\n`);
   else if (event.type === "jarWarning") warn(context, event.text[context.globals.language]);
   else printStormInstallEvent(context, event);

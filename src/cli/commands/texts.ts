@@ -229,6 +229,10 @@ const texts = {
   severalPrograms: { en: "{path} has {count} programs:", zh: "{path} 里有 {count} 个程序：" },
   whichProgram: { en: "Which one?", zh: "运行哪一个？" },
   nextTime: { en: "This command runs it without the question: {command}", zh: "这条命令可以直接运行它：{command}" },
+  oldStorm: {
+    en: "This code is for Storm {version}, so it keeps the old behaviour: Java serialization, an even shuffle, numbers as Long.",
+    zh: "这是 Storm {version} 的代码，所以保留旧的行为：Java 序列化、均匀的 shuffle、整数是 Long。",
+  },
   getLibraries: { en: "get {names} from Maven Central", zh: "从 Maven Central 获取 {names}" },
   getArtifacts: {
     en: "get {names} and what they need, by Maven",

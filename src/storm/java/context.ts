@@ -33,16 +33,17 @@ export type StormInstallEvent =
   | { readonly type: "stormInstallProgress"; readonly receivedBytes: number; readonly totalBytes?: number | undefined }
   | { readonly type: "stormInstallFinished" };
 
-/** The program starts, although something about its jar is wrong. */
-export interface JarWarningEvent {
-  readonly type: "jarWarning";
-  readonly text: Text;
-}
+/** What happens while a program's jars are made to fit the running Storm. */
+export type LinkEvent =
+  | StormInstallEvent
+  /** The program starts, although something about its jar is wrong. */
+  | { readonly type: "jarWarning"; readonly text: Text }
+  /** The program is for Storm 0.x or 1.x, and gets its behaviour. `builtFor` is null if the jar does not name the version. */
+  | { readonly type: "oldStormDetected"; readonly builtFor: string | null };
 
 /** What happens before the program starts. */
 export type BuildEvent =
-  | StormInstallEvent
-  | JarWarningEvent
+  | LinkEvent
   | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
   /** Jars that storm-lab knows by their checksums are downloaded, without Maven. */
   | { readonly type: "librariesDownloadStarted"; readonly coordinates: readonly string[] }

@@ -5,6 +5,7 @@ import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { formatCommand, type JarCommand } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
+import { adviseStorm2Change } from "./storm-2-changes.ts";
 
 export interface ProgramRun {
   readonly command: JarCommand;
@@ -29,7 +30,7 @@ const refusedNames = [
 ];
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
 const foreignFrame =
-  /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLabLauncher|StormLabBridge\$[\w$]+)\./;
+  /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLabLauncher|StormLab(Bridge|OldStorm)[\w$]*)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {
@@ -115,6 +116,8 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
     return /[/.:\\]/.test(name) ? badName : run.command === "submit" ? adviseKill(name) : undefined;
   if (type === "NoSuchMethodException" && message.includes(".main(")) return noMain;
   if (type === "InvalidTopologyException") return invalidTopology;
+  const changed = adviseStorm2Change({ type, message, frames });
+  if (changed !== undefined) return changed;
   const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
   const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
   if (isLinkError && /org[./]apache[./]storm[./]LocalCluster$/.test(message)) return adviseLocal(run);

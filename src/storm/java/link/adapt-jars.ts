@@ -1,6 +1,6 @@
 /** Works out what the copies of a program's jars need, to run on today's Storm: new names, the bridge, and no Storm of their own. */
 import { type CallRedirects, hasCall, type RewriteJob } from "../rewriter/rewrite-classes.ts";
-import { listBridgeRedirects, loadBridge } from "./bridge.ts";
+import { listBridgeRedirects, listOldStormRedirects, loadBridge } from "./bridge.ts";
 import { type ClassFile, parseClass } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import type { JarFile } from "./jar-file.ts";
@@ -26,6 +26,7 @@ const bundledWithStorm = [
   /^(META-INF\/(versions\/\d+\/)?)?(org\/apache\/logging|org\/slf4j|com\/esotericsoftware\/(kryo|minlog|reflectasm))\//,
   /^META-INF\/services\/(org\.apache\.logging|org\.slf4j)\./,
 ];
+const kryoService = "org.apache.storm.serialization.SerializationRegister";
 /** A signature does not hold for a changed jar. */
 export const signature = /^META-INF\/[^/]+\.(SF|RSA|DSA|EC)$/;
 /** A class that names Storm has one of these texts. */
@@ -50,14 +51,25 @@ export function readProgramJar(jar: JarFile, storm: readonly JarFile[]): Program
   return { jar, classes };
 }
 
-/** `rewrite` is called at most once, and only if a class must change. */
+/**
+ * True if the program was built for Storm 0.x or 1.x: its jar says so, or it has names or calls that only those had. `builtFor`: the
+ * version that the jar names, or null.
+ */
+export function isForOldStorm({ classes }: ProgramJar, builtFor: string | null, storm: readonly JarFile[]): boolean {
+  if (builtFor !== null) return /^[01]\./.test(builtFor);
+  const redirects = listBridgeRedirects(new ClassPath(storm, []));
+  return classes.some((file) => needsRewrite(file, redirects));
+}
+
+/** `isOld`: the code gets the behaviour of Storm 1. `rewrite` is called at most once, and only if a class must change. */
 export async function adaptJars(
   programs: readonly ProgramJar[],
   storm: readonly JarFile[],
+  isOld: boolean,
   rewrite: (jobs: readonly RewriteJob[]) => Promise<ClassFile[][]>,
 ): Promise<AdaptedJar[]> {
   const classPath = new ClassPath(storm, []);
-  const redirects = listBridgeRedirects(classPath);
+  const redirects = new Map([...listBridgeRedirects(classPath), ...(isOld ? listOldStormRedirects(classPath) : [])]);
   const ownNames = programs.flatMap(({ classes }) => classes.map(({ name }) => name));
   const replacements = listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null));
   const jobs = programs.map(({ classes }) => ({
@@ -66,16 +78,28 @@ export async function adaptJars(
     redirects,
   }));
   const rewritten = jobs.some(({ classes }) => classes.length > 0) ? await rewrite(jobs) : [];
-  return programs.map((program, index) => collectChanges(program, rewritten[index] ?? [], classPath));
+  const hasState = programs.some(({ classes }) => classes.some(({ bytes }) => bytes.includes("Stateful")));
+  const needsRegister = hasState && classPath.isInStorm(kryoService.replaceAll(".", "/"));
+  return programs.map((program, index) =>
+    collectChanges(program, rewritten[index] ?? [], needsRegister && index === 0, classPath),
+  );
 }
 
 function needsRewrite(file: ClassFile, redirects: CallRedirects): boolean {
   return hasOldNames(file) || hasCall(file, redirects);
 }
 
-function collectChanges({ jar, classes }: ProgramJar, rewritten: readonly ClassFile[], storm: ClassPath): AdaptedJar {
-  const added = rewritten.length > 0 ? [...rewritten, ...loadBridge()] : [];
+/** `needsRegister`: the jar gets StormLabKryoRegister.java as a service. */
+function collectChanges(
+  { jar, classes }: ProgramJar,
+  rewritten: readonly ClassFile[],
+  needsRegister: boolean,
+  storm: ClassPath,
+): AdaptedJar {
+  const added = rewritten.length > 0 || needsRegister ? [...rewritten, ...loadBridge()] : [];
   const changes = new Map<string, Buffer | null>(added.map(({ name, bytes }) => [`${name}.class`, bytes]));
+  const services = `META-INF/services/${kryoService}`;
+  if (needsRegister) changes.set(services, Buffer.from(`${jar.read(services) ?? ""}\nStormLabKryoRegister\n`));
   const isBundled = (name: string) =>
     belongsToStorm(name, jar, storm) || bundledWithStorm.some((pattern) => pattern.test(name));
   for (const name of hasStorm(jar) ? jar.names : []) if (isBundled(name)) changes.set(name, null);

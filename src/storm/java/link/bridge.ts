@@ -1,11 +1,12 @@
-/** Says which calls of Storm 0.x and 1.x go to StormLabBridge.java. This code is pure. */
+/** Says which calls of Storm 0.x and 1.x go to the classes in `bridge/`. This code is pure. */
 import { type CallRedirects, formatCall } from "../rewriter/rewrite-classes.ts";
 import { bridgeClassesBase64 } from "./bridge-classes.ts";
 import { ClassFile, type Reference } from "./class-file.ts";
 import type { ClassPath } from "./class-path.ts";
 
-/** The name of each class of the bridge, without the name of Storm's class that follows. */
-const bridgePrefix = "StormLabBridge$For";
+type Redirect = readonly [call: Reference, target: Reference];
+
+const oldStorm = "StormLabOldStorm";
 
 /** JStorm has a constructor for strings. Storm's own takes the same array. */
 const values = { owner: "org/apache/storm/tuple/Values", name: "<init>" };
@@ -21,21 +22,34 @@ export function loadBridge(): ClassFile[] {
   return bridgeClassesBase64.map((text) => new ClassFile(Buffer.from(text, "base64")));
 }
 
-/** Returns the calls that the bridge has, and that the Storm of `classPath` lacks. */
+/** Returns the calls that StormLabBridge.java has, and that the Storm of `classPath` lacks. */
 export function listBridgeRedirects(classPath: ClassPath): CallRedirects {
-  const redirects = new Map(constructors);
-  for (const bridge of loadBridge().filter(({ name }) => name.startsWith(bridgePrefix)))
-    for (const owner of classPath.findStormClasses(bridge.name.slice(bridgePrefix.length)))
-      for (const { name, descriptor } of bridge.members.values()) {
-        // The bridge takes the object of an instance method first. A static method may begin with the same type.
-        const calls = [descriptor, descriptor.replace(`(L${owner};`, "(")].map((each) => ({
-          owner,
-          name,
-          descriptor: each,
-        }));
-        for (const call of calls)
-          if (name !== "<init>" && classPath.findMember(call) === null)
-            redirects.set(formatCall(call), { owner: bridge.name, name, descriptor });
+  const missing = listRedirects("StormLabBridge", classPath).filter(([call]) => classPath.findMember(call) === null);
+  return new Map([...constructors, ...missing.map(([call, target]) => [formatCall(call), target] as const)]);
+}
+
+/** Returns the calls and casts that behave differently since Storm 2. Only old code gets them. */
+export function listOldStormRedirects(classPath: ClassPath): CallRedirects {
+  const calls = listRedirects(oldStorm, classPath).filter(([call]) => classPath.findMember(call) !== null);
+  const casts = ["Long", "Double"].map(
+    (type): Redirect => [
+      { owner: `java/lang/${type}`, name: "", descriptor: "" },
+      { owner: oldStorm, name: `to${type}`, descriptor: `(Ljava/lang/Object;)Ljava/lang/${type};` },
+    ],
+  );
+  return new Map([...calls, ...casts].map(([call, target]) => [formatCall(call), target]));
+}
+
+/** The class `ForX` in `outer` has the methods that take the place of those of Storm's class `X`. */
+function listRedirects(outer: string, classPath: ClassPath): Redirect[] {
+  const prefix = `${outer}$For`;
+  const redirects: Redirect[] = [];
+  for (const bridge of loadBridge().filter(({ name }) => name.startsWith(prefix)))
+    for (const owner of classPath.findStormClasses(bridge.name.slice(prefix.length)))
+      for (const { name, descriptor } of [...bridge.members.values()].filter((member) => member.name !== "<init>")) {
+        // The object of an instance method comes first.
+        const call = { owner, name, descriptor: descriptor.replace(`(L${owner};`, "(") };
+        redirects.push([call, { owner: bridge.name, name, descriptor }]);
       }
   return redirects;
 }

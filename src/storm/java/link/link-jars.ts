@@ -6,10 +6,10 @@ import { apacheStormVersion } from "../../../../provision/index.ts";
 import { must } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
-import type { JarWarningEvent, JavaContext, StormInstallEvent } from "../context.ts";
+import type { JavaContext, LinkEvent } from "../context.ts";
 import { findRewriter, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
-import { type AdaptedJar, adaptJars, hasStorm, type ProgramJar, readProgramJar } from "./adapt-jars.ts";
+import { type AdaptedJar, adaptJars, hasStorm, isForOldStorm, type ProgramJar, readProgramJar } from "./adapt-jars.ts";
 import { readBuiltFor } from "./built-for.ts";
 import { ClassPath } from "./class-path.ts";
 import { JarFile } from "./jar-file.ts";
@@ -17,7 +17,7 @@ import { formatBundledStormWarning, formatLinkWarning, linkCheckVariable, linkEr
 import { findLinkProblems, type LinkProblem } from "./link-problems.ts";
 import { findChange } from "./storm-changes.ts";
 
-type LinkContext = JavaContext<JarWarningEvent | StormInstallEvent>;
+type LinkContext = JavaContext<LinkEvent>;
 
 export interface LinkOptions {
   /** The program's jar, and then further ones. */
@@ -60,7 +60,9 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   if (jars.some(hasStorm)) await addShaded();
   const programs = jars.map((jar) => readProgramJar(jar, storm));
   if (!jars.some(hasStorm) && programs.some(usesShaded)) await addShaded();
-  const adapted = await adaptJars(programs, storm, async (jobs) =>
+  const builtFor = readBuiltFor(first);
+  const isOld = programs.slice(0, 1).some((program) => isForOldStorm(program, builtFor, storm));
+  const adapted = await adaptJars(programs, storm, isOld, async (jobs) =>
     rewriteClasses(runtime, await requireRewriter(context, options), jobs),
   );
   const classPath = new ClassPath(storm, [...jars, ...artifacts]);
@@ -69,12 +71,13 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   for (const file of classes.toReversed()) classPath.define(file);
   const mainClass = options.mainClass.replaceAll(".", "/");
   const problems = findLinkProblems(classPath, classes, mainClass);
-  const facts = { jar: first.path, builtFor: readBuiltFor(first), stormVersion: options.stormVersion };
+  const facts = { jar: first.path, builtFor, stormVersion: options.stormVersion };
   const refused = problems.filter((problem) => isCertain(problem, mainClass));
   if (refused.length > 0 && processes.environment[linkCheckVariable] !== "warn") throw linkError(facts, refused);
   if (problems.length > 0) onEvent({ type: "jarWarning", text: formatLinkWarning(facts, problems) });
   for (const { path } of jars.filter(hasStorm))
     onEvent({ type: "jarWarning", text: formatBundledStormWarning({ ...facts, jar: path }) });
+  if (isOld) onEvent({ type: "oldStormDetected", builtFor });
   return writeCopies(context, adapted);
 }
 
@@ -108,7 +111,7 @@ function isCertain(problem: LinkProblem, mainClass: string): boolean {
 export function isLibrary(className: string, mainClass: string): boolean {
   const getGroup = (name: string) =>
     /^(org\/apache\/storm\/\w+|org\/apache\/\w+|(com|org|net|io|storm)\/\w+)\//.exec(name)?.[1];
-  return className.startsWith("StormLabBridge") || ![undefined, getGroup(mainClass)].includes(getGroup(className));
+  return className.startsWith("StormLab") || ![undefined, getGroup(mainClass)].includes(getGroup(className));
 }
 
 async function writeCopies(

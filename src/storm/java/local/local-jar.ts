@@ -1,5 +1,5 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
-import type { JarOptions, JarWarningEvent, JavaContext, StormInstallEvent } from "../context.ts";
+import type { JarOptions, JavaContext, LinkEvent } from "../context.ts";
 import { prepareProgram } from "../program/prepare-program.ts";
 import { programFailedError } from "../program-failure.ts";
 import { prepareLocalCommand } from "./local-command.ts";
@@ -21,10 +21,7 @@ export interface LocalJar {
  * Checks the jar and this machine's Java, and installs Apache Storm if it is missing. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-LINK,
  * SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
  */
-export async function prepareLocalJar(
-  context: JavaContext<StormInstallEvent | JarWarningEvent>,
-  options: LocalJarOptions,
-): Promise<LocalJar> {
+export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: LocalJarOptions): Promise<LocalJar> {
   const { runtime } = context;
   const { argv, jvmOptions = [], onOutput, onOpenPort } = options;
   const { java, home, linked, run } = await prepareProgram(context, "local", options);

@@ -1,7 +1,7 @@
 /** Does all that comes before a program runs on this machine without a cluster. */
 import { apacheStormVersion } from "../../../../provision/index.ts";
 import { findCompatibleJava } from "../bytecode.ts";
-import type { JarOptions, JarWarningEvent, JavaContext, StormInstallEvent } from "../context.ts";
+import type { JarOptions, JavaContext, LinkEvent } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { type JarCommand, requireClass } from "../jar-errors.ts";
 import { type LinkedJars, linkJars } from "../link/link-jars.ts";
@@ -26,7 +26,7 @@ export interface PreparedProgram {
  * SL-JAR-JAVA, SL-APACHE-JAVA and SL-APACHE-HOME.
  */
 export async function prepareProgram(
-  context: JavaContext<StormInstallEvent | JarWarningEvent>,
+  context: JavaContext<LinkEvent>,
   command: JarCommand,
   { jar, argv, jars = [], stormHome, workingFolder }: JarOptions,
 ): Promise<PreparedProgram> {

@@ -107,6 +107,13 @@ public final class StormLabRewriter {
             }
         }
 
+        @Override
+        public void visitTypeInsn(int opcode, String type) {
+            Handle target = opcode == Opcodes.CHECKCAST ? find(type, "", "") : null;
+            if (target == null) super.visitTypeInsn(opcode, type);
+            else super.visitMethodInsn(Opcodes.INVOKESTATIC, target.getOwner(), target.getName(), target.getDesc(), false);
+        }
+
         /** A method reference such as `Utils::getInt` is a handle among these arguments. */
         @Override
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... args) {

@@ -12,7 +12,7 @@ import { rewriterClassesBase64 } from "./rewriter-classes.ts";
 
 /**
  * The static method that takes the place of each call, by a key of `formatCall`. It takes the object of an instance method first. A
- * constructor can only get another descriptor.
+ * constructor can only get another descriptor. The key of a class itself stands for each cast to it.
  */
 export type CallRedirects = ReadonlyMap<string, Reference>;
 

@@ -5,7 +5,7 @@ import { installStorm1 } from "../storm-home.ts";
 import type { BuildFile } from "./build-file.ts";
 import { type Compilation, compile } from "./javac.ts";
 import { installLibraries, usesPackage } from "./libraries.ts";
-import { looksLikeStorm1, type SourceFile } from "./source-file.ts";
+import { hasStorm1Signatures, looksLikeStorm1, type SourceFile } from "./source-file.ts";
 
 export interface Tools {
   readonly java: Java;
@@ -51,7 +51,7 @@ export async function compileForAnyStorm(
   const compileFor = async (target: Target): Promise<StormCompilation> => {
     const classPath = [...(await listStormJars(context, sources, target, tools.storm)), ...tools.libraries];
     const compilation = await compile(context, { java, sources, release, classPath, lombok });
-    return { ...compilation, builtFor: chooseVersion(target, build.stormVersion) };
+    return { ...compilation, builtFor: chooseVersion(sources, target, build.stormVersion) };
   };
   const [first, ...others] = listTargets(sources, build.stormVersion);
   let best = await compileFor(first);
@@ -82,7 +82,8 @@ function listTargets(sources: readonly SourceFile[], declared: string | null): [
 }
 
 /** Code for Storm 1.2 may compile only against today's Storm, and is old all the same. */
-function chooseVersion(target: Target, declared: string | null): string | null {
+function chooseVersion(sources: readonly SourceFile[], target: Target, declared: string | null): string | null {
+  if (target === "running" && declared === null && sources.some(hasStorm1Signatures)) return "1.x";
   const version = versions[target];
   const isSameMajor = declared?.[0] === (version ?? storm1Version)[0];
   return isSameMajor ? declared : version;

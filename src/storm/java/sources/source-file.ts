@@ -126,3 +126,8 @@ export function looksLikeStorm1({ code }: SourceFile): boolean {
   const handlesAll = /\b(?:throws|catch)\b[^{;]*\b(?:Exception|Throwable)\b/.test(code);
   return /\bnew\s+LocalCluster\s*\(/.test(code) && !handlesAll;
 }
+
+/** Up to Storm 1, `open` and `prepare` took a `Map` without type arguments, and code from that time has copied it. */
+export function hasStorm1Signatures({ code }: SourceFile): boolean {
+  return /\bvoid\s+(?:open|prepare)\s*\(\s*(?:final\s+|@\w+(?:\([^)]*\))?\s*)*Map\s+\w/.test(code);
+}

@@ -7,7 +7,7 @@ import { repositoryRoot } from "../../../kit/index.ts";
 
 const compiled = {
   "storm/java/jar-launcher/StormLabLauncher.java": "launcher-class.ts",
-  "storm/java/link/StormLabBridge.java": "bridge-classes.ts",
+  "storm/java/link/bridge": "bridge-classes.ts",
   "storm/java/rewriter/StormLabRewriter.java": "rewriter-classes.ts",
   "storm/java/listening/extension": "extension-classes.ts",
   "storm/java/local/StormLabLoopback.java": "loopback-class.ts",

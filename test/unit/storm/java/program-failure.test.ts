@@ -35,6 +35,26 @@ describe("the error of a program that has failed", () => {
       "java.lang.RuntimeException: Topology name w.c is either not allowed or it already exists on the cluster",
       /must not contain/,
     ],
+    [
+      "a class that Kryo does not know",
+      "java.lang.IllegalArgumentException: Class is not registered: a.Order",
+      /Storm 1 sent.*\n.*registerSerialization/,
+    ],
+    [
+      "a small number of the conf",
+      "java.lang.ClassCastException: class java.lang.Integer cannot be cast to class java.lang.Long (both are in module java.base)",
+      /Storm 1 read.*\n.*longValue/,
+    ],
+    [
+      "an undeclared stream",
+      "java.lang.IllegalArgumentException: Unknown stream ID: default",
+      /Storm 1 dropped.*\n.*declareOutputFields/,
+    ],
+    [
+      "a change of a tuple's values",
+      "java.lang.UnsupportedOperationException\n\tat java.base/java.util.Collections$UnmodifiableCollection.add(Collections.java:1067)",
+      /Storm 1 allowed.*\nchange a copy/,
+    ],
     ["a name that nimbus has", "AlreadyAliveException(msg:wc is already active)", /^storm-lab kill wc -w 0 /m],
     [
       "a call of Storm 1",

@@ -25,7 +25,6 @@ import org.apache.storm.generated.SpoutSpec;
 import org.apache.storm.generated.StormTopology;
 import org.apache.storm.generated.Supervisor;
 import org.apache.storm.serialization.KryoValuesSerializer;
-import org.apache.storm.spout.CheckPointState;
 import org.apache.storm.tuple.AddressedTuple;
 import org.apache.storm.tuple.TupleImpl;
 import org.apache.storm.tuple.Values;
@@ -101,9 +100,8 @@ public final class CheckWorker {
         conf.put(Config.TOPOLOGY_METRICS_REPORTERS, null);
         conf.put(Config.WORKER_METRICS, new HashMap<>());
         append(conf, Config.TOPOLOGY_AUTO_TASK_HOOKS, Arrays.asList(Plugins.Hook.class.getName()));
-        // A topology for one worker need not register its classes. Storm 2.8.3 forgets one that its checkpoints send.
+        // A topology for one worker need not register its classes. A cluster never serializes its tuples, but a check spreads it.
         if (ObjectReader.getInt(conf.get(Config.TOPOLOGY_WORKERS), 1) == 1) conf.put(Config.TOPOLOGY_FALL_BACK_ON_JAVA_SERIALIZATION, true);
-        append(conf, Config.TOPOLOGY_KRYO_REGISTER, CheckPointState.Action.class.getName());
         // Nimbus does this at a submission.
         for (Object component : StormCommon.allComponents(topology).values())
             for (String key : Arrays.asList(Config.TOPOLOGY_KRYO_REGISTER, Config.TOPOLOGY_KRYO_DECORATORS))

@@ -35,24 +35,24 @@ public final class StormLabBridge {
     public static final class ForLocalCluster {
         public static void submitTopology(LocalCluster cluster, String name, Map<String, Object> conf, StormTopology topology)
             throws TException {
-            cluster.submitTopology(name, conf, topology);
+            cluster.submitTopology(name, StormLabOldStorm.adapt(conf), topology);
         }
 
         public static void submitTopologyWithOpts(
             LocalCluster cluster, String name, Map<String, Object> conf, StormTopology topology, SubmitOptions options) throws TException {
-            cluster.submitTopologyWithOpts(name, conf, topology, options);
+            cluster.submitTopologyWithOpts(name, StormLabOldStorm.adapt(conf), topology, options);
         }
     }
 
     public static final class ForILocalCluster {
         public static void submitTopology(ILocalCluster cluster, String name, Map<String, Object> conf, StormTopology topology)
             throws TException {
-            cluster.submitTopology(name, conf, topology);
+            cluster.submitTopology(name, StormLabOldStorm.adapt(conf), topology);
         }
 
         public static void submitTopologyWithOpts(
             ILocalCluster cluster, String name, Map<String, Object> conf, StormTopology topology, SubmitOptions options) throws TException {
-            cluster.submitTopologyWithOpts(name, conf, topology, options);
+            cluster.submitTopologyWithOpts(name, StormLabOldStorm.adapt(conf), topology, options);
         }
     }
 

@@ -1,0 +1,82 @@
+/**
+ * Explains the exceptions of programs that Storm 1 ran. storm-lab gives code the old behaviour if it can tell that the code is old; these
+ * are for the rest. This code is pure.
+ */
+import type { Text } from "../../platform/i18n/index.ts";
+import type { JavaException } from "./java-exception.ts";
+
+interface Change {
+  readonly type: string;
+  /** Matches the exception's message, or else its first frame. */
+  readonly pattern: RegExp;
+  readonly why: Text;
+  readonly hint: Text;
+}
+
+const changes: readonly Change[] = [
+  {
+    type: "IllegalArgumentException",
+    pattern: /^Class is not registered: /,
+    why: {
+      en: "Storm 1 sent any Serializable value to another worker; Storm 2 sends only registered classes",
+      zh: "Storm 1 能把任何 Serializable 的值发给别的 worker；Storm 2 只发送注册过的类",
+    },
+    hint: {
+      en: "write conf.registerSerialization(X.class) for that class, or emit strings, numbers, ArrayList and HashMap",
+      zh: "为这个类写上 conf.registerSerialization(X.class)，或者只发出字符串、数字、ArrayList 和 HashMap",
+    },
+  },
+  {
+    type: "ClassCastException",
+    pattern: /java\.lang\.Integer cannot be cast to (class )?java\.lang\.Long/,
+    why: {
+      en: "Storm 1 read each whole number of the conf or of a Python bolt as a Long; Storm 2 reads a small one as an Integer",
+      zh: "Storm 1 把 conf 里和 Python bolt 发出的整数都读成 Long；Storm 2 把较小的整数读成 Integer",
+    },
+    hint: {
+      en: "write ((Number) value).longValue() in place of the cast or of getLong",
+      zh: "把强制转换或 getLong 改成 ((Number) value).longValue()",
+    },
+  },
+  {
+    type: "IllegalArgumentException",
+    pattern: /^Unknown stream ID: /,
+    why: {
+      en: "the component emits on a stream that it does not declare; Storm 1 dropped such a tuple, and Storm 2 refuses it",
+      zh: "组件向没有声明的 stream 发出了 tuple；Storm 1 会丢弃它，Storm 2 会报错",
+    },
+    hint: {
+      en: "declare the stream in declareOutputFields, or remove the emit",
+      zh: "在 declareOutputFields 里声明这个 stream，或者删掉这个 emit",
+    },
+  },
+  {
+    type: "UnsupportedOperationException",
+    pattern: /Collections\$Unmodifiable(Collection|List)\./,
+    why: {
+      en: "the program changes a list that forbids it; Storm 1 allowed that for getValues(), and Storm 2's local mode does not",
+      zh: "程序修改了一个不允许修改的列表；Storm 1 允许修改 tuple 的 getValues()，Storm 2 的本地模式不允许",
+    },
+    hint: {
+      en: "change a copy: new ArrayList<>(tuple.getValues())",
+      zh: "改成修改副本：new ArrayList<>(tuple.getValues())",
+    },
+  },
+  {
+    type: "IllegalArgumentException",
+    pattern: /^(Topology|Storm) conf is not (json-serializable|valid)/,
+    why: {
+      en: "a conf holds only what JSON gives back unchanged; Storm 1 also accepted a long fraction such as 1.0 / 7",
+      zh: "conf 里只能放经过 JSON 之后不变的值；Storm 1 还接受 1.0 / 7 这样的长小数",
+    },
+    hint: {
+      en: "put such a value into the conf as a string, or pass it to the constructor of the spout or bolt",
+      zh: "把这样的值以字符串放进 conf，或者传给 spout 或 bolt 的构造函数",
+    },
+  },
+];
+
+/** Returns undefined for any other exception. */
+export function adviseStorm2Change({ type, message, frames }: JavaException): Pick<Change, "why" | "hint"> | undefined {
+  return changes.find((change) => change.type === type && change.pattern.test(message || (frames[0] ?? "")));
+}

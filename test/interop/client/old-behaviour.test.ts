@@ -1,0 +1,59 @@
+/** Runs one jar on the old Storm that it was built for, with Java 8, and with storm-lab. Both must print the same. */
+import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { delimiter, join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
+import { installJdk8 } from "../../../scripts/windows/install.ts";
+import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
+import { startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { shareStorm } from "../shared-storm.ts";
+import { buildOldJar, fetchStorm1 } from "./old-storm/old-jars.ts";
+
+const getSource = (name: string) => join(import.meta.dirname, "old-storm", name);
+const listSeen = (output: string) => output.match(/^seen .*$/gm) ?? [];
+const storm010 = { group: "org.apache.storm", artifact: "storm-core", version: "0.10.2" };
+const storms = [
+  { version: "0.10.2", root: "backtype.storm", fetch: () => fetchMavenJars("whole-storm-core-0.10.2", [storm010]) },
+  { version: "1.1.1", root: "org.apache.storm", fetch: fetchStorm1 },
+];
+
+describe("what Storm 2 has changed", { skip: interopSkipped }, () => {
+  let lab: ClusterHome;
+  before(async () => {
+    lab = await createClusterHome();
+    await shareStorm(lab.home);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  for (const { version, root, fetch } of storms)
+    it(`stays as it was for a jar that was built against Storm ${version}`, async () => {
+      const storm = await fetch();
+      const source = lab.directory.join(`${version}.java`);
+      await writeFile(source, (await readFile(getSource("behaviour.java"), "utf8")).replaceAll("STORM", root));
+      const jar = await buildOldJar(lab.directory.join(version), storm, [source]);
+      const args = [
+        `-Djava.io.tmpdir=${lab.directory.path}`,
+        "-cp",
+        [join(storm, "*"), jar].join(delimiter),
+        "Behaviour",
+      ];
+      // Java 8 does not know the options of the other tests.
+      const options = { cwd: lab.directory.path, env: { JAVA_TOOL_OPTIONS: "-XX:TieredStopAtLevel=1" } };
+      const java = startProcess(join(installJdk8(), "bin", "java"), args, options);
+      const expected = listSeen(await waitForOutput(java, timeouts.largeCluster));
+      assert.equal(expected.length, 7, "a conf, a changed list, an undeclared stream, and four tasks");
+      const output = await lab.run(["local", jar, "Behaviour"]);
+      assert.deepEqual(listSeen(output), expected);
+      assert.match(output, /keeps the old behaviour/);
+    });
+
+  it("does not stop a stateful bolt with two workers, and a jar for Storm 2 gets no old behaviour", async () => {
+    const jar = await buildOldJar(lab.directory.join("state"), await fetchStormJars(), [getSource("stateful.java")]);
+    const output = await lab.run(["local", jar, "Checkpoints"]);
+    assert.match(output, /^committed$/m);
+    assert.doesNotMatch(output, /old behaviour/);
+  });
+});

@@ -1,0 +1,77 @@
+// For storm-core 0.10.2 and 1.1.1; the test writes the package. Each line that it prints shows a thing that Storm 2 has changed.
+import java.util.*;
+import STORM.Config;
+import STORM.LocalCluster;
+import STORM.spout.SpoutOutputCollector;
+import STORM.task.TopologyContext;
+import STORM.topology.*;
+import STORM.topology.base.*;
+import STORM.tuple.*;
+
+class Behaviour {
+    static final int TUPLES = 200;
+    static final int TASKS = 4;
+    static final java.util.concurrent.CountDownLatch ACKED = new java.util.concurrent.CountDownLatch(TUPLES);
+    static final Set<String> SEEN = Collections.synchronizedSet(new TreeSet<String>());
+
+    static class Order implements java.io.Serializable {
+        final Date date = new Date(7);
+    }
+
+    static class Orders extends BaseRichSpout {
+        private SpoutOutputCollector collector;
+        private int emitted;
+
+        public void open(Map conf, TopologyContext context, SpoutOutputCollector collector) {
+            this.collector = collector;
+            SEEN.add("conf " + (Long) conf.get("limit") + " " + (Double) conf.get("share"));
+        }
+
+        public void nextTuple() {
+            if (emitted < TUPLES) collector.emit(new Values(new Order()), emitted++);
+        }
+
+        public void ack(Object id) {
+            ACKED.countDown();
+        }
+
+        public void fail(Object id) {
+            collector.emit(new Values(new Order()), id);
+        }
+
+        public void declareOutputFields(OutputFieldsDeclarer declarer) {
+            declarer.declare(new Fields("order"));
+        }
+    }
+
+    static class Last extends BaseBasicBolt {
+        private int index;
+
+        public void prepare(Map conf, TopologyContext context) {
+            index = context.getThisTaskIndex();
+        }
+
+        public void execute(Tuple tuple, BasicOutputCollector collector) {
+            SEEN.add("task " + index + " got an order of " + ((Order) tuple.getValue(0)).date.getTime());
+            tuple.getValues().add("more");
+            SEEN.add("last value " + tuple.getValues().get(tuple.getValues().size() - 1));
+            SEEN.add("undeclared " + collector.emit(new Values(1)) + " " + collector.emit("other", new Values(1)));
+        }
+
+        public void declareOutputFields(OutputFieldsDeclarer declarer) {}
+    }
+
+    public static void main(String[] args) throws Exception {
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.setSpout("orders", new Orders());
+        builder.setBolt("last", new Last(), TASKS).shuffleGrouping("orders");
+        Config conf = new Config();
+        conf.setNumWorkers(2);
+        conf.put("limit", 2);
+        conf.put("share", 1.0 / 7);
+        new LocalCluster().submitTopology("behaviour", conf, builder.createTopology());
+        ACKED.await();
+        for (String line : SEEN) System.out.println("seen " + line);
+        Runtime.getRuntime().halt(0);
+    }
+}
