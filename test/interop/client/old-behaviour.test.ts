@@ -7,7 +7,7 @@ import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
 import { installJdk8 } from "../../../scripts/windows/install.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
-import { startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
+import { startProcess, startStormLab, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
 import { buildOldJar, fetchStorm1 } from "./old-storm/old-jars.ts";
@@ -28,6 +28,13 @@ describe("what Storm 2 has changed", { skip: interopSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
+  /** Returns both outputs. */
+  async function runLocal(jar: string, mainClass: string): Promise<string> {
+    await using local = startStormLab(["local", jar, mainClass], { env: { STORM_LAB_HOME: lab.home } });
+    await local.assertExit(0, timeouts.largeCluster);
+    return local.stdout + local.stderr;
+  }
+
   for (const { version, root, fetch } of storms)
     it(`stays as it was for a jar that was built against Storm ${version}`, async () => {
       const storm = await fetch();
@@ -45,14 +52,14 @@ describe("what Storm 2 has changed", { skip: interopSkipped }, () => {
       const java = startProcess(join(installJdk8(), "bin", "java"), args, options);
       const expected = listSeen(await waitForOutput(java, timeouts.largeCluster));
       assert.equal(expected.length, 7, "a conf, a changed list, an undeclared stream, and four tasks");
-      const output = await lab.run(["local", jar, "Behaviour"]);
+      const output = await runLocal(jar, "Behaviour");
       assert.deepEqual(listSeen(output), expected);
       assert.match(output, /keeps the old behaviour/);
     });
 
   it("does not stop a stateful bolt with two workers, and a jar for Storm 2 gets no old behaviour", async () => {
     const jar = await buildOldJar(lab.directory.join("state"), await fetchStormJars(), [getSource("stateful.java")]);
-    const output = await lab.run(["local", jar, "Checkpoints"]);
+    const output = await runLocal(jar, "Checkpoints");
     assert.match(output, /^committed$/m);
     assert.doesNotMatch(output, /old behaviour/);
   });

@@ -9,9 +9,11 @@ import STORM.topology.base.*;
 import STORM.tuple.*;
 
 class Behaviour {
-    static final int TUPLES = 200;
+    /** Storm 1.1.1 avoids a worker that has only just started, so the spout goes on until each task has had a tuple. */
+    static final int TUPLES_MAX = 5000;
     static final int TASKS = 4;
-    static final java.util.concurrent.CountDownLatch ACKED = new java.util.concurrent.CountDownLatch(TUPLES);
+    static final java.util.concurrent.CountDownLatch DONE = new java.util.concurrent.CountDownLatch(1);
+    static final Set<Integer> USED_TASKS = Collections.synchronizedSet(new HashSet<Integer>());
     static final Set<String> SEEN = Collections.synchronizedSet(new TreeSet<String>());
 
     static class Order implements java.io.Serializable {
@@ -28,15 +30,11 @@ class Behaviour {
         }
 
         public void nextTuple() {
-            if (emitted < TUPLES) collector.emit(new Values(new Order()), emitted++);
+            if (DONE.getCount() > 0) collector.emit(new Values(new Order()), emitted++);
         }
 
         public void ack(Object id) {
-            ACKED.countDown();
-        }
-
-        public void fail(Object id) {
-            collector.emit(new Values(new Order()), id);
+            if (USED_TASKS.size() == TASKS || emitted >= TUPLES_MAX) DONE.countDown();
         }
 
         public void declareOutputFields(OutputFieldsDeclarer declarer) {
@@ -56,6 +54,7 @@ class Behaviour {
             tuple.getValues().add("more");
             SEEN.add("last value " + tuple.getValues().get(tuple.getValues().size() - 1));
             SEEN.add("undeclared " + collector.emit(new Values(1)) + " " + collector.emit("other", new Values(1)));
+            USED_TASKS.add(index);
         }
 
         public void declareOutputFields(OutputFieldsDeclarer declarer) {}
@@ -67,10 +66,12 @@ class Behaviour {
         builder.setBolt("last", new Last(), TASKS).shuffleGrouping("orders");
         Config conf = new Config();
         conf.setNumWorkers(2);
+        conf.setMaxSpoutPending(1);
+        conf.setMessageTimeoutSecs(5);
         conf.put("limit", 2);
         conf.put("share", 1.0 / 7);
         new LocalCluster().submitTopology("behaviour", conf, builder.createTopology());
-        ACKED.await();
+        DONE.await();
         for (String line : SEEN) System.out.println("seen " + line);
         Runtime.getRuntime().halt(0);
     }
