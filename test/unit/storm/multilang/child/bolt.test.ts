@@ -34,6 +34,23 @@ describe("a bolt in a process of its own", () => {
     assert.equal(await side.end(), 0);
   });
 
+  it("names no anchor that it has acked, since Storm would end the worker", async () => {
+    const side = await FakeWorker.start(
+      bolt({
+        execute: (tuple, out) => {
+          out.ack(tuple);
+          out.emit(tuple, ["late"]);
+        },
+      }),
+    );
+    side.send(createSentence("1", "a"));
+    assert.deepEqual(await side.waitForMessages(2), [
+      { command: "ack", id: "1" },
+      { ...createEmit("1", "late"), anchors: [] },
+    ]);
+    assert.equal(await side.end(), 0);
+  });
+
   it("reports its metrics and published values, as in a storm-lab worker", async () => {
     const side = await FakeWorker.start(
       bolt({

@@ -14,7 +14,7 @@ const next = { command: "next", id: "" };
 describe("a spout in a process of its own", () => {
   it("answers each command with sync after its emits, and maps message ids back for ack and fail", async () => {
     const log: unknown[] = [];
-    const ids = [{ an: "object" }, 7, null];
+    const ids = [{ an: "object" }, 7, 0];
     let count = 0;
     const side = await FakeWorker.start(
       spout({
@@ -47,7 +47,7 @@ describe("a spout in a process of its own", () => {
     side.send({ command: "fail", id: 1 }, { command: "ack", id: 3 }, { command: "ack", id: 2 });
     side.send({ command: "ack", id: 2 }, { command: "deactivate", id: "" });
     await side.waitForMessages(14);
-    assert.deepEqual(log, ["activate", ["fail", ids[0]], ["ack", null], ["ack", 7], "deactivate"]);
+    assert.deepEqual(log, ["activate", ["fail", ids[0]], ["ack", 0], ["ack", 7], "deactivate"]);
     assert.equal(log[1]?.[1 as never], ids[0], "the very object");
     assert.equal(await side.end(), 0);
   });
