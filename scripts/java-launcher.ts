@@ -40,6 +40,11 @@ compile(
   (classes) => `loopbackClassBase64 = ${classes.map(formatLiteral)}`,
 );
 compile(
+  "storm/java/local/StormLabLocalMode.java",
+  "local-mode-class.ts",
+  (classes) => `localModeClassBase64 = ${classes.map(formatLiteral)}`,
+);
+compile(
   "teaching/topology-check/java/agent",
   "agent-classes.ts",
   (classes) =>

@@ -67,20 +67,31 @@ export const localCommand = defineCommand({
       summary: { en: "worker processes, with ZeroMQ between them", zh: "worker 进程数；进程之间用 ZeroMQ" },
       default: 1,
     },
+    {
+      flags: "-c, --conf <key=value>",
+      summary: {
+        en: "override a key of the topology's conf with JSON or a string; repeat it for several keys",
+        zh: "覆盖 topology 的一个配置项，值可以是 JSON 或字符串；可以多次使用",
+      },
+      repeatable: true,
+    },
     ...fluxOptions,
   ],
   takesRest: true,
   run: async (context, input) => {
     const file = await resolveProgramPath(input.args.file);
+    const overrides = input.options.conf;
     if (await isJavaProgram(file)) {
       const { runLocalJar } = await import("./local/local-jar.ts");
       const { askForProgram } = await import("./java-build.ts");
       const { path, argv } = await askForProgram(context, { command: "local", path: file, argv: input.rest });
-      return runLocalJar(context, { file: path, args: argv, workers: 1 });
+      return runLocalJar(context, { file: path, args: argv, workers: 1, overrides });
     }
     const { runLocal } = await import("./local/run-local.ts");
-    const workers = input.options.workers;
-    return runLocal(context, { file, args: input.rest, workers });
+    const { parseOverrides } = await import("../../storm/conf/index.ts");
+    const given = parseOverrides(overrides)["topology.workers"];
+    const workers = typeof given === "number" ? Math.min(given, workersMax) : input.options.workers;
+    return runLocal(context, { file, args: input.rest, workers, overrides });
   },
 });
 

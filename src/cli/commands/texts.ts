@@ -338,6 +338,10 @@ const texts = {
     en: "{key} in the conf of {name} has no effect, as on Apache Storm",
     zh: "{name} 配置里的 {key} 不起作用，在 Apache Storm 上也一样",
   },
+  debugLimit: {
+    en: "topology.debug is on: at most {lines} lines about tuples are shown in {seconds} s",
+    zh: "topology.debug 已打开：每 {seconds} 秒最多显示 {lines} 行 tuple 日志",
+  },
   ownCluster: {
     en: "This program makes its own LocalCluster. On a cluster, it must call StormSubmitter. Many programs do so if they get a name.",
     zh: "这个程序自己创建了 LocalCluster。要在集群上运行，它必须调用 StormSubmitter。许多程序得到一个名字参数就会这样做。",

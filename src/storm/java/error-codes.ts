@@ -42,6 +42,15 @@ export const javaErrorCodes: ErrorCodes = {
       hint: "改正程序，或在类名后面写上它需要的参数。",
     },
   },
+  "SL-JAR-NO-TUPLES": {
+    meaning:
+      "A Java topology ran in local mode, but no spout emitted a tuple. The error shows the first warning of the log.",
+    hint: "Check that the spout's source, such as a file or Kafka, is there and has data.",
+    zh: {
+      meaning: "Java topology 在本地模式下运行了，但没有任何 spout 发出 tuple。错误里有日志中的第一条警告。",
+      hint: "确认 spout 的数据源（例如文件或 Kafka）存在并且有数据。",
+    },
+  },
   "SL-JAVA-COMPILE": {
     meaning: "Java sources do not compile. The error shows the first message of javac or Maven.",
     hint: "Correct the line that the message names, and run the command again.",

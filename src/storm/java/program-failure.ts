@@ -20,6 +20,8 @@ export interface ProgramRun {
 export const mainFailed = 'Exception in thread "main" ';
 /** Storm 2.8 logs this before the exception of a spout or bolt. */
 const taskFailed = "[ERROR] Async loop died!\n";
+/** Storm logs this before it ends Java, also after an error of its own. */
+const stormHalted = "[ERROR] Halting process: ";
 /** A deep stack trace with several causes fits into this. */
 const errorCharactersMax = 64_000;
 /** How the StormSubmitter of Storm 2.8, those of older versions, and nimbus refuse a name. */
@@ -30,7 +32,7 @@ const refusedNames = [
 ];
 /** Frames of Java itself, of Storm and its Kryo, of the launcher, of the bridge and of a check. */
 const foreignFrame =
-  /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLabLauncher|StormLab(Bridge|OldStorm)[\w$]*)\./;
+  /^(java|jdk|sun|org\.apache\.(storm|thrift)|com\.esotericsoftware|stormlab|StormLab(Launcher|LocalMode|Bridge|OldStorm)[\w$]*)\./;
 
 /** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
 export class ErrorOutput {
@@ -58,16 +60,17 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
   const frame = chain
     .toReversed()
     .flatMap(({ frames }) => frames)
-    .find((each) => !foreignFrame.test(each));
+    .find((each) => isOwnFrame(each, run.mainClass));
+  const advice = known?.advice ?? (frame === undefined && isThrownInStorm(chain) ? insideStorm : undefined);
   return new StormLabError({
     code: "SL-JAR-FAILED",
     what: { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` },
     why:
-      known?.advice?.why ??
+      advice?.why ??
       (frame === undefined
         ? { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }
         : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` }),
-    hint: known?.advice?.hint ?? { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
+    hint: advice?.hint ?? { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
     exitCode: exitCodes.refused,
   });
 }
@@ -98,10 +101,22 @@ export function ownClusterError(
   });
 }
 
-/** Returns the exception of `main`, or else that of the first task that has failed. Others were only logged. */
+/** A program may have a package below Storm's own. */
+function isOwnFrame(frame: string, mainClass: string): boolean {
+  const ownPackage = mainClass.slice(0, mainClass.lastIndexOf(".") + 1);
+  const isBelowStorm = /^org\.apache\.storm\.\w+\./.test(ownPackage);
+  return !foreignFrame.test(frame) || frame.startsWith(isBelowStorm ? ownPackage : mainClass);
+}
+
+function isThrownInStorm(chain: readonly JavaException[]): boolean {
+  return chain.some(({ frames }) => frames.some((frame) => frame.startsWith("org.apache.storm.")));
+}
+
+/** Returns the exception of `main`, or else of the first failed task, or else Storm's reason to halt. Others were only logged. */
 function readFatalException(errors: string): JavaException[] {
-  const start = errors.startsWith(mainFailed) ? 0 : errors.indexOf(taskFailed);
-  return start < 0 ? [] : readJavaException(errors.slice(start));
+  if (errors.startsWith(mainFailed)) return readJavaException(errors);
+  const start = [taskFailed, stormHalted].map((text) => errors.indexOf(text)).find((index) => index >= 0);
+  return start === undefined ? [] : readJavaException(errors.slice(start));
 }
 
 interface Advice {
@@ -185,6 +200,17 @@ const addName: Text = {
 const useSubmitter: Text = {
   en: "in the program, write StormSubmitter.submitTopology(name, conf, topology) in place of the LocalCluster. Or write local for submit",
   zh: "在程序里用 StormSubmitter.submitTopology(name, conf, topology) 代替 LocalCluster。也可以把 submit 换成 local",
+};
+
+const insideStorm: Advice = {
+  why: {
+    en: "it was thrown inside Apache Storm; its stack has no class of the program",
+    zh: "它是在 Apache Storm 内部抛出的，调用栈里没有程序自己的类",
+  },
+  hint: {
+    en: "if the message names a key or a class of yours, check that. Otherwise the fault may be Storm's: run the command again",
+    zh: "如果消息提到了你的配置项或类，请检查它。否则可能是 Storm 自己的问题：请再运行一次",
+  },
 };
 
 const badName: Advice = {

@@ -4,7 +4,7 @@ import type { StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
-import { type Conf, mergeConf, stateKeys } from "../topology/index.ts";
+import { type Conf, mergeConf, stateKeys, validateConf } from "../topology/index.ts";
 import { type LoadedTopology, loadTopology } from "../user-code/index.ts";
 import { describeScope, type Hang, hangError, type TopologyReport } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
@@ -22,6 +22,8 @@ export interface LocalRunOptions {
   /** The number of worker processes; 1 runs in this process. */
   readonly workers: number;
   readonly workerCommand: string;
+  /** Overrides keys of the topology's own conf, except `topology.workers`. Default: none. */
+  readonly conf?: Conf;
   /** True: states in a database start anew, as after `submit --fresh`. Default: false. */
   readonly fresh?: boolean;
   /** Gets reported errors and problems; the run goes on. */
@@ -63,12 +65,20 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
   const loaded = await runInModuleScope(() => loadTopology(runtime, file, args));
   const topologyId = `${loaded.name}-1-${Math.floor(runtime.clock.nowMs() / 1000)}`;
   const generation = options.fresh === true ? { [stateKeys.generation]: Math.floor(runtime.clock.nowMs()) } : {};
-  const conf = { "topology.workers": options.workers, ...generation };
+  const overrides = { ...options.conf, ...generation };
+  validateConf(overrides, "--conf");
+  const conf = { ...overrides, "topology.workers": options.workers };
   const plan = planTopology(loaded.topology.description, mergeConf(loaded.conf, conf));
   const workers = assignTasks(plan, options.workers).size;
   const { warnings, components } = loaded.topology.description;
-  const described = { name: loaded.name, conf: loaded.conf, workers, warnings, flow: sortByFlow(components) };
-  if (workers === 1) return { ...described, ...runHere(options, loaded, topologyId, generation) };
+  const described = {
+    name: loaded.name,
+    conf: { ...loaded.conf, ...options.conf },
+    workers,
+    warnings,
+    flow: sortByFlow(components),
+  };
+  if (workers === 1) return { ...described, ...runHere(options, loaded, topologyId, overrides) };
   return { ...described, ...runInProcesses(options, { file: resolve(file), args, topologyId, conf, workers }) };
 }
 
@@ -88,7 +98,7 @@ function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: s
     sendsLastTicks: true,
     onError,
     threads: {
-      code: { file: resolve(file), args, conf: { "topology.workers": 1, ...overrides } },
+      code: { file: resolve(file), args, conf: { ...overrides, "topology.workers": 1 } },
       cores: runtime.threads.cores,
       hangSecs,
       onHang: (hang) => (hang.isFatal ? running.fail(hangError(hang)) : options.onHang?.(hang)),

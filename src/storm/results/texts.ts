@@ -62,7 +62,10 @@ export const texts = {
   nothingInJava: {
     en:
       "No results yet: no task has printed a line. A Java worker needs some seconds to start.\n" +
-      "Print in execute: cleanup runs only when the topology ends.",
-    zh: "还没有结果：没有 task 打印过内容。Java worker 启动需要几秒钟。\n请在 execute 里打印：cleanup 只在 topology 结束时才运行。",
+      "Print in execute: cleanup runs only when the topology ends.\n" +
+      "storm-lab logs {name}   shows what the program logs, and the lines of setDebug(true)",
+    zh:
+      "还没有结果：没有 task 打印过内容。Java worker 启动需要几秒钟。\n请在 execute 里打印：cleanup 只在 topology 结束时才运行。\n" +
+      "storm-lab logs {name}   显示程序写的日志，以及 setDebug(true) 的输出",
   },
 } as const;

@@ -27,9 +27,10 @@ const files = {
 public class Words extends BaseRichSpout {
   public void open(Map conf, TopologyContext context, SpoutOutputCollector out) {
     System.out.println("opened " + (int) "${gbk}".charAt(0));
+    out.emit(new org.apache.storm.tuple.Values());
   }
   public void nextTuple() {}
-  public void declareOutputFields(OutputFieldsDeclarer declarer) {}
+  public void declareOutputFields(OutputFieldsDeclarer declarer) { declarer.declare(new org.apache.storm.tuple.Fields()); }
 }`,
   "Main.java": `${header}public class WordTopology {
   public static void main(String[] args) throws Exception {

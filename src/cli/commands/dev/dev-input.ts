@@ -15,13 +15,12 @@ export const fileVariable = "STORM_LAB_DEV_FILE";
 export function parseCluster({ options: { cluster, config, conf, replace } }: DevInput): ConfSource | null {
   if (cluster !== undefined || config !== undefined)
     return { file: config, cluster: cluster === "" ? undefined : cluster, overrides: conf };
-  if (!replace && conf.length === 0) return null;
-  const flag = replace ? "--replace" : "--conf";
+  if (!replace) return null;
   throw new StormLabError({
     code: "SL-USAGE",
-    what: { en: `${flag} works only on a cluster`, zh: `${flag} 只用于集群` },
+    what: { en: "--replace works only on a cluster", zh: "--replace 只用于集群" },
     why: { en: "dev runs the topology without a cluster by default", zh: "dev 默认不使用集群" },
-    hint: { en: `add --cluster, or leave ${flag} out`, zh: `加上 --cluster，或去掉 ${flag}` },
+    hint: { en: "add --cluster, or leave --replace out", zh: "加上 --cluster，或去掉 --replace" },
     exitCode: exitCodes.usage,
   });
 }

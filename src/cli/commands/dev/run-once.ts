@@ -20,7 +20,7 @@ export async function runOnce(given: CommandContext, input: DevInput): Promise<v
   const run = await loadRun(input, file, isJava, sessionId);
   if (!isJava) await preloadTools();
   const isLocalJava = isJava && parseCluster(input) === null;
-  const program = { file, args: input.rest };
+  const program = { file, args: input.rest, overrides: input.options.conf };
   await using standby = isLocalJava
     ? await (await import("../local/local-jar.ts")).startStandby(context, program)
     : null;
@@ -44,7 +44,7 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
     const run = { source, sessionId, isJava, file, args: rest, replacesAny: options.replace };
     return (context: CommandContext) => runOnCluster(context, run);
   }
-  const localArgs = { file, args: rest, workers: 1, fresh: true, showsNext: false };
+  const localArgs = { file, args: rest, overrides: options.conf, workers: 1, fresh: true, showsNext: false };
   if (isJava) {
     const { runLocalJar } = await import("../local/local-jar.ts");
     return (context: CommandContext, standby: LocalStandby | null) => runLocalJar(context, localArgs, standby);

@@ -1,6 +1,8 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
 import { getLabHome } from "../../../runtime/index.ts";
+import { parseOverrides } from "../../../storm/conf/index.ts";
 import {
+  debugLimit,
   type JavaProgram,
   type LocalStandby,
   parseJavaOptions,
@@ -16,12 +18,13 @@ import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 /** Starts Java for a `runLocalJar` that follows. Null: that has to start Java itself, and reports what is wrong. */
 export async function startStandby(
   context: CommandContext,
-  { file: path, args: argv }: Pick<LocalArgs, "file" | "args">,
+  { file: path, args: argv, overrides = [] }: Pick<LocalArgs, "file" | "args" | "overrides">,
 ): Promise<LocalStandby | null> {
   const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
   const options = {
     stormHome: process.env.STORM_HOME,
     jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
+    conf: parseOverrides(overrides),
     workingFolder: path.endsWith(".jar") ? null : await findWorkingFolder(runtime.fs, { command: "local", path, argv }),
   };
   return startLocalStandby({ runtime, labHome: getLabHome() }, options).catch(() => null);
@@ -36,7 +39,8 @@ export async function runLocalJar(
   localArgs: LocalArgs,
   given: LocalStandby | null = null,
 ): Promise<void> {
-  const { file: path, args: argv } = localArgs;
+  const { file: path, args: argv, overrides = [] } = localArgs;
+  const conf = parseOverrides(overrides);
   await using standby = given ?? (path.endsWith(".jar") ? null : await startStandby(context, localArgs));
   let program: JavaProgram | null = null;
   const load: RunLoader = async (screen) => {
@@ -48,6 +52,7 @@ export async function runLocalJar(
       {
         ...built,
         standby,
+        conf,
         stormHome,
         jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
         onOutput: screen.printed,
@@ -56,7 +61,9 @@ export async function runLocalJar(
     );
     screen.printNote(screen.t("startsStorm", { program: prepared.mainClass }));
     program = prepared.program;
-    return program.run();
+    const run = await program.run();
+    if (run?.conf?.["topology.debug"] === true) screen.printNote(screen.t("debugLimit", debugLimit));
+    return run;
   };
   try {
     await runLocal(context, { ...localArgs, isJava: true }, load);

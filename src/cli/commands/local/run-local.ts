@@ -1,6 +1,7 @@
 /** Runs a topology and shows it: as a live table on a terminal, else as plain lines. With JSON output it prints one object at the end. */
 import { escapeControls, isStormLabError, joinCommands, quoteTypedArg } from "../../../platform/base/index.ts";
 import { type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
+import { parseOverrides } from "../../../storm/conf/index.ts";
 import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../storm/local/index.ts";
 import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import { waitForLocalRun } from "../../../storm/user-code/index.ts";
@@ -17,6 +18,8 @@ export interface LocalArgs {
   readonly file: string;
   readonly args: readonly string[];
   readonly workers: number;
+  /** The values of `--conf`, each `KEY=VALUE`. Default: none. */
+  readonly overrides?: readonly string[];
   /** True: `file` is a jar, a Java source or a folder of them. Default: false. */
   readonly isJava?: boolean;
   /** True: states in a database start anew. Default: false. */
@@ -87,6 +90,7 @@ function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
     loadLocalRun({
       runtime,
       ...localArgs,
+      conf: parseOverrides(localArgs.overrides ?? []),
       workerCommand: "local-worker",
       onError: (error) => screen.printError(error),
       onOutput: screen.printed,
@@ -171,11 +175,11 @@ function renderSummary(
 }
 
 function nextCommands(
-  { file, args, workers, isJava }: LocalArgs,
+  { file, args, workers, isJava, overrides = [] }: LocalArgs,
   t: CommandTranslator,
 ): Array<readonly [string, string]> {
   const program = getShellCommand();
-  const line = [file, ...args].map(quoteTypedArg).join(" ");
+  const line = [...overrides.flatMap((each) => ["--conf", each]), file, ...args].map(quoteTypedArg).join(" ");
   if (isJava) return [[t("onCluster"), joinCommands([`${program} up`, `${program} submit ${line}`], process.env)]];
   const again = `${program} local ${line}`;
   const next: Array<readonly [string, string]> = [];

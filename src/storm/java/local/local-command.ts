@@ -1,5 +1,6 @@
 /** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
 import { buildJarProcess, listStormJars } from "../../../../provision/index.ts";
+import type { Conf } from "../../topology/index.ts";
 import type { JavaContext } from "../context.ts";
 import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
@@ -36,18 +37,21 @@ const noUploads = "-Dstorm.dependency.jars=";
 /** A trial ends before Java's better compiler pays. The user's own options come later, and win. */
 const quickStart = ["-XX:TieredStopAtLevel=1", "-Dlog4j2.disableJmx=true"];
 
-/** `java`: the path of that program. `home`: the folder of Apache Storm. */
+/** `java`: the path of that program. `home`: the folder of Apache Storm. `conf`: the keys that the user has given. */
 export async function prepareLocalCommand(
   { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
   java: string,
   home: string,
+  conf: Conf = {},
 ): Promise<LocalCommand> {
   const launcher = await writeLauncher(runtime, labHome);
   const rewriter = await findRewriter(runtime.fs, java, home);
   const shortSleeps = rewriter && (await writeShortSleeps(runtime, labHome, home, rewriter));
   const loopback = rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter));
   const replacements = [shortSleeps, loopback].filter((jar) => jar !== null);
-  const overrides = [...exactNumbers, ownName, ...(shortSleeps === null ? [] : [noMetricStore])];
+  const given = Object.entries(conf).map(([key, value]) => `${key}=${JSON.stringify(value)}`);
+  const givenKeys = `-Dstorm-lab.conf.keys=${Object.keys(conf).join(",")}`;
+  const overrides = [...exactNumbers, ownName, ...(shortSleeps === null ? [] : [noMetricStore]), ...given];
   const archive = await openLocalArchive(runtime, labHome, java, [...replacements, ...listStormJars(home, "lib")]);
   return {
     isLoopbackOnly: loopback !== null,
@@ -55,7 +59,7 @@ export async function prepareLocalCommand(
     buildArgs: ({ jars: [jar = launcher, ...jars], argv }, flags) =>
       buildJarProcess({
         ...{ home, library: "lib", launcher, jar, jars, artifacts: {}, config: null, overrides, replacements },
-        flags: [noUploads, ...quickStart, ...listListenOptions(localAddress), ...archive.flags, ...flags],
+        flags: [noUploads, givenKeys, ...quickStart, ...listListenOptions(localAddress), ...archive.flags, ...flags],
         mainClass: "org.apache.storm.LocalCluster",
         args: [launcherClass, ...argv],
       }).args,

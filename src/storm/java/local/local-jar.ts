@@ -1,12 +1,17 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
+import type { Conf } from "../../topology/index.ts";
 import type { JarOptions, JavaContext, LinkEvent } from "../context.ts";
+import { listJarClasses } from "../jar-classes.ts";
 import { prepareProgram } from "../program/prepare-program.ts";
 import { programFailedError } from "../program-failure.ts";
 import { prepareLocalCommand } from "./local-command.ts";
+import { isOwnLogger } from "./local-log.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 import type { LocalStandby } from "./standby.ts";
 
 export interface LocalJarOptions extends JarOptions, Pick<JavaRunOptions, "onOutput" | "onOpenPort"> {
+  /** Overrides keys of storm.yaml and of the topology's conf. Default: none. */
+  readonly conf?: Conf;
   /** A Java that waits for its program. Default: none; a new one starts. */
   readonly standby?: LocalStandby | null;
 }
@@ -25,7 +30,8 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
   const { runtime } = context;
   const { argv, jvmOptions = [], onOutput, onOpenPort } = options;
   const { java, home, linked, run } = await prepareProgram(context, "local", options);
-  const command = await prepareLocalCommand(context, java, home);
+  const command = await prepareLocalCommand(context, java, home, options.conf);
+  const classes = new Set((await listJarClasses(runtime.fs, linked.paths[0] ?? options.jar)).keys());
   const program = { jars: linked.paths, argv };
   const runOptions: JavaRunOptions = {
     runtime,
@@ -34,6 +40,7 @@ export async function prepareLocalJar(context: JavaContext<LinkEvent>, options: 
     argsWith: (flags) => command.buildArgs(program, [...jvmOptions, ...flags]),
     onOutput,
     onOpenPort: command.isLoopbackOnly ? () => {} : onOpenPort,
+    isOwnLogger: (name) => isOwnLogger(name, run.mainClass, classes),
     onStopped: () => command.finish().then(() => linked[Symbol.asyncDispose]()),
     failed: (code, errors) => programFailedError(run, code, errors),
   };

@@ -16,6 +16,8 @@ import { parseTopologyName } from "../../topology/index.ts";
 import { ErrorOutput } from "../program-failure.ts";
 import { planLastTicks } from "./last-ticks.ts";
 import type { LocalProgram } from "./local-command.ts";
+import { LocalLog, logging, mark } from "./local-log.ts";
+import { noTuplesError } from "./no-tuples.ts";
 
 export interface JavaRunOptions {
   readonly runtime: Runtime;
@@ -27,6 +29,8 @@ export interface JavaRunOptions {
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
   /** Called when the program opens a ZooKeeper server of Apache's that listens on every address, as that of an unknown Storm does. */
   readonly onOpenPort: (port: number) => void;
+  /** True if this logger, below `org.apache`, belongs to the program. */
+  readonly isOwnLogger: (name: string) => boolean;
   /** Called at the end of each `stop`, when Java has ended. */
   readonly onStopped: () => PromiseLike<void>;
   /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
@@ -46,6 +50,8 @@ interface FoundTopology extends TopologyCode {
 const pollIntervalMs = 500;
 /** A topology in which nothing has moved for this time has done its work. */
 const idleMs = 5000;
+/** A source may need some seconds to connect. */
+const firstTupleMs = 15_000;
 /** Tuples that are still pending may fail, and come again. Storm's time-out for them is 30 s. Executors get as long to start. */
 const pendingIdleMs = 40_000;
 /** Executors tell their counts each second, and their worker passes them on each second. */
@@ -55,43 +61,8 @@ const ttlSecs = 10 ** 7;
 /** The time for `close` and `cleanup` of all components. */
 const closeMs = 15_000;
 const empty = new Uint8Array();
-const mark = "storm-lab: ";
 
-const linePattern = "%d{HH:mm:ss} %c{1} [%p] %msg%n";
-/** Storm ends its threads by interrupting them. One that is at work just then logs an error, although nothing is wrong. */
-const interruptedEvent = "(?s)^.*(InterruptedException|ClosedByInterruptException|InterruptedIOException).*";
-const executorAppenders = '<appender-ref ref="STARTED"/><appender-ref ref="APACHE" level="error"/>';
-
-/** Storm's own lines stay away, except errors. The program's lines are shown. Marked lines are for this process. */
-const logging = `<configuration>
-  <appenders>
-    <Console name="SHOWN" target="SYSTEM_ERR"><PatternLayout pattern="${linePattern}"/></Console>
-    <Console name="APACHE" target="SYSTEM_ERR">
-      <PatternLayout alwaysWriteExceptions="false" pattern="%replace{${linePattern}%ex}{${interruptedEvent}}{}"/>
-    </Console>
-    <Console name="STARTED" target="SYSTEM_ERR">
-      <RegexFilter regex="(Opened spout|Prepared bolt) .*" onMatch="ACCEPT" onMismatch="DENY"/>
-      <PatternLayout pattern="${mark}%msg%n"/>
-    </Console>
-    <Console name="TOLD" target="SYSTEM_ERR"><PatternLayout pattern="${mark}%replace{%msg}{\\s+}{ }%n"/></Console>
-  </appenders>
-  <loggers>
-    <logger name="org.apache" level="error" additivity="false"><appender-ref ref="APACHE"/></logger>
-    <logger name="org.apache.storm.executor.error" additivity="false"><appender-ref ref="SHOWN"/></logger>
-    <logger name="org.apache.storm.metricstore" level="off"/>
-    <!-- Curator logs an error when Storm closes a client that has only just connected. -->
-    <logger name="org.apache.storm.shade.org.apache.curator.framework.imps.CuratorFrameworkImpl" level="off"/>
-    <logger name="org.apache.storm.starter" level="info" additivity="false"><appender-ref ref="SHOWN"/></logger>
-    <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
-    <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
-    <logger name="org.apache.storm.executor.spout.SpoutExecutor" level="info" additivity="false">${executorAppenders}</logger>
-    <logger name="org.apache.storm.executor.bolt.BoltExecutor" level="info" additivity="false">${executorAppenders}</logger>
-    <root level="info"><appender-ref ref="SHOWN"/></root>
-  </loggers>
-</configuration>
-`;
-
-function createLocalRun(program: JavaProgram, { id, topology }: FoundTopology): LocalRun {
+function createLocalRun(program: JavaProgram, { id, topology, conf }: FoundTopology): LocalRun {
   const components = [
     ...[...topology.spouts].map(([component, { common }]) => ({ id: component, kind: "spout" as const, common })),
     ...[...topology.bolts].map(([component, { common }]) => ({ id: component, kind: "bolt" as const, common })),
@@ -100,6 +71,7 @@ function createLocalRun(program: JavaProgram, { id, topology }: FoundTopology): 
     name: parseTopologyName(id),
     workers: 1,
     warnings: [],
+    conf,
     hasOwnCluster: program.hasOwnCluster,
     flow: sortByFlow(components),
     completed: program.waitForCompletion(),
@@ -116,6 +88,7 @@ export class JavaProgram {
   /** True once the program has made a LocalCluster of its own. */
   hasOwnCluster = false;
   readonly #errors = new ErrorOutput();
+  readonly #log: LocalLog;
   readonly #options: JavaRunOptions;
   readonly #folder: string;
   readonly #states = new Map<number, ClusterState>();
@@ -126,11 +99,16 @@ export class JavaProgram {
   #child: Child | null = null;
   #exitCode: number | null | undefined;
   #hasReturned = false;
+  /** When the last task has started. */
+  #startedMs = Number.POSITIVE_INFINITY;
+  /** True: the report was read when the program ended its topology. */
+  #hasLastCounts = false;
   #stopServer = async (): Promise<void> => {};
 
   constructor(options: JavaRunOptions) {
     const { fs, random } = options.runtime;
     this.#options = options;
+    this.#log = new LocalLog(options.isOwnLogger);
     this.#folder = `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
   }
 
@@ -167,6 +145,7 @@ export class JavaProgram {
       `-Dstorm.local.sleeptime=${ttlSecs}`,
       `-Dstorm-lab.stop.file=${folder}/stop`,
       `-Dstorm-lab.ticks.file=${folder}/ticks`,
+      `-Dstorm-lab.counts.file=${folder}/counts`,
       `-Dstorm-lab.program.file=${folder}/program`,
       `-Dstorm.local.zookeeper=127.0.0.1:${port}`,
     ];
@@ -175,9 +154,12 @@ export class JavaProgram {
     const child = await runtime.processes.spawn({ program: java, args: argsWith(flags), env, cwd, output: "pipe" });
     this.#child = child;
     child.onOutput((stream, line) => {
-      if (line.startsWith(mark)) return this.#handleOutputLine(line.slice(mark.length));
-      if (stream === "stderr") this.#errors.add(line);
-      onOutput(stream, line);
+      if (line.startsWith(mark)) this.#handleOutputLine(line.slice(mark.length));
+      else if (stream === "stdout") return onOutput(stream, line);
+      for (const shown of this.#log.add(line)) {
+        this.#errors.add(shown);
+        onOutput(stream, shown);
+      }
     });
     void child.exited.then(({ code }) => {
       this.#exitCode = code;
@@ -191,31 +173,52 @@ export class JavaProgram {
       const found = await this.#find();
       if (found !== null) return found;
       if (!this.#hasReturned || (await this.#hasTopology())) busyMs = clock.monotonicMs();
-      if (this.#isOver() || clock.monotonicMs() - busyMs > idleMs) return null;
+      if (this.#isOver() || clock.monotonicMs() - busyMs > idleMs) {
+        this.#throwIfFailed();
+        return null;
+      }
       await pause(timers, pollIntervalMs);
     }
   }
 
-  /** Resolves when the program has ended, or when its `main` has returned and nothing moves any more. */
+  /** Rejects with SL-JAR-FAILED if the program or a worker has failed, and with SL-JAR-NO-TUPLES if nothing was emitted. */
   async waitForCompletion(): Promise<void> {
-    const { timers, clock } = this.#options.runtime;
+    await this.#waitForEnd();
+    // A topology also disappears when its worker dies.
+    this.#throwIfFailed();
+    // If the program exits right after the start, the counts have not come yet.
+    const isCounted = this.#hasLastCounts || this.#options.runtime.clock.monotonicMs() - this.#startedMs > idleMs;
+    if (isCounted && !hasTuples(this.report)) throw noTuplesError(this.#log.firstWarning);
+  }
+
+  /** Resolves when the program has ended, or when its `main` has returned and nothing moves any more. */
+  async #waitForEnd(): Promise<void> {
+    const { timers, clock, fs } = this.#options.runtime;
+    // StormLabLocalMode.java makes this file before it ends a topology, and waits until it is gone.
+    const countsFile = `${this.#folder}/counts`;
     let [before, movedMs] = ["", clock.monotonicMs()];
     /** The counts after the last ticks. If they change again, the bolts have got more, and need another tick. */
     let afterTicks = "";
     let hasJustTicked = false;
     while (!this.#isOver()) {
+      const isEnding = (await fs.stat(countsFile)) !== null;
       const found = await this.#find();
       if (found === null && this.#hasReturned) return;
       const counted = found && (await readNumbers(found.state, found.id, found.conf, found.topology).catch(() => null));
       const report = buildReport(counted);
       // A cluster that is closing has fewer tasks from look to look.
       if (countTasks(report) >= countTasks(this.report)) this.report = report;
+      if (isEnding) {
+        this.#hasLastCounts = counted !== null;
+        await fs.remove(countsFile);
+      }
       const counts = serializeCounts(this.report);
       const now = `${counts} ${this.#startedTasks.size}`;
       if (hasJustTicked) before = afterTicks = now;
       if (now !== before || counts === "" || !this.#hasReturned) [before, movedMs] = [now, clock.monotonicMs()];
       const isStarting = counted?.executors.some((task) => !this.#startedTasks.has(task)) === true;
-      const idleTimeoutMs = isStarting || (counted?.pending ?? 0) > 0 ? pendingIdleMs : idleMs;
+      const settledMs = hasTuples(this.report) ? idleMs : firstTupleMs;
+      const idleTimeoutMs = isStarting || (counted?.pending ?? 0) > 0 ? pendingIdleMs : settledMs;
       const isIdle = clock.monotonicMs() - movedMs > idleMs && !isStarting;
       hasJustTicked = isIdle && now !== afterTicks && found !== null && (await this.#sendLastTicks(found));
       if (hasJustTicked) continue;
@@ -263,8 +266,14 @@ export class JavaProgram {
   /** Throws when the program has failed. */
   #isOver(): boolean {
     if (this.#exitCode === undefined) return false;
-    if (this.#exitCode !== 0) throw this.#options.failed(this.#exitCode, this.#errors.text);
+    this.#throwIfFailed();
     return true;
+  }
+
+  #throwIfFailed(): void {
+    const code = this.#exitCode;
+    if (code !== undefined && code !== 0) throw this.#options.failed(code, this.#errors.text);
+    if (this.#log.isHalting) throw this.#options.failed(1, this.#errors.text);
   }
 
   #handleOutputLine(outputLine: string): void {
@@ -276,6 +285,7 @@ export class JavaProgram {
     }
     const [, tasks] = /^(?:Opened spout|Prepared bolt) .*:\[([\d, ]+)\]$/.exec(outputLine) ?? [];
     for (const task of tasks?.split(",") ?? []) this.#startedTasks.add(Number(task));
+    if (tasks !== undefined) this.#startedMs = this.#options.runtime.clock.monotonicMs();
     if (/^\s*RUNNING LOCAL CLUSTER/.test(outputLine)) this.#hasReturned = true;
     if (outputLine.startsWith("Shutting down in process zookeeper")) this.#closeLast();
   }
@@ -346,6 +356,10 @@ function serializeCounts({ components }: TopologyReport): string {
   return Object.values(components)
     .map(({ emitted, executed, acked, failed }) => `${emitted} ${executed} ${acked} ${failed}`)
     .join();
+}
+
+function hasTuples({ components }: TopologyReport): boolean {
+  return Object.values(components).some(({ emitted, executed }) => emitted + executed > 0);
 }
 
 function countTasks({ components }: TopologyReport): number {

@@ -1,15 +1,23 @@
 /**
  * A LocalCluster that a program makes by itself opens a ZooKeeper server on every address, and on request a nimbus and Netty, too. No key
  * changes that. This makes a jar with copies of Storm's classes in which one name is another, so that they listen on loopback.
+ * The copy of LocalCluster also calls StormLabLocalMode.java in place of its nimbus.
  */
 import { createHash } from "node:crypto";
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, replaceFile } from "../../../runtime/index.ts";
-import { type ClassFile, parseClass } from "../link/class-file.ts";
+import { ClassFile, parseClass } from "../link/class-file.ts";
 import { extensionClassesBase64 } from "../listening/extension-classes.ts";
 import { listExtensionFiles } from "../listening/extension-files.ts";
-import { type RewriteJob, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
+import {
+  type CallRedirects,
+  formatCall,
+  type RewriteJob,
+  type Rewriter,
+  rewriteClasses,
+} from "../rewriter/rewrite-classes.ts";
 import { findStormJars } from "../storm-home.ts";
+import { localModeClassBase64 } from "./local-mode-class.ts";
 import { loopbackClassBase64 } from "./loopback-class.ts";
 
 /** The address on which StormLabLoopback.java listens. */
@@ -37,18 +45,28 @@ export async function writeLoopbackJar(
   const { fs, random } = runtime;
   const jars = (await findStormJars(fs, home)).filter((path) => /^storm-(server|shaded-deps)-/.test(basename(path)));
   const stats = await Promise.all(jars.map((path) => fs.stat(path)));
-  const inputs = JSON.stringify([changes, loopbackClassBase64, extensionClassesBase64, jars, stats]);
+  const inputs = JSON.stringify([
+    changes,
+    loopbackClassBase64,
+    localModeClassBase64,
+    extensionClassesBase64,
+    jars,
+    stats,
+  ]);
   const file = `${labHome}/java/local/loopback-${createHash("sha256").update(inputs).digest("hex").slice(0, 8)}.jar`;
   if ((await fs.stat(file)) !== null) return file;
   const { readZipEntry, zipFiles } = await import("../../user-code/index.ts");
   const files = listExtensionFiles().set(`${socketAddress.to}.class`, Buffer.from(loopbackClassBase64, "base64"));
+  const localMode = new ClassFile(Buffer.from(localModeClassBase64, "base64"));
+  files.set(`${localMode.name}.class`, localMode.bytes);
+  const redirects = listNimbusRedirects(localMode);
   const jobs: RewriteJob[] = [];
   for (const jar of await Promise.all(jars.map((path) => fs.readFile(path))))
     for (const [name, { from, to }] of Object.entries(changes)) {
       const bytes = await readZipEntry(jar, toPath(name)).catch(() => null);
       const original = parseClass(bytes && Buffer.from(bytes));
       if (original?.bytes.includes(from) === true && fitsLoopback(original))
-        jobs.push({ classes: [original], replacements: [{ pattern: new RegExp(`^${from}$`), to }] });
+        jobs.push({ classes: [original], replacements: [{ pattern: new RegExp(`^${from}$`), to }], redirects });
     }
   for (const { name, bytes } of (await rewriteClasses(runtime, rewriter, jobs)).flat())
     files.set(`${name}.class`, bytes);
@@ -56,6 +74,19 @@ export async function writeLoopbackJar(
   await fs.makeDirectory(dirname(file));
   await replaceFile(fs, file, await zipFiles(files), `.${random.uint32()}`);
   return file;
+}
+
+/** A method that takes a nimbus first stands in for the method of nimbus with its name. */
+function listNimbusRedirects(localMode: ClassFile): CallRedirects {
+  const owner = "org/apache/storm/daemon/nimbus/Nimbus";
+  const start = `(L${owner};`;
+  const methods = [...localMode.members.values()].filter(({ descriptor }) => descriptor.startsWith(start));
+  return new Map(
+    methods.map(({ name, descriptor }) => [
+      formatCall({ owner, name, descriptor: descriptor.replace(start, "(") }),
+      { owner: localMode.name, name, descriptor },
+    ]),
+  );
 }
 
 function toPath(name: string): string {

@@ -1,6 +1,7 @@
 /** Starts Apache Storm's local mode before its program is known: while javac works, or before the user saves. */
 import { apacheStormVersion, isSoftwareInstalled, javaMin, readLocalJavaFacts } from "../../../../provision/index.ts";
 import { must } from "../../../platform/base/index.ts";
+import type { Conf } from "../../topology/index.ts";
 import type { JarOptions, JavaContext } from "../context.ts";
 import { resolveStorm } from "../storm-home.ts";
 import { type LocalProgram, prepareLocalCommand } from "./local-command.ts";
@@ -12,13 +13,15 @@ export interface LocalStandby extends AsyncDisposable {
   take(program: LocalProgram, options: JavaRunOptions): Promise<JavaProgram | null>;
 }
 
+type StandbyOptions = Pick<JarOptions, "stormHome" | "jvmOptions" | "workingFolder"> & { readonly conf?: Conf };
+
 /** The launcher adds the program's jars to the class path, which Java allows only with this option. */
 const openClassLoader = "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED";
 
 /** Returns null if Java or Storm is missing: it downloads nothing. `options` must be those of the program that follows. */
 export async function startLocalStandby(
   context: Pick<JavaContext, "runtime" | "labHome">,
-  { stormHome, jvmOptions = [], workingFolder = null }: Pick<JarOptions, "stormHome" | "jvmOptions" | "workingFolder">,
+  { stormHome, jvmOptions = [], workingFolder = null, conf }: StandbyOptions,
 ): Promise<LocalStandby | null> {
   const { runtime, labHome } = context;
   const software = resolveStorm(labHome, stormHome || apacheStormVersion);
@@ -26,7 +29,7 @@ export async function startLocalStandby(
   const { java: found, javaNeeded = javaMin } = await readLocalJavaFacts(runtime, [software]);
   if (typeof found === "string" || found.version < javaNeeded) return null;
   const java = `${found.home}/bin/java`;
-  const command = await prepareLocalCommand(context, java, software.home);
+  const command = await prepareLocalCommand(context, java, software.home, conf);
   const earlyOutput: Parameters<JavaRunOptions["onOutput"]>[] = [];
   let taker: JavaRunOptions | null = null;
   const waiting = new JavaProgram({
@@ -36,6 +39,7 @@ export async function startLocalStandby(
     argsWith: (flags) => command.buildArgs({ jars: [], argv: [] }, [openClassLoader, ...jvmOptions, ...flags]),
     onOutput: (...output) => (taker === null ? void earlyOutput.push(output) : taker.onOutput(...output)),
     onOpenPort: (port) => taker?.onOpenPort(port),
+    isOwnLogger: (name) => taker?.isOwnLogger(name) === true,
     onStopped: () => command.finish().then(() => taker?.onStopped()),
     failed: (code, errors) => must(taker, "the program of a standby").failed(code, errors),
   });

@@ -8,6 +8,7 @@ import {
   fetchStormJars,
   olderApacheStormVersion,
 } from "../../../../scripts/interop/apache-storm-jars.ts";
+import { exitCodes } from "../../../../src/platform/base/index.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
@@ -63,3 +64,31 @@ for (const version of [apacheStormVersion, olderApacheStormVersion])
     const sums = (local.stdout + local.stderr).match(/(?<=sum of ).*/g);
     assert.deepEqual(sums, ["first: 6", "first: 6", "second: 12", "last: 18"]);
   });
+
+const shortRun = (folder: TemporaryDirectory, ...args: readonly string[]) =>
+  startLocal(folder, apacheStormVersion, "short-run.java", ["org.apache.storm.example.ShortRun", ...args]);
+
+it("a run of one second shows its log, its debug lines and its counts", { skip: interopSkipped }, async () => {
+  await using folder = await createTemporaryDirectory();
+  await using local = await shortRun(folder, "--conf", "words=60");
+  await local.assertExit(0, timeouts.largeCluster);
+  assert.match(local.stderr, /\[INFO\] counted 60$/m);
+  assert.match(local.stdout, /^count +1 +0 +60 /m);
+  assert.equal(local.stderr.match(/Emitting Tuple|Processing received/g)?.length, 100);
+  assert.doesNotMatch(local.stderr, /__ack|\[WARN\]/);
+});
+
+it("a run without a tuple fails with the first warning", { skip: interopSkipped }, async () => {
+  await using folder = await createTemporaryDirectory();
+  await using local = await shortRun(folder, "--conf", "words=0");
+  await local.assertExit(exitCodes.refused, timeouts.largeCluster);
+  assert.match(local.stderr, /SL-JAR-NO-TUPLES.*\n.*Client \[WARN\] no broker/);
+  assert.doesNotMatch(local.stdout, /done in/);
+});
+
+it("a run fails when its worker dies after main has returned", { skip: interopSkipped }, async () => {
+  await using folder = await createTemporaryDirectory();
+  await using local = await shortRun(folder, "returns", "--conf", "words=-1");
+  await local.assertExit(exitCodes.refused, timeouts.largeCluster);
+  assert.match(local.stderr, /SL-JAR-FAILED.*no input\n.*thrown at org\.apache\.storm\.example\.ShortRun/);
+});

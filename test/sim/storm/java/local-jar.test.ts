@@ -48,6 +48,15 @@ describe("a jar in local mode", { skip: posixOnly("sh to find Java") }, () => {
     });
   });
 
+  it("fails when Storm has begun to halt, although Java has no exit code yet", async () => {
+    const { world, program } = await setUp(({ log }) => {
+      log.info("storm-lab: RUNNING LOCAL CLUSTER");
+      log.error("10:00:00 Utils [ERROR] Halting process: Worker died");
+      return new Promise(() => {});
+    });
+    await assert.rejects(world.finish(program.run(), { what: "the run" }), { code: "SL-JAR-FAILED" });
+  });
+
   it("leaves no process and no file when it is stopped before it has a topology", async () => {
     const { world, runtime, program, started } = await setUp(() => new Promise(() => {}));
     const failed = assert.rejects(program.run(), { code: "SL-JAR-FAILED" });

@@ -11,6 +11,7 @@ const compiled = {
   "storm/java/rewriter/StormLabRewriter.java": "rewriter-classes.ts",
   "storm/java/listening/extension": "extension-classes.ts",
   "storm/java/local/StormLabLoopback.java": "loopback-class.ts",
+  "storm/java/local/StormLabLocalMode.java": "local-mode-class.ts",
   "teaching/topology-check/java/agent": "agent-classes.ts",
 };
 

@@ -91,6 +91,17 @@ describe("the error of a program that has failed", () => {
     ]);
   });
 
+  it("does not blame the program for an error with only Storm's classes in its stack", () => {
+    const errors = [
+      "10:00:00 Utils [ERROR] Halting process: Error when processing an event",
+      "java.lang.RuntimeException: Halting process: Error when processing an event",
+      "\tat org.apache.storm.utils.Utils.exitProcess(Utils.java:525)",
+    ];
+    const { why, hint } = programFailedError(run, 20, errors.join("\n"));
+    assert.match(`${why}`, /inside Apache Storm/);
+    assert.doesNotMatch(`${hint}`, /correct the program/);
+  });
+
   it("blames the program's own LocalCluster when that fails in submit", () => {
     const exception = [
       "java.lang.IllegalArgumentException: The cluster is configured for zookeeper authentication, but no payload was provided.",

@@ -103,7 +103,7 @@ describe("printed lines", () => {
 describe("missing results", () => {
   const cases: readonly (readonly [string, Partial<TopologyResults>, RegExp])[] = [
     ["no task publishes", {}, /no task has published.*\nCall context\.publish/],
-    ["no Java task prints", { isJava: true }, /no task has printed.*\n.*cleanup runs only/],
+    ["no Java task prints", { isJava: true }, /no task has printed.*\n.*cleanup runs only.*\nstorm-lab logs /],
     ["there is no slot", { workers: [] }, /has no worker.*\nstorm-lab status /],
     ["the topology is inactive", { status: "INACTIVE" }, /\nstorm-lab activate wc /],
     ["the workers start", { workers: [{ ...worker, state: "starting" }] }, /\nstorm-lab results wc --watch /],

@@ -1,0 +1,124 @@
+/** Decides which lines of Java's log a local run shows. This code is pure. */
+
+/** Begins each line that is for this process. */
+export const mark = "storm-lab: ";
+/** With `topology.debug`, at most so many of Storm's lines about tuples are shown in so many seconds. */
+export const debugLimit = { lines: 100, seconds: 10 } as const;
+
+const warningsMax = 20;
+/** Stands for a line break, so that an event is one line. */
+const lineBreak = "\u2424";
+const linePattern = "%d{HH:mm:ss} %c{1} [%p] %msg%n";
+/** Storm ends its threads by interrupting them. One that is at work just then logs an error, although nothing is wrong. */
+const interruptedEvent = "(?s)^.*(InterruptedException|ClosedByInterruptException|InterruptedIOException).*";
+/** What a task emits and receives, except on the streams of ackers, ticks, metrics, checkpoints and Trident's coordinators. */
+const debugEvent = "(?s)(Emitting|Processing received) (?!.*([= ]__(ack|system|metrics)|stream[=:] ?[$]|; [$])).*";
+const apacheAppenders = '<appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS"/>';
+
+/** Each of these loggers has its own appender beside those of all below `org.apache`. */
+function formatLogger(name: string, appender: string): string {
+  return `<logger name="org.apache.storm.${name}" level="info" additivity="false">
+      <appender-ref ref="${appender}"/><appender-ref ref="ERRORS" level="error"/><appender-ref ref="EVENTS" level="warn"/>
+    </logger>`;
+}
+
+/** The configuration of Log4j. Below `org.apache`, errors are shown, and `LocalLog` decides on the other events. */
+export const logging = `<configuration>
+  <appenders>
+    <Console name="SHOWN" target="SYSTEM_ERR"><PatternLayout pattern="${linePattern}"/></Console>
+    <Console name="ERRORS" target="SYSTEM_ERR">
+      <PatternLayout alwaysWriteExceptions="false" pattern="%replace{${linePattern}%ex}{${interruptedEvent}}{}"/>
+    </Console>
+    <Console name="EVENTS" target="SYSTEM_ERR">
+      <ThresholdFilter level="error" onMatch="DENY" onMismatch="ACCEPT"/>
+      <PatternLayout charset="UTF-8" alwaysWriteExceptions="false"
+        pattern="${mark}event %p %c %replace{${linePattern}%ex}{\\R}{${lineBreak}}%n"/>
+    </Console>
+    <Console name="TUPLES" target="SYSTEM_ERR">
+      <Filters>
+        <RegexFilter regex="${debugEvent}" onMatch="NEUTRAL" onMismatch="DENY"/>
+        <BurstFilter level="info" maxBurst="${debugLimit.lines}" rate="${debugLimit.lines / debugLimit.seconds}"/>
+      </Filters>
+      <PatternLayout pattern="${linePattern}"/>
+    </Console>
+    <Console name="STARTED" target="SYSTEM_ERR">
+      <RegexFilter regex="(Opened spout|Prepared bolt) .*" useRawMsg="true" onMatch="ACCEPT" onMismatch="DENY"/>
+      <PatternLayout pattern="${mark}%msg%n"/>
+    </Console>
+    <Console name="TOLD" target="SYSTEM_ERR"><PatternLayout pattern="${mark}%replace{%msg}{\\s+}{ }%n"/></Console>
+  </appenders>
+  <loggers>
+    <logger name="org.apache" level="info" additivity="false">${apacheAppenders}</logger>
+    <logger name="org.apache.storm.shade" level="error"/>
+    <logger name="org.apache.storm.daemon" level="warn"/>
+    <logger name="org.apache.storm.executor" level="warn"/>
+    <logger name="org.apache.storm.executor.error" level="error" additivity="false"><appender-ref ref="SHOWN"/></logger>
+    <logger name="org.apache.storm.metricstore" level="off"/>
+    <!-- Curator logs an error when Storm closes a client that has only just connected. -->
+    <logger name="org.apache.storm.shade.org.apache.curator.framework.imps.CuratorFrameworkImpl" level="off"/>
+    <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
+    <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
+    ${formatLogger("executor.spout.SpoutExecutor", "STARTED")}
+    ${formatLogger("executor.bolt.BoltExecutor", "STARTED")}
+    ${formatLogger("executor.Executor", "TUPLES")}
+    ${formatLogger("daemon.Task", "TUPLES")}
+    <root level="info"><appender-ref ref="SHOWN"/></root>
+  </loggers>
+</configuration>
+`;
+
+/** These parts of Storm run the cluster. They warn in sound runs, too, and a program can change nothing about it. */
+const clusterParts = [
+  ...["daemon.nimbus", "daemon.supervisor", "daemon.metrics", "nimbus", "blobstore", "localizer", "cluster"],
+  ...["zookeeper", "security", "container", "validation", "metric", "executor.ExecutorShutdown"],
+  ...["utils.Utils", "utils.NimbusClient", "utils.ServerUtils", "utils.VersionInfo"],
+];
+const eventLine = new RegExp(`^${mark}event (\\w+) (\\S+) (.*)$`, "s");
+const problemLine = /^\d\d:\d\d:\d\d (\S+ \[(?:WARN|ERROR)\] .*)/;
+/** Storm logs this before it ends Java. The shutdown hooks then remove the topology, seconds before there is an exit code. */
+const haltLine = /^\d\d:\d\d:\d\d Utils \[ERROR\] Halting process: /;
+
+export class LocalLog {
+  /** The first warning or error that was shown, without its time. */
+  firstWarning: string | null = null;
+  /** True once Storm has begun to end Java, since a worker or a daemon has died. */
+  isHalting = false;
+  readonly #warnings = new Set<string>();
+  readonly #isOwnLogger: (name: string) => boolean;
+
+  constructor(isOwnLogger: (name: string) => boolean) {
+    this.#isOwnLogger = isOwnLogger;
+  }
+
+  /** Takes a line of Java's standard error, and returns the lines to show for it. */
+  add(line: string): string[] {
+    const lines = line.startsWith(mark) ? this.#filterEvent(line) : [line];
+    const [first = ""] = lines;
+    this.firstWarning ??= problemLine.exec(first)?.[1] ?? null;
+    this.isHalting ||= haltLine.test(first);
+    return lines;
+  }
+
+  /** The program's events are shown whole. Each kind of other warning is shown once, without its stack. */
+  #filterEvent(line: string): string[] {
+    const [, level, logger, text = ""] = eventLine.exec(line) ?? [];
+    if (logger === undefined) return [];
+    const lines = text.split(lineBreak).slice(0, -1);
+    if (this.#isOwnLogger(logger)) return lines;
+    const kind = (lines[0] ?? "").replaceAll(/\d+/g, "");
+    const isNew = !this.#warnings.has(kind) && this.#warnings.size < warningsMax;
+    const isCluster = clusterParts.some((part) => `${logger}.`.startsWith(`org.apache.storm.${part}.`));
+    if (level !== "WARN" || isCluster || !isNew) return [];
+    this.#warnings.add(kind);
+    return lines.filter((each) => !each.startsWith("\t"));
+  }
+}
+
+/**
+ * True if a logger below `org.apache` is the program's. `classes`: those of its jar, without Storm's. A jar may also contain libraries,
+ * such as Kafka's client.
+ */
+export function isOwnLogger(name: string, mainClass: string, classes: ReadonlySet<string>): boolean {
+  const project = mainClass.split(".", 3).join(".");
+  return classes.has(name) && (name.startsWith("org.apache.storm.") || name.startsWith(project));
+}

@@ -1,0 +1,29 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { isOwnLogger, LocalLog } from "../../../../src/storm/java/local/local-log.ts";
+
+const event = (level: string, logger: string, text: string) =>
+  `storm-lab: event ${level} ${logger} 10:00:00 X [${level}] ${text}\u2424`;
+
+it("the log of a local run shows each kind of a library's warning once, and none of the cluster's", () => {
+  const log = new LocalLog(() => false);
+  const lines = [
+    event("WARN", "org.apache.storm.daemon.nimbus.Nimbus", "usual"),
+    event("INFO", "org.apache.kafka.X", "version 3"),
+    event("WARN", "org.apache.kafka.X", "no node 1"),
+    event("WARN", "org.apache.kafka.X", "no node 2"),
+  ];
+  assert.deepEqual(
+    lines.flatMap((line) => log.add(line)),
+    ["10:00:00 X [WARN] no node 1"],
+  );
+  assert.equal(log.firstWarning, "X [WARN] no node 1");
+});
+
+it("a logger below org.apache is the program's if its jar has the class, unless that is a library's", () => {
+  const classes = new Set(["org.apache.shop.Bolt", "org.apache.storm.Bolt", "org.apache.kafka.Client"]);
+  const own = [...classes, "org.apache.storm.Config"].filter((name) =>
+    isOwnLogger(name, "org.apache.shop.Main", classes),
+  );
+  assert.deepEqual(own, ["org.apache.shop.Bolt", "org.apache.storm.Bolt"]);
+});
