@@ -24,7 +24,9 @@ describe("the plan of a test run", () => {
 
   it("divides the files that need only Node between npm test and npm run long", () => {
     const [quick, long] = [plan({}), plan({ set: "long" })];
-    const needOnlyNode = allFiles.filter((file) => /^test\/(tidy|unit|scenarios|differential|e2e|contract|sim)\//.test(file));
+    const needOnlyNode = allFiles.filter((file) =>
+      /^test\/(tidy|unit|scenarios|differential|e2e|contract|sim)\//.test(file),
+    );
     assert.deepEqual([...quick.files, ...long.files].sort(), needOnlyNode);
     assert.deepEqual([quick.enabledKinds, quick.leftOut], [[], long.files.length]);
   });
