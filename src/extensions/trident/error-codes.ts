@@ -12,11 +12,12 @@ export const tridentErrorCodes: ErrorCodes = {
   },
   "SL-TRIDENT-FIELD": {
     meaning:
-      "Fields of Trident streams do not fit together: one is there twice, or streams have different numbers of them.",
-    hint: "Project the streams first, or choose other names.",
+      "Fields of Trident streams do not fit together: one is there twice, streams have different numbers of them, or an operation has no list of input fields.",
+    hint: "Project the streams first, choose other names, or give the list.",
     zh: {
-      meaning: "Trident stream 的字段对不上：某个字段出现两次，或者几个 stream 的字段数不同。",
-      hint: "先用 project 选取字段，或换别的名字。",
+      meaning:
+        "Trident stream 的字段对不上：某个字段出现两次，几个 stream 的字段数不同，或者某个操作缺少输入字段的列表。",
+      hint: "先用 project 选取字段，换别的名字，或者给出这个列表。",
     },
   },
   "SL-TRIDENT-CYCLE": {

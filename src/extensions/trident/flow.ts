@@ -1,6 +1,6 @@
 /** A flow is a place in the author's plan where tuples come out, and where further operations can be added. */
 import { exitCodes, findNearest, StormLabError } from "../../platform/base/index.ts";
-import { copyComponent } from "../../storm/topology/index.ts";
+import { copyComponent, type FieldList, toFieldNames } from "../../storm/topology/index.ts";
 import type { Edge, Node, Repartition } from "./plan/node.ts";
 import { ProjectStep } from "./steps/join-step.ts";
 import { Selection } from "./trident-tuple.ts";
@@ -46,6 +46,28 @@ export function addPassThrough(flow: Flow): Flow {
     fields,
     make: () => new ProjectStep([new Selection(fields, fields)]),
     isPassThrough: true,
+  });
+}
+
+/** Storm lets a call leave out the input fields. The operation then stands in their place. Throws SL-TRIDENT-FIELD. */
+export function toInputNames(inputFields: FieldList): readonly string[] {
+  const names = toFieldNames(inputFields);
+  if (Array.isArray(names)) return names;
+  throw new StormLabError({
+    code: "SL-TRIDENT-FIELD",
+    what: {
+      en: "an operation of a Trident stream has no list of input fields",
+      zh: "Trident stream 的一个操作缺少输入字段的列表",
+    },
+    why: {
+      en: "storm-lab always needs that list before the function or aggregator, also where Java may leave it out",
+      zh: "storm-lab 总是需要在函数或 aggregator 之前给出这个列表，即使 Java 里可以省略",
+    },
+    hint: {
+      en: 'give a list such as ["word"], or [] for no fields: aggregate([], new Count(), ["count"])',
+      zh: '请给出 ["word"] 这样的列表，不需要字段时写 []：aggregate([], new Count(), ["count"])',
+    },
+    exitCode: exitCodes.usage,
   });
 }
 

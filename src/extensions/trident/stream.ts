@@ -7,7 +7,7 @@ import { type CustomStreamGrouping, type FieldList, toFieldNames, type Values } 
 import type { Duration } from "../stateful/index.ts";
 import { type AggregateSpec, aggregateBatch, aggregatePartitions } from "./aggregating.ts";
 import { createExtremeAggregator } from "./extremes.ts";
-import { addOperation, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
+import { addOperation, copyForTask, type Flow, select, toInputNames, withFields, withRepartition } from "./flow.ts";
 import { adaptCustomGrouping } from "./groupings.ts";
 import type {
   AnyAggregator,
@@ -265,7 +265,7 @@ export class Stream<F extends string = string> {
   ): TridentState<S, O> {
     const make = () => copyForTask(updater);
     return toTridentState(
-      persistPartitions(this.flow, factory, toFieldNames(inputFields), make, toFieldNames(functionFields)),
+      persistPartitions(this.flow, factory, toInputNames(inputFields), make, toFieldNames(functionFields)),
     );
   }
 
@@ -280,7 +280,7 @@ export class Stream<F extends string = string> {
     query: QueryFunction<S, T>,
     functionFields: FieldList<O>,
   ): Stream<F | O> {
-    const input = select(this.flow, toFieldNames(inputFields));
+    const input = select(this.flow, toInputNames(inputFields));
     const fields = withFields(this.flow, toFieldNames(functionFields));
     const make = () => new QueryStep(state.node, copyForTask(query) as QueryFunction<unknown, unknown>, input);
     return new Stream(addOperation([this.flow], { fields, make, state: state.node }));
@@ -342,7 +342,7 @@ export class Stream<F extends string = string> {
     output: readonly string[],
     isAdded: boolean,
   ): Stream {
-    const input = select(this.flow, toFieldNames(inputFields));
+    const input = select(this.flow, toInputNames(inputFields));
     const fields = isAdded ? withFields(this.flow, output) : output;
     const make = () => new FunctionStep({ operation: operation(), input, output, isAdded });
     return new Stream(addOperation([this.flow], { fields, make }));
@@ -428,7 +428,7 @@ export class ChainedAggregators<F extends string, K extends string, O extends st
 }
 
 function toSpec(input: FieldList, aggregator: AnyAggregator, output: FieldList): AggregateSpec {
-  return { input: toFieldNames(input), aggregator, output: toFieldNames(output) };
+  return { input: toInputNames(input), aggregator, output: toFieldNames(output) };
 }
 
 function toTridentState<S, F extends string>({ state, values }: Persisted): TridentState<S, F> {

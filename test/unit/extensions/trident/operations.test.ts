@@ -5,6 +5,8 @@ import type { TridentTuple } from "../../../../src/extensions/trident/index.ts";
 import {
   Count,
   FilterNull,
+  MapGet,
+  MemoryMapStateFactory,
   Sum,
   type TridentFunction,
   TridentTopology,
@@ -276,6 +278,23 @@ describe("a mistake in a Trident topology", () => {
       ),
       withCode("SL-TRIDENT-FIELD"),
     );
+  });
+
+  it("is rejected: a call without input fields, which Java allows", () => {
+    const topology = new TridentTopology();
+    const stream = topology.newStream("n", numbers());
+    const grouped = stream.groupBy(["a"]);
+    const factory = new MemoryMapStateFactory<number>("counts");
+    const state = grouped.persistentAggregate(factory, [], new Count(), ["count"]);
+    const calls = [
+      [stream, stream.each, new Times(), ["z"]],
+      [stream, stream.aggregate, new Count(), ["z"]],
+      [stream, stream.partitionPersist, factory, { updateState: () => {} }],
+      [stream, stream.stateQuery, state, new MapGet(), ["z"]],
+      [grouped, grouped.persistentAggregate, factory, new Count(), ["z"]],
+    ] as const;
+    for (const [target, method, ...args] of calls)
+      assert.throws(() => Reflect.apply(method, target, args), withCode("SL-TRIDENT-FIELD"), method.name);
   });
 
   it("fails the run if a function emits too many values", async () => {
