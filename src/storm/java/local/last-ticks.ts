@@ -1,5 +1,6 @@
 /** Plans the last ticks of a Java program's local run. StormLabLauncher.java sends them. */
-import type { StormTopology } from "../../../platform/wire/thrift/index.ts";
+import type { ComponentCommon, StormTopology } from "../../../platform/wire/thrift/index.ts";
+import type { BoltOutline } from "./tick-emits.ts";
 
 const tickKey = "topology.tick.tuple.freq.secs";
 
@@ -15,9 +16,22 @@ export function planLastTicks({ bolts }: StormTopology, conf: Readonly<Record<st
     if (common === undefined || seen.has(id)) return;
     seen.add(id);
     for (const [{ componentId }] of common.inputs) visit(componentId);
-    const merged = { ...conf, ...(JSON.parse(common.json_conf ?? "{}") as object) } as typeof conf;
-    steps.push([id, Math.trunc(Number(merged[tickKey] ?? 0))]);
+    steps.push([id, getTickSeconds(common, conf)]);
   };
   for (const id of bolts.keys()) visit(id);
   return steps.some(([, seconds]) => seconds > 0) ? steps.flat().join("\0") : null;
+}
+
+/** Lists the bolts for `TickEmits`. */
+export function outlineBolts({ bolts }: StormTopology, conf: Readonly<Record<string, unknown>>): BoltOutline[] {
+  return [...bolts].map(([id, { common }]) => ({
+    id,
+    hasTicks: getTickSeconds(common, conf) > 0,
+    sources: common.inputs.map(([{ componentId }]) => componentId),
+  }));
+}
+
+function getTickSeconds(common: ComponentCommon, conf: Readonly<Record<string, unknown>>): number {
+  const merged = { ...conf, ...(JSON.parse(common.json_conf ?? "{}") as object) } as typeof conf;
+  return Math.trunc(Number(merged[tickKey] ?? 0));
 }

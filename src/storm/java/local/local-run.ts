@@ -14,10 +14,11 @@ import { closeTimeoutError, type LocalRun, sortByFlow, type TopologyReport } fro
 import { readNumbers, type TopologyTotals } from "../../nimbus/index.ts";
 import { parseTopologyName } from "../../topology/index.ts";
 import { ErrorOutput } from "../program-failure.ts";
-import { planLastTicks } from "./last-ticks.ts";
+import { outlineBolts, planLastTicks } from "./last-ticks.ts";
 import type { LocalProgram } from "./local-command.ts";
 import { LocalLog, logging, mark } from "./local-log.ts";
 import { noTuplesError } from "./no-tuples.ts";
+import { TickEmits } from "./tick-emits.ts";
 
 export interface JavaRunOptions {
   readonly runtime: Runtime;
@@ -200,6 +201,8 @@ export class JavaProgram {
     /** The counts after the last ticks. If they change again, the bolts have got more, and need another tick. */
     let afterTicks = "";
     let hasJustTicked = false;
+    const tickEmits = new TickEmits(idleMs);
+    let withoutTicks = this.report;
     while (!this.#isOver()) {
       const isEnding = (await fs.stat(countsFile)) !== null;
       const found = await this.#find();
@@ -213,11 +216,17 @@ export class JavaProgram {
         await fs.remove(countsFile);
       }
       const counts = serializeCounts(this.report);
-      const now = `${counts} ${this.#startedTasks.size}`;
-      if (hasJustTicked) before = afterTicks = now;
+      if (counted !== null) withoutTicks = buildReport({ ...counted, bolts: counted.boltsWithoutTicks });
+      const bolts = found === null ? [] : outlineBolts(found.topology, found.conf);
+      const withoutTickEmits = tickEmits.omitFrom(withoutTicks, bolts, clock.monotonicMs());
+      // As long as the launcher empties the queues, the bolts behind such emits show work, too.
+      const isDraining = await this.#isSendingTicks();
+      const now = `${serializeCounts(isDraining ? withoutTicks : withoutTickEmits)} ${this.#startedTasks.size}`;
+      if (hasJustTicked) afterTicks = now;
+      if (hasJustTicked && !isDraining) before = now;
       if (now !== before || counts === "" || !this.#hasReturned) [before, movedMs] = [now, clock.monotonicMs()];
       const isStarting = counted?.executors.some((task) => !this.#startedTasks.has(task)) === true;
-      const settledMs = hasTuples(this.report) ? idleMs : firstTupleMs;
+      const settledMs = hasTuples(withoutTicks) ? idleMs : firstTupleMs;
       const idleTimeoutMs = isStarting || (counted?.pending ?? 0) > 0 ? pendingIdleMs : settledMs;
       const isIdle = clock.monotonicMs() - movedMs > idleMs && !isStarting;
       hasJustTicked = isIdle && now !== afterTicks && found !== null && (await this.#sendLastTicks(found));
@@ -232,13 +241,17 @@ export class JavaProgram {
     const plan = planLastTicks(topology, conf);
     if (plan === null) return false;
     const { fs, timers, clock } = this.#options.runtime;
-    const file = `${this.#folder}/ticks`;
-    await replaceFile(fs, file, Buffer.from(plan), ".new");
+    await replaceFile(fs, `${this.#folder}/ticks`, Buffer.from(plan), ".new");
     const deadlineMs = clock.monotonicMs() + pendingIdleMs;
-    while ((await fs.stat(file)) !== null && !this.#isOver() && clock.monotonicMs() < deadlineMs)
+    while ((await this.#isSendingTicks()) && !this.#isOver() && clock.monotonicMs() < deadlineMs)
       await pause(timers, pollIntervalMs);
     await pause(timers, countsDelayMs);
     return true;
+  }
+
+  /** The launcher removes the file when it has sent the last ticks. */
+  async #isSendingTicks(): Promise<boolean> {
+    return (await this.#options.runtime.fs.stat(`${this.#folder}/ticks`)) !== null;
   }
 
   /** Lets the components close, and ends Java. Returns SL-CLOSE-LATE if they have not closed in time. May be called repeatedly. */

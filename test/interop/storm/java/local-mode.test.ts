@@ -92,3 +92,12 @@ it("a run fails when its worker dies after main has returned", { skip: interopSk
   await local.assertExit(exitCodes.refused, timeouts.largeCluster);
   assert.match(local.stderr, /SL-JAR-FAILED.*no input\n.*thrown at org\.apache\.storm\.example\.ShortRun/);
 });
+
+it("a local run ends although a bolt emits at every tick, and the slow bolt behind it finishes", {
+  skip: interopSkipped,
+}, async () => {
+  await using folder = await createTemporaryDirectory();
+  await using local = await startLocal(folder, apacheStormVersion, "frequent-ticks.java", ["FrequentTicks"]);
+  await local.assertExit(0, timeouts.largeCluster);
+  assert.match(local.stdout, /^word 40$.*^count 40$/ms);
+});

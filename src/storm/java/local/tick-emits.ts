@@ -1,0 +1,67 @@
+/**
+ * A bolt that emits at every tick keeps the counts of a Java topology moving for ever. This file finds such bolts, so that a local run can
+ * end. The launcher empties the queues behind them when it sends the last ticks.
+ */
+import type { TopologyReport } from "../../local/index.ts";
+
+/** What the search needs to know of a bolt. */
+export interface BoltOutline {
+  readonly id: string;
+  readonly hasTicks: boolean;
+  /** The ids of the components that it reads from. */
+  readonly sources: readonly string[];
+}
+
+interface Look {
+  readonly emitted: number;
+  /** The counts of executed, acked and failed inputs. Ticks are in none of them. */
+  readonly inputs: string;
+  readonly inputsMovedMs: number;
+}
+
+export class TickEmits {
+  readonly #idleMs: number;
+  readonly #looks = new Map<string, Look>();
+  readonly #emitting = new Set<string>();
+
+  /** `idleMs`: a bolt with ticks that emits so long after its last input has emitted at a tick. */
+  constructor(idleMs: number) {
+    this.#idleMs = idleMs;
+  }
+
+  /** Takes each report of a run in turn; its inputs must not count ticks. Returns it without the emits of such bolts, and without the bolts behind them. */
+  omitFrom(report: TopologyReport, bolts: readonly BoltOutline[], nowMs: number): TopologyReport {
+    for (const { id, hasTicks } of bolts) if (hasTicks) this.#observe(id, report, nowMs);
+    const components = { ...report.components };
+    for (const id of this.#emitting) {
+      const metrics = components[id];
+      if (metrics !== undefined) components[id] = { ...metrics, emitted: 0 };
+    }
+    for (const id of findDownstream(this.#emitting, bolts)) delete components[id];
+    return { ...report, components };
+  }
+
+  #observe(id: string, { components }: TopologyReport, nowMs: number): void {
+    const metrics = components[id];
+    if (metrics === undefined) return;
+    const { emitted, executed, acked, failed } = metrics;
+    const inputs = `${executed} ${acked} ${failed}`;
+    const before = this.#looks.get(id);
+    const inputsMovedMs = inputs === before?.inputs ? before.inputsMovedMs : nowMs;
+    if (emitted !== before?.emitted && nowMs - inputsMovedMs > this.#idleMs) this.#emitting.add(id);
+    this.#looks.set(id, { emitted, inputs, inputsMovedMs });
+  }
+}
+
+function findDownstream(ids: ReadonlySet<string>, bolts: readonly BoltOutline[]): ReadonlySet<string> {
+  const found = new Set<string>();
+  const visit = (source: string): void => {
+    for (const { id, sources } of bolts) {
+      if (found.has(id) || !sources.includes(source)) continue;
+      found.add(id);
+      visit(id);
+    }
+  };
+  for (const id of ids) visit(id);
+  return found;
+}
