@@ -12,7 +12,7 @@ export const tridentErrorCodes: ErrorCodes = {
   },
   "SL-TRIDENT-FIELD": {
     meaning:
-      "Fields of Trident streams do not fit together: one is there twice, streams have different numbers of them, or an operation has no list of input fields.",
+      "A Trident field is there twice, streams have different numbers of fields, or an operation has no list of input fields.",
     hint: "Project the streams first, choose other names, or give the list.",
     zh: {
       meaning:
