@@ -219,7 +219,7 @@ export class JavaProgram {
       if (counted !== null) withoutTicks = buildReport({ ...counted, bolts: counted.boltsWithoutTicks });
       const bolts = found === null ? [] : outlineBolts(found.topology, found.conf);
       const withoutTickEmits = tickEmits.omitFrom(withoutTicks, bolts, clock.monotonicMs());
-      // As long as the launcher empties the queues, the bolts behind such emits show work, too.
+      // The bolts behind such emits show work, too, while the launcher empties their queues.
       const isDraining = await this.#isSendingTicks();
       const now = `${serializeCounts(isDraining ? withoutTicks : withoutTickEmits)} ${this.#startedTasks.size}`;
       if (hasJustTicked) afterTicks = now;

@@ -29,7 +29,7 @@ export class TickEmits {
     this.#idleMs = idleMs;
   }
 
-  /** Takes each report of a run in turn; its inputs must not count ticks. Returns it without the emits of such bolts, and without the bolts behind them. */
+  /** Takes each report of a run in turn, with no ticks among its inputs. Omits the emits of such bolts, and the bolts behind them. */
   omitFrom(report: TopologyReport, bolts: readonly BoltOutline[], nowMs: number): TopologyReport {
     for (const { id, hasTicks } of bolts) if (hasTicks) this.#observe(id, report, nowMs);
     const components = { ...report.components };
