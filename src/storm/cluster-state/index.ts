@@ -14,6 +14,7 @@ export {
   hangFile,
   localStateKeys,
   NodePaths,
+  parseStormDistName,
   stormDistFiles,
 } from "./node-paths.ts";
 export { problemKey, readProblem } from "./node-problem.ts";

@@ -2,6 +2,10 @@
  * The folders of a node's local disk, as in Storm. Supervisor and worker write there, and people and commands read there, so all names are
  * in this file. Source: ConfigUtils and ServerConfigUtils of Storm 2.8.
  */
+import { urlEncode } from "../../runtime/index.ts";
+
+/** The longest name of a file, in bytes. */
+const fileNameBytesMax = 255;
 
 /** Keys of LocalState. Source: LocalState of Storm 2.8. */
 export const localStateKeys = {
@@ -33,7 +37,7 @@ export class NodePaths {
 
   /** The code and conf of a topology. The folder exists only when it is complete. */
   stormDist(topologyId: string): string {
-    return `${this.stormDists}/${topologyId}`;
+    return `${this.stormDists}/${toStormDistName(topologyId)}`;
   }
 
   get workers(): string {
@@ -72,6 +76,17 @@ export const stormDistFiles = {
   code: "stormcode.ser",
   conf: "stormconf.ser",
 } as const;
+
+/** Storm's Java worker looks for its code under the encoded id. An id that would get too long stays, and only our own workers find it. */
+function toStormDistName(topologyId: string): string {
+  const encoded = urlEncode(topologyId);
+  return encoded.length <= fileNameBytesMax ? encoded : topologyId;
+}
+
+/** Returns the id of the topology whose folder in `stormDists` has this name. No id has a `+` or a `%` of its own. */
+export function parseStormDistName(name: string): string {
+  return new URLSearchParams(`id=${name}`).get("id") ?? name;
+}
 
 function trimTrailingSlash(folder: string): string {
   return folder.length > 1 ? folder.replace(/\/+$/, "") : folder;

@@ -6,7 +6,7 @@ import { exitCodes, getErrorMessage, must, StormLabError } from "../../platform/
 import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { downloadBlob, type NimbusClient } from "../client/index.ts";
-import { BlobChecksum, createUuid } from "../cluster-state/index.ts";
+import { BlobChecksum, createUuid, NodePaths, parseStormDistName } from "../cluster-state/index.ts";
 import { listMappedBlobs, type MappedBlob } from "../conf/index.ts";
 import { dependenciesFolder } from "../java/worker/index.ts";
 import { type FileTools, localizeBlob } from "./topology-blobs.ts";
@@ -24,7 +24,7 @@ const blobBytesMax = 1024 * 1024 * 1024;
 
 export class CodeStore {
   readonly #runtime: Runtime;
-  readonly #root: string;
+  readonly #paths: NodePaths;
   readonly #tmp: string;
   readonly #nimbus: NimbusClient;
   readonly #unpack: Unpack;
@@ -37,7 +37,7 @@ export class CodeStore {
   /** `localDir`: storm.local.dir. Only topologies with blobs need `tools`. */
   constructor(runtime: Runtime, localDir: string, nimbus: NimbusClient, unpack: Unpack, tools?: FileTools) {
     this.#runtime = runtime;
-    this.#root = `${localDir}/supervisor/stormdist`;
+    this.#paths = new NodePaths(localDir, "");
     this.#tmp = `${localDir}/supervisor/tmp`;
     this.#nimbus = nimbus;
     this.#unpack = unpack;
@@ -49,12 +49,18 @@ export class CodeStore {
     const { fs } = this.#runtime;
     await fs.remove(this.#tmp);
     await fs.makeDirectory(this.#tmp);
-    await fs.makeDirectory(this.#root);
-    for (const name of await fs.list(this.#root)) this.#present.add(name);
+    const root = this.#paths.stormDists;
+    await fs.makeDirectory(root);
+    for (const name of await fs.list(root)) {
+      const topologyId = parseStormDistName(name);
+      // An older storm-lab did not encode the name. The code is then downloaded again.
+      if (this.getDirectory(topologyId) === `${root}/${name}`) this.#present.add(topologyId);
+      else await fs.remove(`${root}/${name}`);
+    }
   }
 
   getDirectory(topologyId: string): string {
-    return `${this.#root}/${topologyId}`;
+    return this.#paths.stormDist(topologyId);
   }
 
   getState(topologyId: string): "absent" | "coming" | "present" {
@@ -119,7 +125,7 @@ export class CodeStore {
       for (const blob of await this.#readBlobMap(directory)) await this.#localize(blob, directory);
       await fs.syncDirectory(directory);
       await fs.rename(directory, this.getDirectory(topologyId));
-      await fs.syncDirectory(this.#root);
+      await fs.syncDirectory(this.#paths.stormDists);
       this.#present.add(topologyId);
       log.info(`Finished downloading code for storm id ${topologyId}`);
     } catch (error) {

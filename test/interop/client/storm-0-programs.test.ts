@@ -37,17 +37,19 @@ describe("a program for Storm 0.9.7", { skip: interopSkipped }, () => {
   });
 
   it("counts words in its own LocalCluster, from a jar that contains Storm", async () => {
-    assert.match(await lab.run(["local", "fat.jar", "storm.trident.lesson.Words"]), counts);
+    const output = await lab.run(["local", "fat.jar", "storm.trident.lesson.Words"]);
+    assert.match(output, counts);
+    assert.match(output, /^some words runs here/m);
   });
 
   it("answers a query of Trident", async () => {
     assert.match(await lab.run(["local", "app.jar", "storm.trident.lesson.Query"]), /^answer: \[\["a",2\]\]$/m);
   });
 
-  it("counts words on a cluster", async () => {
+  it("counts words on a cluster, under a name that Storm encodes on the disk", async () => {
     await writeFile(lab.directory.join("small.yaml"), "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n");
     await lab.up("--file", "small.yaml");
-    await lab.run(["submit", "app.jar", "storm.trident.lesson.Words", "words"]);
+    await lab.run(["submit", "app.jar", "storm.trident.lesson.Words", "词频 one"]);
     await lab.runUntilMatch(["logs"], counts);
   });
 

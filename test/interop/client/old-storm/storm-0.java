@@ -65,7 +65,7 @@ class Words {
         builder.setBolt("counter", new Counter()).shuffleGrouping("words");
         StormTopology topology = builder.createTopology();
         if (args.length > 0) StormSubmitter.submitTopology(args[0], new Config(), topology);
-        else new LocalCluster().submitTopology("words", new Config(), topology);
+        else new LocalCluster().submitTopology("some words", new Config(), topology);
     }
 }
 
