@@ -33,7 +33,9 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
 export function printBuildEvent(context: CommandContext, event: BuildEvent): void {
   const translate = getCommandTranslator(context);
   if (event.type === "artifactsDownloadStarted") {
-    const names = event.artifacts.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`).join(", ");
+    const names = event.artifacts
+      .map(({ group, artifact, version }) => [group, artifact, version].filter(Boolean).join(":"))
+      .join(", ");
     context.stderr.write(`${translate("getArtifacts", { names })}\n`);
   } else if (event.type === "librariesDownloadStarted")
     context.stderr.write(`${translate("getLibraries", { names: event.coordinates.join(", ") })}\n`);

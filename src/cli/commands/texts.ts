@@ -325,6 +325,7 @@ const texts = {
     en: "{folder} is ready; README.md there shows the commands",
     zh: "{folder} 已生成；用法见其中的 README.md",
   },
+  worksIn: { en: "its relative paths count from {folder}", zh: "它的相对路径从 {folder} 算起" },
   startsStorm: {
     en: "{program} starts in Apache Storm's local mode",
     zh: "{program} 正在 Apache Storm 的本地模式中启动",

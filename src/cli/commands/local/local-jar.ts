@@ -1,4 +1,5 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
+import { relative } from "../../../platform/base/paths.ts";
 import { getLabHome } from "../../../runtime/index.ts";
 import { parseOverrides } from "../../../storm/conf/index.ts";
 import {
@@ -60,6 +61,8 @@ export async function runLocalJar(
       },
     );
     screen.printNote(screen.t("startsStorm", { program: prepared.mainClass }));
+    const folder = relative(".", built.workingFolder ?? ".");
+    if (folder !== "") screen.printNote(screen.t("worksIn", { folder }));
     program = prepared.program;
     const run = await program.run();
     if (run?.conf?.["topology.debug"] === true) screen.printNote(screen.t("debugLimit", debugLimit));

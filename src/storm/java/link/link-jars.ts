@@ -75,7 +75,8 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const refused = problems.filter((problem) => isCertain(problem, mainClass));
   if (refused.length > 0 && processes.environment[linkCheckVariable] !== "warn") throw linkError(facts, refused);
   if (problems.length > 0) onEvent({ type: "jarWarning", text: formatLinkWarning(facts, problems) });
-  for (const { path } of jars.filter(hasStorm))
+  // JStorm's own jar is a library here, for its classes below `com.alibaba`.
+  for (const { path } of jars.filter((jar) => hasStorm(jar) && !basename(jar.path).startsWith("jstorm-core-")))
     onEvent({ type: "jarWarning", text: formatBundledStormWarning({ ...facts, jar: path }) });
   if (isOld) onEvent({ type: "oldStormDetected", builtFor });
   return writeCopies(context, adapted);

@@ -22,6 +22,9 @@ export function noSourceError(path: string): StormLabError {
   });
 }
 
+/** A hint is one line. More commands are printed above the error. */
+export const commandsInHintMax = 3;
+
 /** `commands`: one for each class with a `main` that could be meant. */
 export function mainClassError(path: string, isAmbiguous: boolean, commands: readonly string[]): StormLabError {
   return new StormLabError({
@@ -36,15 +39,19 @@ export function mainClassError(path: string, isAmbiguous: boolean, commands: rea
       en: "storm-lab runs one class, whose main submits the topology",
       zh: "storm-lab 只运行一个类，由它的 main 提交 topology",
     },
-    hint:
-      commands.length > 0
-        ? commands.join("\n")
-        : {
-            en: "name the file with public static void main(String[] args)",
-            zh: "请指定含有 public static void main(String[] args) 的文件",
-          },
+    hint: adviseCommands(commands),
     exitCode: exitCodes.usage,
   });
+}
+
+function adviseCommands(commands: readonly string[]): Text | string {
+  if (commands.length > commandsInHintMax)
+    return { en: "type one of the commands above", zh: "输入上面的其中一条命令" };
+  if (commands.length > 0) return commands.join("\n");
+  return {
+    en: "name the file with public static void main(String[] args)",
+    zh: "请指定含有 public static void main(String[] args) 的文件",
+  };
 }
 
 /** For a folder in a language that storm-lab does not compile. */

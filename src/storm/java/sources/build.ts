@@ -57,7 +57,10 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
   const { runtime, labHome } = context;
   const tree = new SourceTree(runtime.fs);
   const software = resolveStorm(labHome, options.stormHome || apacheStormVersion);
-  const [main, facts] = await Promise.all([findProgram(tree, options), readLocalJavaFacts(runtime, [software])]);
+  const [main, facts] = await Promise.all([
+    findProgram(tree, options, (commands) => printLines(context, commands)),
+    readLocalJavaFacts(runtime, [software]),
+  ]);
   const { source, mainClass, given } = main;
   const files = await readProgramFiles(tree, source, given);
   const [project] = files.projects;
@@ -73,13 +76,19 @@ export async function buildJavaSources(context: JavaContext<BuildEvent>, options
   const built = await buildJar(context, files, tools);
   if (typeof built === "string" && mainClass === "") throw mainClassError(options.path, false, []);
   if (typeof built !== "string" && !(project.build.generatesCode && built.some(isMissingCode))) {
-    for (const line of built.slice(0, errorsShown).flatMap((error) => formatCompileError(project.folder, error)))
-      context.onEvent({ type: "output", stream: "stderr", line });
+    printLines(
+      context,
+      built.slice(0, errorsShown).flatMap((error) => formatCompileError(project.folder, error)),
+    );
     throw (built.some(isMissingCode) ? libraries.failure : null) ?? compileFailedError(project.folder, built);
   }
   const jar = typeof built === "string" ? built : await buildWithMaven(context, project, mainClass, java);
   await libraries.remember();
   return { jar, jars: libraries.jars, mainClass, args, workingFolder };
+}
+
+function printLines({ onEvent }: JavaContext<BuildEvent>, lines: readonly string[]): void {
+  for (const line of lines) onEvent({ type: "output", stream: "stderr", line });
 }
 
 /** Returns the jar, or the compiler's errors. */

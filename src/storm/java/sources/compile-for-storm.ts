@@ -1,5 +1,5 @@
 /** Compiles sources against the Storm that they were written for. Their jar then runs on today's Storm, as any old jar does. */
-import { type Java, javaMin, type PinnedLibrary, pinnedLibraries, storm1Version } from "../../../../provision/index.ts";
+import { type Java, javaMin, type PinnedLibrary, pinnedLibraries } from "../../../../provision/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { installStorm1 } from "../storm-home.ts";
 import type { BuildFile } from "./build-file.ts";
@@ -22,8 +22,8 @@ export interface StormCompilation extends Compilation {
 /** `running` is the Storm that will run the program. */
 type Target = "storm09" | "storm010" | "jstorm" | "storm1" | "running";
 
-/** JStorm has the API of Storm 0.9. */
-const versions = { storm09: "0.9.7", storm010: "0.10.2", jstorm: "0.9.7", storm1: storm1Version, running: null };
+/** What is known of the code's version if no build file tells it. JStorm has the API of Storm 0.9. */
+const versions = { storm09: "0.x", storm010: "0.x", jstorm: "0.x", storm1: "1.x", running: null };
 
 /** Today's Storm has newer versions of these. They run old classes, but the compiler refuses their sources. */
 const oldLibraries: Readonly<Record<string, PinnedLibrary>> = {
@@ -83,9 +83,9 @@ function listTargets(sources: readonly SourceFile[], declared: string | null): [
 
 /** Code for Storm 1.2 may compile only against today's Storm, and is old all the same. */
 function chooseVersion(sources: readonly SourceFile[], target: Target, declared: string | null): string | null {
-  if (target === "running" && declared === null && sources.some(hasStorm1Signatures)) return "1.x";
+  if (target === "running" && declared === null && sources.some(hasStorm1Signatures)) return versions.storm1;
   const version = versions[target];
-  const isSameMajor = declared?.[0] === (version ?? storm1Version)[0];
+  const isSameMajor = declared?.[0] === (version ?? versions.storm1)[0];
   return isSameMajor ? declared : version;
 }
 

@@ -1,7 +1,7 @@
 /** Decides which class of some sources runs. This code is pure. */
 import { join, relative, resolve } from "../../../platform/base/paths.ts";
 import { formatCommand } from "../jar-errors.ts";
-import { mainClassError } from "./build-errors.ts";
+import { commandsInHintMax, mainClassError } from "./build-errors.ts";
 import type { ProgramName } from "./program.ts";
 import type { SourceFile } from "./source-file.ts";
 
@@ -35,10 +35,15 @@ export interface ProgramChoice extends ProgramName {
 const topologyWord = /Topolog|StormSubmitter|LocalCluster/;
 
 /**
- * The first argument may name the class, as after a jar, also without its package. Otherwise it is the one of the file, the one that the
- * build file names, or the only one of the folder that has a topology. Throws SL-JAR-CLASS.
+ * The first argument may name the class, as after a jar, also without its package. Otherwise it is the one of the file, or the only one
+ * of the folder that has a topology or that the build file names. Throws SL-JAR-CLASS. `onLongList` gets the commands before, if
+ * they are too many for the error's one line.
  */
-export function chooseMainClass(name: ProgramName, programs: Programs): MainClass {
+export function chooseMainClass(
+  name: ProgramName,
+  programs: Programs,
+  onLongList: (commands: readonly string[]) => void,
+): MainClass {
   const candidates = listCandidates(name, programs);
   const [only] = candidates;
   if (only !== undefined && candidates.length === 1) return only;
@@ -51,6 +56,7 @@ export function chooseMainClass(name: ProgramName, programs: Programs): MainClas
     const isClassNamed = argv.length > main.args.length;
     return formatCommand(name.command, isClassNamed ? [path, main.mainClass] : [path], main.args);
   });
+  if (commands.length > commandsInHintMax) onLongList(commands);
   throw mainClassError(name.path, only !== undefined, commands);
 }
 
@@ -70,8 +76,11 @@ function listCandidates({ argv }: ProgramName, { sources, given, usual }: Progra
   const named = exact.length > 0 ? exact : similar;
   if (named.length > 0 && !isArgument) return named.map((main) => ({ ...main, args: rest }));
   if (given === null) return all.slice(0, 1);
-  const ofBuild = all.filter(({ mainClass }) => mainClass === usual);
-  return ofBuild.length > 0 ? ofBuild : preferTopologies(all);
+  // A build file's main class is often left over from the first program, so it hides no other.
+  const isUsual = ({ mainClass }: MainClass) => mainClass === usual;
+  const topologies = all.filter(hasTopology);
+  if (topologies.length === 0) return all.some(isUsual) ? all.filter(isUsual) : all;
+  return [...all.filter(isUsual), ...topologies.filter((main) => !isUsual(main))];
 }
 
 function listMains(sources: readonly SourceFile[], args: readonly string[]): MainClass[] {
@@ -79,8 +88,11 @@ function listMains(sources: readonly SourceFile[], args: readonly string[]): Mai
 }
 
 function preferTopologies(mains: MainClass[]): MainClass[] {
-  const withTopology = mains.filter(({ source }) => topologyWord.test(source.code));
-  return withTopology.length > 0 ? withTopology : mains;
+  return mains.some(hasTopology) ? mains.filter(hasTopology) : mains;
+}
+
+function hasTopology({ source }: MainClass): boolean {
+  return topologyWord.test(source.code);
 }
 
 function toChoice({ command, path }: ProgramName, { sources, given }: Programs, main: MainClass): ProgramChoice {

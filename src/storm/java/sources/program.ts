@@ -83,6 +83,7 @@ export function getWorkingFolder({ folder, isLoose }: Project): string | null {
 export async function findProgram(
   tree: SourceTree,
   name: ProgramName,
+  onLongList: (commands: readonly string[]) => void = () => {},
 ): Promise<MainClass & { readonly given: string | null }> {
   const programs = await readPrograms(tree, name.path);
   const { sources, given } = programs;
@@ -91,7 +92,7 @@ export async function findProgram(
     if (language !== undefined) throw otherLanguageError(name, language);
   }
   if (sources.length === 0) throw noSourceError(name.path);
-  return { ...chooseMainClass(name, programs), given };
+  return { ...chooseMainClass(name, programs, onLongList), given };
 }
 
 export async function readProgramFiles(

@@ -157,6 +157,29 @@ describe("a folder", () => {
     assert.deepEqual([await choose(directory.path), await choose(directory.path, "Try")], [["A"], ["Try"]]);
   });
 
+  it("lists the main class of its pom first, and hides no other topology behind it", async () => {
+    const code = (name: string) => `class ${name} { LocalCluster cluster; ${main} }`;
+    const pom = "<project><build><mainClass>B</mainClass></build></project>";
+    await using directory = await createFolder({ "pom.xml": pom, "A.java": code("A"), "B.java": code("B") });
+    await assert.rejects(choose(directory.path), { hint: / B\n.* A$/ });
+  });
+
+  it("prints the commands of many programs above the error", async () => {
+    const names = ["A", "B", "C", "D"];
+    await using directory = await createFolder(
+      Object.fromEntries(names.map((name) => [`${name}.java`, `class ${name} { ${main} }`])),
+    );
+    let printed: readonly string[] = [];
+    const found = findProgram(new SourceTree(fs), { command: "local", path: directory.path, argv: [] }, (commands) => {
+      printed = commands;
+    });
+    await assert.rejects(found, { hint: "type one of the commands above" });
+    assert.deepEqual(
+      printed.map((command) => command.at(-1)),
+      names,
+    );
+  });
+
   it("names the files of programs whose chapters repeat a class", async () => {
     const code = `package p; class A { ${main} }`;
     await using directory = await createFolder({ "one/src/p/A.java": code, "two/src/p/A.java": code });
