@@ -1,6 +1,13 @@
 /** Finds the sources that a program needs, by the names in its code. So a neighbour may be broken, or have a class of the same name. */
 import { dirname, join, relative } from "../../../platform/base/paths.ts";
-import { listClassNames, listIdentifiers, listImportedTypes, listPackages, type SourceFile } from "./source-file.ts";
+import {
+  listClassNames,
+  listIdentifiers,
+  listImportedTypes,
+  listQualifiedNames,
+  listWildcardImports,
+  type SourceFile,
+} from "./source-file.ts";
 import type { SourceTree } from "./source-tree.ts";
 
 /** Where a package is searched if it is not where its name leads. Null: nowhere. */
@@ -41,7 +48,11 @@ export async function collectNeeded(
     // An import hides the class of that name in the file's own package.
     const imported = listImportedTypes(source);
     await add(source, source.packageName, new Set([...identifiers].filter((name) => !imported.has(name))));
-    for (const packageName of listPackages(source)) await add(source, packageName, identifiers);
+    for (const packageName of listWildcardImports(source)) await add(source, packageName, identifiers);
+    for (const [packageName, types] of listQualifiedNames(source)) await add(source, packageName, types);
+    // A simple name in a string is more often that of a component, unless the code loads classes.
+    if (identifiers.has("forName") || identifiers.has("loadClass"))
+      await add(source, source.packageName, new Set(source.literals.map((literal) => literal.slice(1, -1))));
     for (const name of source.literals.flatMap(listClassNames)) await addByName(source, name);
   }
   return [...needed];
@@ -63,8 +74,8 @@ class TypeFinder {
       [...listPackageFolders(from, packageName)].map((each) => this.#tree.readFolder(each)),
     );
     const groups = [nearby.flat().filter((each) => each.packageName === packageName)];
-    // Folders of files without a package line are separate programs.
-    if (packageName !== "") groups.push(await this.#listMembers(this.#scope.project, packageName));
+    const ofProject = await this.#listMembers(this.#scope.project, packageName);
+    groups.push(packageName === "" ? excludePrograms(ofProject) : ofProject);
     if (packageName !== "" && !foreignPackage.test(packageName)) {
       const isKnown = groups.flat().length > 0;
       const members = await this.#listMembers(this.#scope.repository, packageName);
@@ -87,6 +98,12 @@ class TypeFinder {
     this.#packagesByRoot.set(root, packages);
     return packages.get(packageName) ?? [];
   }
+}
+
+/** A folder with a `main` among its files without a package line is a separate program. */
+function excludePrograms(sources: readonly SourceFile[]): SourceFile[] {
+  const folders = Map.groupBy(sources, ({ path }) => dirname(path));
+  return [...folders.values()].filter((files) => files.every(({ mainClasses }) => mainClasses.length === 0)).flat();
 }
 
 /** A package is in the source's own folder, or where its name leads from there. */

@@ -27,6 +27,9 @@ const webBlank = /[\u00a0\u2000-\u200b\u202f\u3000\ufeff]/g;
 const identifier = String.raw`[\p{L}_$][\p{L}\p{N}_$]*`;
 const anyIdentifier = new RegExp(identifier, "gu");
 const typeImport = new RegExp(String.raw`\bimport\s+(?:${identifier}\.)+(${identifier})\s*;`, "gu");
+const wildcardImport = new RegExp(String.raw`\bimport\s+(${identifier}(?:\.${identifier})*)\.\*`, "gu");
+const qualifiedName = new RegExp(String.raw`${identifier}(?:\.${identifier})*`, "gu");
+const outerClasses = /(?:\.[A-Z]\w*)+$/;
 const typeStart = String.raw`(?<![\w$.])(?:class|interface|enum|record(?=\s+${identifier}\s*[(<]))\s+(?<type>${identifier})`;
 const mainStart = String.raw`(?<main>\bvoid\s+main\s*\(\s*(?:final\s+)?(?:java\.lang\.)?String\b)`;
 const structure = new RegExp(String.raw`[{};]|\bpublic\b|${typeStart}|${mainStart}`, "gu");
@@ -102,7 +105,26 @@ export function listIdentifiers({ code }: SourceFile): Set<string> {
 /** Returns the packages that the code names, in imports or in full names. Only a type's name usually begins with a capital. */
 export function listPackages({ code }: SourceFile): Set<string> {
   const names = [...code.matchAll(/(?<![\w.])((?:[a-z_]\w*\.)+)(?:[A-Z]|\*)|\bimport\s+((?:\w+\.)+)[\w*]+\s*;/g)];
-  return new Set(names.map(([, named, imported]) => (named ?? imported ?? "").slice(0, -1)));
+  // The import of a nested class has the outer class behind the package.
+  return new Set(names.map(([, named, imported]) => (named ?? imported ?? "").slice(0, -1).replace(outerClasses, "")));
+}
+
+/** Returns the words that follow each qualifier: `a.b.C` gives `b` for `a`, and `C` for `a.b`. Any may be a type of that package. */
+export function listQualifiedNames({ code }: SourceFile): Map<string, Set<string>> {
+  const names = new Map<string, Set<string>>();
+  for (const name of new Set(code.match(qualifiedName))) {
+    const words = name.split(".");
+    for (const [index, word] of words.entries()) {
+      const qualifier = words.slice(0, index).join(".");
+      if (index > 0) names.set(qualifier, (names.get(qualifier) ?? new Set<string>()).add(word));
+    }
+  }
+  return names;
+}
+
+/** Returns the packages, or classes, all of whose types the code imports. */
+export function listWildcardImports({ code }: SourceFile): string[] {
+  return [...code.matchAll(wildcardImport)].map(([, name = ""]) => name);
 }
 
 /** Works like `listPackages`, but leaves out what is more likely a variable, as `conf` is in `conf.TIMEOUT`. */

@@ -211,6 +211,31 @@ describe("a folder", () => {
     assert.deepEqual(sources, ["src/main/java/p/A.java", "src/main/java/q/Named.java", "src/main/java/q/Set.java"]);
   });
 
+  it("compiles the classes of each form of import, whatever the letters of their names", async () => {
+    const needed = {
+      "p/A.java": `package p; import r.Outer.Inner; import r.Open.*; import static Tools.util.f; import 工具.*;
+        class A { Inner i; Spouts.Lines lines; 词 word; ${main} }`,
+      "r/Outer.java": "package r; class Outer {}",
+      "r/Open.java": "package r; class Open {}",
+      "Tools/util.java": "package Tools; class util {}",
+      "Spouts/Lines.java": "package Spouts; class Lines {}",
+      "工具/词.java": "package 工具; class 词 {}",
+    };
+    const { sources } = await listNeeded({ ...needed, "r/Inner.java": "package r; class Inner {" });
+    assert.deepEqual(sources, Object.keys(needed).sort());
+  });
+
+  it("compiles classes without a package from other folders, unless those are programs", async () => {
+    const files = {
+      "A.java": `class A { Bolt bolt; Config conf; Object o = Class.forName("Loaded"); ${main} }`,
+      "Loaded.java": "class Loaded {}",
+      "bolts/Bolt.java": "class Bolt {}",
+      "other/B.java": `class B { ${main} }`,
+      "other/Config.java": "class Config {}",
+    };
+    assert.deepEqual((await listNeeded(files, "A")).sources, ["A.java", "Loaded.java", "bolts/Bolt.java"]);
+  });
+
   it("packs the resources that its pom names, but none from outside", async () => {
     const resources = `<resource><directory>\${basedir}/scripts</directory><targetPath>resources</targetPath></resource>
       <resource><directory>conf</directory><includes><include>**/*.yaml</include></includes></resource>
