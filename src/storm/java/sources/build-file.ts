@@ -27,6 +27,8 @@ export interface ResourceFolder {
   readonly target?: string;
   /** Patterns such as `*.yaml`. Default: all files. */
   readonly includes?: readonly string[];
+  /** Patterns of files that stay out. Default: none. */
+  readonly excludes?: readonly string[];
 }
 
 export const emptyBuildFile: BuildFile = {

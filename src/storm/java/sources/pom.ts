@@ -100,12 +100,14 @@ function readRelease(poms: readonly XmlElement[], plugins: readonly XmlElement[]
 
 function readResources(element: XmlElement, read: Reader): ResourceFolder {
   const includes = findXml(element, "includes", "include").flatMap((each) => read(each) ?? []);
+  const excludes = findXml(element, "excludes", "exclude").flatMap((each) => read(each) ?? []);
   const target = read(element, "targetPath");
   return {
     folder: read(element, "directory") ?? "src/main/resources",
     // A path with a property, or one that leads upwards, means a place outside of the jar.
     ...(target === undefined || /\$\{|\.\.|^\//.test(target) ? {} : { target }),
     ...(includes.length === 0 ? {} : { includes }),
+    ...(excludes.length === 0 ? {} : { excludes }),
   };
 }
 

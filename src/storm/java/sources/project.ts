@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { findXml, parseXml, readXmlText, type XmlElement } from "../../../../provision/index.ts";
 import { basename, dirname, join, relative, resolve } from "../../../platform/base/paths.ts";
-import { type FileSystem, readTextIfExists } from "../../../runtime/index.ts";
+import { type FileSystem, listFiles, readTextIfExists } from "../../../runtime/index.ts";
 import { type BuildFile, emptyBuildFile, type ResourceFolder } from "./build-file.ts";
 import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
 import { parsePom } from "./pom.ts";
@@ -51,15 +51,16 @@ export async function findProject(tree: SourceTree, source: string, given: strin
 /** Returns the absolute path of each further file, by its path in the jar. */
 export async function listResources(tree: SourceTree, project: Project): Promise<Map<string, string>> {
   const resources = new Map<string, string>();
-  for (const { folder, target = "", includes = [] } of listResourceFolders(project)) {
+  for (const { folder, target = "", includes = [], excludes = [] } of listResourceFolders(project)) {
     const from = resolve(project.folder, folder);
     // A stranger's pom must not send other files of this machine to a cluster.
     if (relative(project.root, from).startsWith("..")) continue;
     const isFlat = includes.length > 0 && includes.every((pattern) => !pattern.includes("/"));
-    for (const path of isFlat ? (await tree.list(from)).files : await tree.listBelow(from)) {
+    for (const path of isFlat ? (await tree.list(from)).files : await listBelow(tree, project, from)) {
       const name = relative(from, path);
       const isIncluded = includes.length === 0 || includes.some((pattern) => matches(name, pattern));
-      if (isIncluded && !name.endsWith(".java")) resources.set(join(target, name), path);
+      const isExcluded = name.endsWith(".java") || excludes.some((pattern) => matches(name, pattern));
+      if (isIncluded && !isExcluded) resources.set(join(target, name), path);
     }
   }
   return resources;
@@ -75,13 +76,22 @@ export async function listOwnJars(tree: SourceTree, { folder, isLoose, build }: 
   return [...paths].filter((path) => path.endsWith(".jar") && !ofStorm.test(basename(path)));
 }
 
+/** In a folder of resources any name counts, also `.env` or `node_modules`. The project's own folder also holds what tools have made. */
+async function listBelow(tree: SourceTree, project: Project, folder: string): Promise<string[]> {
+  if (`${project.folder}/`.startsWith(`${folder}/`)) return tree.listBelow(folder);
+  return (await listFiles(tree.fs, folder, ".git")).map((name) => join(folder, name)).sort();
+}
+
 function listResourceFolders({ isLoose, build, buildFiles }: Project): ResourceFolder[] {
   // A ShellBolt finds its programs in the jar's folder `resources`.
   const scripts = { folder: "resources", target: "resources" };
   if (isLoose) return [scripts];
-  const ofEclipse = { folder: "src", includes: ["*.properties", "*.yaml", "*.xml", "*.txt"] };
+  const ofEclipse = [
+    { folder: "src", includes: ["*.properties", "*.yaml", "*.xml", "*.txt"] },
+    { ...scripts, folder: "src/resources" },
+  ];
   const usual = [scripts, { folder: "multilang" }, { folder: "src/main/resources" }];
-  return [...(buildFiles.length === 0 ? [ofEclipse] : []), ...usual, ...build.resources];
+  return [...(buildFiles.length === 0 ? ofEclipse : []), ...usual, ...build.resources];
 }
 
 /** Maven reads a pattern that ends with a slash as all below that folder. */

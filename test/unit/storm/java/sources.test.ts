@@ -251,6 +251,26 @@ describe("a folder", () => {
     assert.deepEqual(needed.resources, ["a/b.yaml", "resources/split.py"]);
   });
 
+  it("packs resources of any name, and the scripts beside the sources of an IDE", async () => {
+    const names = [".env", "out/a.txt", "resources/node_modules/a/index.js", "target/a.txt"];
+    const { resources } = await listNeeded({
+      ...Object.fromEntries(names.map((name) => [`src/main/resources/${name}`, ""])),
+      "src/A.java": `class A { ${main} }`,
+      "src/resources/split.py": "",
+    });
+    assert.deepEqual(resources, [...names, "resources/split.py"].sort());
+  });
+
+  it("packs neither what its pom excludes nor, from its own folder, what tools have made", async () => {
+    const resource = "<directory>.</directory><excludes><exclude>keys/</exclude><exclude>*.xml</exclude></excludes>";
+    const { resources } = await listNeeded({
+      "pom.xml": `<project><build><resources><resource>${resource}</resource></resources></build></project>`,
+      "A.java": `class A { ${main} }`,
+      ...Object.fromEntries(["words.txt", "keys/own.pem", ".env", "target/a.jar"].map((path) => [path, ""])),
+    });
+    assert.deepEqual(resources, ["words.txt"]);
+  });
+
   it("in Scala is told how to build a jar", async () => {
     await using directory = await createFolder({ "build.sbt": "", "src/main/scala/A.scala": "" });
     assert.equal(await isJavaSource(fs, directory.path), true);
