@@ -5,12 +5,15 @@
 import type { Artifact } from "../../../../provision/index.ts";
 import { type BuildFile, createRepositories, emptyBuildFile, splitDependencies } from "./build-file.ts";
 
-const gradleConfiguration = /^[ \t]*(?:compile|runtime|provided|implementation|api|shadow)\w*[ \t(]+(.*)$/gm;
+const gradleConfiguration =
+  /(?:^|[{;])[ \t]*(?:compile|runtime|provided|implementation|api|shadow)\w*[ \t(]+((?:[,(]\s*|[^\r\n;])*)/gm;
+/** A string comes first, since a pattern of files may look like the start of a comment. */
+const gradleStringOrComment = /("[^"\n]*"|'[^'\n]*')|\/\*[\s\S]*?\*\/|\/\/.*/g;
 const gradleVariable = /(\w+)\s*=\s*["']?([\w.-]+)["']?\s*;?\s*$/gm;
 
 /** `script`: build.gradle or build.gradle.kts. `properties`: the text of gradle.properties, or an empty one. */
 export function parseGradleScript(script: string, properties: string): BuildFile {
-  const text = script.replace(/\/\*[\s\S]*?\*\/|^\s*\/\/.*/gm, "");
+  const text = script.replace(gradleStringOrComment, "$1");
   const variables = new Map(
     [...`${properties}\n${text}`.matchAll(gradleVariable)].map(([, name, value]) => [name, value]),
   );

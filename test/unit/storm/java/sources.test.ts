@@ -352,6 +352,17 @@ describe("a build script", () => {
     assert.equal(stormVersion, "2.4.0");
   });
 
+  it("of Gradle names libraries in a list, in a block of one line, and between patterns of files", () => {
+    const script = `jar { from 'conf/*' }
+      dependencies { compile 'a:one:1' }
+      dependencies {
+        compile 'a:two:2', // compile 'a:old:1'
+          'a:three:3'
+      }
+      jar { exclude '**/*.md' }`;
+    assert.deepEqual(formatArtifacts(parseGradleScript(script, "").dependencies), ["a:one:1", "a:two:2", "a:three:3"]);
+  });
+
   it("of Leiningen names libraries and resources", () => {
     const script = `(defproject a "1" :resource-paths ["scripts"]
       :dependencies [[joda-time "2.3"] [redis.clients/jedis "2.9.0" :exclusions [a]]] ; [b "1"]
