@@ -33,15 +33,21 @@ const implied: ReadonlyArray<{ packageName: string; file: RegExp; libraries: rea
   { packageName: "com.alibaba.jstorm", file: /^jstorm-core-/, libraries: ["jstorm"] },
 ];
 
-/** Java, Storm and its logging have these packages. Connectors such as `org.apache.storm.kafka` are told by the build file. */
+/** Java, Storm and its logging have these packages. Connectors such as `org.apache.storm.kafka` are told by their libraries. */
 const presentPackage =
   /^(java|backtype\.storm(?!\.contrib)|storm\.trident|org\.apache\.(storm|thrift7|log4j|logging)|org\.slf4j|lombok)(\.|$)/;
+
+/** The group is the first word below one of Storm's packages. */
+const belowStorm = /^(?:org\.apache\.storm|backtype\.storm|storm\.trident)\.(\w+)/;
 
 /** Maven runs only if the code names a package that is not there without it. So a library that no needed file uses cannot stop it. */
 export async function findLibraries(context: JavaContext<BuildEvent>, files: ProgramFiles): Promise<Libraries> {
   const { sources } = files;
   const request = createRequest(files);
-  const packages = listLibraryPackages(sources, request);
+  const packages = listLibraryPackages(sources, [
+    ...request.artifacts.map(({ artifact }) => artifact),
+    ...files.jars.map((path) => basename(path)),
+  ]);
   const declared = await resolveArtifacts(
     context,
     packages.length > 0 ? request : { ...request, artifacts: [] },
@@ -122,10 +128,11 @@ function createRequest({ projects, sources }: ProgramFiles): ArtifactRequest {
   };
 }
 
-function listLibraryPackages(sources: readonly SourceFile[], { artifacts }: ArtifactRequest): string[] {
+/** Returns the packages that the code takes from libraries. `libraries`: the names of the project's artifacts and jars. */
+export function listLibraryPackages(sources: readonly SourceFile[], libraries: readonly string[]): string[] {
   const own = new Set(sources.map(({ packageName }) => packageName));
-  const connectors = artifacts.flatMap(({ artifact }) => /^(?:storm-)?([a-z]+)/.exec(artifact)?.[1] ?? []);
-  const isConnector = (name: string) => connectors.some((each) => `${name}.`.startsWith(`org.apache.storm.${each}.`));
+  const connectors = libraries.flatMap((name) => /^(?:storm-|trident-)?([a-z]+)/.exec(name)?.[1] ?? []);
+  const isConnector = (name: string) => connectors.includes(belowStorm.exec(name)?.[1] ?? "");
   const named = sources.flatMap((source) => [
     ...listLikelyPackages(source),
     ...source.literals.flatMap(listClassNames).map((name) => name.slice(0, name.lastIndexOf("."))),

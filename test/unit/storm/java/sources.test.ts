@@ -12,6 +12,7 @@ import {
   isJavaSource,
   listJavaSources,
 } from "../../../../src/storm/java/sources/index.ts";
+import { listLibraryPackages } from "../../../../src/storm/java/sources/libraries.ts";
 import { parsePom } from "../../../../src/storm/java/sources/pom.ts";
 import { findProgram, readProgramFiles } from "../../../../src/storm/java/sources/program.ts";
 import { parseSourceFile } from "../../../../src/storm/java/sources/source-file.ts";
@@ -334,6 +335,23 @@ describe("a pom", () => {
       false,
       false,
     ]);
+  });
+});
+
+describe("the libraries of a program", () => {
+  const list = (code: string, ...libraries: string[]) =>
+    listLibraryPackages([parseSourceFile("/A.java", Buffer.from(code))], libraries);
+
+  it("are needed for a connector below Storm's packages, also if it is a jar of the project", () => {
+    const code = "import org.apache.storm.redis.bolt.*; import storm.trident.mysql.*; import org.apache.storm.tuple.*;";
+    assert.deepEqual(list(code, "storm-redis-1.1.1.jar", "trident-mysql"), [
+      "org.apache.storm.redis.bolt",
+      "storm.trident.mysql",
+    ]);
+  });
+
+  it("are not needed for a nested class of its own", () => {
+    assert.deepEqual(list("package a.b; import a.b.Outer.Inner; class A { Inner inner; }", "jedis"), []);
   });
 });
 
