@@ -19,6 +19,8 @@ export interface AvailableArtifacts {
   readonly files: ArtifactFiles;
   /** SL-JAR-ARTIFACTS for the first artifact that was left out. Null: all have come. */
   readonly failure: StormLabError | null;
+  /** True: Maven is missing, or has not reached Maven Central. So a later attempt may get more. */
+  readonly isOffline: boolean;
 }
 
 /** Each attempt starts Maven, which names only the first artifact that it cannot find. */
@@ -31,16 +33,23 @@ const complaints = [
   /(?:Could not find artifact|Could not transfer artifact|Failure to find|No versions available for) (\S+)/,
 ];
 
+/** A library's own pom may name a further repository, so only a failure at Central, or with Maven's own plugin, counts. */
+const centralUnreachable =
+  /Could not transfer \S+ \S+ from\/to central |Cannot access central |Plugin \S+ or one of its dependencies/;
+
 /** Leaves out what Maven cannot get, and tries again. The first attempt asks no further repository, since a dead one answers slowly. */
 export async function getAvailableArtifacts(runtime: Runtime, request: ArtifactRequest): Promise<AvailableArtifacts> {
   let artifacts = request.artifacts.filter(({ version }) => version !== "" || request.managedBy.length > 0);
   let repositories: readonly ArtifactRepository[] = [];
   let failure: StormLabError | null = null;
+  let isOffline = false;
   for (let attempt = 0; attempt < attemptsMax && artifacts.length > 0; attempt++) {
     const versioned = artifacts.filter(({ version }) => version !== "");
     const managedBy = versioned.length < artifacts.length ? request.managedBy : [];
     const { files, run } = await listArtifactFiles(runtime, buildPom(artifacts, repositories, managedBy));
-    if (files !== null) return { files, failure };
+    if (files !== null) return { files, failure, isOffline };
+    // Later attempts also ask repositories that may be gone for good.
+    if (attempt === 0) isOffline = run === null || centralUnreachable.test(run.output);
     if (run !== null && repositories.length < request.repositories.length) {
       repositories = request.repositories;
       continue;
@@ -52,7 +61,7 @@ export async function getAvailableArtifacts(runtime: Runtime, request: ArtifactR
     const isManagementMissing = missing.length === 0 || managedBy.some((each) => isAmong(each, missing));
     artifacts = isManagementMissing ? versioned : leaveOut(artifacts, missing);
   }
-  return { files: {}, failure };
+  return { files: {}, failure, isOffline };
 }
 
 export function parseMissingArtifacts(output: string): ArtifactName[] {

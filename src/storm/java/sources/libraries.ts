@@ -73,7 +73,8 @@ export function installLibraries(context: JavaContext<BuildEvent>, names: readon
 
 /**
  * Gets the artifacts and all that they need, as far as Maven can. `packages`: those that the code takes from libraries. A list that lacks
- * an artifact is kept only for code with the same ones, since other code may need what is missing.
+ * an artifact is kept only for code with the same ones, since other code may need what is missing. It is not kept if Maven or
+ * the network was missing, since the program may need a driver when it runs.
  */
 export async function resolveArtifacts(
   { runtime, labHome, onEvent }: JavaContext<BuildEvent>,
@@ -93,12 +94,13 @@ export async function resolveArtifacts(
     if (jars !== undefined && !stats.includes(null)) return { ...known, jars };
   }
   onEvent({ type: "artifactsDownloadStarted", artifacts: request.artifacts });
-  const { files, failure } = await getAvailableArtifacts(runtime, request);
+  const { files, failure, isOffline } = await getAvailableArtifacts(runtime, request);
   const jars = Object.values(files).filter((path) => path.endsWith(".jar"));
   const write = async (list: string) => {
     await fs.makeDirectory(dirname(list));
     await replaceFile(fs, list, Buffer.from(jars.join("\n")), `.${random.uint32()}`);
   };
+  if (failure !== null && isOffline) return { ...known, jars, failure };
   if (failure !== null) return { jars, failure, remember: () => write(partial) };
   await write(complete);
   return { ...known, jars };

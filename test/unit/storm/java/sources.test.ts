@@ -4,7 +4,7 @@ import { mkdir, readFile, utimes, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { type Artifact, parseXml } from "../../../../provision/index.ts";
 import { dirname, relative } from "../../../../src/platform/base/paths.ts";
-import { realFileSystem as fs } from "../../../../src/runtime/index.ts";
+import { realFileSystem as fs, type Runtime } from "../../../../src/runtime/index.ts";
 import { parseGradleScript, parseLeiningenScript } from "../../../../src/storm/java/sources/build-scripts.ts";
 import {
   findStaleJar,
@@ -12,7 +12,7 @@ import {
   isJavaSource,
   listJavaSources,
 } from "../../../../src/storm/java/sources/index.ts";
-import { listLibraryPackages } from "../../../../src/storm/java/sources/libraries.ts";
+import { listLibraryPackages, resolveArtifacts } from "../../../../src/storm/java/sources/libraries.ts";
 import { parsePom } from "../../../../src/storm/java/sources/pom.ts";
 import { findProgram, readProgramFiles } from "../../../../src/storm/java/sources/program.ts";
 import { parseSourceFile } from "../../../../src/storm/java/sources/source-file.ts";
@@ -348,6 +348,35 @@ describe("the libraries of a program", () => {
       "org.apache.storm.redis.bolt",
       "storm.trident.mysql",
     ]);
+  });
+
+  /** Returns how often Maven is asked by two builds that compile. `output`: what Maven fails with. Null: there is no Maven. */
+  async function countDownloads(output: string | null): Promise<number> {
+    await using directory = await createTemporaryDirectory();
+    const spawn = async ({ program }: { program: string }) => {
+      if (program !== "mvn" || output === null) throw new Error(`there is no ${program}`);
+      return {
+        onOutput: (listener: (stream: string, line: string) => void) => listener("stdout", output),
+        exited: Promise.resolve({ code: 1 }),
+      };
+    };
+    const runtime = {
+      fs,
+      random: { uint32: () => process.pid },
+      processes: { spawn, environment: {} },
+    } as unknown as Runtime;
+    let count = 0;
+    const context = { runtime, labHome: directory.path, onEvent: () => void count++ };
+    const request = { artifacts: [{ group: "a", artifact: "driver", version: "1" }], repositories: [], managedBy: [] };
+    await (await resolveArtifacts(context, request, ["java.sql"])).remember();
+    await resolveArtifacts(context, request, ["java.sql"]);
+    return count;
+  }
+
+  it("are asked for again if Maven or the network was missing, but not if they are gone", async () => {
+    assert.equal(await countDownloads(null), 2);
+    assert.equal(await countDownloads("[ERROR] Could not transfer artifact a:driver:pom:1 from/to central (URL)"), 2);
+    assert.equal(await countDownloads("[ERROR] Could not find artifact a:driver:jar:1 in central (URL)"), 1);
   });
 
   it("are not needed for a nested class of its own", () => {
