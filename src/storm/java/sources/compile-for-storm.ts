@@ -99,6 +99,7 @@ async function listStormJars(
   if (target === "running") return running;
   const core = target === "storm1" ? [await installStorm1(context)] : await installLibraries(context, [target]);
   const used = Object.entries(oldLibraries).flatMap(([name, library]) => (usesPackage(sources, name) ? library : []));
-  const old = await installLibraries(context, used);
+  // Most code compiles against the newer ones too, so a room without a network can do without them.
+  const old = await installLibraries(context, used).catch((): string[] => []);
   return [...core, ...old, ...running.filter((path) => !/\/storm-[^/]*$/.test(path))];
 }
