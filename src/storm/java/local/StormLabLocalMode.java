@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.storm.ProcessSimulator;
 import org.apache.storm.daemon.nimbus.Nimbus;
+import org.apache.storm.daemon.supervisor.Supervisor;
 import org.apache.storm.daemon.worker.Worker;
 import org.apache.storm.daemon.worker.WorkerState;
 import org.apache.storm.executor.Executor;
@@ -24,8 +25,8 @@ import org.apache.storm.utils.Time;
 import org.apache.storm.utils.Utils;
 
 /**
- * Storm's LocalCluster calls these methods in place of those of its nimbus. See loopback-jar.ts. After a change of this file, run
- * scripts/java-launcher.ts.
+ * Storm's LocalCluster calls these methods in place of those of its nimbus and supervisors. See loopback-jar.ts. After a change of this
+ * file, run scripts/java-launcher.ts.
  *
  * A submission returns when the spouts and bolts have started, so a program that sleeps for a second gives them that second.
  * Before a topology ends, its workers tell their counts, and storm-lab gets the time to read them.
@@ -63,6 +64,15 @@ public final class StormLabLocalMode {
     public static void shutdown(Nimbus nimbus) {
         sendCounts();
         nimbus.shutdown();
+    }
+
+    /** LocalCluster launches a supervisor before it gives it the nimbus. On a slow machine its first event comes between, and ends Java. */
+    public static void launch(Supervisor supervisor) {}
+
+    /** LocalCluster calls this right after `launch`. Here both happen in the safe order. */
+    public static void setLocalNimbus(Supervisor supervisor, org.apache.storm.generated.Nimbus.Iface nimbus) throws Exception {
+        supervisor.setLocalNimbus(nimbus);
+        supervisor.launch();
     }
 
     /** StormSubmitter lets the keys of -c win over the program's own. A LocalCluster by itself takes them only as defaults. */

@@ -1,21 +1,15 @@
 /**
  * A LocalCluster that a program makes by itself opens a ZooKeeper server on every address, and on request a nimbus and Netty, too. No key
  * changes that. This makes a jar with copies of Storm's classes in which one name is another, so that they listen on loopback.
- * The copy of LocalCluster also calls StormLabLocalMode.java in place of its nimbus.
+ * The copy of LocalCluster also calls StormLabLocalMode.java in place of its nimbus and its supervisors.
  */
 import { createHash } from "node:crypto";
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, replaceFile } from "../../../runtime/index.ts";
-import { ClassFile, parseClass } from "../link/class-file.ts";
+import { ClassFile, parseClass, type Reference } from "../link/class-file.ts";
 import { extensionClassesBase64 } from "../listening/extension-classes.ts";
 import { listExtensionFiles } from "../listening/extension-files.ts";
-import {
-  type CallRedirects,
-  formatCall,
-  type RewriteJob,
-  type Rewriter,
-  rewriteClasses,
-} from "../rewriter/rewrite-classes.ts";
+import { formatCall, type RewriteJob, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import { findStormJars } from "../storm-home.ts";
 import { localModeClassBase64 } from "./local-mode-class.ts";
 import { loopbackClassBase64 } from "./loopback-class.ts";
@@ -26,6 +20,7 @@ export const localAddress = "127.0.0.1";
 const socketAddress = { from: "java/net/InetSocketAddress", to: "StormLabLoopback" } as const;
 /** Source: JVM specification, 6.5. */
 const newOpcode = 0xbb;
+const daemons = ["org/apache/storm/daemon/nimbus/Nimbus", "org/apache/storm/daemon/supervisor/Supervisor"];
 const zooKeeperClass = "zookeeper/Zookeeper";
 /** The text to replace in each class, by its path below `org/apache/storm`. */
 const changes: Readonly<Record<string, { readonly from: string; readonly to: string }>> = {
@@ -59,7 +54,7 @@ export async function writeLoopbackJar(
   const files = listExtensionFiles().set(`${socketAddress.to}.class`, Buffer.from(loopbackClassBase64, "base64"));
   const localMode = new ClassFile(Buffer.from(localModeClassBase64, "base64"));
   files.set(`${localMode.name}.class`, localMode.bytes);
-  const redirects = listNimbusRedirects(localMode);
+  const redirects = new Map(daemons.flatMap((owner) => listRedirects(localMode, owner)));
   const jobs: RewriteJob[] = [];
   for (const jar of await Promise.all(jars.map((path) => fs.readFile(path))))
     for (const [name, { from, to }] of Object.entries(changes)) {
@@ -76,17 +71,14 @@ export async function writeLoopbackJar(
   return file;
 }
 
-/** A method that takes a nimbus first stands in for the method of nimbus with its name. */
-function listNimbusRedirects(localMode: ClassFile): CallRedirects {
-  const owner = "org/apache/storm/daemon/nimbus/Nimbus";
+/** A method that takes an `owner` first stands in for the method of that class with its name. */
+function listRedirects(localMode: ClassFile, owner: string): Array<[string, Reference]> {
   const start = `(L${owner};`;
   const methods = [...localMode.members.values()].filter(({ descriptor }) => descriptor.startsWith(start));
-  return new Map(
-    methods.map(({ name, descriptor }) => [
-      formatCall({ owner, name, descriptor: descriptor.replace(start, "(") }),
-      { owner: localMode.name, name, descriptor },
-    ]),
-  );
+  return methods.map(({ name, descriptor }) => [
+    formatCall({ owner, name, descriptor: descriptor.replace(start, "(") }),
+    { owner: localMode.name, name, descriptor },
+  ]);
 }
 
 function toPath(name: string): string {
