@@ -47,6 +47,7 @@ const triedAlone = [
   "src/runtime/real/bsd-process-info.ts: parsePsRow",
   "provision/apache/available-artifacts.ts: parseMissingArtifacts",
   "provision/apache/get-artifacts.ts: parseArtifactList",
+  "src/storm/java/sources/libraries.ts: listLibraryPackages",
   "provision/bundle/import.ts: readVerifiedFiles",
   "provision/hosts/containers/node-image.ts: parseLddOutput",
   "provision/operations/log-reader.ts: parseLogEntries",

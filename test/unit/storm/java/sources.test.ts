@@ -1,23 +1,19 @@
-/** Checks which files a build from Java sources takes, which class runs, and when a pom needs Maven. */
+/** Checks which files a build from Java sources takes, and which class runs. */
 import assert from "node:assert/strict";
-import { mkdir, readFile, utimes, writeFile } from "node:fs/promises";
+import { mkdir, utimes, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { type Artifact, parseXml } from "../../../../provision/index.ts";
 import { dirname, relative } from "../../../../src/platform/base/paths.ts";
-import { realFileSystem as fs, type Runtime } from "../../../../src/runtime/index.ts";
-import { parseGradleScript, parseLeiningenScript } from "../../../../src/storm/java/sources/build-scripts.ts";
+import { realFileSystem as fs } from "../../../../src/runtime/index.ts";
 import {
   findStaleJar,
   findWorkingFolder,
   isJavaSource,
   listJavaSources,
 } from "../../../../src/storm/java/sources/index.ts";
-import { listLibraryPackages, resolveArtifacts } from "../../../../src/storm/java/sources/libraries.ts";
-import { parsePom } from "../../../../src/storm/java/sources/pom.ts";
 import { findProgram, readProgramFiles } from "../../../../src/storm/java/sources/program.ts";
 import { parseSourceFile } from "../../../../src/storm/java/sources/source-file.ts";
 import { SourceTree } from "../../../../src/storm/java/sources/source-tree.ts";
-import { createTemporaryDirectory, repositoryRoot } from "../../../kit/index.ts";
+import { createTemporaryDirectory } from "../../../kit/index.ts";
 
 const main = "public static void main(String[] args) {}";
 
@@ -50,10 +46,6 @@ async function listNeeded(files: Readonly<Record<string, string>>, ...argv: stri
     sources: sources.map(({ path }) => relative(directory.path, path)).sort(),
     resources: [...resources.keys()].sort(),
   };
-}
-
-function formatArtifacts(artifacts: readonly Artifact[]): string[] {
-  return artifacts.map(({ group, artifact, version }) => `${group}:${artifact}:${version}`);
 }
 
 describe("a Java source file", () => {
@@ -292,130 +284,5 @@ describe("a folder", () => {
       (await findStaleJar(fs, directory.join("target/a.jar")))?.source,
       directory.join("src/main/java/A.java"),
     );
-  });
-});
-
-describe("a pom", () => {
-  const formatDependency = (name: string, version: string) =>
-    `<dependency><groupId>${name.replace(":", "</groupId><artifactId>")}</artifactId><version>${version}</version></dependency>`;
-  const storm = formatDependency("org.apache.storm:storm-core", "1.1.1");
-
-  const parse = (...poms: string[]) => parsePom(poms.map((pom) => parseXml(`<project>${pom}</project>`)));
-
-  it("names no library if it has only Storm, under any of its names", async () => {
-    const own = parsePom([parseXml(await readFile(`${repositoryRoot}/labs/projects/java/pom.xml`, "utf8"))]);
-    assert.deepEqual([own.dependencies, own.stormVersion, own.release], [[], "2.8.3", 17]);
-    for (const name of ["org.apache.storm:storm-core", "storm:storm", "com.alibaba.jstorm:jstorm-core"]) {
-      const { dependencies, stormVersion } = parse(`<dependencies>${formatDependency(name, "0.9")}</dependencies>`);
-      assert.deepEqual([dependencies, stormVersion], [[], "0.9"]);
-    }
-  });
-
-  it("takes libraries, properties and managed versions from its parent", () => {
-    const jedis = formatDependency("redis.clients:jedis", `\${jedis}`);
-    const gson = (version: string) => formatDependency("com.google.code.gson:gson", version);
-    const { dependencies, stormVersion } = parse(
-      `<dependencies>${jedis}${gson("")}${formatDependency("a:b", `\${unknown}`)}</dependencies>`,
-      `<properties><jedis>2.9.0</jedis></properties><dependencies>${storm}</dependencies>
-       <dependencyManagement><dependencies>${gson("2.8.9")}</dependencies></dependencyManagement>`,
-    );
-    assert.deepEqual(formatArtifacts(dependencies), [
-      "redis.clients:jedis:2.9.0",
-      "com.google.code.gson:gson:2.8.9",
-      "a:b:",
-    ]);
-    assert.equal(stormVersion, "1.1.1");
-  });
-
-  it("needs `mvn package` only for a plugin that writes sources", () => {
-    const hasPlugin = (name: string) =>
-      parse(`<build><plugins><plugin><artifactId>${name}</artifactId></plugin></plugins></build>`).generatesCode;
-    assert.deepEqual(["avro-maven-plugin", "maven-shade-plugin", "clojure-maven-plugin"].map(hasPlugin), [
-      true,
-      false,
-      false,
-    ]);
-  });
-});
-
-describe("the libraries of a program", () => {
-  const list = (code: string, ...libraries: string[]) =>
-    listLibraryPackages([parseSourceFile("/A.java", Buffer.from(code))], libraries);
-
-  it("are needed for a connector below Storm's packages, also if it is a jar of the project", () => {
-    const code = "import org.apache.storm.redis.bolt.*; import storm.trident.mysql.*; import org.apache.storm.tuple.*;";
-    assert.deepEqual(list(code, "storm-redis-1.1.1.jar", "trident-mysql"), [
-      "org.apache.storm.redis.bolt",
-      "storm.trident.mysql",
-    ]);
-  });
-
-  /** Returns how often Maven is asked by two builds that compile. `output`: what Maven fails with. Null: there is no Maven. */
-  async function countDownloads(output: string | null): Promise<number> {
-    await using directory = await createTemporaryDirectory();
-    const spawn = async ({ program }: { program: string }) => {
-      if (program !== "mvn" || output === null) throw new Error(`there is no ${program}`);
-      return {
-        onOutput: (listener: (stream: string, line: string) => void) => listener("stdout", output),
-        exited: Promise.resolve({ code: 1 }),
-      };
-    };
-    const runtime = {
-      fs,
-      random: { uint32: () => process.pid },
-      processes: { spawn, environment: {} },
-    } as unknown as Runtime;
-    let count = 0;
-    const context = { runtime, labHome: directory.path, onEvent: () => void count++ };
-    const request = { artifacts: [{ group: "a", artifact: "driver", version: "1" }], repositories: [], managedBy: [] };
-    await (await resolveArtifacts(context, request, ["java.sql"])).remember();
-    await resolveArtifacts(context, request, ["java.sql"]);
-    return count;
-  }
-
-  it("are asked for again if Maven or the network was missing, but not if they are gone", async () => {
-    assert.equal(await countDownloads(null), 2);
-    assert.equal(await countDownloads("[ERROR] Could not transfer artifact a:driver:pom:1 from/to central (URL)"), 2);
-    assert.equal(await countDownloads("[ERROR] Could not find artifact a:driver:jar:1 in central (URL)"), 1);
-  });
-
-  it("are not needed for a nested class of its own", () => {
-    assert.deepEqual(list("package a.b; import a.b.Outer.Inner; class A { Inner inner; }", "jedis"), []);
-  });
-});
-
-describe("a build script", () => {
-  it("of Gradle names its libraries in either form, with variables", () => {
-    const script = `def jedisVersion = '2.9.0'
-      dependencies {
-        compileOnly "org.apache.storm:storm-client:\${stormVersion}"
-        implementation("redis.clients:jedis:$jedisVersion")
-        compile group: 'joda-time', name: 'joda-time', version: '2.3'
-        testCompile 'junit:junit:4.12'
-        // compile 'a:b:1'
-      }`;
-    const { dependencies, stormVersion } = parseGradleScript(script, "stormVersion=2.4.0\n");
-    assert.deepEqual(formatArtifacts(dependencies), ["redis.clients:jedis:2.9.0", "joda-time:joda-time:2.3"]);
-    assert.equal(stormVersion, "2.4.0");
-  });
-
-  it("of Gradle names libraries in a list, in a block of one line, and between patterns of files", () => {
-    const script = `jar { from 'conf/*' }
-      dependencies { compile 'a:one:1' }
-      dependencies {
-        compile 'a:two:2', // compile 'a:old:1'
-          'a:three:3'
-      }
-      jar { exclude '**/*.md' }`;
-    assert.deepEqual(formatArtifacts(parseGradleScript(script, "").dependencies), ["a:one:1", "a:two:2", "a:three:3"]);
-  });
-
-  it("of Leiningen names libraries and resources", () => {
-    const script = `(defproject a "1" :resource-paths ["scripts"]
-      :dependencies [[joda-time "2.3"] [redis.clients/jedis "2.9.0" :exclusions [a]]] ; [b "1"]
-      :profiles {:dev {:dependencies [[storm "0.9.0.1"]]}} :plugins [[lein-x "1"]])`;
-    const { dependencies, stormVersion, resources } = parseLeiningenScript(script);
-    assert.deepEqual(formatArtifacts(dependencies), ["joda-time:joda-time:2.3", "redis.clients:jedis:2.9.0"]);
-    assert.deepEqual([stormVersion, resources], ["0.9.0.1", [{ folder: "scripts" }]]);
   });
 });
