@@ -7,6 +7,8 @@ import type {
   Fields,
   GroupingSpec,
   Published,
+  PublishedEntries,
+  RegisteredState,
   SystemContext,
   TaskHook,
   TransactionalState,
@@ -53,6 +55,7 @@ export class TaskContext implements SystemContext {
   readonly thisTaskIndex: number;
   readonly conf: Conf;
   readonly hooks: TaskHook[] = [];
+  readonly states: RegisteredState[] = [];
   readonly runtime: Runtime;
   readonly wakeUp: () => void;
   readonly fail: (thrown: unknown) => void;
@@ -141,6 +144,18 @@ export class TaskContext implements SystemContext {
 
   publish(name: string, value: Published | (() => Published)): void {
     this.#published.set(name, value);
+  }
+
+  publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void {
+    this.publish(name, () => {
+      const copy = new Map<string, Published>();
+      entries.forEach((value, handle) => void copy.set(entries.formatKey(handle), value as Published));
+      return copy;
+    });
+  }
+
+  registerState(state: RegisteredState): void {
+    this.states.push(state);
   }
 
   addTaskHook(hook: TaskHook): void {

@@ -56,6 +56,7 @@ export {
   resolveStatePath,
   stateKeys,
 } from "./state-generation.ts";
+export type { PublishedEntries, RegisteredState } from "./state-reports.ts";
 export {
   type AlsoEmits,
   Constants,

@@ -2,6 +2,7 @@
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { TopologyContext } from "./context.ts";
+import type { PublishedEntries, RegisteredState } from "./state-reports.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 
 export interface SystemContext extends TopologyContext {
@@ -25,6 +26,10 @@ export interface SystemContext extends TopologyContext {
   readonly defersTaskIds: boolean;
   /** The number of tuples that the component still works on after `execute` has returned. A local run does not end before it is 0. */
   unfinished: number;
+  /** Like `publish` with a `Map`, for a state that has no `Map` to show. */
+  publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void;
+  /** Adds a state to those that a warning about memory may name. */
+  registerState(state: RegisteredState): void;
   readonly transactional: TransactionalState;
   /** Set by a component that holds tuples while it waits for more. */
   holder: TupleHolder | null;
