@@ -99,6 +99,19 @@ describe("an opaque state", () => {
     assert.deepEqual(getValues(shelf), {});
   });
 
+  it("removes a key whose update returns undefined, and restores it for a replay that leaves it alone", async () => {
+    const { shelf, open } = createFixture("opaque");
+    const state = await open();
+    await add(state, 1, { a: 1, b: 1 });
+    await state.beginCommit(2);
+    await state.multiUpdate([["a"], ["c"]], [0, 0], () => undefined as never);
+    await state.multiUpdate([["b"], ["c"], ["d"], ["b"]], [1, 1, 1, 1], (stored, more) => (stored ?? 0) + more);
+    await state.commit(2);
+    assert.deepEqual(getValues(shelf), { b: 3, c: 1, d: 1 });
+    await add(await open(), 2, {});
+    assert.deepEqual(getValues(shelf), { a: 1, b: 1 });
+  });
+
   it("does not apply a write twice when its response was lost", async () => {
     const { shelf, open } = createFixture("opaque");
     const state = await open();

@@ -2,25 +2,29 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { DatabaseMapStateFactory } from "../../../../src/extensions/trident/index.ts";
+import type { Database } from "../../../../src/runtime/index.ts";
 import type { TopologyContext } from "../../../../src/storm/topology/index.ts";
 
 const rememberedMax = 10_000;
 const droppedAtOnce = 1000;
 
+function openOn(calls: Partial<Database>) {
+  const database = { scan: async () => new Map(), ...calls };
+  const context = { runtime: { databases: { open: async () => database } }, getComponentTasks: () => [1] };
+  const factory = new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts");
+  return factory.makeState({}, context as unknown as TopologyContext);
+}
+
 /** The database holds the number n under the key n. */
 async function openState() {
   const asked: number[] = [];
-  const database = {
-    scan: async () => new Map(),
+  const state = await openOn({
     get: async (keys: readonly string[]) => {
       const numbers = keys.map((key) => Number(/\d+/.exec(key)?.[0]));
       asked.push(...numbers);
       return numbers.map(String);
     },
-  };
-  const context = { runtime: { databases: { open: async () => database } }, getComponentTasks: () => [1] };
-  const factory = new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts");
-  const state = await factory.makeState({}, context as unknown as TopologyContext);
+  });
   /** Checks the values, and returns the keys that were not remembered. */
   return async (keys: readonly number[]): Promise<number[]> => {
     assert.deepEqual(await state.multiGet(keys.map((key) => [key])), keys);
@@ -43,12 +47,43 @@ describe("the cache of a Trident state in a database", () => {
     const read = await openState();
     await read(listKeys(1, rememberedMax));
     await read([1, rememberedMax + 1]);
-    assert.deepEqual(await read(listKeys(1, rememberedMax + 1)), listKeys(2, droppedAtOnce + 2));
+    assert.deepEqual(await read(listKeys(droppedAtOnce + 3, rememberedMax + 1)), []);
+    assert.deepEqual(await read(listKeys(1, droppedAtOnce + 2)), listKeys(2, droppedAtOnce + 2));
   });
 
   it("returns a remembered value that the same read drops", async () => {
     const read = await openState();
+    await read(listKeys(0, rememberedMax - 1));
+    const others = listKeys(rememberedMax, 2 * rememberedMax - 2);
+    assert.deepEqual(await read([0, ...others]), others);
+    await read(listKeys(1, rememberedMax));
+    assert.deepEqual(await read([0, 0, rememberedMax, 0]), [0, 0, 0]);
+  });
+
+  it("is left as it is by a read of more keys than it holds", async () => {
+    const read = await openState();
     await read([0]);
-    assert.deepEqual(await read([...listKeys(1, 2 * rememberedMax), 0]), listKeys(1, 2 * rememberedMax));
+    assert.deepEqual(await read(listKeys(0, rememberedMax)), listKeys(0, rememberedMax));
+    assert.deepEqual(await read([0, rememberedMax]), [rememberedMax]);
+  });
+
+  it("has no old value after a write of more keys than it holds", async () => {
+    const texts = new Map<string, string | undefined>();
+    const state = await openOn({
+      get: async (keys) => keys.map((key) => texts.get(key)),
+      write: async (changes) => {
+        for (const [key, text] of changes) texts.set(key, text);
+      },
+    });
+    for (const [index, keys] of [[1], listKeys(0, rememberedMax), [1]].entries()) {
+      await state.beginCommit(index + 1);
+      await state.multiUpdate(
+        keys.map((key) => [key]),
+        keys,
+        (stored) => (stored ?? 0) + 1,
+      );
+      await state.commit(index + 1);
+    }
+    assert.deepEqual(await state.multiGet([[0], [1]]), [1, 3]);
   });
 });
