@@ -17,6 +17,10 @@ import { WindowedBoltExecutor } from "./windowed-bolt-executor.ts";
  * A bolt that processes windows of tuples. Windows use the time at which tuples arrive. `withTimestampField` or `withTimestampExtractor`
  * uses the tuples' own time.
  *
+ * Each result is anchored to all tuples of its window, as in Storm. So an emit costs time in proportion to the window's length.
+ * `collector.emit(window.getNew(), values)` costs only the slide. But a lost result then replays only the new tuples, and none if the
+ * window has no new ones.
+ *
  * @example
  * class Sum extends BaseWindowedBolt {
  *   override execute(window: TupleWindow) {

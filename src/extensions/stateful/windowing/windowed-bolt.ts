@@ -4,7 +4,10 @@ import type { Conf, HostedBolt, OutputCollector, TopologyContext, Tuple } from "
 
 /** A windowed bolt gets this instead of a tuple. */
 export interface TupleWindow {
-  /** All tuples of the window, in the order in which they came, or in the order of their own time if they have one. */
+  /**
+   * All tuples of the window, in the order in which they came, or in the order of their own time if they have one. The first call copies a
+   * long window. A window that you keep still has the same tuples later.
+   */
   get(): readonly Tuple[];
   /** The tuples that the previous window did not have. */
   getNew(): readonly Tuple[];

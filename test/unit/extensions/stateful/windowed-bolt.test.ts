@@ -95,6 +95,53 @@ describe("a windowed bolt", () => {
   });
 });
 
+describe("a sliding window", () => {
+  /** Returns the numbers that are replayed when the result of the window 3 4 5 6 is lost. */
+  async function listReplays(windowed: Join): Promise<unknown[]> {
+    const record = new ListRecord();
+    const picky = bolt({
+      execute: (tuple, out) =>
+        tuple.getString(0) === "3 4 5 6" && record.fails.length === 0 ? out.fail(tuple) : out.ack(tuple),
+    });
+    const builder = new TopologyBuilder();
+    builder.setSpout("numbers", listSpout(numberTuples(6), record));
+    builder.setBolt("join", windowed.withWindow(Count.of(4), Count.of(2))).shuffleGrouping("numbers");
+    builder.setBolt("picky", picky).shuffleGrouping("join");
+    await new VirtualCluster().complete(builder.createTopology());
+    return record.fails.map((index) => Number(index) + 1).toSorted();
+  }
+
+  it("replays all tuples of a lost result, or only the new ones if the result is anchored to getNew()", async () => {
+    class AnchoredToNew extends Join {
+      override execute(window: TupleWindow): void {
+        this.collector.emit(window.getNew(), [formatValues(window)]);
+      }
+    }
+    assert.deepEqual(await listReplays(new Join()), [3, 4, 5, 6]);
+    assert.deepEqual(await listReplays(new AnchoredToNew()), [5, 6]);
+  });
+
+  it("that is long still has its tuples when the bolt reads it much later", async () => {
+    const kept: TupleWindow[] = [];
+    class Keeping extends Join {
+      override execute(window: TupleWindow): void {
+        kept.push(window);
+      }
+    }
+    const builder = new TopologyBuilder();
+    const numbers = numberTuples(3000);
+    builder.setSpout("numbers", listSpout(numbers, new ListRecord()));
+    builder.setBolt("keep", () => new Keeping().withWindow(Count.of(400), Count.of(100))).shuffleGrouping("numbers");
+    await new VirtualCluster().complete(builder.createTopology());
+    assert.equal(kept.length, 30);
+    for (const [index, window] of kept.entries()) {
+      const end = 100 * (index + 1);
+      assert.equal(formatValues(window), numbers.slice(Math.max(0, end - 400), end).join(" "));
+      assert.equal(window.get(), window.get());
+    }
+  });
+});
+
 describe("an invalid window", () => {
   const catchError = async (windowed: Join, conf = {}) => {
     const cluster = new VirtualCluster();
