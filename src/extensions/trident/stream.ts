@@ -21,7 +21,8 @@ import type {
 import { type Persisted, persistAggregate, persistPartitions, persistWindows } from "./persisting.ts";
 import type { PersistedState, Repartition } from "./plan/node.ts";
 import type { MapState, QueryFunction, State, StateFactory, StateUpdater } from "./state/state.ts";
-import type { TridentWindow, WindowContents } from "./state/windows.ts";
+import type { WindowContents } from "./state/window-store.ts";
+import type { TridentWindow } from "./state/windows.ts";
 import { FunctionStep } from "./steps/function-step.ts";
 import { ProjectStep } from "./steps/join-step.ts";
 import { QueryStep } from "./steps/state-steps.ts";
@@ -227,7 +228,8 @@ export class Stream<F extends string = string> {
 
   /**
    * Aggregates each window: a number of tuples or a length of time, whatever their batches. Each partition has its own windows; `global()`
-   * before them puts all tuples into one. `factory`: keeps the tuples until their window ends. Throws SL-WINDOW.
+   * before them puts all tuples into one. `factory`: keeps the tuples until their window ends, as one value for each batch.
+   * A state of your own must remove a key when `update` returns undefined. Throws SL-WINDOW.
    */
   tumblingWindow<I extends F, const O extends string>(
     length: number | Duration,

@@ -12,15 +12,29 @@ export interface TridentWindow {
   readonly slide: number | Duration;
 }
 
-/** Tuples that may belong to a later window. JSON data. */
-export interface WindowContents {
+/** The tuples that one batch has brought. A part is written once, and never changes. */
+export interface WindowPart {
   readonly rows: readonly Values[];
-  /** When each tuple came; empty for windows by count. */
-  readonly timesMs: readonly number[];
-  /** The number of tuples since the last window, or the time when the next window ends. */
+  /** When the tuples came; 0 in windows by count. */
+  readonly atMs: number;
+}
+
+/** A batch, as far as it decides which windows end. */
+export interface WindowBatch {
+  /** The number of its tuples. */
+  readonly size: number;
+  /** When it came; 0 in windows by count. */
+  readonly atMs: number;
+  /** True: it also completes the windows by time that are still open. Windows by count that are not full stay as they are. */
+  readonly isLast: boolean;
+  /** Before this batch: the number of tuples since the last window, or the time when the next window ends. */
   readonly next: number;
-  /** The windows that the last batch completed. If that batch is replayed, it completes them again. */
-  readonly completed: readonly (readonly Values[])[];
+}
+
+export interface CompletedWindows {
+  readonly windows: readonly (readonly Values[])[];
+  /** No later window needs this many of the first parts. */
+  readonly expiredParts: number;
 }
 
 /** Throws SL-WINDOW. */
@@ -48,75 +62,79 @@ export function checkWindow({ length, slide }: TridentWindow): void {
   });
 }
 
-/** Adds the tuples of a batch, and completes the windows that are full or whose time is over. */
-export function slideWindow(
-  { length, slide: step }: TridentWindow,
-  stored: WindowContents | undefined,
-  added: readonly Values[],
-  nowMs: number,
-): WindowContents {
-  if (typeof length === "number" && typeof step === "number") return slideByCount(length, step, stored, added);
-  return slideByTime((length as Duration).value, (step as Duration).value, stored, added, nowMs);
+/** Returns `next` for the batch that follows `last`. Null: there was none, and the first batch comes at `nowMs`. */
+export function computeNext({ slide }: TridentWindow, last: WindowBatch | null, nowMs: number): number {
+  if (typeof slide === "number") return last === null ? 0 : (last.next + last.size) % slide;
+  return last === null ? endAfter(nowMs, slide.value) : Math.max(last.next, endAfter(last.atMs, slide.value));
 }
 
-/** Completes the windows by time that are still open. Windows by count that are not full stay as they are. */
-export function completeOpenWindows(window: TridentWindow, contents: WindowContents, nowMs: number): WindowContents {
-  if (typeof window.length === "number") return contents;
-  const { completed } = slideWindow(window, contents, [], nowMs + window.length.value);
-  return { rows: [], timesMs: [], next: contents.next, completed: [...contents.completed, ...completed] };
+/** False: the batch completes no window, and no part expires. */
+export function isWindowDue({ slide }: TridentWindow, { size, atMs, isLast, next }: WindowBatch): boolean {
+  return typeof slide === "number" ? next + size >= slide : isLast || next <= atMs;
 }
 
-function slideByCount(
+/** Returns the windows that are full or whose time is over. `parts`: all that have not expired, with the batch's own. */
+export function completeWindows(
+  { length, slide }: TridentWindow,
+  parts: readonly WindowPart[],
+  batch: WindowBatch,
+): CompletedWindows {
+  if (typeof length === "number" && typeof slide === "number") return completeByCount(length, slide, parts, batch);
+  return completeByTime((length as Duration).value, (slide as Duration).value, parts, batch);
+}
+
+function completeByCount(
   length: number,
-  step: number,
-  stored: WindowContents | undefined,
-  added: readonly Values[],
-): WindowContents {
-  const rows = [...(stored?.rows ?? [])];
-  const completed: Values[][] = [];
-  let next = stored?.next ?? 0;
-  for (const row of added) {
-    rows.push(row);
-    if (++next < step) continue;
-    next = 0;
-    completed.push(rows.slice(-length));
+  slide: number,
+  parts: readonly WindowPart[],
+  { size, next }: WindowBatch,
+): CompletedWindows {
+  const rows = joinRows(parts);
+  const windows: Values[][] = [];
+  // An earlier run may have had a longer slide.
+  let end = rows.length - size + slide - (next % slide);
+  for (; end <= rows.length; end += slide) windows.push(rows.slice(Math.max(0, end - length), end));
+  let expiredRows = end - length;
+  let expiredParts = 0;
+  for (const part of parts) {
+    expiredRows -= part.rows.length;
+    if (expiredRows < 0) break;
+    expiredParts++;
   }
-  // The next window begins this many tuples ago.
-  const kept = Math.max(0, Math.min(rows.length, length - step + next));
-  return { rows: rows.slice(rows.length - kept), timesMs: [], next, completed };
+  return { windows, expiredParts };
 }
 
-function slideByTime(
+function completeByTime(
   lengthMs: number,
-  stepMs: number,
-  stored: WindowContents | undefined,
-  added: readonly Values[],
-  nowMs: number,
-): WindowContents {
-  const rows = stored?.rows ?? [];
-  const timesMs = stored?.timesMs ?? [];
-  const completed: Values[][] = [];
-  let next = stored?.next ?? endAfter(nowMs, stepMs);
-  for (; next <= nowMs; next += stepMs) {
-    const isIn = (_: unknown, index: number) => {
-      const atMs = timesMs[index] as number;
-      return atMs >= next - lengthMs && atMs < next;
-    };
-    const window = rows.filter(isIn);
-    if (window.length > 0) completed.push(window);
-    // The windows that follow would be empty, so skip to the one that is open now.
-    else if ((timesMs.at(-1) ?? Number.NEGATIVE_INFINITY) < next) next = endAfter(nowMs, stepMs) - stepMs;
+  slideMs: number,
+  parts: readonly WindowPart[],
+  batch: WindowBatch,
+): CompletedWindows {
+  const untilMs = batch.isLast ? batch.atMs + lengthMs : batch.atMs;
+  const windows: Values[][] = [];
+  let endMs = batch.next;
+  while (endMs <= untilMs) {
+    const inside = parts.filter(({ atMs }) => atMs >= endMs - lengthMs && atMs < endMs);
+    if (inside.length > 0) {
+      windows.push(joinRows(inside));
+      endMs += slideMs;
+    } else {
+      // The windows up to the next part are empty, too.
+      const laterMs = parts.find(({ atMs }) => atMs >= endMs)?.atMs ?? untilMs;
+      endMs = endAfter(Math.min(laterMs, untilMs), slideMs);
+    }
   }
-  const isKept = (_: unknown, index: number) => (timesMs[index] as number) >= next - lengthMs;
-  return {
-    rows: [...rows.filter(isKept), ...added],
-    timesMs: [...timesMs.filter(isKept), ...added.map(() => nowMs)],
-    next,
-    completed,
-  };
+  const firstKept = batch.isLast ? -1 : parts.findIndex(({ atMs }) => atMs >= endMs - lengthMs);
+  return { windows, expiredParts: firstKept === -1 ? parts.length : firstKept };
+}
+
+function joinRows(parts: readonly WindowPart[]): Values[] {
+  const rows: Values[] = [];
+  for (const part of parts) for (const row of part.rows) rows.push(row);
+  return rows;
 }
 
 /** Windows end at multiples of the slide since 1970. */
-function endAfter(atMs: number, stepMs: number): number {
-  return (Math.floor(atMs / stepMs) + 1) * stepMs;
+function endAfter(atMs: number, slideMs: number): number {
+  return (Math.floor(atMs / slideMs) + 1) * slideMs;
 }

@@ -12,7 +12,7 @@ import {
   type TridentTuple,
 } from "../../../../src/extensions/trident/index.ts";
 import { MemoryMapStateFactory } from "../../../../src/extensions/trident/state/memory-map-state.ts";
-import type { WindowContents } from "../../../../src/extensions/trident/state/windows.ts";
+import type { WindowContents } from "../../../../src/extensions/trident/state/window-store.ts";
 import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 import { collectOutput, createBatchSpout, quick } from "./harness.ts";
 

@@ -1,0 +1,154 @@
+/**
+ * Keeps the windows of one task in a map state: a numbered part for each batch with tuples, and a small head. A batch writes its own part
+ * and the head. Parts that expire with a batch are removed by the next one, since a replay must complete the same windows again.
+ */
+import { javaHashCode, ReportedFailedException, type Values } from "../../../storm/topology/index.ts";
+import { markImmutable } from "../copy-value.ts";
+import type { MapState } from "./state.ts";
+import {
+  completeWindows,
+  computeNext,
+  isWindowDue,
+  type TridentWindow,
+  type WindowBatch,
+  type WindowPart,
+} from "./windows.ts";
+
+/** The last batch, and the numbers of the parts. */
+interface WindowHead {
+  readonly batch: WindowBatch;
+  /** The batch has removed the parts from here to before `first`. */
+  readonly firstRemoved: number;
+  /** The state has the parts from here to before `end`. */
+  readonly first: number;
+  /** The parts before this one have expired. */
+  readonly firstKept: number;
+  /** The batch has added the parts from here to before `end`. */
+  readonly firstAdded: number;
+  readonly end: number;
+}
+
+/** An older storm-lab saved this under the key of the head. */
+interface WholeWindow {
+  readonly rows: readonly Values[];
+  /** When each tuple came; empty for windows by count. */
+  readonly timesMs: readonly number[];
+  readonly next: number;
+  /** The windows that the last batch completed. */
+  readonly completed: readonly (readonly Values[])[];
+}
+
+/** A value in the state of a window. */
+export type WindowContents = WindowHead | WindowPart | WholeWindow;
+
+/** An older storm-lab used the task's index minus this as its key. */
+const oldKeyOffset = 31;
+
+export class WindowStore {
+  private readonly state: MapState<WindowContents | undefined>;
+  private readonly window: TridentWindow;
+  private readonly taskIndex: number;
+  private headKey: Values | null = null;
+
+  constructor(state: MapState<WindowContents | undefined>, window: TridentWindow, taskIndex: number) {
+    this.state = state;
+    this.window = window;
+    this.taskIndex = taskIndex;
+  }
+
+  /** Adds a batch, and returns the windows that it completes. Call it once between the state's `beginCommit` and `commit`. */
+  async addBatch(rows: readonly Values[], nowMs: number, isLast: boolean): Promise<readonly (readonly Values[])[]> {
+    this.headKey ??= await this.findHeadKey();
+    const { state, window, headKey } = this;
+    const atMs = typeof window.length === "number" ? 0 : nowMs;
+    let added: WindowPart[] = [];
+    // A transactional state calls no update in a replay, and returns what the first attempt has left. So all else follows from the head.
+    const [updated] = await state.multiUpdate([headKey], [rows], (stored) => {
+      const last = stored as WindowHead | WholeWindow | undefined;
+      added = last !== undefined && "rows" in last ? splitIntoParts(last) : [];
+      if (rows.length > 0) added.push({ rows, atMs });
+      return advanceHead(window, last, { size: rows.length, atMs, isLast }, added.length);
+    });
+    const head = updated as WindowHead | WholeWindow;
+    if ("completed" in head) return head.completed;
+    await this.writeParts(head.firstRemoved, head.first, []);
+    const written = await this.writeParts(head.firstAdded, head.end, added.map(markImmutable));
+    if (!isWindowDue(window, head.batch)) return [];
+    const parts = [...(await state.multiGet(this.listPartKeys(head.first, head.firstAdded))), ...written];
+    if (parts.includes(undefined)) throw missingPartError();
+    const { windows, expiredParts } = completeWindows(window, parts as WindowPart[], head.batch);
+    await state.multiUpdate([headKey], [null], () => ({ ...head, firstKept: head.first + expiredParts }));
+    return windows;
+  }
+
+  /** A head that an older storm-lab has begun stays under its key. */
+  private async findHeadKey(): Promise<Values> {
+    if (this.taskIndex === 0) return [];
+    const oldKey = [this.taskIndex - oldKeyOffset];
+    const [old] = await this.state.multiGet([oldKey]);
+    return old === undefined ? this.toOwnKey("head") : oldKey;
+  }
+
+  private listPartKeys(first: number, end: number): Values[] {
+    return Array.from({ length: end - first }, (_, index) => this.toOwnKey(first + index));
+  }
+
+  /**
+   * Tasks may share a database, so each has its own keys. A state expects that a fields grouping would send them to this task. So a second
+   * value makes the key's hash the task's index. It has no sign, since a negative number has another hash than its 32 bits.
+   */
+  private toOwnKey(name: string | number): Values {
+    return [name, (this.taskIndex - javaHashCode([name, 0])) >>> 0];
+  }
+
+  /** Removes the parts for which `parts` has no value. Returns what the state has afterwards. */
+  private async writeParts(
+    first: number,
+    end: number,
+    parts: readonly WindowPart[],
+  ): Promise<readonly (WindowContents | undefined)[]> {
+    if (first === end) return [];
+    const keys = this.listPartKeys(first, end);
+    const indexes = keys.map((_, index) => index);
+    return this.state.multiUpdate(keys, indexes, (_stored, index) => parts[index]);
+  }
+}
+
+function advanceHead(
+  window: TridentWindow,
+  last: WindowHead | WholeWindow | undefined,
+  batch: Omit<WindowBatch, "next">,
+  addedParts: number,
+): WindowHead {
+  if (last === undefined || "rows" in last) {
+    const next = last?.next ?? computeNext(window, null, batch.atMs);
+    return { batch: { ...batch, next }, firstRemoved: 0, first: 0, firstKept: 0, firstAdded: 0, end: addedParts };
+  }
+  return {
+    batch: { ...batch, next: computeNext(window, last.batch, batch.atMs) },
+    firstRemoved: last.first,
+    first: last.firstKept,
+    firstKept: last.firstKept,
+    firstAdded: last.end,
+    end: last.end + addedParts,
+  };
+}
+
+/** Tuples that came at the same time make one part. */
+function splitIntoParts({ rows, timesMs }: WholeWindow): WindowPart[] {
+  const parts: { readonly rows: Values[]; readonly atMs: number }[] = [];
+  for (const [index, row] of rows.entries()) {
+    const atMs = timesMs[index] ?? 0;
+    const last = parts.at(-1);
+    if (last?.atMs === atMs) last.rows.push(row);
+    else parts.push({ rows: [row], atMs });
+  }
+  return parts;
+}
+
+function missingPartError(): ReportedFailedException {
+  return new ReportedFailedException(
+    "the state of a window lacks the tuples of an earlier batch. If something has removed keys from its database, " +
+      "give the stream and the state new names",
+  );
+}
