@@ -287,6 +287,14 @@ export interface Database {
    */
   write(changes: ReadonlyMap<string, string | undefined>): Promise<void>;
   /**
+   * Like `write`, but only if each key of `expected` has that value at the same moment; undefined stands for no value. Resolves to false
+   * if one has another, and then changes nothing.
+   */
+  writeIf(
+    expected: ReadonlyMap<string, string | undefined>,
+    changes: ReadonlyMap<string, string | undefined>,
+  ): Promise<boolean>;
+  /**
    * Returns all keys that begin with `prefix`, with their values, all read at the same moment. A Redis looks at every key of its numbered
    * database for that, and may miss a key that another process adds meanwhile.
    */

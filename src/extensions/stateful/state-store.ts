@@ -1,7 +1,7 @@
 /** Stores keep the states of a worker that ends, for its successor. Keys and values are texts. */
 import type { Database } from "../../runtime/index.ts";
 
-export type StateStore = Pick<Database, "get" | "write" | "scan" | "close">;
+export type StateStore = Pick<Database, "get" | "write" | "writeIf" | "scan" | "close">;
 
 /** Keeps texts as long as the process or the task lives. */
 export class MemoryStore<T = string> {
@@ -17,6 +17,15 @@ export class MemoryStore<T = string> {
       else this.values.set(key, value);
     }
     return Promise.resolve();
+  }
+
+  async writeIf(
+    expected: ReadonlyMap<string, T | undefined>,
+    changes: ReadonlyMap<string, T | undefined>,
+  ): Promise<boolean> {
+    for (const [key, value] of expected) if (this.values.get(key) !== value) return false;
+    await this.write(changes);
+    return true;
   }
 
   scan(prefix: string): Promise<ReadonlyMap<string, T>> {

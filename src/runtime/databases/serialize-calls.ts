@@ -18,6 +18,7 @@ export function serializeCalls(database: Database): Database {
   return {
     get: (keys) => next(async () => (keys.length === 0 ? [] : database.get(keys))),
     write: (changes) => next(async () => (changes.size === 0 ? undefined : database.write(changes))),
+    writeIf: (expected, changes) => next(() => database.writeIf(expected, changes)),
     scan: (prefix) => next(() => database.scan(prefix)),
     run: (statements) => next(async () => (statements.length === 0 ? [] : database.run(statements))),
     close: () => {

@@ -14,6 +14,9 @@ export type CommandResult = readonly [error: Error | null, reply: unknown];
 interface Redis {
   multi(): { call(name: string, ...args: (string | Buffer)[]): unknown; exec(): Promise<CommandResult[] | null> };
   scan(cursor: string, match: "MATCH", pattern: string, count: "COUNT", keys: number): Promise<[string, string[]]>;
+  watch(keys: string[]): Promise<unknown>;
+  unwatch(): Promise<unknown>;
+  mget(keys: string[]): Promise<(string | null)[]>;
   info(section: string): Promise<string>;
 }
 
@@ -26,6 +29,16 @@ export function executeTransaction(redis: Redis, commands: readonly Statement[])
     // Redis itself only says EXECABORT. ioredis 6.2 keeps the command's own error beside that.
     throw (error as { readonly previousErrors?: readonly unknown[] }).previousErrors?.[0] ?? error;
   });
+}
+
+/** Returns true if the keys have these values. Redis then discards the next transaction if one of them changes before it. */
+export async function watchValues(redis: Redis, expected: ReadonlyMap<string, string | undefined>): Promise<boolean> {
+  if (expected.size === 0) return true;
+  const keys = [...expected.keys()];
+  const [, values] = await Promise.all([redis.watch(keys), redis.mget(keys)]);
+  if (keys.every((key, index) => (values[index] ?? undefined) === expected.get(key))) return true;
+  await redis.unwatch();
+  return false;
 }
 
 /** Makes Redis discard every transaction that watches `key`. The key does not stay, and no other client sees it. */

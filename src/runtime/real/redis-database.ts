@@ -23,6 +23,7 @@ import {
   isTemporaryReply,
   readEvictionPolicy,
   scanPrefix,
+  watchValues,
 } from "./redis-commands.ts";
 import { realClock, realTimers } from "./time.ts";
 
@@ -66,8 +67,19 @@ export class RedisDatabase implements Database {
   }
 
   async write(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
+    await this.writeIf(new Map(), changes);
+  }
+
+  async writeIf(
+    expected: ReadonlyMap<string, string | undefined>,
+    changes: ReadonlyMap<string, string | undefined>,
+  ): Promise<boolean> {
     this.#refuseEviction();
-    await this.run([...changes].map(([key, value]) => (value === undefined ? ["DEL", key] : ["SET", key, value])));
+    const commands = Array.from(
+      changes,
+      ([key, value]): Statement => (value === undefined ? ["DEL", key] : ["SET", key, value]),
+    );
+    return (await this.#execute(commands, expected)) !== null;
   }
 
   async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
@@ -76,10 +88,23 @@ export class RedisDatabase implements Database {
   }
 
   async run(commands: readonly Statement[]): Promise<readonly unknown[]> {
+    return (await this.#execute(commands, new Map())) ?? [];
+  }
+
+  async close(): Promise<void> {
+    this.#disconnect();
+  }
+
+  /** Returns the replies, or null if a key does not have its expected value. */
+  async #execute(
+    commands: readonly Statement[],
+    expected: ReadonlyMap<string, string | undefined>,
+  ): Promise<readonly unknown[] | null> {
     const results = await this.#request(async ({ redis }) => {
       // The fence begins like a key of the user, so that it matches the user's key patterns.
-      const fence = `${commands[0]?.[1] ?? ""}:fence:${randomUUID()}`;
+      const fence = `${commands[0]?.[1] ?? [...expected.keys()][0] ?? ""}:fence:${randomUUID()}`;
       await this.#watchFence(redis, fence);
+      if (!(await watchValues(redis, expected))) return null;
       this.#openFence = fence;
       const executed = await executeTransaction(redis, commands).catch((error: unknown) => {
         // Without a reply the transaction may have been executed, so it is never sent again.
@@ -91,13 +116,10 @@ export class RedisDatabase implements Database {
       if (executed === null) throw new Error("Redis discarded the transaction");
       return executed;
     });
+    if (results === null) return null;
     const refusals = new Map(results.flatMap(([error], index) => (error === null ? [] : [[index, error] as const])));
     if (refusals.size > 0) throw databasePartlyRefusedError(this.#address.shown, refusals);
     return results.map(([, reply]) => reply);
-  }
-
-  async close(): Promise<void> {
-    this.#disconnect();
   }
 
   /** Only states scan and write. A sink runs its own statements, and may fill a cache. */

@@ -33,6 +33,7 @@ export function createSimulatedDatabases(
       return serializeCalls({
         get: (keys) => database.get(keys),
         write: (changes) => acknowledge(database.write(changes)),
+        writeIf: (expected, changes) => acknowledge(database.writeIf(expected, changes)),
         scan: (prefix) => database.scan(prefix),
         run: (statements) => acknowledge(database.run(statements)),
         close: () => database.close(),

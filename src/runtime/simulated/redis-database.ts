@@ -9,9 +9,11 @@ import type { Clock, Database, Links, RequestLink, Statement } from "../runtime.
 import type { Program } from "./kernel.ts";
 
 /** Null is what JSON has for undefined. */
+type Entries = readonly (readonly [key: string, value: string | null])[];
+
 type RedisRequest =
   | { readonly get: readonly string[] }
-  | { readonly write: readonly (readonly [key: string, value: string | null])[] }
+  | { readonly write: Entries; readonly expected: Entries }
   | { readonly scan: string };
 
 type Reply = { readonly value: unknown } | { readonly refused: string };
@@ -37,8 +39,7 @@ async function executeRequest(database: Database, question: RedisRequest): Promi
   try {
     if ("get" in question) return { value: (await database.get(question.get)).map((value) => value ?? null) };
     if ("scan" in question) return { value: [...(await database.scan(question.scan))] };
-    await database.write(new Map(question.write.map(([key, value]) => [key, value ?? undefined])));
-    return { value: null };
+    return { value: await database.writeIf(toMap(question.expected), toMap(question.write)) };
   } catch (error) {
     return { refused: String(error) };
   }
@@ -61,7 +62,17 @@ export class SimulatedRedisDatabase implements Database {
   }
 
   async write(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
-    await this.#request({ write: [...changes].map(([key, value]) => [key, value ?? null]) }, databaseTimeoutMs);
+    await this.writeIf(new Map(), changes);
+  }
+
+  async writeIf(
+    expected: ReadonlyMap<string, string | undefined>,
+    changes: ReadonlyMap<string, string | undefined>,
+  ): Promise<boolean> {
+    return (await this.#request(
+      { write: toEntries(changes), expected: toEntries(expected) },
+      databaseTimeoutMs,
+    )) as boolean;
   }
 
   async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
@@ -89,6 +100,14 @@ export class SimulatedRedisDatabase implements Database {
     } while (this.#clock.monotonicMs() < endMs);
     throw databaseUnreachableError(this.#address.shown, "no answer");
   }
+}
+
+function toEntries(texts: ReadonlyMap<string, string | undefined>): Entries {
+  return [...texts].map(([key, value]) => [key, value ?? null]);
+}
+
+function toMap(entries: Entries): ReadonlyMap<string, string | undefined> {
+  return new Map(entries.map(([key, value]) => [key, value ?? undefined]));
 }
 
 function encode(message: RedisRequest | Reply): Uint8Array {

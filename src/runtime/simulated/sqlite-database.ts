@@ -50,6 +50,13 @@ export class SimulatedSqliteDatabase implements Database {
     return this.#change("write", () => this.#connection.write(changes));
   }
 
+  writeIf(
+    expected: ReadonlyMap<string, string | undefined>,
+    changes: ReadonlyMap<string, string | undefined>,
+  ): Promise<boolean> {
+    return this.#change("write", () => this.#connection.writeIf(expected, changes));
+  }
+
   scan(prefix: string): Promise<ReadonlyMap<string, string>> {
     return this.#read("scan", () => this.#connection.scan(prefix));
   }

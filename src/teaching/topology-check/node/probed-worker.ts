@@ -150,10 +150,10 @@ export class ProbedWorker implements ProbeListener {
     const scope = getUserCodeScope();
     const component = scope === null || scope === "module" ? "" : scope.componentId;
     const probe = this.#probes.get(getRunningTask());
-    const call = async <T>(method: "get" | "scan" | "write" | "run", argument: unknown): Promise<T> => {
-      if (method === "write" || method === "run")
-        probe?.record({ kind: "write", text: nameWrite(address, method, component) });
-      const response = await this.#request({ address, method, args: [argument], component });
+    const call = async <T>(method: Exclude<keyof Database, "close">, ...args: unknown[]): Promise<T> => {
+      if (method !== "get" && method !== "scan")
+        probe?.record({ kind: "write", text: nameWrite(address, method === "run" ? "run" : "write", component) });
+      const response = await this.#request({ address, method, args, component });
       if ("error" in response) throw databaseRefusedError(shown, response.error);
       return response.value as T;
     };
@@ -161,6 +161,7 @@ export class ProbedWorker implements ProbeListener {
       get: (keys) => call("get", keys),
       scan: (prefix) => call("scan", prefix),
       write: (changes) => call("write", changes),
+      writeIf: (expected, changes) => call("writeIf", expected, changes),
       run: (statements) => call("run", statements),
       close: async () => {},
     };

@@ -83,19 +83,22 @@ export class Storage {
     return mergeByName([stored]);
   }
 
-  #access({ address, method, args: [argument], component }: StorageRequest & { address: string }): unknown {
+  #access({ address, method, args, component }: StorageRequest & { address: string }): unknown {
     const entries = this.#entries.get(address) ?? new Map<string, { text: string; component: string }>();
     this.#entries.set(address, entries);
+    const argument = args.at(-1);
     if (method === "get") return (argument as string[]).map((key) => entries.get(key)?.text);
     if (method === "scan")
       return new Map(
         [...entries].filter(([key]) => key.startsWith(argument as string)).map(([key, { text }]) => [key, text]),
       );
+    const expected = method === "writeIf" ? (args[0] as Map<string, string | undefined>) : [];
+    for (const [key, text] of expected) if (entries.get(key)?.text !== text) return false;
     for (const [key, text] of argument as Map<string, string | undefined>) {
       if (text === undefined) entries.delete(key);
       else entries.set(key, { text, component });
     }
-    return undefined;
+    return true;
   }
 
   async #run(address: string, statements: readonly Statement[]): Promise<readonly unknown[]> {
