@@ -51,6 +51,30 @@ export const statefulErrorCodes: ErrorCodes = {
       hint: "把文件放回去。或者终止 topology 并重新提交，从头开始。",
     },
   },
+  "SL-STATEFUL-FENCED": {
+    meaning: "Another task has opened the same state, so this one may not write it any more. Its worker ends.",
+    hint: "A worker that was replaced needs nothing. If two topologies write one state, give each state a name of its own.",
+    zh: {
+      meaning: "另一个 task 打开了同一个状态，所以这个 task 不能再写它。它的 worker 会结束。",
+      hint: "被替换的 worker 不需要处理。如果两个 topology 在写同一个状态，请给每个状态起不同的名字。",
+    },
+  },
+  "SL-STATEFUL-CHANGELOG": {
+    meaning: "A record of a state's changelog is not in the database, so the state cannot be loaded.",
+    hint: "Put back a copy of the database. Or give the state a new name, to begin anew.",
+    zh: {
+      meaning: "状态的 changelog 里有一条记录不在数据库中，所以无法加载状态。",
+      hint: "恢复数据库的副本。或者给状态换个名字，从头开始。",
+    },
+  },
+  "SL-STATEFUL-FORMAT": {
+    meaning: "A bolt's state was saved as rows and the conf asks for a changelog, or the other way round.",
+    hint: "Set storm-lab.state.changelog as it was. Or submit with --fresh, to begin anew.",
+    zh: {
+      meaning: "bolt 的状态是按行保存的，而配置要求 changelog；或者正好相反。",
+      hint: "把 storm-lab.state.changelog 改回原来的值。或者提交时加上 --fresh，从头开始。",
+    },
+  },
   "SL-STATEFUL-FOREIGN": {
     meaning:
       "A bolt starts with an empty state, although Apache Storm's storm-redis has saved one for a bolt of that name.",

@@ -1,10 +1,16 @@
 /** Bolts keep data from tuple to tuple here: windows, and states that survive a worker. */
 export { BaseStatefulBolt } from "./base-stateful-bolt.ts";
+export { Changelog } from "./changelog/changelog.ts";
+export { KeyTable, skipKey, unpackKey } from "./changelog/key-table.ts";
+export { type Head, listRecordKeys, readHeads, readRecords, toHeadKey } from "./changelog/stored-log.ts";
+export { Changes, ValueTable } from "./changelog/value-table.ts";
+export { ChangelogState } from "./changelog-state.ts";
+export { fencedError, fenceStore } from "./fenced-store.ts";
 export { JoinBolt } from "./joins/join-bolt.ts";
 export type { KeyValueState, StateKey } from "./key-value-state.ts";
 export { openStateDatabase } from "./state-database.ts";
 export { serializeValue } from "./state-serializer.ts";
-export { MemoryStore } from "./state-store.ts";
+export { MemoryStore, type StateStore } from "./state-store.ts";
 export type { IStatefulBolt } from "./stateful-bolt.ts";
 export { BaseWindowedBolt } from "./windowing/base-windowed-bolt.ts";
 export { BaseStatefulWindowedBolt } from "./windowing/stateful-windowed-bolt.ts";

@@ -29,3 +29,19 @@ export interface KeyValueState<K extends StateKey, V> extends Iterable<readonly 
   /** The number of keys. */
   readonly size: number;
 }
+
+/**
+ * A state that checkpoints save. Each method throws the errors of its store.
+ *
+ * @internal
+ */
+export interface CheckpointedState<V> extends KeyValueState<StateKey, V> {
+  /** Loads what was committed last. */
+  load(): Promise<void>;
+  /** Saves the changes for `commit`. Throws SL-STATEFUL-VALUE. */
+  prepare(txid: number): Promise<void>;
+  /** Commits what this worker or an earlier one has prepared. A second call changes nothing. */
+  commit(txid: number): Promise<void>;
+  /** Goes back to the last commit. */
+  rollback(): Promise<void>;
+}

@@ -3,7 +3,7 @@ import { getStateGeneration, type SystemContext } from "../../storm/topology/ind
 import type { StateStore } from "./state-store.ts";
 
 /** What follows `TOPOLOGY/` in the keys that storm-lab writes. All other keys are the user's, and stay. */
-const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+[#-]\d+\/(?:value\/|prepared$|step$)/;
+const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+[#-]\d+\/(?:value\/|changelog\/|prepared$|step$|epoch$)/;
 
 type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" | "defersTaskIds">;
 

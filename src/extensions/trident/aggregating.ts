@@ -4,6 +4,7 @@ import { type AnyAggregator, type CombinerAggregator, isCombiner } from "./opera
 import type { Repartition } from "./plan/node.ts";
 import { AggregateStep } from "./steps/aggregate-step.ts";
 import type { Aggregation } from "./steps/aggregation.ts";
+import { CombineStep } from "./steps/combine-step.ts";
 
 /** One aggregator, the fields that it reads, and the names of its results. */
 export interface AggregateSpec {
@@ -55,6 +56,19 @@ export function aggregateBatch(flow: Flow, specs: readonly AggregateSpec[], grou
     return addAggregation(withRepartition(initialized, together), specs, groupedBy, isSingle);
   const parts = addAggregation(initialized, specs, groupedBy, false);
   return addAggregation(withRepartition(parts, together), specs.map(toPartialSpec), groupedBy, isSingle);
+}
+
+/**
+ * Combines each task's part of a batch by key, and sends the results to the tasks that have the keys. A `CombinePersistStep` must follow,
+ * which also does the work of Storm's second aggregation. `groupedBy` has at least one field.
+ */
+export function combinePartitions(flow: Flow, spec: AggregateSpec, groupedBy: readonly string[]): Flow {
+  const initialized = addCombinerInits(flow, [spec]);
+  const input = select(initialized, spec.input);
+  const groups = select(initialized, groupedBy);
+  const make = () => new CombineStep({ aggregator: copyForTask(spec.aggregator), input, output: spec.output }, groups);
+  const parts = addOperation([initialized], { fields: [...groupedBy, ...spec.output], make });
+  return addPassThrough(withRepartition(parts, { type: "fields", fields: groupedBy }));
 }
 
 /** Combines each batch in the first task, which keeps a total. An empty batch gives the combiner's zero. */

@@ -59,11 +59,22 @@ export const tridentErrorCodes: ErrorCodes = {
     },
   },
   "SL-TRIDENT-PARTITIONS": {
-    meaning: "A transactional state was left in the middle of a commit, and now has another number of partitions.",
-    hint: "Start the topology once with as many tasks as before, or use an opaque state.",
+    meaning:
+      "A state cannot be divided among another number of tasks. Either it is transactional and was left in the middle of a commit, or " +
+      "it is a changelog whose stream was not partitioned by its keys.",
+    hint: "Start the topology with as many tasks as before.",
     zh: {
-      meaning: "transactional state 停在提交的中途，而现在分区数和原来不同。",
-      hint: "先用原来的 task 数启动一次 topology，或使用 opaque state。",
+      meaning:
+        "状态不能分给另一个数量的 task。它要么是停在提交中途的 transactional state，要么是 stream 没有按 key 分区的 changelog。",
+      hint: "用原来的 task 数启动 topology。",
+    },
+  },
+  "SL-TRIDENT-STATIC": {
+    meaning: "newStaticState got a ChangelogMapStateFactory. Only the tasks that write a changelog have its values.",
+    hint: "Keep a state that others read with DatabaseMapStateFactory.",
+    zh: {
+      meaning: "newStaticState 得到的是 ChangelogMapStateFactory。只有写 changelog 的 task 才有它的值。",
+      hint: "要让别处读取的状态，请使用 DatabaseMapStateFactory。",
     },
   },
   "SL-TRIDENT-COORDINATOR": {

@@ -68,7 +68,7 @@ export class TridentTopology {
 
   /** A state that the topology reads and never writes. */
   newStaticState<S>(factory: StateFactory<S>): StaticState<S> {
-    return new StaticState<S>({ factory: factory as StateFactory<unknown> });
+    return new StaticState<S>({ factory: factory as StateFactory<unknown>, use: "static" });
   }
 
   /** Puts the tuples of all streams into one. All must have the same number of fields; the names are those of the first stream. */

@@ -32,6 +32,7 @@ export const topologyDefaults: Conf = {
   "topology.state.checkpoint.interval.ms": 1000,
   "topology.state.provider": "org.apache.storm.state.InMemoryKeyValueStateProvider",
   "topology.state.provider.config": null,
+  "storm-lab.state.changelog": false,
   "storm-lab.subprocess.memory.max.mb": 4096,
   "storm-lab.task.execute.max.in.flight": 1,
   "storm-lab.worker.threads": null,
@@ -80,6 +81,8 @@ export class Config {
   static readonly TOPOLOGY_STATE_PROVIDER = "topology.state.provider";
   /** The settings of the state provider, as a string. Default: none. */
   static readonly TOPOLOGY_STATE_PROVIDER_CONFIG = "topology.state.provider.config";
+  /** True: stateful bolts save their states as changelogs, not as a row for each key. Default: false. Storm has no such key. */
+  static readonly STORM_LAB_STATE_CHANGELOG = "storm-lab.state.changelog";
   /** How many asynchronous `execute` calls of one task may overlap. Default: 1. Storm has no such key. */
   static readonly STORM_LAB_TASK_EXECUTE_MAX_IN_FLIGHT = "storm-lab.task.execute.max.in.flight";
 
@@ -223,6 +226,7 @@ export const topologyRules: Readonly<Record<string, ConfRule>> = {
   "topology.state.checkpoint.interval.ms": positive,
   "topology.state.provider": className,
   "topology.state.provider.config": { wants: "a string", isValid: (v) => typeof v === "string" },
+  "storm-lab.state.changelog": yesOrNo,
   "storm-lab.subprocess.memory.max.mb": positive,
   "storm-lab.task.execute.max.in.flight": positiveInteger,
   "storm-lab.worker.threads": positiveInteger,

@@ -2,6 +2,7 @@
  * Stands in for all that storm-lab's own components keep: states, ZooKeeper's positions, and tables of SQLite and Redis. It lives for one
  * run, outside of the workers, so the user's own databases stay untouched.
  */
+import { ChangelogState, MemoryStore, serializeValue } from "../../../extensions/stateful/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress, type Statement } from "../../../runtime/index.ts";
 import { SqliteConnection } from "../../../runtime/real/foreign-code.ts";
@@ -12,7 +13,7 @@ import {
   type ResultValue,
   toResultValue,
 } from "../../../storm/results/values.ts";
-import { MemoryTransactionalState, type TransactionalState } from "../../../storm/topology/index.ts";
+import { encodeKey, MemoryTransactionalState, type TransactionalState } from "../../../storm/topology/index.ts";
 import { nameState } from "../runner.ts";
 
 export type StorageRequest =
@@ -30,16 +31,25 @@ export type StorageResponse = { readonly value: unknown } | { readonly error: st
 /** Returns the statements that make the tables of the user's SQLite file. */
 export type SchemaReader = (path: string) => Promise<readonly string[]>;
 
-/** The keys in which checkpoints and Trident keep their progress. */
-const bookkeepingKey = /\/(prepared|step|transaction\/\d+)$|__generation$/;
+/** The keys in which checkpoints and Trident keep their progress, and those of changelogs. Trident publishes what its changelogs hold. */
+const bookkeepingKey =
+  /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$/;
+/** The head of a stateful bolt's changelog. */
+const changelogHeadKey = /^(.*#\d+)\/changelog\/head$/s;
+
+/** A value of a state, with the component that has written it. */
+interface Entry {
+  readonly text: string;
+  readonly component: string;
+}
 
 export class Storage {
   readonly #readSchema: SchemaReader;
   readonly #transactional = new MemoryTransactionalState();
   readonly #sqlite = new Map<string, Promise<SqliteConnection>>();
   readonly #redis = new Map<string, ResultObject>();
-  /** The values of states with the component that has written them, by address and key. */
-  readonly #entries = new Map<string, Map<string, { readonly text: string; readonly component: string }>>();
+  /** The values of states, by address and key. */
+  readonly #entries = new Map<string, Map<string, Entry>>();
 
   constructor(readSchema: SchemaReader) {
     this.#readSchema = readSchema;
@@ -71,7 +81,7 @@ export class Storage {
     }
     for (const [address, entries] of this.#entries) {
       const states = new Map<string, ResultObject>();
-      for (const [key, { text, component }] of entries) {
+      for (const [key, { text, component }] of [...entries, ...(await listChangelogRows(entries))]) {
         if (bookkeepingKey.test(key)) continue;
         const [, task = "", name = key] = /^(.*#\d+)\/value\/(.*)$/s.exec(key) ?? [];
         const state = states.get(`${component} ${task}`) ?? copyObject({});
@@ -84,7 +94,7 @@ export class Storage {
   }
 
   #access({ address, method, args, component }: StorageRequest & { address: string }): unknown {
-    const entries = this.#entries.get(address) ?? new Map<string, { text: string; component: string }>();
+    const entries = this.#entries.get(address) ?? new Map<string, Entry>();
     this.#entries.set(address, entries);
     const argument = args.at(-1);
     if (method === "get") return (argument as string[]).map((key) => entries.get(key)?.text);
@@ -118,6 +128,21 @@ export class Storage {
     connection.run((await this.#readSchema(path)).map((text) => [text]));
     return connection;
   }
+}
+
+/** Returns what the changelogs of stateful bolts hold, as the rows that they would have written instead. */
+async function listChangelogRows(entries: ReadonlyMap<string, Entry>): Promise<(readonly [string, Entry])[]> {
+  const heads = [...entries].filter(([key]) => changelogHeadKey.test(key));
+  if (heads.length === 0) return [];
+  const store = new MemoryStore();
+  await store.write(new Map(Array.from(entries, ([key, { text }]) => [key, text])));
+  const rows: (readonly [string, Entry])[] = [];
+  for (const [headKey, { component }] of heads) {
+    const name = headKey.replace(changelogHeadKey, "$1");
+    for (const [key, value] of await ChangelogState.open({ store, prefix: `${name}/changelog` }, 0))
+      rows.push([`${name}/value/${encodeKey(key)}`, { text: serializeValue(value), component }]);
+  }
+  return rows;
 }
 
 /** The name of what a call changes, in `RunRecord.stored` and in the `write` event. */

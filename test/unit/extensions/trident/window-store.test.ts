@@ -2,13 +2,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { Duration } from "../../../../src/extensions/stateful/index.ts";
-import { MemoryMapStateFactory } from "../../../../src/extensions/trident/index.ts";
+import { Duration, ValueTable } from "../../../../src/extensions/stateful/index.ts";
 import { type Backing, type CommitRecord, KeyedMapState } from "../../../../src/extensions/trident/state/map-state.ts";
 import type { Guarantee, MapState } from "../../../../src/extensions/trident/state/state.ts";
+import { TableMapState } from "../../../../src/extensions/trident/state/table-map-state.ts";
 import { type WindowContents, WindowStore } from "../../../../src/extensions/trident/state/window-store.ts";
 import type { TridentWindow } from "../../../../src/extensions/trident/state/windows.ts";
-import type { TopologyContext } from "../../../../src/storm/topology/index.ts";
 
 type WindowState = MapState<WindowContents>;
 
@@ -130,14 +129,8 @@ describe("the windows of a Trident stream", () => {
   }
 
   it("have each tuple once through replays in memory", async () => {
-    const context = {
-      runtime: {},
-      thisTaskIndex: 0,
-      getComponentTasks: () => [1],
-      registerState: () => {},
-    } as unknown as TopologyContext;
     const property = fc.asyncProperty(anyWindow, anyBatches, async (window, batches) => {
-      const state = await new MemoryMapStateFactory<WindowContents>("windows").withoutResults().makeState({}, context);
+      const state = new TableMapState<WindowContents>({ name: "windows", table: new ValueTable(1) });
       await checkRun(() => state, "opaque", window, batches);
     });
     await fc.assert(property);

@@ -1,0 +1,202 @@
+/**
+ * Makes a table of values durable by writing only its changes. Source of the idea: the state changelog of Flink, and Kafka's compacted logs.
+ *
+ * Each write is one transaction: its records, and a new head. The last transaction is open. Another write replaces it, until `settle` makes
+ * it final or `discard` drops it. That serves the replay of a Trident batch, and the two phases of a checkpoint.
+ *
+ * The log is compacted in rounds, a little with each write, so no write holds the whole state. Once a round has as many entries as the
+ * table has values, each write also copies some values that the round still lacks. When it lacks none, the records before it are removed.
+ *
+ * Invariants:
+ * - Only one task writes a log, so its own head is the truth. A write that failed may have been done; the next one replaces it.
+ * - The final records from `first` on give the final table. Those from `round` on have a value for each key that `#isInRound` marks.
+ */
+import { type Entries, formatRecords, type ParsedRecord } from "./record.ts";
+import {
+  emptyHead,
+  type Head,
+  type LogPlace,
+  listRecordKeys,
+  readHeads,
+  readRecords,
+  toHeadKey,
+} from "./stored-log.ts";
+import type { Changes, ValueTable } from "./value-table.ts";
+
+/** A write counts as at least so many entries, so that many small records are compacted, too. */
+const writeEntriesMin = 32;
+/** A write looks at so many keys for each value that it may copy. */
+const visitsPerCopy = 16;
+/** A write removes at most so many records more than it adds. */
+const removalsMax = 64;
+
+/** What the open transaction does to the round, if it becomes final. */
+interface OpenWrite {
+  readonly changedNumbers: Int32Array;
+  readonly entries: number;
+  readonly cursor: number;
+  readonly endsRound: boolean;
+}
+
+export class Changelog<V> {
+  readonly #place: LogPlace;
+  readonly #table: ValueTable<V>;
+  #head = emptyHead;
+  /** The text of the head in the store. Null: a write has failed, so it is not known. */
+  #savedHead: string | null = JSON.stringify(emptyHead);
+  /** No record from this number on is in the store. */
+  #savedEnd = 0;
+  #open: OpenWrite | null = null;
+  /** By the number of a key: 1 if the round has its value. */
+  #isInRound = new Uint8Array(1024);
+  #roundEntries = 0;
+  /** The round has the values of all keys with a lower number. */
+  #cursor = 0;
+
+  /** `table` is empty. The log fills it in `load`, and reads it in `write`. Only this task may write to the store: see `fenceStore`. */
+  constructor(place: LogPlace, table: ValueTable<V>) {
+    this.#place = place;
+    this.#table = table;
+  }
+
+  /** The id of the open transaction. Null: there is none. */
+  get txid(): number | null {
+    return this.#head.txid;
+  }
+
+  /** Puts the final values into the table, and those of the open transaction into `open`. Throws the errors of `readRecords`. */
+  async load(open: Changes<V>): Promise<void> {
+    const table = this.#table;
+    const [saved] = await readHeads(this.#place.store, [this.#place.prefix]);
+    const head = saved ?? emptyHead;
+    await readRecords<V>(this.#place, head, (record, recordNumber) => {
+      const isOpen = recordNumber >= head.open;
+      const isInRound = !isOpen && recordNumber >= head.round;
+      if (isInRound) this.#roundEntries += Math.max(writeEntriesMin, record.values.length);
+      forEachEntry(record, table, (number, value) => {
+        if (isOpen) open.set(number, value);
+        else table.set(number, value);
+        if (isInRound) this.#mark(number);
+      });
+    });
+    this.#head = head;
+    this.#savedHead = JSON.stringify(head);
+    this.#savedEnd = head.end;
+    if (head.txid !== null) this.#open = describeWrite(open, this.#cursor, false);
+  }
+
+  /**
+   * Writes a transaction, all or nothing, in place of the open one. If the table has values of that one, `changes` must have all its keys.
+   * `txid` is null for a part of an import. Throws the errors of the store; the log then has no open transaction.
+   */
+  async write(txid: number | null, changes: Entries<V>): Promise<void> {
+    this.discard();
+    const { keys } = this.#table;
+    const { copies, cursor } = this.#collectCopies(changes.size);
+    const records = [...formatRecords(keys, copies), ...formatRecords(keys, changes)];
+    const head = { ...this.#head, end: this.#head.open + records.length, txid };
+    await this.#save(head, records);
+    this.#open = describeWrite(changes, cursor, cursor >= keys.size && this.#isCopying(changes.size));
+  }
+
+  /** Makes the open transaction final. The table must have its values. The store learns of it with the next `write` or `flush`. */
+  settle(): void {
+    const open = this.#open;
+    const head = { ...this.#head, open: this.#head.end, txid: null };
+    this.#open = null;
+    this.#head = head;
+    if (open === null) return;
+    if (open.endsRound) {
+      this.#head = { ...head, first: head.round, round: head.end };
+      this.#roundEntries = 0;
+      this.#forgetMarks();
+    } else {
+      for (const number of open.changedNumbers) this.#mark(number);
+      this.#roundEntries += open.entries;
+      this.#cursor = open.cursor;
+    }
+    if (this.#table.compact()) this.#forgetMarks();
+  }
+
+  /** Drops the open transaction. The store learns of it with the next `write` or `flush`. */
+  discard(): void {
+    this.#open = null;
+    this.#head = { ...this.#head, end: this.#head.open, txid: null };
+  }
+
+  /** Saves what `settle` or `discard` has done. Throws the errors of the store, and may then be called again. */
+  async flush(): Promise<void> {
+    if (JSON.stringify(this.#head) !== this.#savedHead) await this.#save(this.#head, []);
+  }
+
+  /** `records` are the last ones of the head. */
+  async #save(planned: Head, records: readonly string[]): Promise<void> {
+    const { store, prefix } = this.#place;
+    const oldest = Math.min(planned.first, planned.oldest + records.length + removalsMax);
+    const head: Head = { ...planned, oldest };
+    const headText = JSON.stringify(head);
+    const texts = new Map<string, string | undefined>([[toHeadKey(prefix), headText]]);
+    for (const key of listRecordKeys(prefix, planned.oldest, oldest)) texts.set(key, undefined);
+    for (const key of listRecordKeys(prefix, head.end, this.#savedEnd)) texts.set(key, undefined);
+    const recordKeys = listRecordKeys(prefix, head.end - records.length, head.end);
+    for (const [index, key] of recordKeys.entries()) texts.set(key, records[index]);
+    this.#savedHead = null;
+    this.#savedEnd = Math.max(this.#savedEnd, head.end);
+    await store.write(texts);
+    this.#head = head;
+    this.#savedHead = headText;
+    this.#savedEnd = head.end;
+  }
+
+  #isCopying(changed: number): boolean {
+    return changed > 0 && this.#roundEntries >= this.#table.size;
+  }
+
+  /** Returns the next values that the round lacks, at most as many as the transaction changes, and the cursor behind them. */
+  #collectCopies(changed: number): { readonly copies: Entries<V>; readonly cursor: number } {
+    const table = this.#table;
+    const isInRound = this.#isInRound;
+    const numbers: number[] = [];
+    const values: V[] = [];
+    const copiesMax = this.#isCopying(changed) ? Math.max(writeEntriesMin, changed) : 0;
+    const end = Math.min(table.keys.size, this.#cursor + visitsPerCopy * copiesMax);
+    let cursor = this.#cursor;
+    for (; cursor < end && numbers.length < copiesMax; cursor++) {
+      const value = cursor < isInRound.length && isInRound[cursor] === 1 ? undefined : table.at(cursor);
+      if (value === undefined) continue;
+      numbers.push(cursor);
+      values.push(value);
+    }
+    return { copies: { size: numbers.length, numbers, values }, cursor };
+  }
+
+  #mark(number: number): void {
+    if (number >= this.#isInRound.length) {
+      const marks = new Uint8Array(2 * number);
+      marks.set(this.#isInRound);
+      this.#isInRound = marks;
+    }
+    this.#isInRound[number] = 1;
+  }
+
+  #forgetMarks(): void {
+    this.#isInRound.fill(0);
+    this.#cursor = 0;
+  }
+}
+
+function describeWrite({ size, numbers }: Entries<unknown>, cursor: number, endsRound: boolean): OpenWrite {
+  const changedNumbers = new Int32Array(size);
+  for (let i = 0; i < size; i++) changedNumbers[i] = numbers[i] as number;
+  return { changedNumbers, entries: size === 0 ? 0 : Math.max(writeEntriesMin, size), cursor, endsRound };
+}
+
+/** Adds the keys of a record to the table, and visits the number of each with its value. */
+function forEachEntry<V>(
+  { packedKeys, values }: ParsedRecord<V>,
+  { keys }: ValueTable<V>,
+  visit: (number: number, value: V | undefined) => void,
+): void {
+  for (let index = 0, from = 0; from < packedKeys.length; index++, from = keys.packedEnd)
+    visit(keys.addPacked(packedKeys, from), index < values.length ? values[index] : undefined);
+}

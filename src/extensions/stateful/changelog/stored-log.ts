@@ -1,0 +1,89 @@
+/**
+ * A changelog as it lies in a store. The key `PREFIX/head` says which records there are, and `PREFIX/0`, `PREFIX/1` and so on are the
+ * records. A later record wins over an earlier one. A reader needs no scan, and holds only a few records at a time.
+ */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { pause, type Timers } from "../../../runtime/index.ts";
+import type { StateStore } from "../state-store.ts";
+import { type ParsedRecord, parseRecord } from "./record.ts";
+
+/** One read takes at most so many records. It takes fewer while they are long. */
+const readRecordsMax = 64;
+const readCharactersMax = 1024 * 1024;
+
+/** The numbers of records, in rising order. */
+export interface Head {
+  /** The oldest record that is not removed yet. */
+  readonly oldest: number;
+  /** The oldest record that a reader needs. */
+  readonly first: number;
+  /** The first record of the current round of compaction. */
+  readonly round: number;
+  /** The first record of the open transaction, which a replay or a rollback may still replace. */
+  readonly open: number;
+  /** The number that the next record gets. */
+  readonly end: number;
+  /** The id of the open transaction. Null: there is none. */
+  readonly txid: number | null;
+}
+
+export const emptyHead: Head = { oldest: 0, first: 0, round: 0, open: 0, end: 0, txid: null };
+
+export interface LogPlace {
+  readonly store: StateStore;
+  /** The beginning of the log's keys, without the last slash. */
+  readonly prefix: string;
+  /** A long read lets other work run in between. Default: it does not. */
+  readonly timers?: Timers;
+}
+
+export function toHeadKey(prefix: string): string {
+  return `${prefix}/head`;
+}
+
+/** Returns the head of each log; null where nothing was written. */
+export async function readHeads(store: StateStore, prefixes: readonly string[]): Promise<readonly (Head | null)[]> {
+  const texts = await store.get(prefixes.map(toHeadKey));
+  return texts.map((text) => (text === undefined ? null : (JSON.parse(text) as Head)));
+}
+
+/** Visits the records that a reader needs, the oldest first. Throws SL-STATEFUL-CHANGELOG and SL-DATABASE-… errors. */
+export async function readRecords<V>(
+  { store, prefix, timers }: LogPlace,
+  head: Head,
+  visit: (record: ParsedRecord<V>, number: number) => void,
+): Promise<void> {
+  let count = 1;
+  for (let next = head.first; next < head.end; ) {
+    const keys = listRecordKeys(prefix, next, Math.min(head.end, next + count));
+    let characters = 0;
+    for (const [index, text] of (await store.get(keys)).entries()) {
+      if (text === undefined) throw missingRecordError(keys[index] as string);
+      characters += text.length;
+      visit(parseRecord<V>(text), next++);
+    }
+    const isLong = characters > readCharactersMax;
+    count = isLong ? Math.ceil(count / 2) : Math.min(readRecordsMax, 2 * count);
+    if (isLong && timers !== undefined) await pause(timers, 0);
+  }
+}
+
+export function listRecordKeys(prefix: string, from: number, to: number): string[] {
+  return Array.from({ length: Math.max(0, to - from) }, (_, index) => `${prefix}/${from + index}`);
+}
+
+function missingRecordError(key: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-CHANGELOG",
+    what: { en: `the record ${key} of a state's changelog is missing`, zh: `状态的 changelog 缺少记录 ${key}` },
+    why: {
+      en: "another program has removed it from the database, or a newer worker has taken the state over",
+      zh: "别的程序把它从数据库里删除了，或者更新的 worker 已经接管了这个状态",
+    },
+    hint: {
+      en: "if the error comes again, put back a copy of the database, or give the state a new name",
+      zh: "如果错误再次出现，请恢复数据库的副本，或给状态换个名字",
+    },
+    exitCode: exitCodes.refused,
+  });
+}

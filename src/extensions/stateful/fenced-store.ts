@@ -1,0 +1,65 @@
+/**
+ * Keeps a replaced worker from writing. A task that opens its state raises the state's epoch, and each of its writes is done only if the
+ * epoch is still its own. So the task that opened the state last is its only writer. Source of the idea: the producer epochs of Kafka.
+ */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { StateStore } from "./state-store.ts";
+
+/** Two tasks that open a state at the same time try so often. */
+const attemptsMax = 10;
+
+export interface Fence {
+  /** The state's name, for the error. */
+  readonly name: string;
+  /** The key of the epoch. */
+  readonly epochKey: string;
+  /** Further keys, each with the value that it must keep. */
+  readonly expected?: ReadonlyMap<string, string>;
+  /** Keys that are written together with the new epoch. They must keep their values, too. */
+  readonly claimed?: ReadonlyMap<string, string>;
+}
+
+/**
+ * Raises the epoch, and returns a store whose writes throw SL-STATEFUL-FENCED once another task has raised it again. Read the state only
+ * after this call: an earlier writer may change it until then. Throws SL-STATEFUL-FENCED and SL-DATABASE-… errors.
+ */
+export async function fenceStore(store: StateStore, { name, epochKey, expected, claimed }: Fence): Promise<StateStore> {
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    const [before] = await store.get([epochKey]);
+    const own = new Map(claimed).set(epochKey, String(Number(before ?? 0) + 1));
+    const isClaimed = await store.writeIf(new Map<string, string | undefined>(expected).set(epochKey, before), own);
+    if (isClaimed) return createFencedStore(store, name, new Map([...(expected ?? []), ...own]));
+  }
+  throw fencedError(name);
+}
+
+function createFencedStore(store: StateStore, name: string, fence: ReadonlyMap<string, string>): StateStore {
+  return {
+    get: (keys) => store.get(keys),
+    scan: (prefix) => store.scan(prefix),
+    write: async (changes) => {
+      if (!(await store.writeIf(fence, changes))) throw fencedError(name);
+    },
+    writeIf: (expected, changes) => store.writeIf(new Map([...fence, ...expected]), changes),
+    close: () => store.close(),
+  };
+}
+
+export function fencedError(name: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-FENCED",
+    what: {
+      en: `another task has opened the state "${name}", so this one stops writing it`,
+      zh: `另一个 task 打开了状态 "${name}"，所以这个 task 不再写它`,
+    },
+    why: {
+      en: "this worker was replaced, or two topologies write a state of the same name",
+      zh: "这个 worker 已被替换，或者有两个 topology 在写同名的状态",
+    },
+    hint: {
+      en: "if the worker was replaced, nothing is lost; otherwise give each state a name of its own",
+      zh: "如果是 worker 被替换，数据不会丢失；否则请给每个状态起不同的名字",
+    },
+    exitCode: exitCodes.refused,
+  });
+}

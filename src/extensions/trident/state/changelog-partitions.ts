@@ -1,0 +1,217 @@
+/**
+ * The changelogs of a Trident state: one for each task. Another number of tasks begins a new layout, and each new task imports its keys
+ * from the logs of the layout before. The keys of a state `NAME` are:
+ * - `NAME/changelog/layout`: the number of the current layout. Every write depends on it, so an earlier layout never changes.
+ * - `NAME/changelog/L/partitions`: the number of tasks of layout L, until that layout is removed.
+ * - `NAME/changelog/L/I/…`: the epoch, the head and the records of task I.
+ *
+ * An import is complete when its log has an open transaction. No batch is committed before all tasks have opened, so a layout with an
+ * incomplete import has nothing of its own, and the next one imports from the layout before it.
+ */
+import { exitCodes, findMax, StormLabError } from "../../../platform/base/index.ts";
+import type { Timers } from "../../../runtime/index.ts";
+import {
+  Changelog,
+  Changes,
+  fencedError,
+  fenceStore,
+  type Head,
+  listRecordKeys,
+  readHeads,
+  readRecords,
+  type StateStore,
+  skipKey,
+  toHeadKey,
+  unpackKey,
+  ValueTable,
+} from "../../stateful/index.ts";
+import { choosePartition, fromTableKey } from "./state-key.ts";
+
+/** An import writes so many keys at a time, and a removal takes so many records. */
+const importKeysMax = 65_536;
+const removalsMax = 1000;
+/** Tasks that begin a layout at the same time try so often. */
+const attemptsMax = 10;
+
+export interface PartitionOptions {
+  readonly store: StateStore;
+  readonly name: string;
+  /** The index of the task, and the number of tasks. */
+  readonly partition: number;
+  readonly partitions: number;
+  /** See `KeyTable`. */
+  readonly seed: number;
+  readonly timers?: Timers;
+}
+
+export interface Partition<T> {
+  readonly table: ValueTable<T>;
+  readonly log: Changelog<T>;
+  /** The changes of the last batch, which the table does not have yet. */
+  readonly open: Changes<T>;
+}
+
+interface Layout {
+  /** The beginning of its keys. */
+  readonly prefix: string;
+  /** The head of each task's log. */
+  readonly heads: readonly (Head | null)[];
+}
+
+/** Makes this task the only writer of its partition, and loads it. */
+export async function openPartition<T>(options: PartitionOptions): Promise<Partition<T>> {
+  const { name, partition, seed } = options;
+  const number = await enterLayout(options);
+  const prefix = `${toLayoutPrefix(name, number)}/${partition}`;
+  const expected = new Map([[toLayoutKey(name), String(number)]]);
+  const store = await fenceStore(options.store, { name, epochKey: `${prefix}/epoch`, expected });
+  const table = new ValueTable<T>(seed);
+  const own = { table, log: new Changelog({ ...options, store, prefix }, table), open: new Changes<T>() };
+  await own.log.load(own.open);
+  const earlier = await readEarlierLayouts(store, name, number);
+  const [oldest] = earlier;
+  if (oldest === undefined) return own;
+  if (own.log.txid === null) await importKeys(options, earlier.findLast(isComplete) ?? oldest, own);
+  const current = await readLayout(store, name, number);
+  if (current !== null && isComplete(current)) for (const layout of earlier) await removeLayout(store, layout);
+  return own;
+}
+
+/** Returns the number of the current layout, after it has begun one for this number of tasks if that was needed. */
+async function enterLayout({ store, name, partitions }: PartitionOptions): Promise<number> {
+  const layoutKey = toLayoutKey(name);
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    const [text] = await store.get([layoutKey]);
+    const number = Number(text ?? 0);
+    if ((await readLayout(store, name, number))?.heads.length === partitions) return number;
+    const begun = new Map([
+      [layoutKey, String(number + 1)],
+      [`${toLayoutPrefix(name, number + 1)}/partitions`, String(partitions)],
+    ]);
+    if (await store.writeIf(new Map([[layoutKey, text]]), begun)) return number + 1;
+  }
+  throw fencedError(name);
+}
+
+/** Null: there is no such layout. */
+async function readLayout(store: StateStore, name: string, number: number): Promise<Layout | null> {
+  const prefix = toLayoutPrefix(name, number);
+  const [partitions] = await store.get([`${prefix}/partitions`]);
+  if (partitions === undefined) return null;
+  const logs = Array.from({ length: Number(partitions) }, (_, partition) => `${prefix}/${partition}`);
+  return { prefix, heads: await readHeads(store, logs) };
+}
+
+/** Returns the layouts before this one that are not removed yet, the oldest first. */
+async function readEarlierLayouts(store: StateStore, name: string, current: number): Promise<readonly Layout[]> {
+  const layouts: Layout[] = [];
+  for (let number = current - 1; number > 0; number--) {
+    const layout = await readLayout(store, name, number);
+    if (layout === null) break;
+    layouts.unshift(layout);
+  }
+  return layouts;
+}
+
+function isComplete({ heads }: Layout): boolean {
+  return heads.every((head) => head !== null && head.txid !== null);
+}
+
+/**
+ * Some of the earlier tasks may have committed the last batch, and others not. So that batch stays open here, too, and its replay begins
+ * from the values before it. An import that was interrupted has written the same values as this one.
+ */
+async function importKeys<T>(options: PartitionOptions, source: Layout, own: Partition<T>): Promise<void> {
+  const { table, log, open } = own;
+  const txid = findMax(
+    source.heads.map((head) => head?.txid ?? 0),
+    0,
+  );
+  const openValues = await readOwnKeys(options, source, txid, table);
+  let part: { numbers: number[]; values: T[] } = { numbers: [], values: [] };
+  // The log may compact the table, which gives the keys new numbers. That happens here, or not at all.
+  await log.write(null, { size: 0, ...part });
+  log.settle();
+  for (let number = 0; number < table.keys.size; number++) {
+    const value = table.at(number);
+    if (value !== undefined) {
+      part.numbers.push(number);
+      part.values.push(value);
+    }
+    if (part.numbers.length < importKeysMax && number + 1 < table.keys.size) continue;
+    await log.write(null, { size: part.numbers.length, ...part });
+    log.settle();
+    part = { numbers: [], values: [] };
+  }
+  open.clear();
+  for (const [key, value] of openValues) open.set(table.keys.add(key), value);
+  await log.write(txid, open);
+}
+
+/** Puts this task's final values into the table, and returns its changes of the transaction `txid`. */
+async function readOwnKeys<T>(options: PartitionOptions, source: Layout, txid: number, table: ValueTable<T>) {
+  const { name, partition, partitions } = options;
+  const before = source.heads.length;
+  const openValues = new Map<string | number, T | undefined>();
+  for (const [index, head] of source.heads.entries()) {
+    if (head === null || (before === partitions && index !== partition)) continue;
+    await readRecords<T>(
+      { ...options, prefix: `${source.prefix}/${index}` },
+      head,
+      ({ packedKeys, values }, record) => {
+        const isOpen = head.txid === txid && record >= head.open;
+        for (let i = 0, from = 0; from < packedKeys.length; i++, from = skipKey(packedKeys, from)) {
+          const tableKey = unpackKey(packedKeys, from);
+          if (before !== partitions) {
+            const key = fromTableKey(tableKey);
+            if (choosePartition(key, before) !== index) throw notGroupedError(name, before, partitions);
+            if (choosePartition(key, partitions) !== partition) continue;
+          }
+          if (isOpen) openValues.set(tableKey, values[i]);
+          else table.set(table.keys.add(tableKey), values[i]);
+        }
+      },
+    );
+  }
+  return openValues;
+}
+
+/** Removes a head after its records, and the number of tasks last. So the next task that opens can finish an interrupted removal. */
+async function removeLayout(store: StateStore, { prefix, heads }: Layout): Promise<void> {
+  const remove = (keys: readonly string[]) => store.write(new Map(keys.map((key) => [key, undefined])));
+  for (const [partition, head] of heads.entries()) {
+    const log = `${prefix}/${partition}`;
+    const end = head?.end ?? 0;
+    for (let from = head?.oldest ?? 0; from < end; from += removalsMax)
+      await remove(listRecordKeys(log, from, Math.min(end, from + removalsMax)));
+    await remove([toHeadKey(log), `${log}/epoch`]);
+  }
+  await remove([`${prefix}/partitions`]);
+}
+
+function toLayoutKey(name: string): string {
+  return `${name}/changelog/layout`;
+}
+
+function toLayoutPrefix(name: string, number: number): string {
+  return `${name}/changelog/${number}`;
+}
+
+function notGroupedError(name: string, before: number, now: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-PARTITIONS",
+    what: {
+      en: `the state "${name}" was written by ${before} tasks, and cannot be divided among ${now}`,
+      zh: `状态 "${name}" 是由 ${before} 个 task 写的，不能分给 ${now} 个 task`,
+    },
+    why: {
+      en: "its stream was not partitioned by the state's keys, so several tasks may have the same key",
+      zh: "它的 stream 没有按状态的 key 分区，所以几个 task 可能有同一个 key",
+    },
+    hint: {
+      en: `run the state with ${before} tasks again; nothing is lost`,
+      zh: `请重新用 ${before} 个 task 运行这个状态；数据没有丢失`,
+    },
+    exitCode: exitCodes.refused,
+  });
+}
