@@ -13,9 +13,9 @@ import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { describeMachine, print } from "../kit.ts";
 import type { OtherCase, TopologyCase } from "./cases.ts";
 import type { ComparedCluster } from "./compared-cluster.ts";
-import { measureInterleaved } from "./interleaved.ts";
+import { type Contestant, measureInterleaved } from "./interleaved.ts";
 import { type Peer, peers } from "./peers.ts";
-import { type Column, type Entry, formatCosts, formatTable, withOutput } from "./report.ts";
+import { type Column, type Entry, formatCosts, formatGuarantees, formatTable, withOutput } from "./report.ts";
 import { StormLab } from "./storm-lab.ts";
 import { repeatIfWorkerEnds } from "./worker-processes.ts";
 
@@ -82,7 +82,8 @@ try {
 process.exit();
 
 async function compare(): Promise<void> {
-  const warmUpSeconds = topologies.flatMap(listColumns).reduce((sum, column) => sum + getWarmUpMs(column) / 1000, 0);
+  const warmedUp = groupByPeer(topologies).flatMap((group) => [...new Set(group.flatMap(listColumns))]);
+  const warmUpSeconds = warmedUp.reduce((sum, column) => sum + getWarmUpMs(column) / 1000, 0);
   const seconds =
     warmUpSeconds + topologies.length * peer.caseSeconds.topology + rounds * others.length * peer.caseSeconds.other;
   print(title);
@@ -93,9 +94,10 @@ async function compare(): Promise<void> {
   await clusters.ours.start();
   await clusters.theirs.start();
   const getCluster = (column: Column) => (column === "storm-lab" ? clusters.ours : clusters.theirs);
-  for (const each of topologies) await measureTopology(each, getCluster);
+  const open = topologies.filter(({ name }) => !entries.some((entry) => entry.name === name));
+  for (const group of groupByPeer(open)) await measureTopologies(group, getCluster);
   for (let round = 0; round < rounds; round++)
-    for (const each of others)
+    for (const each of others.filter(({ roundsMax = rounds }) => round < roundsMax))
       for (const column of each.sides ?? columns.slice(0, 2))
         await measureOther(getCluster(column), each, round, column);
 }
@@ -116,7 +118,12 @@ function formatResults(): string {
   const cases = [...topologies, ...others].filter(({ name }) => entries.some((entry) => entry.name === name));
   const lines = cases.flatMap(({ name, lines }) => lines.map((line) => ({ name, ...line })));
   const names = cases.map(({ name }) => name);
-  return [formatTable(lines, entries, columns), formatCosts(names, entries, columns), ...peer.notes].join("\n\n");
+  const tables = [
+    formatTable(lines, entries, columns),
+    formatCosts(names, entries, columns),
+    formatGuarantees(cases, columns),
+  ];
+  return [...tables.filter((table) => table !== ""), ...peer.notes].join("\n\n");
 }
 
 /** The cluster ends with all others. */
@@ -126,28 +133,55 @@ async function prepare(column: Column, stormsPace = false): Promise<ComparedClus
   return side;
 }
 
+async function startClassroom(): Promise<ComparedCluster> {
+  const side = await StormLab.prepareClassroomForTurns();
+  sides.push(side);
+  await side.start();
+  return side;
+}
+
 function listColumns({ tuned }: TopologyCase): Column[] {
   return columns.filter((column) => column !== tunedColumn || tuned !== undefined);
 }
 
-async function measureTopology(each: TopologyCase, getCluster: (column: Column) => ComparedCluster): Promise<void> {
-  const { name, topology, perTuple, tuned = {} } = each;
-  if (entries.some((entry) => entry.name === name)) return;
+function listContestants(each: TopologyCase, getCluster: (column: Column) => ComparedCluster): Contestant[] {
+  const { topology, perTuple, tuned = {} } = each;
   // storm-lab starts last, since it starts fastest, and the others wait for it.
-  const contestants = listColumns(each)
+  return listColumns(each)
     .reverse()
     .map((column) => ({
       column,
       side: getCluster(column),
-      topology: column === "storm-lab" ? topology : { ...topology, ...each.peer?.topology },
+      topology: column === "storm-lab" ? topology : (each.peer?.topology ?? topology),
       conf: column === "storm-lab" ? {} : { ...each.peer?.conf, ...(column === tunedColumn ? tuned : {}) },
+      perTuple,
       warmUpMs: getWarmUpMs(topology.isJar ? peerColumn : column),
     }));
-  const pace = { work, rounds, measureMs };
-  const measured = await repeatIfWorkerEnds(name, () => measureInterleaved(contestants, perTuple, pace), print);
-  if (measured === undefined) givenUp.push(name);
-  for (const [column, all] of measured ?? [])
-    for (const [round, measurement] of all.entries()) await keep({ round, name, column, ...measurement });
+}
+
+/** Groups the cases in which the peer runs the same topology, so that it starts and warms up once for them. */
+function groupByPeer(cases: readonly TopologyCase[]): TopologyCase[][] {
+  return [...Map.groupBy(cases, (each) => JSON.stringify(each.peer ?? each.name)).values()];
+}
+
+async function measureTopologies(
+  group: readonly TopologyCase[],
+  getCluster: (column: Column) => ComparedCluster,
+): Promise<void> {
+  const classroom = group.some((each) => each.hasClassroomPace) ? await startClassroom() : undefined;
+  const cases = group.map((each) =>
+    listContestants(each, (column) =>
+      classroom && each.hasClassroomPace && column === "storm-lab" ? classroom : getCluster(column),
+    ),
+  );
+  const names = group.map(({ name }) => name);
+  const measure = () => measureInterleaved(cases, { work, rounds, measureMs });
+  const measured = await repeatIfWorkerEnds(names.join("; "), measure, print);
+  await classroom?.stop();
+  if (measured === undefined) givenUp.push(...names);
+  for (const [index, name] of names.entries())
+    for (const [column, all] of measured?.[index] ?? [])
+      for (const [round, measurement] of all.entries()) await keep({ round, name, column, ...measurement });
 }
 
 async function measureOther(

@@ -16,6 +16,8 @@ import type { Column, Measurement, ReportRow } from "./report.ts";
 interface Case {
   readonly name: string;
   readonly lines: readonly Omit<ReportRow, "name">[];
+  /** What storm-lab and the peer promise in this case. */
+  readonly guarantees?: readonly [ours: string, theirs: string];
 }
 
 /** Measures the speed of a topology and the latency of its tuples. */
@@ -23,8 +25,10 @@ export interface TopologyCase extends Case {
   readonly topology: Topology;
   /** How many tuples arrive at the last bolts for one tuple of the spout. */
   readonly perTuple: number;
-  /** What is different on the peer's side, tuned or not. */
-  readonly peer?: { readonly topology: Partial<Topology>; readonly conf: Arena["conf"] };
+  /** True: storm-lab's cluster has the pace of a classroom, not that of Storm. */
+  readonly hasClassroomPace?: true;
+  /** What the peer runs instead, tuned or not. */
+  readonly peer?: { readonly topology: Topology; readonly conf: Arena["conf"] };
   /** The peer's best settings for this case. Without them its third column stays empty. */
   readonly tuned?: Arena["conf"];
 }
@@ -33,6 +37,8 @@ export interface TopologyCase extends Case {
 export interface OtherCase extends Case {
   /** Default: both sides with their defaults. */
   readonly sides?: readonly Column[];
+  /** Limits the rounds of a case that takes long. */
+  readonly roundsMax?: number;
   measure(arena: Arena): Promise<Measurement>;
 }
 

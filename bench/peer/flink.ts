@@ -1,7 +1,8 @@
-/** Runs Apache Flink. Each job is one JVM with its own JobManager and TaskManager, so nothing runs between jobs. */
+/** Runs Apache Flink. Each job has its own JobManager and TaskManager, mostly in one JVM, so nothing runs between jobs. */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -22,7 +23,8 @@ const errorCharactersMax = 8000;
 export class Flink implements ComparedCluster {
   readonly #classes: string;
   readonly #classPath: string;
-  readonly #jobs = new Map<string, ChildProcess>();
+  /** The processes of each job, by their role. */
+  readonly #jobs = new Map<string, Map<string, ChildProcess>>();
 
   private constructor(classes: string, classPath: string) {
     this.#classes = classes;
@@ -57,27 +59,23 @@ export class Flink implements ComparedCluster {
   }
 
   async submit(options: TopologyOptions): Promise<void> {
-    const [program = "", ...args] = this.getLocalCommand(options);
-    const child = spawn(program, args, { cwd: options.folder, stdio: ["ignore", "ignore", "pipe"] });
-    let errors = "";
-    child.stderr.setEncoding("utf8").on("data", (text: string) => {
-      errors = (errors + text).slice(-errorCharactersMax);
-    });
-    child.once("close", (code) => {
-      if (code !== null) print(`Flink ended with ${code}:\n${errors}`);
-    });
-    await once(child, "spawn");
-    this.#jobs.set(options.name, child);
+    this.#jobs.set(options.name, new Map());
+    if (!options.restartsWorker) return this.#launch("worker", options);
+    const conf = { ...createRestartSettings(await findFreePort()), ...options.conf };
+    await this.#launch("jobmanager", { ...options, conf: { ...conf, "peer.role": "jobmanager" } });
+    await this.#launch("worker", { ...options, conf: { ...conf, "peer.role": "taskmanager" } });
   }
 
   async kill(name: string): Promise<void> {
-    const child = this.#jobs.get(name);
+    const children = this.#jobs.get(name)?.values() ?? [];
     this.#jobs.delete(name);
-    if (child?.kill("SIGKILL")) await once(child, "exit", { signal: AbortSignal.timeout(timeoutMs) });
+    for (const child of children)
+      if (child.kill("SIGKILL")) await once(child, "exit", { signal: AbortSignal.timeout(timeoutMs) });
   }
 
   processes(): Promise<readonly ClusterProcess[]> {
-    return Promise.resolve([...this.#jobs.values()].map(({ pid }) => ({ role: "worker", pid: pid! })));
+    const children = [...this.#jobs.values()].flatMap((job) => [...job]);
+    return Promise.resolve(children.map(([role, { pid }]) => ({ role, pid: pid! })));
   }
 
   /** All files of the JVM go into the topology's folder, since a killed JVM removes none. */
@@ -91,6 +89,46 @@ export class Flink implements ComparedCluster {
     await Promise.all([...this.#jobs.keys()].map((name) => this.kill(name)));
     await rm(this.#classes, { recursive: true, force: true });
   }
+
+  async #launch(role: string, options: TopologyOptions): Promise<void> {
+    const [program = "", ...args] = this.getLocalCommand(options);
+    const child = spawn(program, args, { cwd: options.folder, stdio: ["ignore", "ignore", "pipe"] });
+    this.#jobs.get(options.name)?.set(role, child);
+    let errors = "";
+    child.stderr.setEncoding("utf8").on("data", (text: string) => {
+      errors = (errors + text).slice(-errorCharactersMax);
+    });
+    child.once("close", (code) => {
+      if (code !== null) print(`Flink ended with ${code}:\n${errors}`);
+      // Flink leaves this to a service manager.
+      else if (options.restartsWorker && role === "worker" && this.#jobs.has(options.name))
+        void this.#launch(role, options);
+    });
+    await once(child, "spawn");
+  }
+}
+
+async function findFreePort(): Promise<number> {
+  await using server = createServer().listen(0, host);
+  await once(server, "listening");
+  return (server.address() as AddressInfo).port;
+}
+
+/** The settings for a TaskManager in a process of its own. Source: Flink, Configuration. */
+function createRestartSettings(jobManagerPort: number): Record<string, unknown> {
+  return {
+    "jobmanager.rpc.address": host,
+    "jobmanager.rpc.port": jobManagerPort,
+    "taskmanager.host": host,
+    "taskmanager.numberOfTaskSlots": 2,
+    // The JobManager then sees at once that the new TaskManager replaces the old one.
+    "taskmanager.resource-id": "taskmanager",
+    // The TaskManager may be ready before the JobManager. Flink's default is to try again after ten seconds.
+    "cluster.registration.error-delay": "200 ms",
+    "restart-strategy.type": "fixed-delay",
+    "restart-strategy.fixed-delay.attempts": 5,
+    "restart-strategy.fixed-delay.delay": "200 ms",
+  };
 }
 
 /** Source: Flink, Configuration. Checkpoints are off unless the case's conf gives their interval. */

@@ -3,6 +3,7 @@
  * whatever else it does, and a JVM gets the half minute of work after which its code is compiled.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import { readMemoryMb } from "../processes.ts";
 import { type ClusterProcess, type ComparedCluster, listWorkers } from "./compared-cluster.ts";
 import { checkCounts } from "./count-check.ts";
@@ -19,6 +20,8 @@ export interface Contestant {
   readonly topology: Topology;
   /** Overrides the topology's conf. */
   readonly conf: TopologyOptions["conf"];
+  /** How many tuples arrive at the last bolts for one tuple of the spout. */
+  readonly perTuple: number;
   /** How long it runs in total before it is measured. */
   readonly warmUpMs: number;
 }
@@ -35,42 +38,65 @@ const warmUpTurns = 7;
 /** After a stop, queued work needs this long to finish, and the meters to write new files. */
 const settleMs = 1200;
 
+type Measurements = ReadonlyMap<Column, readonly Measurement[]>;
+
 /**
- * Returns the measurements of each round. `perTuple`: how many tuples arrive at the last bolts for one tuple of the spout. Throws a
+ * Returns the measurements of each case and round. A contestant that the next case has, too, is not started again. Throws a
  * `WorkerEndedError` if a worker ends meanwhile, since all figures of its side are then worthless. Throws for a wrong count, too.
  */
 export async function measureInterleaved(
-  contestants: readonly Contestant[],
-  perTuple: number,
-  { work, rounds, measureMs }: MeasureOptions,
-): Promise<ReadonlyMap<Column, readonly Measurement[]>> {
-  const runners: Runner[] = [];
+  cases: readonly (readonly Contestant[])[],
+  options: MeasureOptions,
+): Promise<Measurements[]> {
+  const runners = new Set<Runner>();
+  const measured: Measurements[] = [];
   try {
-    for (const each of contestants) {
-      const runner = await Runner.start(each, work);
-      runners.push(runner);
-      runner.pause();
+    for (const [index, contestants] of cases.entries()) {
+      await startMissing(runners, contestants, options.work);
+      measured.push(await measureRounds(runners, options));
+      const finished = [...runners].filter((runner) => !cases[index + 1]?.some((next) => runner.runs(next)));
+      // All go on at once, since a check may take longer than a supervisor waits for a paused worker.
+      await Promise.all(finished.map((runner) => runner.check()));
+      for (const runner of runners) runner.assertAlive();
+      for (const runner of finished) runners.delete(runner);
+      await Promise.all(finished.map((runner) => runner.end()));
     }
-    for (let turn = 0; turn < warmUpTurns; turn++)
-      for (const runner of runners) await runner.runResumed(() => sleep(runner.contestant.warmUpMs / warmUpTurns));
-    const measured = new Map(contestants.map(({ column }) => [column, [] as Measurement[]]));
-    for (let round = 0; round < rounds; round++) {
-      for (const runner of runners) {
-        const one = await runner.runResumed(() => runner.measure(measureMs, perTuple));
-        measured.get(runner.contestant.column)?.push(one);
-      }
-    }
-    // All go on at once, since a check may take longer than a supervisor waits for a paused worker.
-    await Promise.all(runners.map((runner) => runner.check()));
-    for (const runner of runners) runner.assertAlive();
     return measured;
   } catch (error) {
     // A worker's end also shows as a file that is missing in /proc.
     for (const runner of runners) runner.assertAlive();
     throw error;
   } finally {
-    await Promise.all(runners.map((runner) => runner.end()));
+    await Promise.all([...runners].map((runner) => runner.end()));
   }
+}
+
+/** Starts and warms up the contestants that do not run yet, and adds them to `runners`. */
+async function startMissing(runners: Set<Runner>, contestants: readonly Contestant[], work: string): Promise<void> {
+  const started: Runner[] = [];
+  for (const each of contestants) {
+    if ([...runners].some((runner) => runner.runs(each))) continue;
+    const runner = await Runner.start(each, work);
+    runners.add(runner);
+    started.push(runner);
+    runner.pause();
+  }
+  for (let turn = 0; turn < warmUpTurns; turn++)
+    for (const runner of started) await runner.runResumed(() => sleep(runner.contestant.warmUpMs / warmUpTurns));
+}
+
+async function measureRounds(
+  runners: ReadonlySet<Runner>,
+  { rounds, measureMs }: MeasureOptions,
+): Promise<Measurements> {
+  const measured = new Map([...runners].map(({ contestant }) => [contestant.column, [] as Measurement[]]));
+  for (let round = 0; round < rounds; round++) {
+    for (const runner of runners) {
+      const one = await runner.runResumed(() => runner.measure(measureMs));
+      measured.get(runner.contestant.column)?.push(one);
+    }
+  }
+  return measured;
 }
 
 class Runner {
@@ -103,6 +129,11 @@ class Runner {
     return new Runner(contestant, options, workers, daemons);
   }
 
+  runs({ side, column, topology, conf }: Contestant): boolean {
+    const own = this.contestant;
+    return side === own.side && column === own.column && isDeepStrictEqual([topology, conf], [own.topology, own.conf]);
+  }
+
   pause(): void {
     this.assertAlive();
     signalProcesses(this.#workers, "SIGSTOP");
@@ -124,7 +155,7 @@ class Runner {
     return result;
   }
 
-  async measure(measureMs: number, perTuple: number): Promise<Measurement> {
+  async measure(measureMs: number): Promise<Measurement> {
     const { folder, acked } = this.#options;
     const read = () => readMeters(folder, acked ? "spout" : "sink");
     await sleep(settleMs);
@@ -135,7 +166,7 @@ class Runner {
     const processes = await costs();
     const daemons = await Promise.all(this.#daemons.map(({ pid }) => readMemoryMb(pid)));
     const figures = {
-      "1000/s": computeRate(before, after) / (acked ? 1 : perTuple),
+      "1000/s": computeRate(before, after) / (acked ? 1 : this.contestant.perTuple),
       ...(acked ? computeLatencies(before, after) : {}),
       "workers, MB": sumMemoryMb(processes),
       "all, MB": daemons.reduce((sum, { pss }) => sum + pss, sumMemoryMb(processes)),

@@ -45,10 +45,10 @@ export const peers: Readonly<Record<string, Peer>> = {
     topologyCases: flinkTopologyCases,
     otherCases: flinkOtherCases,
     notes: flinkNotes,
-    // These keep a whole run below eight minutes. A turn still spans three checkpoints.
+    // These keep a whole run at about ten minutes. A turn still spans three checkpoints.
     warmUpMs: 20_000,
     measureMs: 3000,
-    caseSeconds: { topology: 48, other: 10 },
+    caseSeconds: { topology: 40, other: 12 },
     prepare: () => Flink.prepare(),
   },
 };

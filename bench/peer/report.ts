@@ -81,6 +81,16 @@ export function formatCosts(
   return [header, ...rows].join("\n");
 }
 
+/** Returns a table of the cases that name their guarantees. Without such a case the text is empty. */
+export function formatGuarantees(
+  cases: readonly { readonly name: string; readonly guarantees?: readonly [string, string] }[],
+  columns: Columns,
+): string {
+  const format = (name: string, ours: string, theirs: string) => `${name.padEnd(34)}${ours.padEnd(48)}${theirs}`;
+  const rows = cases.flatMap(({ name, guarantees }) => (guarantees ? [format(name, ...guarantees)] : []));
+  return rows.length === 0 ? "" : [format("guarantee", columns[0], columns[1]), ...rows].join("\n");
+}
+
 /**
  * Returns `results` with `text` in the fenced block after the one that contains `command`. Without such a block, a new section is added at
  * the end.
@@ -105,18 +115,18 @@ function formatLine(
   return `${name.padEnd(34)}${figure.padEnd(21)}${middle}${ratios.map((text) => text.padStart(7)).join("")}  ${goal}`.trimEnd();
 }
 
-function formatVerdict(goal: ReportRow["goal"], ratio: number): string {
+export function formatVerdict(goal: ReportRow["goal"], ratio: number): string {
   if (goal === undefined) return "";
   const reached = goal.sign === "≥" ? ratio >= goal.ratio : ratio <= goal.ratio;
   return `${goal.sign} ${formatShort(goal.ratio)} ${reached ? "✓" : "✗"}`;
 }
 
-function formatSpread(all: readonly number[]): string {
+export function formatSpread(all: readonly number[]): string {
   if (all.length < 2) return all.length === 0 ? "–" : formatShort(all[0]!);
   return `${formatShort(median(all))} (${formatShort(Math.min(...all))}–${formatShort(Math.max(...all))})`;
 }
 
 /** Keeps this many significant digits. */
-function formatShort(value: number, digits = 3): string {
+export function formatShort(value: number, digits = 3): string {
   return Number.isFinite(value) ? String(Number(value.toPrecision(digits))) : "–";
 }

@@ -5,6 +5,8 @@ import type { Shape } from "./options.ts";
 export type Rows = (index: number) => unknown[];
 
 const distinctWords = 1_000_000;
+/** One order would not do: a state that stores its keys as they first come would then be read in sequence. */
+const scatteredOrders = 4;
 const fatBytes = 10_240;
 const longText = "x".repeat(200);
 const numbers = [1, 2, 3, 4, 5];
@@ -18,7 +20,8 @@ export function createRows(shape: Shape): Rows {
 
 /** Returns the sentences that a word count emits again and again. */
 export function createSentences(shape: Shape): readonly string[] {
-  return shape === "distinct" ? createDistinctSentences() : sentences;
+  if (shape === "scattered") return createScatteredSentences();
+  return shape === "distinct" ? createDistinctSentences(listWordNumbers()) : sentences;
 }
 
 /** Every text is made from bytes, like the sentences of ./word-count; the reason is explained there. */
@@ -27,12 +30,39 @@ function toRows(texts: readonly string[]): Rows {
   return (index) => [fresh[index % fresh.length]];
 }
 
+/** Returns each word of a word count once. */
+export function listWords(shape: Shape): readonly string[] {
+  if (shape === "distinct" || shape === "scattered") return Array.from(listWordNumbers(), (word) => `word${word}`);
+  return [...new Set(sentences.flatMap((text) => text.split(" ")))];
+}
+
+function listWordNumbers(): Int32Array {
+  return new Int32Array(distinctWords).map((_, index) => index);
+}
+
 /** The sentences have as many words as the five usual ones, but each word occurs once. */
-function createDistinctSentences(): string[] {
+function createDistinctSentences(words: Int32Array): string[] {
+  const lengths = sentences.map((text) => text.split(" ").length);
   const texts: string[] = [];
-  for (let word = 0; word < distinctWords; ) {
-    const length = sentences[texts.length % sentences.length]!.split(" ").length;
-    texts.push(Array.from({ length }, () => `word${word++}`).join(" "));
+  for (let next = 0; next < words.length; ) {
+    const length = lengths[texts.length % lengths.length]!;
+    texts.push(Array.from({ length }, () => `word${words[next++]}`).join(" "));
   }
   return texts;
+}
+
+/** Shuffles as Fisher and Yates do, with the generator of Park and Miller. java/sentences.java makes the same orders. */
+function createScatteredSentences(): string[] {
+  const words = listWordNumbers();
+  let random = 1;
+  return Array.from({ length: scatteredOrders }).flatMap(() => {
+    for (let last = words.length - 1; last > 0; last--) {
+      random = (random * 48_271) % 2_147_483_647;
+      const other = random % (last + 1);
+      const word = words[last]!;
+      words[last] = words[other]!;
+      words[other] = word;
+    }
+    return createDistinctSentences(words);
+  });
 }

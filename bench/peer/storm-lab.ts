@@ -1,6 +1,8 @@
 /** Runs storm-lab's side: a cluster that is controlled by the commands that a user types. */
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { must } from "../../src/platform/base/index.ts";
 import { BenchCluster } from "../cluster/lab.ts";
 import { type ClusterProcess, type ComparedCluster, listWorkers, slots, waitUntil } from "./compared-cluster.ts";
 import type { TopologyOptions } from "./options.ts";
@@ -9,6 +11,12 @@ import { buildTopologyJar } from "./topology-jar.ts";
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const topology = fileURLToPath(new URL("topology.ts", import.meta.url));
 const sizes = ["--zookeeper", "1", "--nimbus", "1", "--supervisors", "1", "--slots", String(slots), "--ui", "0"];
+const noOverrides = /^storm: \{\}$/m;
+const stormsWorkerTimeouts = {
+  "storm.zookeeper.session.timeout": 20_000,
+  "nimbus.task.timeout.secs": 30,
+  "supervisor.worker.timeout.secs": 30,
+};
 
 export class StormLab implements ComparedCluster {
   readonly #lab: BenchCluster;
@@ -27,6 +35,15 @@ export class StormLab implements ComparedCluster {
     const pace = stormsPace ? "storm" : "classroom";
     await lab.run("init", "--yes", "--ports", "free", "--pace", pace, ...sizes, "--file", file);
     return new StormLab(lab, file);
+  }
+
+  /** Prepares a cluster at a classroom's pace, on which a worker may yet stand still for as long as on Storm. */
+  static async prepareClassroomForTurns(): Promise<StormLab> {
+    const cluster = await StormLab.prepare();
+    const text = await readFile(cluster.#file, "utf8");
+    must(text.match(noOverrides), "cluster.yaml has no empty section storm");
+    await writeFile(cluster.#file, text.replace(noOverrides, `storm: ${JSON.stringify(stormsWorkerTimeouts)}`));
+    return cluster;
   }
 
   get config(): string {

@@ -1,11 +1,16 @@
 /* Counts words in Flink's keyed state. These are operators, since a function can neither list its keys nor see a checkpoint coming. */
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.apache.flink.api.common.state.ListState;
+import org.apache.flink.api.common.state.ListStateDescriptor;
 import org.apache.flink.api.common.state.ValueState;
 import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.java.tuple.Tuple2;
+import org.apache.flink.runtime.state.StateInitializationContext;
+import org.apache.flink.runtime.state.StateSnapshotContext;
 import org.apache.flink.runtime.state.VoidNamespace;
 import org.apache.flink.runtime.state.VoidNamespaceSerializer;
 import org.apache.flink.streaming.api.operators.AbstractStreamOperator;
@@ -19,6 +24,8 @@ abstract class KeyedCounter<T> extends AbstractStreamOperator<Void> implements O
     private final boolean needsCheckpoint;
     private final ValueStateDescriptor<Long> descriptor = new ValueStateDescriptor<>("count", Types.LONG);
     private transient ValueState<Long> count;
+    /** The count of the meter at the last checkpoint. */
+    private transient ListState<Long> total;
     private transient Meter meter;
     private transient int task;
     private transient boolean hasCheckpoint;
@@ -29,11 +36,29 @@ abstract class KeyedCounter<T> extends AbstractStreamOperator<Void> implements O
     }
 
     @Override
+    public void initializeState(StateInitializationContext context) throws Exception {
+        super.initializeState(context);
+        hasCheckpoint = context.isRestored();
+        // A job that begins again with its first row would count exactly, too.
+        if (getRuntimeContext().getTaskInfo().getAttemptNumber() > 0 && !hasCheckpoint) {
+            throw new IllegalStateException("the task was restarted without a checkpoint");
+        }
+        total = context.getOperatorStateStore().getListState(new ListStateDescriptor<>("total", Types.LONG));
+    }
+
+    @Override
+    public void snapshotState(StateSnapshotContext context) throws Exception {
+        super.snapshotState(context);
+        total.update(List.of(meter.getCount()));
+    }
+
+    @Override
     public void open() throws Exception {
         super.open();
         count = getPartitionedState(descriptor);
         task = getRuntimeContext().getTaskInfo().getIndexOfThisSubtask();
         meter = new Meter(folder, "sink-" + task);
+        for (long words : total.get()) meter.restore(words);
     }
 
     protected void add(long words) throws Exception {

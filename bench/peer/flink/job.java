@@ -1,11 +1,15 @@
 /* The word count for Flink, with its JobManager and TaskManager in this process. The arguments are pairs of a key and its value: Flink's
- * own settings, and those of the benchmark, which begin with "peer.". ../flink.ts gives them. */
+ * own settings, and those of the benchmark, which begin with "peer.". ../flink.ts gives them. With "peer.role", the process is only
+ * one of the two. */
 import java.util.Map;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.functions.RichFlatMapFunction;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.runtime.entrypoint.StandaloneSessionClusterEntrypoint;
+import org.apache.flink.runtime.taskexecutor.TaskExecutorResourceUtils;
+import org.apache.flink.runtime.taskexecutor.TaskManagerRunner;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.util.Collector;
@@ -17,7 +21,11 @@ class PeerJob {
         // A benchmark that is killed must not leave this process behind.
         var parentExit = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> Runtime.getRuntime().halt(1));
         try {
-            run(conf);
+            switch (conf.getString("peer.role", "both")) {
+                case "taskmanager" -> runTaskManager(conf);
+                case "jobmanager" -> run(conf, startJobManager(conf));
+                default -> run(conf, StreamExecutionEnvironment.createLocalEnvironment(conf));
+            }
         } catch (Exception e) {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);
@@ -26,11 +34,21 @@ class PeerJob {
         parentExit.join();
     }
 
-    private static void run(Configuration conf) throws Exception {
+    /** The TaskManager gets the same memory for its network as in a process with the JobManager. */
+    private static void runTaskManager(Configuration conf) {
+        TaskManagerRunner.runTaskManagerProcessSecurely(TaskExecutorResourceUtils.adjustForLocalExecution(conf));
+    }
+
+    private static StreamExecutionEnvironment startJobManager(Configuration conf) throws Exception {
+        var jobManager = new StandaloneSessionClusterEntrypoint(conf);
+        jobManager.startCluster();
+        return StreamExecutionEnvironment.createRemoteEnvironment(conf.toMap().get("rest.address"), jobManager.getRestPort(), conf);
+    }
+
+    private static void run(Configuration conf, StreamExecutionEnvironment env) throws Exception {
         Map<String, String> settings = conf.toMap();
         String folder = settings.get("peer.folder");
         boolean needsCheckpoint = settings.containsKey("execution.checkpointing.interval");
-        StreamExecutionEnvironment env = StreamExecutionEnvironment.createLocalEnvironment(conf);
         DataStream<String> words = env.fromSource(new RowSource(folder), WatermarkStrategy.noWatermarks(), "rows")
                 .flatMap(new SplitFunction(settings.get("peer.shape")));
         if (settings.containsKey("peer.combiner.words")) {
@@ -56,7 +74,11 @@ class SplitFunction extends RichFlatMapFunction<Long, String> {
 
     @Override
     public void open(OpenContext context) {
-        sentences = shape.equals("distinct") ? Sentences.distinct() : Sentences.FIVE;
+        sentences = switch (shape) {
+            case "distinct" -> Sentences.distinct();
+            case "scattered" -> Sentences.scattered();
+            default -> Sentences.FIVE;
+        };
     }
 
     @Override

@@ -13,13 +13,13 @@ import org.apache.flink.core.io.InputStatus;
 import org.apache.flink.util.NumberSequenceIterator;
 
 class RowSource extends NumberSequenceSource {
-    /** No run comes this far, and JavaScript still reads the number exactly. */
-    private static final long LAST_ROW = 1L << 50;
+    /** Each of the two tasks has this many. No run comes this far, and JavaScript still reads the number exactly. */
+    static final long ROWS_PER_TASK = 1L << 49;
 
     private final String folder;
 
     RowSource(String folder) {
-        super(0, LAST_ROW);
+        super(0, 2 * ROWS_PER_TASK - 1);
         this.folder = folder;
     }
 
@@ -35,8 +35,7 @@ class RowReader extends IteratorSourceReader<Long, NumberSequenceIterator, Numbe
     private final String folder;
     private final int task;
     private volatile boolean isStopped;
-    private long first;
-    private long count;
+    private long last;
 
     RowReader(SourceReaderContext context, String folder) {
         super(context);
@@ -48,13 +47,16 @@ class RowReader extends IteratorSourceReader<Long, NumberSequenceIterator, Numbe
     @Override
     public InputStatus pollNext(ReaderOutput<Long> output) {
         if (!isStopped) return super.pollNext(output);
+        // A task that was restored from a checkpoint answers for the rows before it, too.
+        long count = last % RowSource.ROWS_PER_TASK + 1;
+        long first = last + 1 - count;
         Meter.writeWhole(Path.of(folder, "emitted-" + task), "[{\"first\":" + first + ",\"count\":" + count + "}]");
         return InputStatus.END_OF_INPUT;
     }
 
     @Override
     protected Long convert(Long row) {
-        if (count++ == 0) first = row;
+        last = row;
         return row;
     }
 

@@ -36,8 +36,17 @@ class Meter {
     }
 
     void counted(int tuples) {
-        if (count == 0) firstMs = System.currentTimeMillis();
+        if (firstMs == 0) firstMs = System.currentTimeMillis();
         count += tuples;
+    }
+
+    long getCount() {
+        return count;
+    }
+
+    /** Goes on with the count of a task that was killed. */
+    void restore(long count) {
+        this.count = count;
     }
 
     /** Of a tuple whose message id is the time of its emit, or 0 when it is not among those that are measured. */
