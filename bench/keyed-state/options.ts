@@ -1,0 +1,47 @@
+/** The options of a measured topology, and the messages between it and the benchmark. All are JSON. */
+import type { TridentState } from "../peer/options.ts";
+
+/**
+ * - `trident`: a word count on two workers, with its words in sequence. The unit of work is a sentence.
+ * - `bolt`: a stateful bolt that counts scattered keys. The unit of work is a tuple.
+ * - `rollback`: a stateful bolt with `keys` numbers. The unit of work is a change that is prepared, and then rolled back.
+ * - `window`: the sum of a sliding window, with acks. The unit of work is a tuple.
+ */
+export type Workload =
+  | { readonly kind: "trident"; readonly keys: number; readonly state: TridentState }
+  | { readonly kind: "bolt" | "rollback"; readonly keys: number; readonly changelog: boolean }
+  | { readonly kind: "window"; readonly length: number; readonly anchors: "window" | "new" };
+
+/** `folder` is for the messages and the database. */
+export type Options<Kind extends Workload["kind"] = Workload["kind"]> = Workload & {
+  readonly kind: Kind;
+  readonly folder: string;
+};
+
+/** The sentences of both spout tasks in one batch. Trident's work comes in multiples of it. */
+export const batchSentences = 20_000;
+/** A window slides by this many tuples. The work of a window comes in multiples of it. */
+export const windowSlide = 100;
+
+/** The topology answers `work` once, and each task of a state the others. */
+export interface Requests {
+  readonly work: { readonly units: number };
+  readonly load: null;
+  /** `units`: all work so far. */
+  readonly check: { readonly units: number };
+}
+
+export interface Answers {
+  /** `cpuMs`: the processor time of the work, if only the topology can tell it. */
+  readonly work: { readonly cpuMs?: number };
+  /** The time from the opening of the state to its first value. */
+  readonly load: { readonly ms: number };
+  readonly check: Tally;
+}
+
+/** What one task has found. `numbers` adds up the numbers of its right keys, so that a double key cannot hide a missing one. */
+export interface Tally {
+  right: number;
+  numbers: number;
+  wrong?: string;
+}
