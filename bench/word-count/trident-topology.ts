@@ -1,5 +1,5 @@
-/** The word count in Trident as a benchmark: batches of 10,000 sentences, with the counts in memory. */
-import { Config, type FieldList, type TopologyDefinition } from "storm-lab";
+/** The word count in Trident as a benchmark: batches of 10,000 sentences, with the counts in memory. `--million`: a million words. */
+import { Config, type FieldList, type TopologyContext, type TopologyDefinition } from "storm-lab";
 import {
   type BatchCoordinator,
   Count,
@@ -8,9 +8,10 @@ import {
   MemoryMapStateFactory,
   TridentTopology,
 } from "storm-lab/trident";
-import { sentences } from "./sentences.ts";
+import { createNumberedSentences, sentences } from "./sentences.ts";
 
 const batchSize = 10_000;
+const spoutTasks = 2;
 
 class SentenceBatchSpout implements ITridentSpout<null> {
   readonly componentKind = "trident-spout";
@@ -24,7 +25,7 @@ class SentenceBatchSpout implements ITridentSpout<null> {
     return { initializeTransaction: () => null };
   }
 
-  getEmitter(): Emitter<null> {
+  getEmitter(_streamId: string, _conf: unknown, _context: TopologyContext): Emitter<null> {
     return {
       emitBatch: (_transaction, _metadata, collector) => {
         for (let index = 0; index < batchSize; index++) collector.emit([sentences[index % sentences.length] as string]);
@@ -33,13 +34,29 @@ class SentenceBatchSpout implements ITridentSpout<null> {
   }
 }
 
-export default function wordCount(): TopologyDefinition {
+/** Each word comes once in a million. */
+class NumberedBatchSpout extends SentenceBatchSpout {
+  override getEmitter(_streamId: string, _conf: unknown, { thisTaskIndex }: TopologyContext): Emitter<null> {
+    const getSentence = createNumberedSentences(1_000_000);
+    return {
+      emitBatch: ({ txid }, _metadata, collector) => {
+        const first = ((txid - 1) * spoutTasks + thisTaskIndex) * batchSize;
+        for (let row = first; row < first + batchSize; row++) collector.emit([getSentence(row)]);
+      },
+    };
+  }
+}
+
+export default function wordCount(args: readonly string[]): TopologyDefinition {
   const conf = new Config();
   conf.setMaxSpoutPending(3).put("topology.trident.batch.emit.interval.millis", 1);
   const topology = new TridentTopology();
   topology
-    .newStream<"sentence">("sentences", new SentenceBatchSpout())
-    .parallelismHint(2)
+    .newStream<"sentence">(
+      "sentences",
+      args.includes("--million") ? new NumberedBatchSpout() : new SentenceBatchSpout(),
+    )
+    .parallelismHint(spoutTasks)
     .each(
       ["sentence"],
       (tuple, collector) => {
