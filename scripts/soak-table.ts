@@ -123,7 +123,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     2000,
   ),
   "trident-kills": {
-    what: "words counted through Trident into SQLite on a cluster all parts of which are killed",
+    what: "words counted through Trident into rows and a changelog in SQLite, on a cluster all parts of which are killed",
     kind: "e2e",
     tests: "e2e/trident-kills",
     measure: "600 seconds",
@@ -135,6 +135,25 @@ export const soaks: Readonly<Record<string, Soak>> = {
     tests: "interop/trident",
     measure: "600 seconds",
     env: { STORM_LAB_TRIDENT_KILL_SECONDS: "600" },
+  },
+  "changelog-seeds": createSeedSoak(
+    "Trident and stateful bolts with changelogs and chunks, while workers and the database are killed",
+    "sim/extensions/changelog",
+    500,
+  ),
+  "many-keys": {
+    what: "a million words counted into a changelog in SQLite, through five kill -9 and another number of tasks",
+    kind: "e2e",
+    tests: "e2e/many-keys",
+    measure: "1000000 keys",
+    env: { STORM_LAB_KEYS: "1000000" },
+  },
+  "many-keys-redis": {
+    what: "the same into a real Redis",
+    kind: "interop",
+    tests: "interop/databases/many-keys",
+    measure: "1000000 keys",
+    env: { STORM_LAB_KEYS: "1000000" },
   },
   differential: {
     what: "generated topologies on storm-lab and on Apache Storm: acks and groupings, windows and joins, Trident",

@@ -15,6 +15,7 @@ const longFiles: readonly string[] = [
     "bundle",
     "ensemble-command",
     "trident-kills",
+    "many-keys",
     "simulate",
     "hostile-ports",
   ]),
@@ -28,6 +29,7 @@ const longFiles: readonly string[] = [
     "storm/drpc/topology-seeds",
     "extensions/trident/exactly-once",
     "extensions/stateful/checkpoints",
+    "extensions/changelog",
   ]),
   ...toTestPaths("e2e", ["nimbus", "zk-command", "doctor-topologies", "local-terminal", "topology-commands"]),
   ...toTestPaths("e2e", [

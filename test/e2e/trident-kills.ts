@@ -4,6 +4,7 @@ import { appendFile, mkdir } from "node:fs/promises";
 import type { TestContext } from "node:test";
 import { join } from "../../src/platform/base/paths.ts";
 import { type Random, SeededRandom } from "../../src/runtime/index.ts";
+import { readChangelogCounts } from "../kit/changelog-reader.ts";
 import { eventually, generateSeeds, repositoryRoot, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome, type ListedProcess } from "./cluster-processes.ts";
 import { chooseVictims, type Kind, killProcesses, kinds, shuffleKinds } from "./process-faults.ts";
@@ -19,6 +20,8 @@ export interface KillsOptions {
 
 const topology = join(repositoryRoot, "test", "kit", "trident-word-count", "topology.ts");
 const files = ["replayed", "other"] as const;
+/** The states of the topology. The last one is a changelog. */
+const states = [...files, "logged"] as const;
 const words = ["storm", "nimbus", "bolt", "spout", "zookeeper", "tuple", "stream", "worker", "topology", "acker"];
 const writeMs = 50;
 const linesAtOnce = 20;
@@ -93,10 +96,12 @@ export async function countUnderKills(context: TestContext, options: KillsOption
   await text.end();
   await reach(text.total, "all words to be counted");
   await new Promise<void>((resolve) => runtime.timers.after(settleMs, resolve));
-  for (const file of files)
-    assert.deepEqual(sortCounts(await fetchCounts(address, file)), sortCounts(text.counts), `${file}, seed ${seed}`);
+  for (const state of states)
+    assert.deepEqual(sortCounts(await fetchCounts(address, state)), sortCounts(text.counts), `${state}, seed ${seed}`);
   const times = [...kinds, "database"].map((kind) => `${kind} ${struck.filter((each) => each === kind).length}`);
-  context.diagnostic(`seed ${seed}: ${text.total} words counted twice over, each once; killed: ${times.join(", ")}`);
+  context.diagnostic(
+    `seed ${seed}: ${text.total} words counted once in each of three states; killed: ${times.join(", ")}`,
+  );
   await lab.run(["down", "--yes"]);
   await lab.assertNoneLeft();
 }
@@ -115,16 +120,17 @@ async function injectFault(
   return killProcesses(rows).join(", ");
 }
 
-/** Returns the lower count of the two files. */
+/** Returns the lowest count of the states. */
 async function fetchLowestCount(address: string): Promise<number> {
-  const counts = await Promise.all(files.map((file) => fetchCounts(address, file)));
+  const counts = await Promise.all(states.map((state) => fetchCounts(address, state)));
   return Math.min(...counts.map(sumCounts));
 }
 
-async function fetchCounts(address: string, file: string): Promise<Map<string, number>> {
+async function fetchCounts(address: string, state: string): Promise<Map<string, number>> {
   const database = await runtime.databases.open(address);
   try {
-    const prefix = `${file}:`;
+    if (state === "logged") return await readChangelogCounts(database, state);
+    const prefix = `${state}:`;
     const found = [...(await database.scan(prefix))];
     return new Map(found.map(([key, text]) => [String(JSON.parse(key.slice(prefix.length))), Number(text)]));
   } finally {

@@ -61,6 +61,30 @@ export function defineDatabasesSuite(side: DatabaseHarness): void {
         await again.close();
       }));
 
+    it("writes on a condition only if each key has its expected value", () =>
+      withBoth(async (mine, other) => {
+        const toMap = (texts: Record<string, string | undefined>) => new Map(Object.entries(texts));
+        assert.equal(await mine.writeIf(toMap({ epoch: undefined }), toMap({ epoch: "1", a: "" })), true);
+        assert.equal(await other.writeIf(toMap({ epoch: undefined }), toMap({ a: "late" })), false);
+        assert.equal(await other.writeIf(toMap({ epoch: "1", a: undefined }), toMap({ a: "late" })), false);
+        assert.deepEqual(await other.get(["epoch", "a"]), ["1", ""]);
+        for (let epoch = 1; epoch < 20; epoch++) {
+          const raise = (database: Database) =>
+            database.writeIf(toMap({ epoch: `${epoch}` }), toMap({ epoch: `${epoch + 1}` }));
+          assert.deepEqual((await Promise.all([raise(mine), raise(other)])).sort(), [false, true]);
+        }
+      }));
+
+    it("reads and writes many rows in one call, in the order of the keys", () =>
+      withBoth(async (mine, other) => {
+        const values = ["", "a\0b", '"\\', "风暴", "[1]", undefined];
+        const keys = Array.from({ length: 700 }, (_, index) => `key\0${(index * 37) % 700}`);
+        const expected = keys.map((_, index) => values[index % values.length]);
+        await mine.write(new Map(keys.map((key) => [key, "old"])));
+        await mine.write(new Map(keys.map((key, index) => [key, expected[index]])));
+        assert.deepEqual(await other.get([...keys, ...keys]), [...expected, ...expected]);
+      }));
+
     it("behaves like a Map, with any string as key, value and prefix", () =>
       withBoth(async (mine, other) => {
         const expected = new Map<string, string>();

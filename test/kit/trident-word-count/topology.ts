@@ -1,16 +1,18 @@
 /**
  * Counts the words of two files with Trident. A spout that repeats a batch exactly reads `replayed.txt`, and one that does not reads
- * `other.txt`. The arguments are the folder and the database for the counts.
+ * `other.txt`. That one is also counted into a changelog. The arguments are the folder and the database for the counts.
  */
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import type { FieldList, TopologyDefinition } from "storm-lab";
 import {
+  ChangelogMapStateFactory,
   Count,
   DatabaseMapStateFactory,
   FileBatchSpout,
-  type Guarantee,
   type IOpaquePartitionedTridentSpout,
+  type MapState,
+  type StateFactory,
   type Stream,
   type TransactionAttempt,
   type TridentCollector,
@@ -19,7 +21,7 @@ import {
 
 export default function tridentWordCount([folder = "", database = ""]: readonly string[]): TopologyDefinition {
   const topology = new TridentTopology();
-  const count = (lines: Stream<"line">, name: string, guarantee: Guarantee) =>
+  const count = (lines: Stream<"line">, factory: StateFactory<MapState<number>>) =>
     lines
       .flatMap(
         (tuple) =>
@@ -30,13 +32,13 @@ export default function tridentWordCount([folder = "", database = ""]: readonly 
         ["word"],
       )
       .groupBy(["word"])
-      .persistentAggregate(new DatabaseMapStateFactory<number>(database, name, guarantee), ["word"], new Count(), [
-        "count",
-      ])
+      .persistentAggregate(factory, ["word"], new Count(), ["count"])
       .parallelismHint(2);
   const replayed = topology.newStream<"line" | "file">("replayed", new FileBatchSpout(join(folder, "replayed.txt")));
-  count(replayed.project(["line"]), "replayed", "transactional");
-  count(topology.newStream<"line">("other", new AnySizeSpout(join(folder, "other.txt"))), "other", "opaque");
+  count(replayed.project(["line"]), new DatabaseMapStateFactory(database, "replayed", "transactional"));
+  const other = topology.newStream<"line">("other", new AnySizeSpout(join(folder, "other.txt")));
+  count(other, new DatabaseMapStateFactory(database, "other"));
+  count(other, new ChangelogMapStateFactory(database, "logged"));
   const conf = {
     "topology.workers": 2,
     "topology.message.timeout.secs": 5,

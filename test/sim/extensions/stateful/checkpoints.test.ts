@@ -3,18 +3,9 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { StatefulBoltExecutor } from "../../../../src/extensions/stateful/stateful-bolt-executor.ts";
 import { WindowedBoltExecutor } from "../../../../src/extensions/stateful/windowing/windowed-bolt-executor.ts";
-import { SeededRandom } from "../../../../src/runtime/index.ts";
 import type { OutputCollector, Tuple } from "../../../../src/storm/topology/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
-import { type Kill, runCounted, workers } from "./run-counted.ts";
-
-/** Some kills happen during the first checkpoints, and others later. */
-function planKills(seed: number): Kill[] {
-  const random = new SeededRandom(seed, "kills");
-  return Array.from({ length: 1 + random.below(3) }, () => {
-    return { worker: random.below(workers), operation: 1 + random.below(60), atMs: random.below(800) };
-  });
-}
+import { planKills, runCounted, workers } from "./run-counted.ts";
 
 /** The private parts of the executor, into which the test puts a bug. */
 interface Inside {

@@ -1,11 +1,12 @@
 /** Counts items on several workers that are killed, and then checks the counts in the database. */
+import { ChangelogState, MemoryStore } from "../../../../src/extensions/stateful/index.ts";
 import { getErrorMessage } from "../../../../src/platform/base/index.ts";
 import { type Database, SeededRandom } from "../../../../src/runtime/index.ts";
 import { redisServer, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { Coordinator } from "../../storm/executor/coordinator.ts";
 import { buildCountingTopology, countedConf, database, Items, timesByBolt } from "./counted-items.ts";
 
-export interface Kill {
+interface Kill {
   readonly worker: number;
   /** The worker dies at this one of its calls to the world, counted from `atMs`. */
   readonly operation: number;
@@ -24,7 +25,15 @@ const lookMs = 100;
 /** There are no faults after the last kill. Each recovery takes one or two message timeouts. */
 const recoveryMs = 60_000;
 
-export async function runCounted(seed: number, kills: readonly Kill[]): Promise<CountedResult> {
+/** Some kills happen during the first checkpoints, and others later. */
+export function planKills(seed: number): Kill[] {
+  const random = new SeededRandom(seed, "kills");
+  return Array.from({ length: 1 + random.below(3) }, () => {
+    return { worker: random.below(workers), operation: 1 + random.below(60), atMs: random.below(800) };
+  });
+}
+
+export async function runCounted(seed: number, kills: readonly Kill[], isChangelog = false): Promise<CountedResult> {
   const random = new SeededRandom(seed, "counted items");
   const world = new SimulatedWorld({ seed, logLevel: "error" });
   world.start({ host: "db", program: redisServer });
@@ -32,7 +41,7 @@ export async function runCounted(seed: number, kills: readonly Kill[]): Promise<
   const coordinator = new Coordinator({
     world,
     workers,
-    conf: countedConf,
+    conf: { ...countedConf, "storm-lab.state.changelog": isChangelog },
     makeTopology: (process) => buildCountingTopology(process, items),
     restartDelayMs: () => random.below(500),
     moves: () => false,
@@ -63,6 +72,20 @@ export async function runCounted(seed: number, kills: readonly Kill[]): Promise<
   return { violations, deaths: coordinator.deaths, replays };
 }
 
+/** Returns the committed counts in the changelogs among these texts, by component and item. */
+async function listChangelogCounts(texts: ReadonlyMap<string, string>): Promise<[string, number][]> {
+  const store = new MemoryStore();
+  await store.write(texts);
+  const counts: [string, number][] = [];
+  for (const key of texts.keys()) {
+    const [, prefix, component] = /^(.*\/(\w+)#\d+\/changelog)\/head$/.exec(key) ?? [];
+    if (prefix === undefined) continue;
+    for (const [item, count] of await ChangelogState.open<number>({ store, prefix }, 1))
+      counts.push([`${component} ${item}`, count]);
+  }
+  return counts;
+}
+
 /** Reads the committed counts again and again. */
 class Observer {
   readonly #database: Database;
@@ -82,7 +105,7 @@ class Observer {
       const [, component, item] = /\/(\w+)#\d+\/value\/(.+)$/.exec(key) ?? [];
       return component === undefined ? [] : [[`${component} ${item}`, Number(text)]];
     });
-    const now = new Map(values);
+    const now = new Map([...values, ...(await listChangelogCounts(texts))]);
     for (const [name, count] of this.#counts) {
       if ((now.get(name) ?? 0) < count) this.#violations.push(`${name} went back from ${count} to ${now.get(name)}`);
     }

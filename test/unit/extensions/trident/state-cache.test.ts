@@ -1,7 +1,10 @@
 /** Tests which values a state in a database remembers, by the keys for which it asks the database. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { DatabaseMapStateFactory } from "../../../../src/extensions/trident/index.ts";
+import { MemoryStore } from "../../../../src/extensions/stateful/index.ts";
+import { DatabaseMapStateFactory, type MapState } from "../../../../src/extensions/trident/index.ts";
+import { makeState } from "../../../../src/extensions/trident/state/state-use.ts";
+import type { StateUse } from "../../../../src/extensions/trident/steps/step.ts";
 import type { Database } from "../../../../src/runtime/index.ts";
 import type { TopologyContext } from "../../../../src/storm/topology/index.ts";
 
@@ -85,5 +88,48 @@ describe("the cache of a Trident state in a database", () => {
       await state.commit(index + 1);
     }
     assert.deepEqual(await state.multiGet([[0], [1]]), [1, 3]);
+  });
+});
+
+describe("several tasks on the rows of one Trident state", () => {
+  async function openTask(
+    database: MemoryStore,
+    use: StateUse,
+    thisTaskIndex = 0,
+    tasks = [1],
+  ): Promise<MapState<number>> {
+    const context = {
+      runtime: { databases: { open: async () => database } },
+      getComponentTasks: () => tasks,
+      thisTaskIndex,
+    };
+    const factory = new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts");
+    return (await makeState({ factory, use }, {}, context as unknown as TopologyContext)) as MapState<number>;
+  }
+
+  async function write(state: MapState<number>, txid: number, value: number): Promise<void> {
+    await state.beginCommit(txid);
+    await state.multiUpdate([["storm"]], [value], () => value);
+    await state.commit(txid);
+  }
+
+  it("do not let a replaced worker write, with the same number of tasks or another", async () => {
+    for (const replacedIndex of [0, 1]) {
+      const database = new MemoryStore();
+      const replaced = await openTask(database, "results", replacedIndex, replacedIndex === 0 ? [1] : [1, 2]);
+      await write(await openTask(database, "results"), 1, 7);
+      await assert.rejects(write(replaced, 1, 3), { code: "SL-STATEFUL-FENCED" });
+      assert.deepEqual(await database.get(['counts:["storm"]']), ["7"]);
+    }
+  });
+
+  it("show a static state each new value, and it does not disturb the writer", async () => {
+    const database = new MemoryStore();
+    const writer = await openTask(database, "results");
+    const reader = await openTask(database, "static");
+    for (const txid of [1, 2]) {
+      await write(writer, txid, 10 * txid);
+      assert.deepEqual(await reader.multiGet([["storm"]]), [10 * txid]);
+    }
   });
 });

@@ -1,0 +1,31 @@
+/** Reads a Trident state from its changelogs, without disturbing the tasks that write them. */
+import { MemoryStore, type StateStore } from "../../src/extensions/stateful/index.ts";
+import { openPartition } from "../../src/extensions/trident/state/changelog-partitions.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
+
+const attemptsMax = 50;
+
+/**
+ * Returns the counts by word, with those of the last batch. It opens a copy as one task. Throws SL-TRIDENT-PARTITIONS if a task has
+ * counted a word of another one.
+ */
+export async function readChangelogCounts(database: StateStore, name: string): Promise<Map<string, number>> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await readCopy(database, name);
+    } catch (error) {
+      // The scan of a Redis misses a record that is added meanwhile.
+      if (!isStormLabError(error, "SL-STATEFUL-CHANGELOG") || attempt === attemptsMax) throw error;
+    }
+  }
+}
+
+async function readCopy(database: StateStore, name: string): Promise<Map<string, number>> {
+  const store = new MemoryStore();
+  await store.write(await database.scan(`${name}/changelog/`));
+  const { table, open } = await openPartition<number>({ store, name, partition: 0, partitions: 1, seed: 1 });
+  table.apply(open);
+  const counts = new Map<string, number>();
+  table.forEach((count, number) => void counts.set(String(table.keys.getKey(number)), count));
+  return counts;
+}
