@@ -29,7 +29,7 @@ const longFiles: readonly string[] = [
     "storm/drpc/topology-seeds",
     "extensions/trident/exactly-once",
     "extensions/stateful/checkpoints",
-    "extensions/changelog",
+    "extensions/stateful/changelog",
   ]),
   ...toTestPaths("e2e", ["nimbus", "zk-command", "doctor-topologies", "local-terminal", "topology-commands"]),
   ...toTestPaths("e2e", [

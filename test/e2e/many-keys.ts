@@ -7,8 +7,8 @@ import { rename, writeFile } from "node:fs/promises";
 import type { TestContext } from "node:test";
 import { join } from "../../src/platform/base/paths.ts";
 import { type Database, SeededRandom } from "../../src/runtime/index.ts";
-import { readChangelogCounts } from "../kit/changelog-reader.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
+import { readChangelogCounts } from "../sim/extensions/trident/changelog-reader.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { chooseVictims, killProcesses } from "./process-faults.ts";
 import { runtime } from "./zookeeper-process.ts";
@@ -79,8 +79,5 @@ async function waitForCounts(database: Database, expected: number): Promise<void
     }
     return exact === keys && counts.size === keys ? "exact" : undefined;
   };
-  assert.equal(
-    await eventually(look, 2 * timeouts.cluster, `each of ${keys} words to be counted ${expected} times`),
-    "exact",
-  );
+  assert.equal(await eventually(look, timeouts.job, `each of ${keys} words to be counted ${expected} times`), "exact");
 }

@@ -299,6 +299,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/topology-check",
     mayImport: [
+      "stateful",
       "base",
       "runtime",
       "i18n",

@@ -52,7 +52,7 @@ export const statefulErrorCodes: ErrorCodes = {
     },
   },
   "SL-STATEFUL-FENCED": {
-    meaning: "Another task has opened the same state, so this one may not write it any more. Its worker ends.",
+    meaning: "Another task has opened the same state, so this one may not write it any more. The worker ends.",
     hint: "A worker that was replaced needs nothing. If two topologies write one state, give each state a name of its own.",
     zh: {
       meaning: "另一个 task 打开了同一个状态，所以这个 task 不能再写它。它的 worker 会结束。",

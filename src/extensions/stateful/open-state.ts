@@ -11,7 +11,7 @@ import { StoredState } from "./stored-state.ts";
 
 const changelogKey = "storm-lab.state.changelog";
 
-/** Makes this task the state's only writer. Throws SL-STATEFUL-FORMAT, SL-STATEFUL-CHANGELOG, SL-STATEFUL-FENCED and SL-DATABASE-… errors. */
+/** Makes this task the state's only writer. Throws SL-STATEFUL-FORMAT, SL-STATEFUL-CHANGELOG and the errors of `fenceStore`. */
 export async function openState(
   unfenced: StateStore,
   conf: Conf,

@@ -1,5 +1,5 @@
 /**
- * Makes a table of values durable by writing only its changes. Source of the idea: the state changelog of Flink, and Kafka's compacted logs.
+ * Makes a table of values durable by writing only its changes. Source of the idea: Flink's state changelog, and Kafka's compacted logs.
  *
  * Each write is one transaction: its records, and a new head. The last transaction is open. Another write replaces it, until `settle` makes
  * it final or `discard` drops it. That serves the replay of a Trident batch, and the two phases of a checkpoint.
@@ -47,7 +47,7 @@ export class Changelog<V> {
   /** No record from this number on is in the store. */
   #savedEnd = 0;
   #open: OpenWrite | null = null;
-  /** By the number of a key: 1 if the round has its value. */
+  /** 1 at the number of each key whose value the round has. */
   #isInRound = new Uint8Array(1024);
   #roundEntries = 0;
   /** The round has the values of all keys with a lower number. */

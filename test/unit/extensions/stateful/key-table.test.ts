@@ -5,6 +5,7 @@ import { KeyTable, skipKey, unpackKey } from "../../../../src/extensions/statefu
 import { formatRecords, parseRecord } from "../../../../src/extensions/stateful/changelog/record.ts";
 import { ValueTable } from "../../../../src/extensions/stateful/changelog/value-table.ts";
 import { type MapKey, toMapKey } from "../../../../src/storm/topology/index.ts";
+import { assertEvery } from "../../../kit/index.ts";
 import { equalKeys } from "../../storm/topology/equal-keys.ts";
 
 const anyUnits = fc.array(fc.nat(0xffff), { maxLength: 6 }).map((units) => String.fromCharCode(...units));
@@ -66,7 +67,7 @@ describe("the records of a changelog", () => {
     const numbers = Array.from({ length: 12 }, (_, key) => keys.add(key));
     const values = numbers.map((number) => String(number).padEnd(1_000_000));
     const records = formatRecords(keys, { size: numbers.length, numbers, values });
-    assert.ok(records.every(({ length }) => length <= 4 * 1024 * 1024));
+    assertEvery(records, ({ length }) => length <= 4 * 1024 * 1024);
     assert.deepEqual(
       records.flatMap((record) => parseRecord(record).values),
       values,

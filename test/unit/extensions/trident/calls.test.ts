@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
+  ChangelogMapStateFactory,
   Count,
   DatabaseMapStateFactory,
   FilterNull,
@@ -21,37 +22,43 @@ const split = (tuple: TridentTuple, collector: { emit(values: readonly unknown[]
 };
 
 describe("a Trident topology", () => {
-  it("serves DRPC queries of its state, also concurrent ones", async () => {
-    const cluster = new VirtualCluster();
-    const drpc = new LocalDRPC({ runtime: cluster.runtime });
-    const topology = new TridentTopology();
-    const sentences = createBatchSpout(["sentence"], [["the cat sat"], ["the dog"]], [["a cat and the man"]]);
-    const counts = topology
-      .newStream<"sentence">("sentences", sentences)
-      .each(["sentence"], split, ["word"])
-      .groupBy(["word"])
-      .persistentAggregate(new MemoryMapStateFactory<number>("counts"), ["word"], new Count(), ["count"])
-      .parallelismHint(4);
-    topology
-      .newDRPCStream("words", drpc)
-      .each(["args"], split, ["word"])
-      .groupBy(["word"])
-      .stateQuery(counts, ["word"], new MapGet(), ["count"])
-      .each(["count"], new FilterNull())
-      .aggregate(["count"], new Sum(), ["sum"]);
-    const running = await cluster.submit(topology.build(), quick);
-    const query = (args: string) => cluster.finish(drpc.execute("words", args), "an answer");
-    for (let tries = 0; (await query("man")) !== "[[1]]"; tries++) assert.ok(tries < 100);
-    assert.equal(await query("cat dog the man"), "[[7]]");
-    assert.equal(await query("nobody"), "[[0]]");
-    const many = Array.from({ length: 200 }, (_, index) => drpc.execute("words", index % 2 === 0 ? "the" : "cat the"));
-    const answers = await cluster.finish(Promise.all(many), "all answers");
-    assert.deepEqual(
-      answers,
-      many.map((_, index) => (index % 2 === 0 ? "[[3]]" : "[[5]]")),
-    );
-    await cluster.finish(running.kill(), "the end");
-  });
+  for (const [name, factory] of [
+    ["memory", new MemoryMapStateFactory<number>("counts")],
+    ["a changelog", new ChangelogMapStateFactory<number>("sqlite:/data/counts.db", "counts")],
+  ] as const)
+    it(`serves DRPC queries of its state in ${name}, also concurrent ones`, async () => {
+      const cluster = new VirtualCluster();
+      const drpc = new LocalDRPC({ runtime: cluster.runtime });
+      const topology = new TridentTopology();
+      const sentences = createBatchSpout(["sentence"], [["the cat sat"], ["the dog"]], [["a cat and the man"]]);
+      const counts = topology
+        .newStream<"sentence">("sentences", sentences)
+        .each(["sentence"], split, ["word"])
+        .groupBy(["word"])
+        .persistentAggregate(factory, ["word"], new Count(), ["count"])
+        .parallelismHint(4);
+      topology
+        .newDRPCStream("words", drpc)
+        .each(["args"], split, ["word"])
+        .groupBy(["word"])
+        .stateQuery(counts, ["word"], new MapGet(), ["count"])
+        .each(["count"], new FilterNull())
+        .aggregate(["count"], new Sum(), ["sum"]);
+      const running = await cluster.submit(topology.build(), quick);
+      const query = (args: string) => cluster.finish(drpc.execute("words", args), "an answer");
+      for (let tries = 0; (await query("man")) !== "[[1]]"; tries++) assert.ok(tries < 100);
+      assert.equal(await query("cat dog the man"), "[[7]]");
+      assert.equal(await query("nobody"), "[[0]]");
+      const many = Array.from({ length: 200 }, (_, index) =>
+        drpc.execute("words", index % 2 === 0 ? "the" : "cat the"),
+      );
+      const answers = await cluster.finish(Promise.all(many), "all answers");
+      assert.deepEqual(
+        answers,
+        many.map((_, index) => (index % 2 === 0 ? "[[3]]" : "[[5]]")),
+      );
+      await cluster.finish(running.kill(), "the end");
+    });
 
   it("fails a DRPC request whose batch fails", async () => {
     const cluster = new VirtualCluster();

@@ -1,4 +1,4 @@
-/** Compares a Trident state in changelogs with a Map: through replays with other tuples, failed writes, restarts and other numbers of tasks. */
+/** Compares a Trident state in changelogs with a Map, through replays, failed writes, restarts and other numbers of tasks. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { StateStore } from "../../../../src/extensions/stateful/index.ts";

@@ -13,7 +13,7 @@ import {
   type StateFactory,
   TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
-import { chunkLimits } from "../../../../src/extensions/trident/steps/combine-step.ts";
+import { chunkLimits } from "../../../../src/extensions/trident/steps/chunk-writer.ts";
 import { encodeKey, type Values } from "../../../../src/storm/topology/index.ts";
 import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 import { equalKeys } from "../../storm/topology/equal-keys.ts";
@@ -30,7 +30,7 @@ const words = Array.from({ length: chunkLimits.keysMin + 100 }, (_, index) => `w
 const batch: readonly Values[] = [...words, ...awkward].map((key) => [key, "tea"]);
 const createSpout = () => new FixedBatchSpout(["key", "kind"], batch.length, ...batch, ...batch);
 
-/** Its zero is not neutral, so each further call of `zero` or `combine` shows. */
+/** This zero is not neutral, so each further call of `zero` or `combine` shows. */
 const skewed: CombinerAggregator<number> = {
   init: () => 1,
   combine: (first, second) => 2 * first + second,

@@ -1,20 +1,21 @@
 /** Kills workers and the database under states with a changelog. Even a few keys of a batch travel in chunks here. */
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
-import { Changelog } from "../../../src/extensions/stateful/index.ts";
-import { chunkLimits } from "../../../src/extensions/trident/steps/combine-step.ts";
-import { generateSeeds } from "../../kit/index.ts";
-import { planKills, runCounted } from "./stateful/run-counted.ts";
-import { runSeed } from "./trident/run-seed.ts";
+import { Changelog } from "../../../../src/extensions/stateful/index.ts";
+import { generateSeeds } from "../../../kit/index.ts";
+import { lowerChunkLimits, runSeed } from "../trident/run-seed.ts";
+import { planKills, runCounted } from "./run-counted.ts";
 
 const smoke = 10;
 /** The seeds must find a planted bug within this number. */
 const bugSeedsMax = 20;
 
 describe("Trident with chunks counts each tuple once", () => {
-  const limits = { ...chunkLimits };
-  before(() => void Object.assign(chunkLimits, { keysMin: 4, keysMax: 3 }));
-  after(() => void Object.assign(chunkLimits, limits));
+  let restoreLimits = () => {};
+  before(() => {
+    restoreLimits = lowerChunkLimits();
+  });
+  after(() => restoreLimits());
 
   for (const [name, options] of [
     ["of an opaque spout, in a changelog", { isOpaque: true, isChangelog: true }],
