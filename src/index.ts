@@ -79,6 +79,7 @@ export type {
   OutputCollector,
   OutputFieldsDeclarer,
   Published,
+  PublishedState,
   Shape,
   Source,
   SpoutAckInfo,

@@ -25,6 +25,7 @@ import { localErrorCodes } from "../storm/local/error-codes.ts";
 import { childErrorCodes } from "../storm/multilang/child/error-codes.ts";
 import { multilangErrorCodes } from "../storm/multilang/error-codes.ts";
 import { nimbusErrorCodes } from "../storm/nimbus/error-codes.ts";
+import { resultsErrorCodes } from "../storm/results/error-codes.ts";
 import { scheduleErrorCodes } from "../storm/scheduler/error-codes.ts";
 import { submitErrorCodes } from "../storm/submit/error-codes.ts";
 import { supervisorErrorCodes } from "../storm/supervisor/error-codes.ts";
@@ -65,6 +66,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     thriftErrorCodes,
     rpcErrorCodes,
     tupleErrorCodes,
+    resultsErrorCodes,
     workerErrorCodes,
     childErrorCodes,
     statefulErrorCodes,

@@ -266,7 +266,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "provision",
-    mayImport: ["base", "runtime", "i18n", "conf", "wire", "zookeeper", "rpc", "cluster-state"],
+    mayImport: ["base", "runtime", "i18n", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results"],
     entryPoints: ["index.ts", "machine/managed-process.ts"],
   },
   {

@@ -1,10 +1,15 @@
 /** Runs `storm-lab results`: it prints the results once, or again at each change. */
 
-import { escapeControls } from "../../platform/base/index.ts";
+import { escapeControls, exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { displayWidth, truncateLine, wrapText } from "../../platform/i18n/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
-import { formatResults, ResultsClient, type TopologyResults } from "../../storm/results/index.ts";
+import {
+  formatResults,
+  ResultsClient,
+  type ResultsClientOptions,
+  type TopologyResults,
+} from "../../storm/results/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
@@ -16,19 +21,37 @@ import { getCommandTranslator } from "./texts.ts";
 /** An output that is no terminal keeps every version, so it gets fewer of them. */
 const appendMs = 1000;
 const linesPerTaskMax = 10;
+/** JSON has this many entries of each task's large value, unless all are asked for. */
+const jsonEntriesMax = 10_000;
 
 export async function runResults(context: CommandContext, input: CommandInput<typeof resultsCommand>): Promise<void> {
   const { args, options } = input;
   await checkNames([args.name]);
+  if (options.all && options.watch) throw watchAllError(args.name);
   const opened = await openClient(context, input, "results");
   const { runtime, conf } = opened;
   const signal = context.interrupted;
   await using nimbus = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
-  const client = createResultsClient(context, opened, nimbus);
+  const isText = context.globals.output === "text";
+  const entriesMax = isText ? options.rows : jsonEntriesMax;
+  const client = createResultsClient(context, opened, nimbus, options.all ? "all" : entriesMax);
   if (options.watch) return await watchResults(context, runtime, client, args.name, options.rows);
   const results = await client.fetch(args.name);
-  const isText = context.globals.output === "text";
-  printLines(context, isText ? renderResults(context, results, options.rows) : [toJson(args.name, results)]);
+  const rowsMax = options.all ? Number.POSITIVE_INFINITY : options.rows;
+  printLines(context, isText ? renderResults(context, results, rowsMax) : [toJson(args.name, results)]);
+}
+
+function watchAllError(name: string): StormLabError {
+  return new StormLabError({
+    code: "SL-COMMAND-VALUE",
+    what: { en: "--all and --watch do not go together", zh: "--all 和 --watch 不能一起用" },
+    why: {
+      en: "the workers would copy all their entries again and again",
+      zh: "那样 worker 会一遍又一遍地复制所有条目",
+    },
+    hint: `storm-lab results ${quoteTypedArg(name)} --all`,
+    exitCode: exitCodes.usage,
+  });
 }
 
 /** The client also finds the files of Apache Storm's workers, if their cluster is on this machine. */
@@ -36,6 +59,7 @@ export function createResultsClient(
   context: CommandContext,
   { runtime, cluster }: Pick<ClientContext, "runtime" | "cluster">,
   { calls }: Pick<NimbusClient, "calls">,
+  entriesMax?: ResultsClientOptions["entriesMax"],
 ): ResultsClient {
   const listLocalNodes = async () => {
     const { createSite, listClusterNames, loadCluster } = await import("../../../provision/index.ts");
@@ -49,7 +73,7 @@ export function createResultsClient(
     const node = (await nodes).find(({ address }) => address === host);
     return node === undefined ? null : `${node.folder}/logs`;
   };
-  return new ResultsClient({ runtime, calls, findLogDir });
+  return new ResultsClient({ runtime, calls, findLogDir, ...(entriesMax === undefined ? {} : { entriesMax }) });
 }
 
 /** Prints the results again at each change, until the command is interrupted. */

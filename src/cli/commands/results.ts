@@ -9,7 +9,7 @@ export const resultsCommand = defineCommand({
   examples: [
     ["results word-count", { en: "the results so far", zh: "到目前为止的结果" }],
     ["results word-count --watch", { en: "the results while they change", zh: "实时显示结果的变化" }],
-    ["results word-count -o json", { en: "for a program", zh: "供程序使用" }],
+    ["results word-count --all -o json", { en: "every entry, for a program", zh: "所有条目，供程序使用" }],
   ],
   summary: { en: "show what a running topology publishes and prints", zh: "查看正在运行的 topology 发布和打印的内容" },
   description: {
@@ -29,6 +29,13 @@ export const resultsCommand = defineCommand({
       type: integer(1, 10_000),
       summary: { en: "the most rows of each table", zh: "每个表格最多显示多少行" },
       default: 10,
+    },
+    {
+      flags: "--all",
+      summary: {
+        en: "every entry, also of large values; not with --watch",
+        zh: "所有条目，很大的值也不例外；不能和 --watch 一起用",
+      },
     },
   ],
   run: async (context, input): Promise<void> => (await import("./results-run.ts")).runResults(context, input),

@@ -30,6 +30,7 @@ export {
   type TopologyPlan,
   tickStream,
 } from "./plan.ts";
+export type { PublishedPart } from "./published-values.ts";
 export { TaskRunner } from "./runner.ts";
 export { SpoutTask } from "./spout-task.ts";
 export type { WorkerIdentity } from "./task-context.ts";

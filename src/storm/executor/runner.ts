@@ -1,7 +1,7 @@
 /** Makes, opens, measures and closes all tasks of one thread of a worker, and runs their turns. Tuples for other tasks go to `remote`. */
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import type { IRichSpout, Published, StormTopology, TaskHook } from "../topology/index.ts";
+import type { IRichSpout, StormTopology, TaskHook } from "../topology/index.ts";
 import { AckBatcher, findAckStreams } from "./ack-batcher.ts";
 import { Acker, type PendingRoot } from "./acker.ts";
 import { BoltTask } from "./bolt-task.ts";
@@ -25,6 +25,7 @@ import {
   type PlannedComponent,
   type TopologyPlan,
 } from "./plan.ts";
+import type { PublishedPart } from "./published-values.ts";
 import { SpoutTask } from "./spout-task.ts";
 import { TaskCalls } from "./task-calls.ts";
 import { TaskContext, type WorkerIdentity } from "./task-context.ts";
@@ -290,16 +291,14 @@ export class TaskRunner {
     ];
   }
 
-  /** Returns what tasks have published, by name, with one value for each task. */
-  results(): Map<string, Published[]> {
-    const results = new Map<string, Published[]>();
-    for (const executor of [...this.#spouts, ...this.#bolts]) {
-      for (const { context } of executor.tasks) {
-        for (const [name, value] of this.#calls.runSync(context, () => context.results()))
-          results.set(name, [...(results.get(name) ?? []), value]);
-      }
-    }
-    return results;
+  /** The contexts of the tasks that run the author's code. */
+  get contexts(): TaskContext[] {
+    return [...this.#spouts, ...this.#bolts].flatMap(({ tasks }) => tasks.map(({ context }) => context));
+  }
+
+  /** Returns what each task has published, by name, with at most `entriesMax` entries of a large value. */
+  results(entriesMax: number): Map<string, PublishedPart>[] {
+    return this.contexts.map((context) => this.#calls.runSync(context, () => context.readResults(entriesMax)));
   }
 
   /**

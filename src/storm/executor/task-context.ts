@@ -8,6 +8,7 @@ import type {
   GroupingSpec,
   Published,
   PublishedEntries,
+  PublishedState,
   RegisteredState,
   SystemContext,
   TaskHook,
@@ -15,6 +16,7 @@ import type {
   TupleHolder,
 } from "../topology/index.ts";
 import { getComponent, isSystemKind, type PlannedComponent, type TopologyPlan } from "./plan.ts";
+import { type PublishedPart, type PublishedSource, readPublished } from "./published-values.ts";
 
 /** The data that is the same for all tasks of a worker. */
 export interface WorkerIdentity {
@@ -70,7 +72,7 @@ export class TaskContext implements SystemContext {
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
   readonly #plan: TopologyPlan;
-  readonly #published = new Map<string, Published | (() => Published)>();
+  readonly #published = new Map<string, PublishedSource | (() => PublishedSource)>();
   readonly #counters = new Map<string, number>();
   readonly #gauges = new Map<string, () => number>();
 
@@ -142,16 +144,12 @@ export class TaskContext implements SystemContext {
     return targets;
   }
 
-  publish(name: string, value: Published | (() => Published)): void {
+  publish(name: string, value: Published | PublishedState | (() => Published | PublishedState)): void {
     this.#published.set(name, value);
   }
 
   publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void {
-    this.publish(name, () => {
-      const copy = new Map<string, Published>();
-      entries.forEach((value, handle) => void copy.set(entries.formatKey(handle), value as Published));
-      return copy;
-    });
+    this.#published.set(name, entries);
   }
 
   registerState(state: RegisteredState): void {
@@ -171,9 +169,16 @@ export class TaskContext implements SystemContext {
     this.#gauges.set(name, read);
   }
 
-  /** Returns the published values, read now. */
+  /** Returns the published values, read now and whole. */
   results(): Map<string, Published> {
-    return new Map([...this.#published].map(([name, value]) => [name, typeof value === "function" ? value() : value]));
+    return new Map([...this.readResults(Number.POSITIVE_INFINITY)].map(([name, { value }]) => [name, value]));
+  }
+
+  /** Like `results`, with at most `entriesMax` entries of a large value. */
+  readResults(entriesMax: number): Map<string, PublishedPart> {
+    const read = (source: PublishedSource | (() => PublishedSource)) =>
+      readPublished(typeof source === "function" ? source() : source, entriesMax);
+    return new Map([...this.#published].map(([name, source]) => [name, read(source)]));
   }
 
   userMetrics(): UserMetrics {

@@ -129,10 +129,19 @@ export class InProcessTopology {
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
-  /** Works like `report`, after the further threads have answered. */
-  async gatherReport(results: boolean): Promise<TopologyReport> {
-    for (const worker of this.#workers) await worker.gather(results);
-    return this.report(results);
+  /** Works like `report`, after the further threads have answered. `entriesMax`: the most entries of a task's large value. */
+  async gatherReport(results: boolean, entriesMax = Number.POSITIVE_INFINITY): Promise<TopologyReport> {
+    if (!results) {
+      for (const worker of this.#workers) await worker.gather();
+      return this.report(false);
+    }
+    const timed = await Promise.all(this.#workers.map((worker) => worker.gatherReport(entriesMax))).catch(
+      (thrown: unknown) => {
+        throw this.#failure ?? thrown;
+      },
+    );
+    const reports = timed.map(({ report }) => report);
+    return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
   activate(): void {

@@ -21,7 +21,7 @@ export type ToWorker =
   | { readonly type: "connect"; readonly addresses: readonly string[] }
   | { readonly type: "start" }
   | { readonly type: "ask-progress"; readonly round: number }
-  | { readonly type: "ask-report"; readonly round: number; readonly results: boolean }
+  | { readonly type: "ask-report"; readonly round: number; readonly results: boolean; readonly entriesMax: number }
   | { readonly type: "let-go"; readonly depth: number }
   | { readonly type: "last-ticks"; readonly depth: number }
   | { readonly type: "stop" };

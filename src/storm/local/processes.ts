@@ -19,6 +19,8 @@ export interface ProcessesOptions {
 const completionPollMs = 20;
 /** A worker has this long to report its counters and results; a healthy one needs milliseconds. */
 const responseTimeoutMs = 5000;
+/** A worker that has finished is only late because its results are large. */
+const finalResultsMsMax = 90_000;
 
 export class ProcessesTopology {
   /** See `InProcessTopology.completed`. */
@@ -63,12 +65,11 @@ export class ProcessesTopology {
    * With `results`, the answer is as large as the topology makes it; otherwise it has only counters. A worker that is busy in one long
    * `execute` is left out after a while, and `onError` hears of it.
    */
-  async report(results: boolean): Promise<TopologyReport> {
-    const pending = this.#request("report", (round) => ({ type: "ask-report", round, results }));
+  async report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): Promise<TopologyReport> {
+    const pending = this.#request("report", (round) => ({ type: "ask-report", round, results, entriesMax }));
     const round = this.#round;
-    const timer = this.#options.runtime.timers.after(responseTimeoutMs, () =>
-      this.#resolvePartially(`report ${round}`),
-    );
+    const limitMs = results && this.#over ? finalResultsMsMax : responseTimeoutMs;
+    const timer = this.#options.runtime.timers.after(limitMs, () => this.#resolvePartially(`report ${round}`, limitMs));
     const answers = await pending.finally(() => timer.cancel());
     const reports = answers.flatMap((answer): WorkerReport[] => (answer.type === "report" ? [answer.report] : []));
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
@@ -165,9 +166,9 @@ export class ProcessesTopology {
     return waiting.promise;
   }
 
-  #resolvePartially(kind: string): void {
+  #resolvePartially(kind: string, afterMs: number): void {
     const answers = this.#responses.get(kind) ?? [];
-    this.#options.onError(workersTimeoutError(this.#listUnresponsive(kind)));
+    this.#options.onError(workersTimeoutError(this.#listUnresponsive(kind), afterMs));
     this.#waiting.get(kind)?.resolve(answers);
     this.#waiting.delete(kind);
     this.#responses.delete(kind);
@@ -221,10 +222,10 @@ export class ProcessesTopology {
   }
 }
 
-function workersTimeoutError(workers: readonly number[]): StormLabError {
+function workersTimeoutError(workers: readonly number[], afterMs: number): StormLabError {
   return new StormLabError({
     code: "SL-WORKER-SILENT",
-    what: `worker process ${workers.join(", ")} has not answered for ${responseTimeoutMs / 1000} s, so its counts are missing here`,
+    what: `worker process ${workers.join(", ")} has not answered for ${afterMs / 1000} s, so its counts are missing here`,
     why: "an execute or nextTuple does not return, and blocks its whole worker",
     hint: "split long computations, or await between their parts",
     exitCode: exitCodes.refused,

@@ -17,6 +17,8 @@ export interface CompletionOptions {
   readonly signal: AbortSignal;
   /** Null: nobody watches. */
   readonly progress: ProgressOptions | null;
+  /** The most entries of a task's large value in the last report. Default: all. */
+  readonly entriesMax?: number;
   /** Called when the components are open. */
   readonly onOpen?: () => void;
   /** Called when the run has failed, before its components are closed. */
@@ -31,6 +33,9 @@ export interface RunOutcome {
   /** An error that came while the components were closed. */
   readonly closeError: StormLabError | null;
 }
+
+/** While the run goes on, a task hands over this many entries of a large value. */
+const progressEntriesMax = 100;
 
 /** Always stops the run. Rejects with the run's own error, even if the closing brings another. */
 export async function runToCompletion(
@@ -50,7 +55,7 @@ export async function runToCompletion(
       await Promise.race([run.completed, interrupted]);
     }
     const seconds = elapsedSecs();
-    const report = isOpen ? await run.report(true) : null;
+    const report = isOpen ? await run.report(true, options.entriesMax) : null;
     timer?.cancel();
     return { report, seconds, closeError: await run.stop() };
   } catch (error) {
@@ -68,21 +73,21 @@ function pollProgress(
   elapsedSecs: () => number,
 ): Timer {
   let reading = false;
-  let results: TopologyReport["results"] = {};
+  let withResults: TopologyReport | null = null;
   let resultsReadMs = Number.NEGATIVE_INFINITY;
   return runtime.timers.every(intervalMs, () => {
     if (reading) return;
     reading = true;
     const nowMs = runtime.clock.monotonicMs();
     const readResults = resultsIntervalMs !== null && nowMs - resultsReadMs >= resultsIntervalMs;
-    Promise.resolve(run.report(readResults))
+    Promise.resolve(run.report(readResults, progressEntriesMax))
       .then((report) => {
         reading = false;
         if (readResults) {
-          results = report.results;
+          withResults = report;
           resultsReadMs = nowMs;
         }
-        onProgress({ ...report, results }, elapsedSecs());
+        onProgress({ ...(withResults ?? report), components: report.components }, elapsedSecs());
       })
       .catch(() => {
         // The run is over, and its own promise tells why.

@@ -49,8 +49,11 @@ export interface LocalRun {
   open(): Promise<void>;
   /** Describes what `open` waits for. */
   describePending(): string;
-  /** Reading `results` takes longer the more the topology has published. Without them they are empty. */
-  report(results: boolean): TopologyReport | Promise<TopologyReport>;
+  /**
+   * Reading `results` takes longer the more the topology has published. Without them they are empty. `entriesMax`: the most entries of a
+   * task's large value. Default: all.
+   */
+  report(results: boolean, entriesMax?: number): TopologyReport | Promise<TopologyReport>;
   /** Ends the run with an error of the author's code that nobody has caught, as if a component had thrown it. */
   fail(error: StormLabError): void;
   /**
@@ -115,7 +118,7 @@ function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: s
     // If a component fails after opening, `completed` rejects.
     open: () => Promise.race([running.open(), running.completed.catch(() => {})]),
     describePending,
-    report: (results) => running.gatherReport(results),
+    report: (results, entriesMax) => running.gatherReport(results, entriesMax),
     fail: (error) => running.fail(error),
     stop: () => (stopped ??= stop()),
   };
@@ -128,7 +131,7 @@ function runInProcesses(options: LocalRunOptions, order: Omit<WorkerSpec, "worke
     completed: running.completed,
     open: () => running.open(),
     describePending: () => `worker process ${running.absent.join(", ")}`,
-    report: (results) => running.report(results),
+    report: (results, entriesMax) => running.report(results, entriesMax),
     fail: (error) => running.fail(error),
     stop: async () => {
       await running.stop();

@@ -14,6 +14,7 @@ import {
   toWorkerError,
   uncaughtError,
   Worker,
+  type WorkerReport,
 } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
 import { type FromWorker, hangSecs, type ToWorker, type WorkerSpec } from "./messages.ts";
@@ -64,8 +65,8 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
         if (worker !== null) send({ type: "progress", round: message.round, progress: worker.localProgress });
         return;
       case "ask-report":
-        await worker?.gather(message.results);
-        if (worker !== null) send({ type: "report", round: message.round, report: worker.report(message.results) });
+        if (worker !== null)
+          send({ type: "report", round: message.round, report: await gatherReport(worker, message) });
         return;
       case "let-go":
         worker?.releaseHeld(message.depth);
@@ -87,6 +88,15 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
   const alive = runtime.timers.every(keepAliveMs, () => {});
   await stopped;
   alive.cancel();
+}
+
+async function gatherReport(
+  worker: Worker,
+  { results, entriesMax }: Extract<ToWorker, { type: "ask-report" }>,
+): Promise<WorkerReport> {
+  if (results) return (await worker.gatherReport(entriesMax)).report;
+  await worker.gather();
+  return worker.report(false);
 }
 
 async function loadWorker(

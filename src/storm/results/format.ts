@@ -5,7 +5,7 @@ import type { UiResults, UiResultTable } from "../client/index.ts";
 import { tabulate } from "./tables.ts";
 import { texts } from "./texts.ts";
 import type { TopologyResults } from "./types.ts";
-import type { ResultValue } from "./values.ts";
+import type { Omissions, ResultValue } from "./values.ts";
 import { buildResultsView } from "./view.ts";
 
 export interface FormatResultsOptions {
@@ -52,10 +52,16 @@ export function formatResultsView({ tables, printed, notes }: UiResults, options
   );
 }
 
-/** Formats the merged values of a local run. */
-export function formatValues(values: Readonly<Record<string, ResultValue>>, options: FormatResultsOptions): string[] {
-  const tables = tabulate({ values, omitted: {} }, options.rowsMax ?? defaultRowsMax);
-  return tables.flatMap((table) => formatResultTable(table, options));
+/** Formats the merged values of a local run. A note follows if some are cut. */
+export function formatValues(
+  values: Readonly<Record<string, ResultValue>>,
+  options: FormatResultsOptions,
+  omitted: Omissions = {},
+): string[] {
+  const tables = tabulate({ values, omitted }, options.rowsMax ?? defaultRowsMax);
+  const names = Object.keys(omitted).map(escapeControls).join(", ");
+  const notes = names === "" ? [] : [createTranslator(texts, options.language)("cut", { names })];
+  return [...tables.flatMap((table) => formatResultTable(table, options)), ...notes];
 }
 
 function formatResultTable(table: UiResultTable, { language, columns, ascii }: FormatResultsOptions): string[] {

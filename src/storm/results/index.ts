@@ -4,4 +4,4 @@ export { ResultsClient, type ResultsClientOptions } from "./results-client.ts";
 export type { TaskOutput, TopologyResults, WorkerState } from "./types.ts";
 export { buildResultsView } from "./view.ts";
 export { WorkerResultsReader } from "./worker-reader.ts";
-export { serveResults } from "./worker-server.ts";
+export { fetchListing, parseRequest, serveResults, wholeResultsFile } from "./worker-server.ts";

@@ -2,12 +2,14 @@
  * Fetches the results of a running topology. storm-lab's nimbus collects them from the supervisors, so whoever reaches nimbus can see
  * them. Apache Storm's nimbus cannot: then the workers' files are read, if they are on this machine.
  */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { isApplicationError, NotAliveException, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import { detectEngine, type Engine, type NimbusCalls } from "../client/index.ts";
+import { completeValues } from "./fetch-listings.ts";
 import { joinOutputs } from "./printed-lines.ts";
-import type { TaskOutput, TopologyResults, WorkerResults } from "./types.ts";
-import { mergeByName } from "./values.ts";
+import type { NodeResults, ResultsRequest, TaskOutput, TopologyResults, WorkerResults } from "./types.ts";
+import { countOmittedEntries, mergeByName, mergeOmissions } from "./values.ts";
 import { WorkerResultsReader } from "./worker-reader.ts";
 
 export interface ResultsClientOptions {
@@ -15,15 +17,19 @@ export interface ResultsClientOptions {
   readonly calls: NimbusCalls;
   /** Returns `storm.log.dir` of a host. Null: it is not on this machine. Only Apache Storm needs it. Default: no host is. */
   readonly findLogDir?: (host: string) => Promise<string | null>;
+  /**
+   * The entries that are wanted of each task's large value, up to 10,000. `all`: every entry; a fetch then rejects with SL-RESULTS-TOO-LARGE
+   * if there are more than 5 million. Default: 100.
+   */
+  readonly entriesMax?: number | "all";
 }
 
 type Executors = TopologyInfo["executors"];
 
-interface NodeResults {
-  readonly host: string;
-  readonly workers: readonly WorkerResults[];
-}
-
+/** Without a limit, a task hands over this many entries of a large value. That is enough for a table on a screen. */
+const defaultEntriesMax = 100;
+/** V8 becomes very slow with an object of more than about 8 million keys, and each worker must hold a copy of its own. */
+const listedEntriesMax = 5_000_000;
 /** How often `watch` asks. */
 const pollMs = 100;
 /** It asks more often during its first second, since `dev` then waits for the first result. */
@@ -76,16 +82,24 @@ export class ResultsClient {
 
   async #collect(info: TopologyInfo): Promise<TopologyResults> {
     const slots = [...Map.groupBy(info.executors, ({ host, port }) => `${host}:${port}`).values()];
-    const answers = (await this.#askNimbus(info.id)) ?? (await this.#readFiles(info.id, slots));
+    const { runtime, entriesMax: wanted = defaultEntriesMax } = this.#options;
+    const ask = async (request: ResultsRequest) =>
+      (await this.#askNimbus(info.id, request)) ?? (await this.#readFiles(info.id, slots, request));
+    const entriesMax = wanted === "all" ? defaultEntriesMax : wanted;
+    let answers = await ask({ entriesMax });
+    if (wanted === "all") {
+      requireListable(info.name, answers);
+      answers = await completeValues(runtime, answers, (listing) => ask({ entriesMax, listing }));
+    }
     return assembleResults(info, slots, answers, this.#engineWithoutResults ?? "storm-lab");
   }
 
   /** Null: this nimbus does not know the call. */
-  async #askNimbus(id: string): Promise<NodeResults[] | null> {
+  async #askNimbus(id: string, request: ResultsRequest): Promise<NodeResults[] | null> {
     const { calls } = this.#options;
     if (this.#engineWithoutResults === "apache-storm") return null;
     try {
-      const nodes = await calls.getWorkerResults({ id }, { timeoutMs });
+      const nodes = await calls.getWorkerResults({ id, request: JSON.stringify(request) }, { timeoutMs });
       return nodes.map(({ host, json }) => ({ host, workers: JSON.parse(json) as WorkerResults[] }));
     } catch (error) {
       if (!isApplicationError(error, "UNKNOWN_METHOD")) throw error;
@@ -94,17 +108,36 @@ export class ResultsClient {
     }
   }
 
-  async #readFiles(topologyId: string, slots: readonly Executors[]): Promise<NodeResults[]> {
+  async #readFiles(topologyId: string, slots: readonly Executors[], request: ResultsRequest): Promise<NodeResults[]> {
     const answers: NodeResults[] = [];
     for (const slot of slots) {
       const { host = "", port = 0 } = slot[0] ?? {};
       const logDir = (await this.#options.findLogDir?.(host)) ?? null;
       const executors = slot.map(({ executor_info }) => executor_info);
       if (logDir !== null)
-        answers.push({ host, workers: [await this.#reader.read({ logDir, topologyId, port, executors })] });
+        answers.push({ host, workers: [await this.#reader.read({ logDir, topologyId, port, executors }, request)] });
     }
     return answers;
   }
+}
+
+function requireListable(name: string, nodes: readonly NodeResults[]): void {
+  const entries = countOmittedEntries(mergeOmissions(nodes.flatMap(({ workers }) => workers)));
+  if (entries <= listedEntriesMax) return;
+  const limit = listedEntriesMax.toLocaleString("en-US");
+  throw new StormLabError({
+    code: "SL-RESULTS-TOO-LARGE",
+    what: { en: `the results of ${name} have more than ${limit} entries`, zh: `${name} 的结果超过了 ${limit} 项` },
+    why: {
+      en: "a listing is a copy of all entries, in each worker and here",
+      zh: "完整的列表要在每个 worker 里和本机上复制所有条目",
+    },
+    hint: {
+      en: "leave out --all to see the largest entries; keep a state of this size in a database, and query it there",
+      zh: "去掉 --all 可以查看最大的条目；这么大的状态请放进数据库，在那里查询",
+    },
+    exitCode: exitCodes.refused,
+  });
 }
 
 function assembleResults(
@@ -120,8 +153,7 @@ function assembleResults(
     return { host, port, executors, answer: own.find((worker) => worker.port === port) };
   });
   const found = workers.flatMap(({ answer }) => answer ?? []);
-  const merge = (key: "values" | "omitted") =>
-    mergeByName(found.map((one) => Object.fromEntries(Object.entries(one[key]).map(([name, own]) => [name, [own]]))));
+  const values = found.map((one) => Object.fromEntries(Object.entries(one.values).map(([name, own]) => [name, [own]])));
   const printed = workers.flatMap(({ answer, executors }) =>
     (answer?.printed ?? []).flatMap((output) => nameOutput(output, executors)),
   );
@@ -132,8 +164,8 @@ function assembleResults(
     scheduling: info.sched_status ?? "",
     engine,
     isJava: engine === "apache-storm" || found.some(({ isJava }) => isJava),
-    values: merge("values"),
-    omitted: merge("omitted") as Record<string, number>,
+    values: mergeByName(values),
+    omitted: mergeOmissions(found),
     printed: joinOutputs(printed),
     workers: workers.map(({ host, port, answer }) => {
       // A supervisor that answers without this worker has not read its assignment yet.

@@ -9,15 +9,16 @@ const columnsMax = 8;
 export function tabulate({ values, omitted }: PublishedValues, rowsMax: number): UiResultTable[] {
   return Object.entries(values).map(([name, value]) => {
     const isCut = Object.hasOwn(omitted, name);
+    const omission = (isCut ? omitted[name] : undefined) ?? { entries: 0, sum: 0 };
     const empty = { name, isCut, text: null, total: null, size: 0, head: [], rows: [] };
     const numbers = toNumberEntries(value);
     if (numbers !== null) {
-      const total = numbers.reduce((sum, [, number]) => sum + number, isCut ? (omitted[name] ?? 0) : 0);
+      const total = numbers.reduce((sum, [, number]) => sum + number, omission.sum);
       const top = numbers.sort((a, b) => b[1] - a[1]).slice(0, rowsMax);
-      return { ...empty, total: formatCell(total), size: numbers.length, rows: toRows(top) };
+      return { ...empty, total: formatCell(total), size: numbers.length + omission.entries, rows: toRows(top) };
     }
     const table = toTable(value, rowsMax);
-    if (table !== null) return { ...empty, ...table };
+    if (table !== null) return { ...empty, ...table, size: table.size + omission.entries };
     return { ...empty, text: typeof value === "number" ? formatCell(value) : JSON.stringify(value) };
   });
 }

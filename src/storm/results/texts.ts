@@ -2,14 +2,18 @@
 
 export const texts = {
   inAll: { en: "{name}: {total} in all, {count} different", zh: "{name}：共 {total}，{count} 种" },
-  inAllCut: { en: "{name}: {total} in all, {count} or more different", zh: "{name}：共 {total}，至少 {count} 种" },
+  inAllCut: { en: "{name}: {total} in all, up to {count} different", zh: "{name}：共 {total}，最多 {count} 种" },
   allRows: { en: "{name}:", zh: "{name}：" },
   someRows: { en: "{name}: the first {shown} of {count}", zh: "{name}：{count} 项中的前 {shown} 项" },
   printedBy: { en: "{task} printed:", zh: "{task} 打印的内容：" },
   printedOutside: { en: "printed outside of the tasks:", zh: "在 task 之外打印的内容：" },
   cut: {
-    en: "{names} is too large to send whole. Each worker sends only its largest or first entries, so a number may be too small.",
-    zh: "{names} 太大，无法完整发送。每个 worker 只发送最大的或最前面的条目，所以某些数字可能偏小。",
+    en: "{names} is large, so each task sends only its largest or first entries. If several tasks have a key, its number may be too small.",
+    zh: "{names} 很大，所以每个 task 只发送最大的或最前面的条目。如果多个 task 有同一个 key，它的数字可能偏小。",
+  },
+  listAll: {
+    en: "storm-lab results {name} --all   lists every entry",
+    zh: "storm-lab results {name} --all   列出所有条目",
   },
   error: {
     en: "{component} has reported an error: {error}\nstorm-lab get-errors {name}   shows all of it",

@@ -18,11 +18,39 @@ export interface TaskOutput {
   readonly lines: readonly { readonly time: string; readonly text: string }[];
 }
 
+/** A client sends this as JSON, through nimbus and the supervisors to the workers. */
+export interface ResultsRequest {
+  /** The entries that are wanted of each task's large value: the largest numbers, or else the first entries. */
+  readonly entriesMax: number;
+  /** Asks for a part of each worker's listing, instead of values. */
+  readonly listing?: ListingRequest;
+}
+
+/** The client chooses the id. `offset` and `length` count characters. */
+export interface ListingRequest {
+  readonly id: string;
+  readonly offset: number;
+  readonly length: number;
+}
+
+export interface ListingPart {
+  readonly text: string;
+  /** The characters of the whole listing. */
+  readonly size: number;
+}
+
+export interface NodeResults {
+  readonly host: string;
+  readonly workers: readonly WorkerResults[];
+}
+
 export interface WorkerResults extends PublishedValues {
   readonly port: number;
   readonly state: WorkerState;
   readonly isJava: boolean;
   readonly printed: readonly TaskOutput[];
+  /** Absent: none was asked for, or the worker has not answered. Null: it has no such listing. */
+  readonly listing?: ListingPart | null;
 }
 
 export interface TopologyResults extends PublishedValues {

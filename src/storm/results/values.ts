@@ -8,11 +8,22 @@ export type ResultObject = { [key: string]: ResultValue };
 /** Published values by their name, with one value for each task. */
 export type ValuesByTask = Readonly<Record<string, readonly ResultValue[]>>;
 
+/**
+ * Has the names whose values are cut. `entries` is the number of missing entries; a key that several tasks have counts once for each.
+ * `sum` is that of the missing numbers.
+ */
+export type Omissions = Readonly<Record<string, { readonly entries: number; readonly sum: number }>>;
+
 export interface PublishedValues {
   /** The merged value of each published name. */
   readonly values: Readonly<Record<string, ResultValue>>;
-  /** Has the names whose values were too large, and are cut. For a map of numbers it has the sum of the missing ones, otherwise 0. */
-  readonly omitted: Readonly<Record<string, number>>;
+  readonly omitted: Omissions;
+}
+
+/** What a worker has read from its tasks. */
+export interface SavedReport {
+  readonly results: ValuesByTask;
+  readonly omitted?: Omissions;
 }
 
 /** The values of one worker take about this many characters of JSON at most. */
@@ -43,11 +54,26 @@ export function mergeByName(sources: readonly ValuesByTask[]): ResultObject {
   return merged;
 }
 
+export function mergeOmissions(sources: readonly { readonly omitted?: Omissions }[]): Omissions {
+  const merged = copyObject({});
+  for (const { omitted = {} } of sources)
+    for (const [name, own] of Object.entries(omitted)) mergeInto(merged, name, own);
+  return { ...merged } as Omissions;
+}
+
+export function mergeSaved(reports: readonly SavedReport[]): PublishedValues {
+  return { values: mergeByName(reports.map(({ results }) => results)), omitted: mergeOmissions(reports) };
+}
+
+export function countOmittedEntries(omitted: Omissions): number {
+  return Object.values(omitted).reduce((sum, { entries }) => sum + entries, 0);
+}
+
 /** Small values stay whole, and the large ones share the room that is left. A map of numbers keeps its largest entries. */
-export function limitValues(values: ResultObject): PublishedValues {
+export function limitValues({ values, omitted: earlier }: PublishedValues): PublishedValues {
   const sized = Object.entries(values).map(([name, value]) => ({ name, value, size: measure(value) }));
   const kept = copyObject(values);
-  const omitted: Array<[string, number]> = [];
+  const omissions = [{ omitted: earlier }];
   let left = charactersMax;
   for (const [index, { name, value, size }] of sized.sort((a, b) => a.size - b.size).entries()) {
     const room = Math.floor(left / (sized.length - index));
@@ -55,9 +81,10 @@ export function limitValues(values: ResultObject): PublishedValues {
     if (size <= room) continue;
     const part = cut(value, room);
     kept[name] = part;
-    omitted.push([name, sumEntries(value) - sumEntries(part)]);
+    const omission = { entries: countEntries(value) - countEntries(part), sum: sumEntries(value) - sumEntries(part) };
+    omissions.push({ omitted: { [name]: omission } });
   }
-  return { values: kept, omitted: Object.fromEntries(omitted) };
+  return { values: kept, omitted: mergeOmissions(omissions) };
 }
 
 /** Null: the value is no map of numbers. */
@@ -106,6 +133,10 @@ function cut(value: ResultValue, room: number): ResultValue {
     left -= size;
   }
   return Array.isArray(value) ? kept.map(([, item]) => item) : Object.fromEntries(kept);
+}
+
+function countEntries(value: ResultValue): number {
+  return typeof value === "object" && value !== null ? Object.keys(value).length : 0;
 }
 
 function sumEntries(value: ResultValue): number {

@@ -52,7 +52,7 @@ function listNotes(results: TopologyResults, language: Language): string[] {
     ...(isEmpty ? [] : noteWorkers("someStarting", "starting")),
     ...noteWorkers("silent", "silent"),
     ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),
-    ...(cut.length === 0 ? [] : [t("cut", { names: cut.join(", ") })]),
+    ...(cut.length === 0 ? [] : [`${t("cut", { names: cut.join(", ") })}\n${t("listAll")}`]),
     ...results.errors.map(({ component, error }) => t("error", { component, error: summarizeError(error) })),
   ];
 }

@@ -1,11 +1,12 @@
 /** Reads the results of the workers on this machine: it asks each one for its values, and follows its log. */
 import { splitLines } from "../../platform/base/index.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import { Listings } from "./listings.ts";
 import { PrintedLines } from "./printed-lines.ts";
 import { throttle } from "./throttle.ts";
-import type { TaskOutput, WorkerResults } from "./types.ts";
-import { limitValues, mergeByName, type PublishedValues, type ValuesByTask } from "./values.ts";
-import { fetchPublished, type WorkerAddress } from "./worker-server.ts";
+import type { ListingRequest, ResultsRequest, TaskOutput, WorkerResults } from "./types.ts";
+import { limitValues, mergeSaved, type SavedReport } from "./values.ts";
+import { fetchListingPart, fetchPublished, type WorkerAddress } from "./worker-server.ts";
 
 export interface WorkerQuery {
   /** `storm.log.dir` of the worker's node. */
@@ -24,25 +25,27 @@ const workersMax = 256;
 /** Much of this time is spent waiting for the disk. */
 const timeShareMax = 0.3;
 
+type Reader = (request: ResultsRequest) => Promise<WorkerResults>;
+
 export class WorkerResultsReader {
   readonly #runtime: Runtime;
-  readonly #workers = new Map<string, () => Promise<WorkerResults>>();
+  readonly #workers = new Map<string, Reader>();
 
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
   }
 
   /** Rejects with `FsError` if the worker's files exist, but cannot be read. */
-  read(query: WorkerQuery): Promise<WorkerResults> {
+  read(query: WorkerQuery, request: ResultsRequest): Promise<WorkerResults> {
     const key = JSON.stringify(query);
     const read = this.#workers.get(key) ?? createReader(this.#runtime, query);
     this.#workers.set(key, read);
     if (this.#workers.size > workersMax) this.#workers.delete(this.#workers.keys().next().value ?? "");
-    return read();
+    return read(request);
   }
 }
 
-function createReader(runtime: Runtime, query: WorkerQuery): () => Promise<WorkerResults> {
+function createReader(runtime: Runtime, query: WorkerQuery): Reader {
   const { logDir, topologyId, port, executors } = query;
   const address: WorkerAddress = { artifacts: `${logDir}/workers-artifacts/${topologyId}/${port}`, topologyId, port };
   const log = `${address.artifacts}/worker.log`;
@@ -53,12 +56,22 @@ function createReader(runtime: Runtime, query: WorkerQuery): () => Promise<Worke
   // A component below Apache Storm's worker is a process of its own, with a file of its own.
   const names = ["results.json", ...tasks.map((task) => `results-${task}.json`)];
   const paths = names.map((name) => `${address.artifacts}/${name}`);
-  const readSaved = throttle(runtime, timeShareMax, () => readSavedValues(runtime, paths));
-  return async () => {
+  const readSaved = throttle(runtime, timeShareMax, async () =>
+    limitValues(mergeSaved(await readSavedReports(runtime, paths, savedBytesMax))),
+  );
+  const savedListings = new Listings(runtime, () => listSaved(runtime, paths));
+  const readListing = async (request: ListingRequest): Promise<WorkerResults> => {
+    const isJava = (await runtime.fs.stat(`${log}.metrics`)) !== null;
+    const listing = isJava ? await savedListings.readPart(request) : await fetchListingPart(runtime, address, request);
+    const common = { port, isJava, printed: [], values: {}, omitted: {} };
+    return typeof listing === "string" ? { ...common, state: "silent" } : { ...common, state: "running", listing };
+  };
+  return async ({ entriesMax, listing }) => {
+    if (listing !== undefined) return readListing(listing);
     // Only Apache Storm's worker has this log.
     const [metrics, answer, printed] = await Promise.all([
       runtime.fs.stat(`${log}.metrics`),
-      fetchPublished(runtime, address),
+      fetchPublished(runtime, address, entriesMax),
       readPrinted(),
     ]);
     const common = { port, isJava: metrics !== null, printed };
@@ -69,15 +82,26 @@ function createReader(runtime: Runtime, query: WorkerQuery): () => Promise<Worke
   };
 }
 
-async function readSavedValues({ fs }: Runtime, paths: readonly string[]): Promise<PublishedValues> {
-  const saved: ValuesByTask[] = [];
+async function readSavedReports({ fs }: Runtime, paths: readonly string[], bytesMax: number): Promise<SavedReport[]> {
+  const saved: SavedReport[] = [];
   for (const path of paths) {
     const size = (await fs.stat(path))?.size ?? 0;
-    const text = size === 0 || size > savedBytesMax ? null : await readTextIfExists(fs, path);
-    if (size > savedBytesMax) saved.push({ [path]: [`${size} bytes are too many to show`] });
-    if (text !== null) saved.push((JSON.parse(text) as { report: { results: ValuesByTask } }).report.results);
+    const text = size === 0 || size > bytesMax ? null : await readTextIfExists(fs, path);
+    if (size > bytesMax)
+      saved.push({
+        results: { [path]: [`${size} bytes are too many to show`] },
+        omitted: { [path]: { entries: 0, sum: 0 } },
+      });
+    if (text !== null) saved.push((JSON.parse(text) as { report: SavedReport }).report);
   }
-  return limitValues(mergeByName(saved));
+  return saved;
+}
+
+/** Makes a listing of the files of Apache Storm's worker. Their writers limit their size. */
+async function listSaved(runtime: Runtime, paths: readonly string[]): Promise<string> {
+  const { values, omitted } = mergeSaved(await readSavedReports(runtime, paths, Number.POSITIVE_INFINITY));
+  const results = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, [value]]));
+  return JSON.stringify({ report: { results, omitted } satisfies SavedReport });
 }
 
 /** Each call of the returned function reads what was appended since the previous one. */

@@ -2,8 +2,10 @@
 import { connectThrift, serveThrift } from "../../platform/rpc/index.ts";
 import { WorkerService } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import { Listings } from "./listings.ts";
 import { throttle } from "./throttle.ts";
-import { limitValues, mergeByName, type PublishedValues, type ValuesByTask } from "./values.ts";
+import type { ListingPart, ListingRequest, ResultsRequest } from "./types.ts";
+import { limitValues, mergeSaved, type PublishedValues, type SavedReport } from "./values.ts";
 
 export interface WorkerAddress {
   /** The folder of the worker's log. */
@@ -13,53 +15,113 @@ export interface WorkerAddress {
   readonly port: number;
 }
 
+export interface ResultsSource {
+  /** Returns at most `entriesMax` entries of each task's large value. Null: the components are not open. */
+  read(entriesMax: number): Promise<SavedReport | null>;
+  /** Returns JSON like that of the worker's `results.json`, with all entries. Null: the components are not open. */
+  readWhole(): Promise<string | null>;
+}
+
+/** A worker that ends writes all entries into this file, if its `results.json` has only the largest ones. */
+export const wholeResultsFile = "results-all.json";
+
 const host = "127.0.0.1";
 /** The worker listens on any free port, and writes it into this file. */
 const portFile = "results.port";
 /** A worker that takes longer is in a long call of the author's code. */
-const timeoutMs = 2000;
+const answerMsMax = 2000;
+/** The time for a part of a listing, if nobody waits in between. */
+const listingMsMax = 30_000;
+const partCharactersMax = 2_000_000;
 /** The tuples wait while the values are read. */
 const timeShareMax = 0.1;
+/** A request is rounded up to one of these limits, so that those who look share their answers. */
+const entryLimits = [100, 10_000] as const;
 
-/** `read` returns null while the components are not open. Rejects with SL-RPC-LISTEN and `FsError`. */
+/** Rejects with SL-RPC-LISTEN and `FsError`. */
 export async function serveResults(
   runtime: Runtime,
   { artifacts, topologyId, port }: WorkerAddress,
-  read: () => Promise<ValuesByTask | null>,
+  source: ResultsSource,
 ): Promise<AsyncDisposable> {
-  const readJson = throttle(runtime, timeShareMax, async () => {
-    const values = await read();
-    return JSON.stringify(values === null ? null : limitValues(mergeByName([values])));
-  });
+  const createReader = (entriesMax: number) =>
+    throttle(runtime, timeShareMax, async () => {
+      const report = await source.read(entriesMax);
+      return JSON.stringify(report === null ? null : limitValues(mergeSaved([report])));
+    });
+  const readFew = createReader(entryLimits[0]);
+  const readMany = createReader(entryLimits[1]);
+  await using stack = new AsyncDisposableStack();
+  const listings = stack.use(new Listings(runtime, () => source.readWhole()));
+  const answer = async ({ entriesMax, listing }: ResultsRequest): Promise<string> => {
+    if (listing !== undefined) return JSON.stringify(await listings.readPart(listing));
+    return entriesMax <= entryLimits[0] ? readFew() : readMany();
+  };
   const server = await serveThrift({
     runtime,
     host,
     port: 0,
     service: WorkerService,
-    // The file outlives its worker, and another worker may get the same port.
-    handlers: { getPublished: (asked) => (asked.id === topologyId && asked.port === port ? readJson() : null) },
+    handlers: {
+      // The file outlives its worker, and another worker may get the same port.
+      getPublished: (asked) =>
+        asked.id === topologyId && asked.port === port ? answer(parseRequest(asked.request)) : null,
+    },
   });
-  try {
-    await runtime.fs.writeFile(`${artifacts}/${portFile}`, Buffer.from(`${server.port}\n`));
-  } catch (error) {
-    await server.close();
-    throw error;
-  }
-  return server;
+  stack.use(server);
+  await runtime.fs.writeFile(`${artifacts}/${portFile}`, Buffer.from(`${server.port}\n`));
+  return stack.move();
+}
+
+/** An older storm-lab sends no request. */
+export function parseRequest(json: string | undefined): ResultsRequest {
+  return json === undefined ? { entriesMax: entryLimits[1] } : (JSON.parse(json) as ResultsRequest);
 }
 
 /** Never rejects. `absent`: no worker has ever listened there. */
 export async function fetchPublished(
   runtime: Runtime,
-  { artifacts, topologyId, port }: WorkerAddress,
+  address: WorkerAddress,
+  entriesMax: number,
 ): Promise<PublishedValues | "absent" | "starting" | "silent"> {
+  return (await askWorker<PublishedValues>(runtime, address, { entriesMax }, answerMsMax)) ?? "starting";
+}
+
+/** Never rejects. Null: the worker has dropped the listing. */
+export function fetchListingPart(
+  runtime: Runtime,
+  address: WorkerAddress,
+  listing: ListingRequest,
+  timeoutMs = answerMsMax,
+): Promise<ListingPart | "absent" | "silent" | null> {
+  return askWorker<ListingPart>(runtime, address, { entriesMax: 0, listing }, timeoutMs);
+}
+
+/** Returns JSON like that of `results.json` with all entries, from a worker on this machine. Null: it does not answer. */
+export async function fetchListing(runtime: Runtime, address: WorkerAddress): Promise<string | null> {
+  const id = `${runtime.processes.pid}-${runtime.clock.monotonicMs()}`;
+  for (let text = ""; ; ) {
+    const request = { id, offset: text.length, length: partCharactersMax };
+    const part = await fetchListingPart(runtime, address, request, listingMsMax);
+    if (part === null || typeof part === "string") return null;
+    text += part.text;
+    if (text.length >= part.size) return text;
+  }
+}
+
+async function askWorker<T>(
+  runtime: Runtime,
+  { artifacts, topologyId, port }: WorkerAddress,
+  request: ResultsRequest,
+  timeoutMs: number,
+): Promise<T | "absent" | "silent" | null> {
   try {
     const listening = Number(await readTextIfExists(runtime.fs, `${artifacts}/${portFile}`));
     if (listening === 0) return "absent";
-    const limits = { timeoutMs, connectTimeoutMs: timeoutMs };
+    const limits = { timeoutMs, connectTimeoutMs: answerMsMax };
     await using client = await connectThrift({ runtime, host, port: listening, service: WorkerService, ...limits });
-    const json = await client.calls.getPublished({ id: topologyId, port });
-    return (JSON.parse(json) as PublishedValues | null) ?? "starting";
+    const json = await client.calls.getPublished({ id: topologyId, port, request: JSON.stringify(request) });
+    return JSON.parse(json) as T | null;
   } catch {
     return "silent";
   }

@@ -97,7 +97,7 @@ class SupervisorDaemon implements RunningDaemon {
   readonly #timers: Timer[] = [];
   readonly #fail: (error: StormLabError) => void;
   readonly #startedMs: number;
-  #results: Promise<WorkerResultsReader> | null = null;
+  #results: WorkerResultsReader | null = null;
   #id = "";
   #launcher: WorkerLauncher | null = null;
   #server: ThriftServer | null = null;
@@ -249,19 +249,20 @@ class SupervisorDaemon implements RunningDaemon {
           }
           return null;
         },
-        getWorkerResults: ({ id }) => this.#readResults(id),
+        getWorkerResults: ({ id, request }) => this.#readResults(id, request),
       },
     });
   }
 
   /** Returns JSON. The id is the caller's, so it names a folder only if a slot has that topology. */
-  async #readResults(topologyId: string): Promise<string> {
-    this.#results ??= import("../results/index.ts").then((module) => new module.WorkerResultsReader(this.#runtime));
-    const reader = await this.#results;
+  async #readResults(topologyId: string, request: string | undefined): Promise<string> {
+    const { WorkerResultsReader, parseRequest } = await import("../results/index.ts");
+    this.#results ??= new WorkerResultsReader(this.#runtime);
+    const reader = this.#results;
     const { logDir } = this.#settings;
     const reads = [...this.#slots.values()].flatMap(({ port, desired }) =>
       desired?.topology_id === topologyId
-        ? reader.read({ logDir, topologyId, port, executors: desired.executors })
+        ? reader.read({ logDir, topologyId, port, executors: desired.executors }, parseRequest(request))
         : [],
     );
     return JSON.stringify(await Promise.all(reads));

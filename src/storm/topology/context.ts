@@ -42,6 +42,12 @@ export type Published =
   | ReadonlyMap<string, Published>
   | { readonly [key: string]: Published };
 
+/** A `KeyValueState`, which `publish` takes like a `Map`. A key that is no text is shown as JSON. */
+export interface PublishedState extends Iterable<readonly [unknown, Published]> {
+  /** Only a state has this method. `publish` never calls it. */
+  put(key: never, value: never): void;
+}
+
 /** What a component may know and do in its task. `open` and `prepare` get it. */
 export interface TopologyContext extends WorkerTopologyContext {
   /** The id of this task, which is unique in the topology. Storm: `getThisTaskId`. */
@@ -56,9 +62,10 @@ export interface TopologyContext extends WorkerTopologyContext {
    * Publishes a result of this task under a name. The value is read when a result is needed: while a live table is drawn, and at the end.
    * So a `Map` that keeps growing needs to be published only once, in `prepare`. Values that several tasks publish under the same name are
    * merged: numbers are added, lists are joined, maps and objects are merged key by key. `storm-lab local --output json` prints the merged
-   * values by name. On a cluster, `storm-lab results NAME` shows them.
+   * values by name. On a cluster, `storm-lab results NAME` shows them. Publish a large `Map` or `KeyValueState` itself, not a function
+   * that copies it: tables then read only its largest entries.
    */
-  publish(name: string, value: Published | (() => Published)): void;
+  publish(name: string, value: Published | PublishedState | (() => Published | PublishedState)): void;
   /** Adds a hook that sees what this task emits, executes, acks and fails, like Storm's `addTaskHook`. Call it in `open` or `prepare`. */
   addTaskHook(hook: TaskHook): void;
   /** Makes a counter of this task that shows in the topology's metrics. */

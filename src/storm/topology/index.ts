@@ -30,7 +30,7 @@ export {
   topologyRules,
   validateConf,
 } from "./config.ts";
-export type { Counter, Published, TopologyContext, WorkerTopologyContext } from "./context.ts";
+export type { Counter, Published, PublishedState, TopologyContext, WorkerTopologyContext } from "./context.ts";
 export { findCycles } from "./cycles.ts";
 export { isSameMachine, readDataHost, requireDataHost, topologyHostKey } from "./data-host.ts";
 export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";

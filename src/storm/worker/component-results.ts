@@ -30,14 +30,23 @@ export async function publishComponentResults(
   const source = {
     progress,
     metrics: () => child.metrics(),
-    report: () => createWorkerReport(child.results(), child.metrics()),
+    gatherReport: async () => {
+      const startMs = runtime.clock.monotonicMs();
+      const parts = [...child.results()].flatMap(([name, values]) =>
+        values.map((value) => new Map([[name, { value, omission: null }]])),
+      );
+      const report = createWorkerReport(parts, child.metrics());
+      return { report, readMs: runtime.clock.monotonicMs() - startMs };
+    },
   };
-  const file = new ResultsFile(runtime, `${artifacts}/results-${context.taskid}.json`, workerPid, source);
+  const path = `${artifacts}/results-${context.taskid}.json`;
+  // Nobody can ask this process for more, so the file has all entries. Large values are written less often.
+  const file = new ResultsFile({ runtime, path, pid: workerPid, entriesMax: Number.POSITIVE_INFINITY, source });
   const timer = runtime.timers.every(resultsMs, () => void file.write());
   return {
     [Symbol.asyncDispose]: () => {
       timer.cancel();
-      return file.write();
+      return file.writeFinal();
     },
   };
 }

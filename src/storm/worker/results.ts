@@ -1,11 +1,12 @@
 /** Merges what tasks publish, over all tasks and workers. */
-import { aggregateMetrics, type ComponentMetrics, type TaskMetrics } from "../executor/index.ts";
-import { mergeByName, type ResultValue, toResultValue } from "../results/values.ts";
-import type { Published } from "../topology/index.ts";
+import { aggregateMetrics, type ComponentMetrics, type PublishedPart, type TaskMetrics } from "../executor/index.ts";
+import { mergeByName, mergeOmissions, type Omissions, type ResultValue, toResultValue } from "../results/values.ts";
 
 /** The published values and counters of one worker, as plain data. */
 export interface WorkerReport {
   readonly results: Readonly<Record<string, readonly ResultValue[]>>;
+  /** Absent: all values are whole. */
+  readonly omitted?: Omissions;
   readonly tasks: readonly TaskMetrics[];
 }
 
@@ -13,16 +14,29 @@ export interface WorkerReport {
 export interface TopologyReport {
   /** The merged value of each published name. */
   readonly results: Readonly<Record<string, ResultValue>>;
+  /**
+   * Only a report that was asked for the largest entries can have this.
+   *
+   * @internal
+   */
+  readonly omitted?: Omissions;
   /** The counters of each component, over all its tasks. */
   readonly components: Readonly<Record<string, ComponentMetrics>>;
 }
 
+/** `published`: the values of each task, by name. */
 export function createWorkerReport(
-  results: ReadonlyMap<string, readonly Published[]>,
+  published: readonly ReadonlyMap<string, PublishedPart>[],
   tasks: readonly TaskMetrics[],
 ): WorkerReport {
-  const plain = [...results].map(([name, values]): [string, ResultValue[]] => [name, values.map(toResultValue)]);
-  return { results: Object.fromEntries(plain), tasks };
+  const reports = published.flatMap((parts) =>
+    [...parts].map(([name, { value, omission }]) => ({
+      results: { [name]: [toResultValue(value)] },
+      omitted: omission === null ? {} : { [name]: omission },
+      tasks: [],
+    })),
+  );
+  return { ...joinReports(reports), tasks };
 }
 
 /** Makes one report of those of a worker's threads. */
@@ -32,11 +46,17 @@ export function joinReports(reports: readonly WorkerReport[]): WorkerReport {
     ([name]) => name,
   );
   const results = [...named].map(([name, entries]) => [name, entries.flatMap(([, values]) => values)] as const);
-  return { results: Object.fromEntries(results), tasks: reports.flatMap(({ tasks }) => tasks) };
+  const tasks = reports.flatMap((report) => report.tasks);
+  return { results: Object.fromEntries(results), ...joinOmissions(reports), tasks };
 }
 
 export function mergeReports(reports: readonly WorkerReport[], uptimeMs: number): TopologyReport {
   const results = mergeByName(reports.map((report) => report.results));
   const tasks = reports.flatMap((report) => report.tasks);
-  return { results, components: aggregateMetrics(tasks, uptimeMs) };
+  return { results, ...joinOmissions(reports), components: aggregateMetrics(tasks, uptimeMs) };
+}
+
+function joinOmissions(reports: readonly WorkerReport[]): Pick<WorkerReport, "omitted"> {
+  const omitted = mergeOmissions(reports);
+  return Object.keys(omitted).length === 0 ? {} : { omitted };
 }

@@ -2,7 +2,7 @@
  * One worker of a topology: its tasks, connected to those of the other workers. A cluster gives each worker a process; LocalCluster runs
  * several in one.
  */
-import { must, type StormLabError } from "../../platform/base/index.ts";
+import { must, SerialQueue, type StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import {
   type DebugSink,
@@ -99,12 +99,20 @@ export interface LocalProgress extends WorkerProgress {
   readonly waitsForTick: boolean;
 }
 
+export interface TimedReport {
+  readonly report: WorkerReport;
+  /** How long the threads have worked on it, together. */
+  readonly readMs: number;
+}
+
 export class Worker {
   readonly #options: WorkerOptions;
   readonly runner: TaskRunner;
   readonly #peers: Peers;
   readonly #connected = new Set<number>();
   readonly #threads: WorkerThreads | null;
+  /** A thread keeps only its last answer, so reports with different limits must not overlap. */
+  readonly #reports = new SerialQueue();
   #endpoint: Endpoint | null = null;
 
   constructor(options: WorkerOptions) {
@@ -263,11 +271,22 @@ export class Worker {
   }
 
   /**
-   * Asks the further threads for what `progress`, `counters`, `report` and `threadFacts` tell. Never rejects, and waits for a limited time.
+   * Asks the further threads for what `progress`, `counters`, `metrics` and `threadFacts` tell. Never rejects, and waits for a limited time.
    * Null: there is only this thread.
    */
-  gather(results: boolean): Promise<void> | null {
-    return this.#threads?.pool?.gather(results) ?? null;
+  gather(): Promise<void> | null {
+    return this.#threads?.pool?.gather(null) ?? null;
+  }
+
+  /** Like `report` with results, after the further threads have answered. */
+  gatherReport(entriesMax: number): Promise<TimedReport> {
+    const { clock } = this.#options.runtime;
+    return this.#reports.run(async () => {
+      await this.#threads?.pool?.gather(entriesMax);
+      const startMs = clock.monotonicMs();
+      const report = this.report(true, entriesMax);
+      return { report, readMs: this.#further.reduce((sum, { readMs }) => sum + readMs, clock.monotonicMs() - startMs) };
+    });
   }
 
   counters(): TaskCounters[] {
@@ -278,10 +297,14 @@ export class Worker {
     return [...this.runner.metrics(), ...this.#further.flatMap(({ report }) => report.tasks)];
   }
 
-  /** Throws what the author's code throws while its values are read, after the listener was told. */
-  report(results: boolean): WorkerReport {
-    const own = createWorkerReport(results ? this.runner.results() : new Map(), this.runner.metrics());
-    return joinReports([own, ...this.#further.map(({ report }) => (results ? report : { ...report, results: {} }))]);
+  /**
+   * `entriesMax`: the most entries of a task's large value. Throws what the author's code throws while its values are read, after the
+   * listener was told.
+   */
+  report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): WorkerReport {
+    const own = createWorkerReport(results ? this.runner.results(entriesMax) : [], this.runner.metrics());
+    const further = this.#further.map(({ report }) => (results ? report : { results: {}, tasks: report.tasks }));
+    return joinReports([own, ...further]);
   }
 
   /** One entry for each thread, this one first. */

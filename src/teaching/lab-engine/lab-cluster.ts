@@ -126,7 +126,7 @@ export class LabCluster {
   /** Returns what the running workers of a topology have published, one entry for each. */
   async readPublished(topologyId: string): Promise<WorkerCounts[]> {
     const [texts, rows] = await Promise.all([
-      readWorkerResults(this.context, this.layout, topologyId),
+      readWorkerResults(this.context, this.layout, topologyId, true),
       this.listProcesses(),
     ]);
     const running = new Set(rows.flatMap(({ topology, pid }) => (topology === topologyId ? [pid] : [])));

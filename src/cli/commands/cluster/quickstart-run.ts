@@ -214,7 +214,7 @@ async function watch(
   let lineMs = 0;
   try {
     const { status, report, elapsedMs } = await watchUntilFinished(runtime, {
-      readResults: () => readWorkerResults(provisionContext, layout, topologyId),
+      readResults: (isWhole) => readWorkerResults(provisionContext, layout, topologyId, isWhole),
       workers,
       timeoutMs,
       signal: interrupted,

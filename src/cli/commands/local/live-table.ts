@@ -41,18 +41,18 @@ export class LiveTable {
   }
 
   /** Rates are measured since the last drawing. */
-  draw({ components, results }: TopologyReport, seconds: number): void {
+  draw({ components, ...values }: TopologyReport, seconds: number): void {
     const before = this.#before;
     const spanSeconds = Math.max(0.001, seconds - before.seconds);
     const getRate = (id: string) => (countHandled(components[id]) - countHandled(before.components[id])) / spanSeconds;
     this.#before = { components, seconds };
-    this.#show(this.#renderTable(components, getRate, seconds), renderResults({ results }, this.#options.t));
+    this.#show(this.#renderTable(components, getRate, seconds), renderResults(values, this.#options.t));
   }
 
   /** The last table stays on the screen, with the mean rates of the whole run. */
-  end({ components, results }: TopologyReport, seconds: number): void {
+  end({ components, ...values }: TopologyReport, seconds: number): void {
     const getRate = (id: string) => countHandled(components[id]) / Math.max(0.001, seconds);
-    this.#show(this.#renderTable(components, getRate, seconds), renderResults({ results }, this.#options.t));
+    this.#show(this.#renderTable(components, getRate, seconds), renderResults(values, this.#options.t));
     this.#drawn = [];
     this.restore();
   }

@@ -89,8 +89,11 @@ export function renderProgress(
 }
 
 /** Formats each published result: as `storm-lab results` does, without bars. */
-export function renderResults({ results }: Pick<TopologyReport, "results">, t: CommandTranslator): string[] {
-  return formatValues(results, { language: t.language });
+export function renderResults(
+  { results, omitted }: Pick<TopologyReport, "results" | "omitted">,
+  t: CommandTranslator,
+): string[] {
+  return formatValues(results, { language: t.language }, omitted);
 }
 
 /** Formats the components' own metrics: a counter's sum, and a gauge's value for each task. */

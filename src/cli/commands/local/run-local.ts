@@ -34,6 +34,8 @@ export type RunLoader = (screen: Screen, runtime: Runtime) => Promise<LocalRun |
 const redrawMs = 500;
 /** How often results are read, since they may be large. */
 const resultsMs = 2000;
+/** The last table is exact while no task has more entries than this. JSON has all entries. */
+const finalEntriesMax = 100_000;
 const plainLineMs = 2000;
 /** After this time, storm-lab says what it is waiting for. Java takes longer to start. */
 const slowMs = 5000;
@@ -117,6 +119,7 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
   const { report, seconds, closeError } = await runToCompletion(runtime, run, {
     signal: interrupted,
     progress: globals.output === "text" ? showProgress(run, screen) : null,
+    ...(globals.output === "text" ? { entriesMax: finalEntriesMax } : {}),
     onOpen: () => slow.cancel(),
     onFailure: abandon,
   });

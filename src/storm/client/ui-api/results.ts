@@ -11,7 +11,7 @@ export const resultsShape = z.strictObject({
       text: z.string().nullable(),
       /** The sum of a map of numbers. Null: it is another value. */
       total: z.string().nullable(),
-      /** The number of entries, also those that have no row. */
+      /** The number of entries, also those that have no row. If the value is cut, a key may count once for each task that has it. */
       size: z.number(),
       /** True: a worker has sent only a part of the value. */
       isCut: z.boolean(),

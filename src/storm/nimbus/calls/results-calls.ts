@@ -11,12 +11,14 @@ const timeoutMs = 4000;
 /** The answer must fit into a frame of Thrift, which has 16 MB. */
 const bytesMax = 15_000_000;
 
+type ResultsArgs = Parameters<NimbusCalls["getWorkerResults"]>[0];
+
 export function createResultsCalls(context: NimbusContext) {
   return {
-    async getWorkerResults({ id }) {
-      const assignment = await context.state.getAssignment(id);
+    async getWorkerResults(args) {
+      const assignment = await context.state.getAssignment(args.id);
       const nodes = [...(assignment?.node_host ?? [])];
-      const answers = await Promise.all(nodes.map(([node, host]) => askSupervisor(context, id, node, host)));
+      const answers = await Promise.all(nodes.map(([node, host]) => askSupervisor(context, args, node, host)));
       let bytes = 0;
       return answers.flat().filter(({ json }) => {
         bytes += Buffer.byteLength(json);
@@ -27,14 +29,14 @@ export function createResultsCalls(context: NimbusContext) {
 }
 
 /** Returns nothing if the supervisor does not answer. The client says so. */
-async function askSupervisor({ runtime, state }: NimbusContext, id: string, node: string, host: string) {
+async function askSupervisor({ runtime, state }: NimbusContext, args: ResultsArgs, node: string, host: string) {
   const port = (await state.getSupervisorInfo(node))?.server_port;
   if (port === undefined) return [];
   try {
     await using client = await connectThrift({ runtime, host, port, service: Supervisor, connectTimeoutMs, timeoutMs });
-    return [{ host, json: await client.calls.getWorkerResults({ id }) }];
+    return [{ host, json: await client.calls.getWorkerResults(args) }];
   } catch (error) {
-    runtime.log.debug(`No results of ${id} from the supervisor at ${host}:${port}: ${getErrorMessage(error)}`);
+    runtime.log.debug(`No results of ${args.id} from the supervisor at ${host}:${port}: ${getErrorMessage(error)}`);
     return [];
   }
 }

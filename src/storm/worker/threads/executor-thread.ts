@@ -95,17 +95,8 @@ export class ExecutorThread {
         return this.#applyState(worker);
       case "ask-progress":
         return this.#send({ type: "progress", progress: this.#getProgress(worker) });
-      case "ask": {
-        const { round, results } = message;
-        const [facts = { busy: 0, tasks: [] }] = worker.threadFacts;
-        const response = {
-          progress: this.#getProgress(worker),
-          counters: worker.counters(),
-          report: worker.report(results),
-          facts,
-        };
-        return this.#send({ type: "answer", round, results, response });
-      }
+      case "ask":
+        return this.#answer(worker, message.round, message.entriesMax);
       case "let-go":
         return worker.releaseHeld(message.depth);
       case "last-ticks":
@@ -125,6 +116,17 @@ export class ExecutorThread {
         worker.abandon();
         return this.#send({ type: "stopped" });
     }
+  }
+
+  #answer(worker: Worker, round: number, entriesMax: number | null): void {
+    const { clock } = this.#runtime;
+    const [facts = { busy: 0, tasks: [] }] = worker.threadFacts;
+    const progress = this.#getProgress(worker);
+    const counters = worker.counters();
+    const startMs = clock.monotonicMs();
+    const report = entriesMax === null ? worker.report(false) : worker.report(true, entriesMax);
+    const response = { progress, counters, report, readMs: clock.monotonicMs() - startMs, facts };
+    this.#send({ type: "answer", round, results: entriesMax !== null, response });
   }
 
   async #make({

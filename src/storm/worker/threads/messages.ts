@@ -52,6 +52,8 @@ export interface ThreadResponse {
   readonly progress: LocalProgress;
   readonly counters: readonly TaskCounters[];
   readonly report: WorkerReport;
+  /** How long the thread has worked on the values in the report. */
+  readonly readMs: number;
   readonly facts: ThreadInfo;
 }
 
@@ -59,7 +61,8 @@ export type ToThread =
   | { readonly type: "load"; readonly order: ThreadSpec }
   | { readonly type: "open" | "abandon" | "stop" | "ask-progress" }
   | { readonly type: "state"; readonly state: ThreadState }
-  | { readonly type: "ask"; readonly round: number; readonly results: boolean }
+  /** `entriesMax` is null when the published values are not wanted. */
+  | { readonly type: "ask"; readonly round: number; readonly entriesMax: number | null }
   | { readonly type: "let-go"; readonly depth: number }
   | { readonly type: "last-ticks"; readonly depth: number }
   | { readonly type: "returned"; readonly call: number; readonly value?: unknown; readonly thrown?: Thrown };

@@ -94,16 +94,16 @@ export class ThreadPool {
     return true;
   }
 
-  /** A thread that does not answer keeps its earlier answer. */
-  async gather(results: boolean): Promise<void> {
+  /** A thread that does not answer keeps its earlier answer. `entriesMax` is null when the published values are not wanted. */
+  async gather(entriesMax: number | null): Promise<void> {
     const round = ++this.#round;
     const polled = this.#members.filter(({ isStuck }) => !isStuck);
-    for (const { thread } of polled) thread.send({ type: "ask", round, results });
+    for (const { thread } of polled) thread.send({ type: "ask", round, entriesMax });
     const isDone = (member: Member) => member.round >= round || !polled.includes(member) || this.#isFailed;
     const limitMs = polled.every(({ response }) => response.progress.quiet) ? resultsMsMax : responseTimeoutMs;
     await withTimeout(this.#options.runtime.timers, limitMs, this.#waitUntil(isDone), () => {
       const silent = polled.filter((member) => !isDone(member)).flatMap(({ plan }) => plan.componentIds);
-      if (results) this.#options.onProblem(threadTimeoutError(silent, limitMs));
+      if (entriesMax !== null) this.#options.onProblem(threadTimeoutError(silent, limitMs));
     });
   }
 
@@ -164,9 +164,9 @@ export class ThreadPool {
         member.owesProgress = false;
         break;
       case "answer": {
-        const { report } = message.response;
-        const { results } = message.results ? report : member.response.report;
-        member.response = { ...message.response, report: { ...report, results } };
+        const { tasks } = message.response.report;
+        const { report, readMs } = message.results ? message.response : member.response;
+        member.response = { ...message.response, report: { ...report, tasks }, readMs };
         member.round = message.round;
         break;
       }

@@ -270,6 +270,7 @@ export class WorkerThreads {
         },
         counters: counters.filter(({ taskId }) => tasks.includes(taskId)),
         report: { results: {}, tasks: [] },
+        readMs: 0,
         facts: { busy: 0, tasks },
       },
     }));

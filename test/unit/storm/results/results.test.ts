@@ -36,12 +36,15 @@ describe("published values", () => {
 
   it("are cut to a limited size, and keep their largest entries, their exact sum and the small values", () => {
     const counts = Object.fromEntries(Array.from({ length: 40_000 }, (_, index) => [`word-${index}`, index]));
-    const limited = limitValues({ counts, nested: { counts }, text: "x".repeat(300_000), small: [1, 2] });
+    const limited = limitValues({
+      values: { counts, nested: { counts }, text: "x".repeat(300_000), small: [1, 2] },
+      omitted: {},
+    });
     assert.ok(JSON.stringify(limited).length < 270_000);
     assert.deepEqual(Object.keys(limited.omitted).sort(), ["counts", "nested", "text"]);
     const text = format(limited);
-    assert.match(text, /^counts: 799,980,000 in all, [\d,]+ or more different\n {2}word-39999 +39,999\n/m);
-    assert.match(text, /^.*counts.* is too large to send whole/);
+    assert.match(text, /^counts: 799,980,000 in all, up to 40,000 different\n {2}word-39999 +39,999\n/m);
+    assert.match(text, /^.*counts.* is large, so each task .*\nstorm-lab results wc --all /);
     assert.match(text, /^small: \[1,2\]$/m);
   });
 

@@ -3,12 +3,20 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import type { ResultValue } from "../../../../src/storm/results/values.ts";
 import type { Published } from "../../../../src/storm/topology/index.ts";
-import { createWorkerReport, mergeReports } from "../../../../src/storm/worker/results.ts";
+import { createWorkerReport, mergeReports, type WorkerReport } from "../../../../src/storm/worker/results.ts";
 
 const awkward = ["__proto__", "constructor", "toString", "hasOwnProperty", "length", "", "a", "牛"];
 
+/** `results`: the values of each name, one for each task. */
+function createReport(results: ReadonlyMap<string, readonly Published[]>): WorkerReport {
+  const tasks = [...results].flatMap(([name, values]) =>
+    values.map((value) => new Map([[name, { value, omission: null }]])),
+  );
+  return createWorkerReport(tasks, []);
+}
+
 function merge(...values: Published[]): ResultValue | undefined {
-  return mergeReports([createWorkerReport(new Map([["result", values]]), [])], 1).results.result;
+  return mergeReports([createReport(new Map([["result", values]]))], 1).results.result;
 }
 
 describe("results of several tasks", () => {
@@ -48,7 +56,7 @@ describe("results of several tasks", () => {
 
   it("may be published under built-in JavaScript property names", () => {
     const results = new Map<string, Published[]>(awkward.map((name) => [name, [1, 2]]));
-    const report = mergeReports([createWorkerReport(results, []), createWorkerReport(results, [])], 1);
+    const report = mergeReports([createReport(results), createReport(results)], 1);
     assert.deepEqual(new Map(Object.entries(report.results)), new Map(awkward.map((name) => [name, 6])));
   });
 
@@ -62,7 +70,7 @@ describe("results of several tasks", () => {
           map.set(word, (map.get(word) ?? 0) + 1);
         }
         const reports = Array.from({ length: workers }, (_, worker) =>
-          createWorkerReport(new Map([["counts", counts.filter((_map, task) => task % workers === worker)]]), []),
+          createReport(new Map([["counts", counts.filter((_map, task) => task % workers === worker)]])),
         );
         // Reports are sent between processes as JSON.
         const travelled = JSON.parse(JSON.stringify(reports)) as typeof reports;

@@ -1,0 +1,122 @@
+/** Reads what a task has published: all of it, or only the largest entries of what is large. This code is pure. */
+import { writeJson } from "../../platform/base/index.ts";
+import type { Published, PublishedEntries, PublishedState } from "../topology/index.ts";
+
+/** What a task can publish. */
+export type PublishedSource = Published | PublishedState | PublishedEntries;
+
+/** What is missing from a value. Both numbers are 0 if only something inside its entries is missing. */
+export interface Omission {
+  readonly entries: number;
+  /** The sum of the missing entries that are numbers. */
+  readonly sum: number;
+}
+
+export interface PublishedPart {
+  readonly value: Published;
+  /** Null: the value is whole. */
+  readonly omission: Omission | null;
+}
+
+/** A map or list of up to this many entries is always read whole. So the results of a classroom's topology are exact. */
+const wholeEntriesMax = 10_000;
+
+/**
+ * Reads a value in one pass. A map with more than `entriesMax` entries, and more than 10,000, keeps its `entriesMax` largest numbers. Any
+ * other such map or list keeps its first entries.
+ */
+export function readPublished(source: PublishedSource, entriesMax: number): PublishedPart {
+  if (typeof source !== "object" || source === null) return { value: source, omission: null };
+  const entries = toStateEntries(source);
+  if (entriesMax === Number.POSITIVE_INFINITY)
+    return { value: entries === null ? (source as Published) : copyEntries(entries), omission: null };
+  if (Array.isArray(source)) return readList(source, entriesMax);
+  return readMap(entries ?? toMapEntries(source), entriesMax);
+}
+
+/** Null: it is an ordinary value. */
+function toStateEntries(source: object): PublishedEntries | null {
+  if ("formatKey" in source && typeof source.formatKey === "function") return source as PublishedEntries;
+  if (!("put" in source && Symbol.iterator in source)) return null;
+  return {
+    forEach: (visit) => {
+      for (const [key, value] of source as Iterable<readonly [unknown, unknown]>) visit(value, key);
+    },
+    formatKey: (key) => (typeof key === "object" ? writeJson(key) : String(key)),
+  };
+}
+
+function toMapEntries(source: object): PublishedEntries {
+  if (source instanceof Map) return { forEach: (visit) => source.forEach(visit), formatKey: String };
+  return {
+    forEach: (visit) => {
+      for (const key of Object.keys(source)) visit((source as Record<string, unknown>)[key], key);
+    },
+    formatKey: String,
+  };
+}
+
+function copyEntries(entries: PublishedEntries): Published {
+  const copy = new Map<string, Published>();
+  entries.forEach((value, handle) => void copy.set(entries.formatKey(handle), value as Published));
+  return copy;
+}
+
+function readList(list: readonly Published[], entriesMax: number): PublishedPart {
+  const kept = list.length > wholeEntriesMax ? list.slice(0, entriesMax) : list;
+  const parts = kept.map((item) => readPublished(item, entriesMax));
+  const omission = { entries: list.length - kept.length, sum: 0 };
+  return { value: parts.map(({ value }) => value), omission: isWhole(omission, parts) ? null : omission };
+}
+
+function readMap(entries: PublishedEntries, entriesMax: number): PublishedPart {
+  const { kept, omission } = selectLargest(entries, entriesMax);
+  const value = new Map<string, Published>();
+  const parts = kept.map((entry) => {
+    const part = readPublished(entry.value as Published, entriesMax);
+    value.set(entries.formatKey(entry.handle), part.value);
+    return part;
+  });
+  return { value, omission: isWhole(omission, parts) ? null : omission };
+}
+
+function isWhole({ entries }: Omission, parts: readonly PublishedPart[]): boolean {
+  return entries === 0 && parts.every(({ omission }) => omission === null);
+}
+
+interface Candidate {
+  readonly handle: unknown;
+  readonly value: unknown;
+  readonly rank: number;
+}
+
+/** Collects candidates, and drops the smaller ones whenever there are too many. Most entries then cost one comparison. */
+function selectLargest(entries: PublishedEntries, entriesMax: number): { kept: Candidate[]; omission: Omission } {
+  const candidatesMax = Math.max(wholeEntriesMax, 2 * entriesMax);
+  const kept: Candidate[] = [];
+  const omission = { entries: 0, sum: 0 };
+  // No rank is at or below NaN.
+  let threshold = Number.NaN;
+  const omit = (rank: number): void => {
+    omission.entries++;
+    if (Number.isFinite(rank)) omission.sum += rank;
+  };
+  const trim = (): void => {
+    kept.sort((a, b) => Number(b.rank > a.rank) - Number(b.rank < a.rank));
+    for (const { rank } of kept.splice(entriesMax)) omit(rank);
+    threshold = kept.at(-1)?.rank ?? Number.POSITIVE_INFINITY;
+  };
+  entries.forEach((value, handle) => {
+    const rank = toRank(value);
+    if (rank <= threshold) omit(rank);
+    else if (kept.push({ handle, value, rank }) > candidatesMax) trim();
+  });
+  if (omission.entries > 0 || kept.length > Math.max(wholeEntriesMax, entriesMax)) trim();
+  return { kept, omission };
+}
+
+/** A value that is no number comes first, so that a part of a map is a map of numbers only if the whole is one. */
+function toRank(value: unknown): number {
+  if (typeof value === "number") return Number.isNaN(value) ? Number.NEGATIVE_INFINITY : value;
+  return typeof value === "bigint" ? Number(value) : Number.POSITIVE_INFINITY;
+}
