@@ -64,13 +64,18 @@ export function checkCluster(facts: ClusterFacts): Finding[] {
     ...checkYamls(yamls),
     ...checkProcesses(facts),
     ...(services === null || isAsleep ? [] : checkServices(services, reach)).filter(({ code }) => !reported.has(code)),
-    ...exits
-      .filter(({ count }) => count >= exitsMin)
-      .map(({ topologyId, slot, count, lastError, logFile }) =>
-        error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: findFirstError(facts, topologyId) ?? lastError }, logFile),
-      ),
+    ...exits.filter(({ count }) => count >= exitsMin).map((each) => describeLoop(facts, each)),
     ...checkRefusedConnections(name, facts.refused ?? []),
   ];
+}
+
+/** A worker that V8 or the system ends logs no error. Node then writes to the file of its standard error. */
+function describeLoop(facts: ClusterFacts, { topologyId, slot, count, lastError, logFile }: WorkerExits): Finding {
+  const logged = findFirstError(facts, topologyId) ?? lastError;
+  if (logged !== "") return error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: logged }, logFile);
+  const errors = facts.services?.topologies.find(({ id }) => id === topologyId)?.errors ?? [];
+  const reason = errors.find(({ memory }) => memory !== undefined)?.text ?? "its log has no error";
+  return error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: reason }, `${logFile}.err`);
 }
 
 /** The last error in a Java worker's log is often only a result of the reported one. That counts while no component has failed. */

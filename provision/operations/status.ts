@@ -12,7 +12,12 @@ import {
   type WorkerThreadInfo,
 } from "../../src/platform/wire/thrift/index.ts";
 import { diskFullPrefix, notEnoughSlots } from "../../src/runtime/index.ts";
-import { parseSchedulerFailure, schedulerFailed } from "../../src/storm/conf/index.ts";
+import {
+  type MemoryReport,
+  parseMemoryError,
+  parseSchedulerFailure,
+  schedulerFailed,
+} from "../../src/storm/conf/index.ts";
 import { type ClusterLayout, listUiUrls, toInternalLayout } from "../cluster/layout.ts";
 import { fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import { findSilentDaemons } from "../processes/silent-daemons.ts";
@@ -63,6 +68,8 @@ export interface ComponentError {
   readonly secondsAgo: number;
   /** The first line of the error. */
   readonly text: string;
+  /** Absent: the error is not about a worker's memory. */
+  readonly memory?: MemoryReport;
 }
 
 /** Storm's UI marks an error as new for this long. */
@@ -153,12 +160,16 @@ function findSilentSlots({ id, executors }: TopologyInfo, running: ReadonlySet<s
 export function listRecentErrors({ errors }: TopologyInfo, nowSecs: number): ComponentError[] {
   return [...errors]
     .flatMap(([component, [newest]]) => (newest === undefined ? [] : [{ component, ...newest }]))
-    .map(({ component, error, error_time_secs, host = "?", port = 0 }) => ({
-      component,
-      worker: `${host}:${port}`,
-      secondsAgo: Math.max(0, Math.round(nowSecs - error_time_secs)),
-      text: escapeControls(getErrorHeadline(error)),
-    }))
+    .map(({ component, error, error_time_secs, host = "?", port = 0 }) => {
+      const memory = parseMemoryError(error);
+      return {
+        component,
+        worker: `${host}:${port}`,
+        secondsAgo: Math.max(0, Math.round(nowSecs - error_time_secs)),
+        text: escapeControls(getErrorHeadline(error)),
+        ...(memory === null ? {} : { memory }),
+      };
+    })
     .filter(({ secondsAgo }) => secondsAgo <= freshSecs);
 }
 
@@ -183,19 +194,11 @@ function describeTopologyProblems(topology: TopologyStatus): StatusPart[] {
   const hasNoSlot = workers === 0 && scheduling.startsWith(notEnoughSlots);
   if (isSilent && !hasNoSlot && errors.length === 0 && uptimeSecs < startingSecs)
     return [{ well: true, text: { en: `${name}: its workers are starting`, zh: `${name}：worker 正在启动` } }];
-  // The death of a worker is over once another one lives in its slot.
-  const present = errors.filter(({ component, worker }) => component !== "__system" || silent.includes(worker));
-  const troubles = present.map(({ component, worker, secondsAgo, text }) =>
-    component === "__system"
-      ? {
-          en: `${name}: the worker on ${worker} died ${secondsAgo} s ago: ${text}`,
-          zh: `${name}：${worker} 上的 worker 在 ${secondsAgo} 秒前退出：${text}`,
-        }
-      : {
-          en: `${name}: ${component} failed ${secondsAgo} s ago: ${text}`,
-          zh: `${name}：${component} 在 ${secondsAgo} 秒前出错：${text}`,
-        },
+  // The death of a worker is over once another one lives in its slot. A lack of memory is not.
+  const present = errors.filter(
+    ({ component, worker, memory }) => component !== "__system" || silent.includes(worker) || memory !== undefined,
   );
+  const troubles = present.map((error) => describeError(name, error));
   if (isSilent)
     troubles.unshift(
       workers === 0
@@ -212,6 +215,23 @@ function describeTopologyProblems(topology: TopologyStatus): StatusPart[] {
         zh: `${name}：${spout} 的 tuple 不断失败或超时，没有一个被 ack`,
       });
   return troubles.map((text) => ({ well: false, text }));
+}
+
+function describeError(name: string, { component, worker, secondsAgo, text, memory }: ComponentError): Text {
+  if (memory?.isFatal === false)
+    return {
+      en: `${name}: the worker on ${worker} warned ${secondsAgo} s ago: ${text}`,
+      zh: `${name}：${worker} 上的 worker 在 ${secondsAgo} 秒前发出警告：${text}`,
+    };
+  if (component === "__system")
+    return {
+      en: `${name}: the worker on ${worker} died ${secondsAgo} s ago: ${text}`,
+      zh: `${name}：${worker} 上的 worker 在 ${secondsAgo} 秒前退出：${text}`,
+    };
+  return {
+    en: `${name}: ${component} failed ${secondsAgo} s ago: ${text}`,
+    zh: `${name}：${component} 在 ${secondsAgo} 秒前出错：${text}`,
+  };
 }
 
 async function checkZooKeeper({ runtime }: ProvisionContext, { zooKeepers }: ClusterLayout): Promise<StatusPart> {

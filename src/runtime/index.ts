@@ -88,4 +88,4 @@ export {
 export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
 export { diskFullPrefix, notEnoughSlots, toShortageError } from "./shortage.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";
-export type { Thread, ThreadEnd, Threads } from "./threads.ts";
+export type { MemoryUsage, Thread, ThreadEnd, Threads } from "./threads.ts";

@@ -375,6 +375,8 @@ export interface SpawnOptions {
    * `normal`.
    */
   readonly heap?: "small" | "normal";
+  /** The limit of V8's heap in each thread. Only storm-lab itself heeds it. Default: V8's own. */
+  readonly heapMbMax?: number;
   /**
    * Where the output goes: to files (appended), to `onOutput`, or to this process's own output. `terminal`: to this process's own output,
    * and the child reads this process's input, for a program that a person uses. `talk`: input and output are `Child.pipe`, `onOutput` gets

@@ -14,6 +14,10 @@ export interface Threads {
   notify(cells: Int32Array, index: number): void;
   /** Tunes V8's compiler and its allocation for the path of a tuple, in all threads. Code that is loaded afterwards loads more slowly. */
   tuneCompiler(): void;
+  /** Returns the memory of this thread and its process, garbage included. Null: the simulated world has no memory. */
+  readMemory(): MemoryUsage | null;
+  /** Collects all garbage of this thread. It takes the longer the more objects live: about a second for a gigabyte. */
+  collectGarbage(): void;
   /** Prints a line for another thread, as if code of this thread had printed it. The simulated world has no such output. */
   print(stream: "stdout" | "stderr", line: string): void;
   /**
@@ -21,6 +25,20 @@ export interface Threads {
    * calls.
    */
   watchMainThreadCalls(listener: MainThreadCallListener): () => void;
+}
+
+export interface MemoryUsage {
+  /** The objects in this thread's heap. */
+  readonly heapBytes: number;
+  /** The pages of the heap's old generation, with the gaps between objects, and V8's limit for them. */
+  readonly heapPagesBytes: number;
+  readonly heapBytesMax: number;
+  /** This thread's typed arrays and buffers, which lie outside the heap. */
+  readonly externalBytes: number;
+  /** All that the process holds. */
+  readonly residentBytes: number;
+  /** The memory of the machine, or of the container. */
+  readonly machineBytes: number;
 }
 
 /** `call` is such as `process.chdir`. The stack of `here` begins at the caller. */

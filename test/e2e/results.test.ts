@@ -1,8 +1,9 @@
 /** Tests `storm-lab results` on a real cluster, with two workers that have further threads. */
 import assert from "node:assert/strict";
+import { globSync, readFileSync, statSync } from "node:fs";
 import { describe, it } from "node:test";
 import type { TopologyResults } from "../../src/storm/results/index.ts";
-import { timeouts } from "../kit/index.ts";
+import { eventually, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { writeTopologyFile } from "./local-runs.ts";
 
@@ -64,5 +65,42 @@ describe("storm-lab results", () => {
       await lab.run(["results", "numbers"]),
       new RegExp(`^No answer from the worker at \\S+:${ports?.[0]}\\.`),
     );
+  });
+
+  it("shows the largest of a million entries, also of a blocked worker, lists all of them, and saves them at the end", async () => {
+    await using lab = await createClusterHome();
+    await lab.up();
+    const bolt = `
+  prepare(_conf, context, out) {
+    this.out = out;
+    const counts = new Map();
+    for (let key = context.thisTaskIndex; key < 1_000_000; key += 2) counts.set("词" + key, key);
+    context.publish("counts", counts);
+  }`;
+    await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf }), "--name", "many"]);
+    const table = /^counts: 499,999,500,000 in all, up to 1,000,000 different\n {2}词999999 +999,999\n {2}词999998 /m;
+    assert.match(await lab.runUntilMatch(["results", "many"], table), /^storm-lab results many --all /m);
+    const all = JSON.parse(await lab.run(["results", "many", "--all", "-o", "json"])) as TopologyResults;
+    assert.deepEqual(all.omitted, {});
+    const listed = Object.entries(all.values.counts ?? {});
+    assert.equal(listed.filter(([key, count]) => key === `词${count}`).length, 1_000_000);
+
+    const workers = (await lab.listProcesses()).filter(({ topology }) => topology === all.id);
+    const findFiles = (name: string) => globSync(`${lab.getFolder()}/node*/logs/workers-artifacts/${all.id}/*/${name}`);
+    const waitForFiles = (name: string) =>
+      eventually(() => findFiles(name).length === 2 || undefined, timeouts.cluster, name);
+    await waitForFiles("results.json");
+    for (const file of findFiles("results.json")) assert.ok(statSync(file).size < 20_000);
+    const pid = workers[0]?.pid ?? assert.fail("no worker");
+    process.kill(pid, "SIGSTOP");
+    assert.match(await lab.run(["results", "many"]), new RegExp(`^No answer from the worker[^]*${table.source}`, "m"));
+    process.kill(pid, "SIGCONT");
+
+    await lab.run(["kill", "many", "-w", "0"]);
+    await waitForFiles("results-all.json");
+    const saved = findFiles("results-all.json").flatMap(
+      (file) => JSON.parse(readFileSync(file, "utf8")).report.results.counts ?? [],
+    );
+    assert.equal(saved.flatMap(Object.keys).length, 1_000_000);
   });
 });

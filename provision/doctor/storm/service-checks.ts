@@ -1,5 +1,6 @@
 /** Finds out what is wrong with the daemons of a Storm cluster and with its topologies, from facts about them. This code is pure. */
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
+import { formatRaiseArgs } from "../../../src/storm/conf/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import type { ServiceFacts, ZooKeeperFacts } from "./service-facts.ts";
 import type { TopologyFacts } from "./topology-facts.ts";
@@ -82,7 +83,13 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
     const more = reach.isOurs ? on(reach, "scale supervisor=+1") : null;
     found.push(warning("SL-DOCTOR-SLOTS", { topology: name, workers, wanted: desired, free }, on(reach, "list"), more));
   }
-  for (const { component, worker, secondsAgo, text } of errors) {
+  for (const { component, worker, secondsAgo, text, memory } of errors) {
+    if (memory !== undefined) {
+      const values = { topology: name, host: worker, error: text, seconds: secondsAgo };
+      const fix = memory.suggestedMb === null ? null : on(reach, formatRaiseArgs(name, memory.suggestedMb));
+      found.push((memory.isFatal ? error : warning)("SL-DOCTOR-WORKER-MEMORY", values, worker, fix));
+      continue;
+    }
     if (component === "__system" && !topology.hasStarted) {
       const values = { topology: name, host: worker, error: text };
       found.push(error("SL-DOCTOR-WORKER-START", values, worker, on(reach, `get-errors ${quoteTypedArg(name)}`)));

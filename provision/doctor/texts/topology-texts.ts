@@ -52,6 +52,20 @@ export const topologyTexts = {
       "解决错误所说的问题；如果是 topology 的代码，终止 topology 后重新提交",
     ],
   ),
+  "SL-DOCTOR-WORKER-MEMORY": text(
+    [
+      "a worker of {topology} on {host} was short of memory {seconds} s ago: {error}",
+      "{topology} 在 {host} 上的 worker 在 {seconds} 秒前内存不足：{error}",
+    ],
+    [
+      "a state or another object grows beyond the worker's memory; the worker then ends, and its states in memory begin empty",
+      "某个状态或其他对象超出了 worker 的内存；这时 worker 会退出，内存里的状态从空开始",
+    ],
+    [
+      "keep fewer keys, keep them in a database, or spread them over more workers and machines",
+      "少保存一些 key，把它们放进数据库，或分散到更多 worker 和机器上",
+    ],
+  ),
   "SL-DOCTOR-WORKER-START": text(
     [
       "a worker of {topology} on {host} ended while it started: {error}",

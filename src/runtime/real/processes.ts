@@ -151,10 +151,11 @@ const normalHeapFlags = ["--max-semi-space-size=8"];
 
 function buildSelfCommand(
   { selfCommand: [executable, ...prefix] }: ProcessesOptions,
-  { heap }: SpawnOptions,
+  { heap, heapMbMax }: SpawnOptions,
 ): string[] {
   if (executable === undefined) return [];
-  const flags = heap === "small" ? smallHeapFlags : normalHeapFlags;
+  const limit = heapMbMax === undefined ? [] : [`--max-old-space-size=${heapMbMax}`];
+  const flags = [...(heap === "small" ? smallHeapFlags : normalHeapFlags), ...limit];
   // The executable reads its own arguments first; the flags for the Node inside it have to come in one argument.
   return isSingleFile() ? [executable, `--node-options=${flags.join(" ")}`] : [executable, ...flags, ...prefix];
 }

@@ -6,6 +6,7 @@ import { getErrorMessage } from "../../platform/base/index.ts";
 import type { ParentChannel } from "../runtime.ts";
 import type { Thread, ThreadEnd, ThreadOptions, Threads } from "../threads.ts";
 import { watchMainThreadCalls } from "./main-thread-calls.ts";
+import { collectGarbage, readMemory } from "./memory.ts";
 import { isSingleFile } from "./self-command.ts";
 import { setV8Flag } from "./v8-flags.ts";
 import { createPulse, watchThread } from "./watchdogs.ts";
@@ -37,6 +38,8 @@ export const realThreads: Threads = {
     setV8Flag(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`);
     setV8Flag(noPretenuringFlag);
   },
+  readMemory,
+  collectGarbage,
   print: (stream, line) => void process[stream].write(`${line}\n`),
   watchMainThreadCalls,
 };

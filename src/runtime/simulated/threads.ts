@@ -11,6 +11,8 @@ const wakeUs = { min: 5, max: 100 };
 export function createSimulatedThreads(kernel: Kernel, process: SimulatedProcess, start: StartProcess): Threads {
   return {
     tuneCompiler: () => {},
+    readMemory: () => null,
+    collectGarbage: () => {},
     watchMainThreadCalls: () => () => {},
     get cores() {
       return process.host.cores;

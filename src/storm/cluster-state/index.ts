@@ -13,6 +13,7 @@ export {
   type HangReport,
   hangFile,
   localStateKeys,
+  memoryWarningFile,
   NodePaths,
   parseStormDistName,
   stormDistFiles,

@@ -100,3 +100,6 @@ export interface HangReport {
   readonly componentId: string;
   readonly error: string;
 }
+
+/** A worker keeps its last warning about memory in this file of its folder, as JSON. */
+export const memoryWarningFile = "memory-warning.json";

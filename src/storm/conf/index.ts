@@ -35,6 +35,20 @@ export {
 } from "./storm-conf.ts";
 export { devSessionKey, isTopologyKey } from "./topology-key.ts";
 export {
+  formatMemoryError,
+  formatRaiseArgs,
+  heapFullError,
+  isHeapFullLine,
+  type LargestState,
+  type MemoryProblem,
+  type MemoryReport,
+  memoryFullError,
+  memoryLowError,
+  parseMemoryError,
+  readMemoryLimitMb,
+  toHeapOption,
+} from "./worker-memory.ts";
+export {
   editYaml,
   formatYaml,
   listRepeatedKeyWarnings,

@@ -5,7 +5,8 @@ import { knownKeys } from "./known-keys.ts";
 /** Marks a topology of `storm-lab dev --cluster`. It holds the id of that command's session. */
 export const devSessionKey = "storm-lab.dev.session";
 
-/** True for Storm's topology keys, for storm-lab's own ones such as `storm-lab.worker.threads`, and for the user's keys. */
+/** True for Storm's topology keys, for storm-lab's own ones, for a worker's memory, and for the user's keys. */
 export function isTopologyKey(key: string): boolean {
+  if (key === "worker.heap.memory.mb") return true;
   return key.startsWith("topology.") || Object.hasOwn(topologyDefaults, key) || !Object.hasOwn(knownKeys, key);
 }

@@ -33,7 +33,7 @@ export {
 export type { PublishedPart } from "./published-values.ts";
 export { TaskRunner } from "./runner.ts";
 export { SpoutTask } from "./spout-task.ts";
-export type { WorkerIdentity } from "./task-context.ts";
+export type { StateSize, WorkerIdentity } from "./task-context.ts";
 export { TaskContext, type TaskSystem } from "./task-context.ts";
 export { getUserCodeScope, openTaskScope, runInModuleScope, type TaskScope, type UserCodeScope } from "./task-scope.ts";
 export { readTracingConf, type TracingConf } from "./tracing-conf.ts";

@@ -46,6 +46,17 @@ export interface UserMetrics {
   readonly gauges: Readonly<Record<string, number>>;
 }
 
+/** The size of one task's state. */
+export interface StateSize {
+  readonly componentId: string;
+  readonly name: string | null;
+  readonly keys: number;
+  readonly bytes: number;
+}
+
+/** An entry of a `Map` with a short text as its key takes about this much. */
+const defaultEntryBytes = 100;
+
 export class TaskContext implements SystemContext {
   readonly topologyId: string;
   readonly topologyName: string;
@@ -57,7 +68,6 @@ export class TaskContext implements SystemContext {
   readonly thisTaskIndex: number;
   readonly conf: Conf;
   readonly hooks: TaskHook[] = [];
-  readonly states: RegisteredState[] = [];
   readonly runtime: Runtime;
   readonly wakeUp: () => void;
   readonly fail: (thrown: unknown) => void;
@@ -73,6 +83,7 @@ export class TaskContext implements SystemContext {
   readonly transactional: TransactionalState;
   readonly #plan: TopologyPlan;
   readonly #published = new Map<string, PublishedSource | (() => PublishedSource)>();
+  readonly #states: RegisteredState[] = [];
   readonly #counters = new Map<string, number>();
   readonly #gauges = new Map<string, () => number>();
 
@@ -153,7 +164,7 @@ export class TaskContext implements SystemContext {
   }
 
   registerState(state: RegisteredState): void {
-    this.states.push(state);
+    this.#states.push(state);
   }
 
   addTaskHook(hook: TaskHook): void {
@@ -179,6 +190,19 @@ export class TaskContext implements SystemContext {
     const read = (source: PublishedSource | (() => PublishedSource)) =>
       readPublished(typeof source === "function" ? source() : source, entriesMax);
     return new Map([...this.#published].map(([name, source]) => [name, read(source)]));
+  }
+
+  /** Returns the sizes of the registered states, and of the published maps and lists. It calls none of the author's code. */
+  measureStates(): StateSize[] {
+    const published = [...this.#published].flatMap(([name, value]): RegisteredState[] => {
+      if (value instanceof Map) return [{ name, countKeys: () => value.size }];
+      return Array.isArray(value) ? [{ name, countKeys: () => value.length }] : [];
+    });
+    return [...this.#states, ...published].map((state) => {
+      const keys = state.countKeys();
+      const bytes = state.estimateBytes?.() ?? keys * defaultEntryBytes;
+      return { componentId: this.thisComponentId, name: state.name, keys, bytes };
+    });
   }
 
   userMetrics(): UserMetrics {

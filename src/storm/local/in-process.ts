@@ -1,17 +1,20 @@
 /** Runs a topology whose workers are all in this process, for LocalCluster and for `storm-lab local` with one worker. */
-import type { StormLabError } from "../../platform/base/index.ts";
+import { must, type StormLabError } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import { type ComponentFailure, planTopology, type TaskScope } from "../executor/index.ts";
 import { type Conf, mergeConf, type StormTopology, type TaskHook } from "../topology/index.ts";
 import { InprocessHub } from "../transport/index.ts";
 import {
   componentError,
+  memoryFullError,
+  memoryLowError,
   mergeReports,
   reportedError,
   type ThreadOptions,
   type TopologyReport,
   Worker,
   type WorkerReport,
+  watchMemory,
 } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
 import { Completion, type CompletionSettings } from "./completion.ts";
@@ -142,6 +145,18 @@ export class InProcessTopology {
     );
     const reports = timed.map(({ report }) => report);
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
+  }
+
+  /** Warns when the memory gets short, and ends the topology when it is full. Only for one worker that has the process to itself. */
+  watchMemory(limitMb: number | null): Timer {
+    const { runtime, onError } = this.#options;
+    return watchMemory({
+      runtime,
+      limitMb,
+      worker: must(this.#workers[0], "a worker"),
+      onWarning: (problem) => onError?.(memoryLowError(problem, null)),
+      onFull: (problem) => this.fail(memoryFullError(problem, null)),
+    });
   }
 
   activate(): void {

@@ -1,7 +1,7 @@
 /** A local run and its worker processes exchange these messages over the channel between parent and child. */
 import type { ErrorData } from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
-import type { LocalProgress, WorkerReport } from "../worker/index.ts";
+import type { LocalProgress, MemoryProblem, WorkerReport } from "../worker/index.ts";
 
 /** A local run names a call that has lasted this long. */
 export const hangSecs = 5;
@@ -12,6 +12,8 @@ export interface WorkerSpec {
   readonly topologyId: string;
   /** Overrides the topology's own conf. */
   readonly conf: Conf;
+  /** The limit that the user has set for each worker. */
+  readonly memoryLimitMb: number | null;
   readonly workers: number;
   readonly worker: number;
 }
@@ -31,5 +33,6 @@ export type FromWorker =
   | { readonly type: "opened" }
   | { readonly type: "progress"; readonly round: number; readonly progress: LocalProgress }
   | { readonly type: "report"; readonly round: number; readonly report: WorkerReport }
+  | { readonly type: "memory-low"; readonly problem: MemoryProblem }
   | { readonly type: "reported"; readonly error: ErrorData }
   | { readonly type: "failed"; readonly error: ErrorData };

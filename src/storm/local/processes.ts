@@ -1,7 +1,16 @@
 /** Runs a topology in several worker processes on this machine, connected by ZeroMQ: `storm-lab local --workers N`. */
 import { exitCodes, fromErrorData, StormLabError } from "../../platform/base/index.ts";
 import type { Child, Runtime, Timer } from "../../runtime/index.ts";
-import { mergeReports, type TopologyReport, type WorkerReport } from "../worker/index.ts";
+import {
+  heapFullError,
+  isHeapFullLine,
+  type MemoryProblem,
+  memoryLowError,
+  mergeReports,
+  type TopologyReport,
+  toHeapOption,
+  type WorkerReport,
+} from "../worker/index.ts";
 import { closeMsMax, closeTimeoutError } from "./closing.ts";
 import { Completion } from "./completion.ts";
 import type { FromWorker, ToWorker, WorkerSpec } from "./messages.ts";
@@ -34,6 +43,9 @@ export class ProcessesTopology {
   readonly #settle: { resolve: () => void; reject: (error: StormLabError) => void };
   readonly #waiting = new Map<string, PromiseWithResolvers<FromWorker[]>>();
   readonly #responses = new Map<string, FromWorker[]>();
+  /** The last warning of each worker, and the workers whose heap V8 has found full. */
+  readonly #warned = new Map<number, MemoryProblem>();
+  readonly #heapFull = new Set<number>();
   #poll: Timer | null = null;
   #startedMs = 0;
   #round = 0;
@@ -116,10 +128,14 @@ export class ProcessesTopology {
         args: [workerCommand],
         channel: true,
         output: "pipe",
+        ...toHeapOption(order.memoryLimitMb),
       });
       this.#children.push(child);
       this.#alive.add(worker + 1);
-      child.onOutput(onOutput);
+      child.onOutput((stream, line) => {
+        if (stream === "stderr" && isHeapFullLine(line)) this.#heapFull.add(worker);
+        onOutput(stream, line);
+      });
       child.onMessage((message) => this.#onMessage(worker, message as FromWorker));
       child.exited.then(({ code, signal }) => this.#onExit(worker, code, signal)).catch(() => {});
       child.send({ type: "load", order: { ...order, worker } } satisfies ToWorker);
@@ -183,6 +199,10 @@ export class ProcessesTopology {
   #onMessage(worker: number, message: FromWorker): void {
     if (message.type === "failed") this.#end(fromErrorData(message.error));
     if (message.type === "reported") this.#options.onError(fromErrorData(message.error));
+    if (message.type === "memory-low") {
+      this.#warned.set(worker, message.problem);
+      this.#options.onError(memoryLowError(message.problem, null));
+    }
     const kind = "round" in message ? `${message.type} ${message.round}` : message.type;
     const answers = this.#responses.get(kind);
     if (answers === undefined) return;
@@ -196,6 +216,10 @@ export class ProcessesTopology {
   #onExit(worker: number, code: number | null, signal: string | null): void {
     this.#alive.delete(worker + 1);
     if (this.#stopping) return;
+    if (this.#heapFull.has(worker)) {
+      this.#end(heapFullError(this.#warned.get(worker) ?? null, this.#options.order.memoryLimitMb, null));
+      return;
+    }
     const how = signal === null ? `with exit code ${code}` : `by ${signal}`;
     this.#end(
       new StormLabError({

@@ -2,11 +2,11 @@
 
 import type { StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { type Conf, mergeConf, stateKeys, validateConf } from "../topology/index.ts";
 import { type LoadedTopology, loadTopology } from "../user-code/index.ts";
-import { describeScope, type Hang, hangError, type TopologyReport } from "../worker/index.ts";
+import { describeScope, type Hang, hangError, readMemoryLimitMb, type TopologyReport } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
 import { closeInTime, closeTimeoutError } from "./closing.ts";
 import { InProcessTopology } from "./in-process.ts";
@@ -81,13 +81,22 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
     warnings,
     flow: sortByFlow(components),
   };
-  if (workers === 1) return { ...described, ...runHere(options, loaded, topologyId, overrides) };
-  return { ...described, ...runInProcesses(options, { file: resolve(file), args, topologyId, conf, workers }) };
+  const memoryLimitMb = readMemoryLimitMb(described.conf);
+  if (workers === 1)
+    return { ...described, ...runHere(options, loaded, { topologyId, conf: overrides, memoryLimitMb }) };
+  return {
+    ...described,
+    ...runInProcesses(options, { file: resolve(file), args, topologyId, conf, workers, memoryLimitMb }),
+  };
 }
 
 type Running = Omit<LocalRun, "name" | "workers" | "warnings" | "flow">;
 
-function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: string, overrides: Conf): Running {
+function runHere(
+  options: LocalRunOptions,
+  loaded: LoadedTopology,
+  { topologyId, conf: overrides, memoryLimitMb }: Pick<WorkerSpec, "topologyId" | "conf" | "memoryLimitMb">,
+): Running {
   const { runtime, file, args, onError } = options;
   const { name, topology, codeDirectory } = loaded;
   const running: InProcessTopology = new InProcessTopology({
@@ -107,8 +116,10 @@ function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: s
       onHang: (hang) => (hang.isFatal ? running.fail(hangError(hang)) : options.onHang?.(hang)),
     },
   });
+  let memoryWatch: Timer | null = null;
   let stopped: Promise<StormLabError | null> | null = null;
   const stop = async (): Promise<StormLabError | null> => {
+    memoryWatch?.cancel();
     await closeInTime(runtime, running.stop(), () => onError(closeTimeoutError(describePending())));
     return running.lateFailure;
   };
@@ -116,7 +127,10 @@ function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: s
   return {
     completed: running.completed,
     // If a component fails after opening, `completed` rejects.
-    open: () => Promise.race([running.open(), running.completed.catch(() => {})]),
+    open: () => {
+      memoryWatch = running.watchMemory(memoryLimitMb);
+      return Promise.race([running.open(), running.completed.catch(() => {})]);
+    },
     describePending,
     report: (results, entriesMax) => running.gatherReport(results, entriesMax),
     fail: (error) => running.fail(error),

@@ -1,6 +1,6 @@
 /** A worker process of a local run. It loads the same module as its parent, runs its share of the tasks, and obeys the parent. */
 import { toErrorData } from "../../platform/base/index.ts";
-import type { ParentChannel, Runtime } from "../../runtime/index.ts";
+import type { ParentChannel, Runtime, Timer } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { mergeConf } from "../topology/index.ts";
 import { createFrameTransport } from "../transport/index.ts";
@@ -10,11 +10,13 @@ import {
   createHangDetector,
   type Hang,
   hangError,
+  memoryFullError,
   reportedError,
   toWorkerError,
   uncaughtError,
   Worker,
   type WorkerReport,
+  watchMemory,
 } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
 import { type FromWorker, hangSecs, type ToWorker, type WorkerSpec } from "./messages.ts";
@@ -38,6 +40,7 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
   const send = (message: FromWorker): void => parent.send(message);
   const { promise: stopped, resolve: stop } = Promise.withResolvers<void>();
   let worker: Worker | null = null;
+  let memoryWatch: Timer | null = null;
   const handleHang = (hang: Hang): void =>
     hang.isFatal ? send({ type: "failed", error: toErrorData(hangError(hang)) }) : options.onHang(hang);
   options.watchLoop(createHangDetector(hangSecs, handleHang, () => worker?.conf["storm-lab.executor.hang.secs"]));
@@ -52,6 +55,7 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
     switch (message.type) {
       case "load":
         worker = await loadWorker(runtime, message.order, send, handleHang);
+        memoryWatch = reportMemory(runtime, worker, message.order, send);
         send({ type: "listening", address: await worker.listen() });
         return;
       case "connect":
@@ -75,6 +79,7 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
         worker?.sendLastTicks(message.depth);
         return;
       case "stop":
+        memoryWatch?.cancel();
         await worker?.stop();
         stop();
     }
@@ -88,6 +93,19 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
   const alive = runtime.timers.every(keepAliveMs, () => {});
   await stopped;
   alive.cancel();
+}
+
+function reportMemory(runtime: Runtime, worker: Worker, order: WorkerSpec, send: (message: FromWorker) => void): Timer {
+  return watchMemory({
+    runtime,
+    worker,
+    limitMb: order.memoryLimitMb,
+    onWarning: (problem) => send({ type: "memory-low", problem }),
+    onFull: (problem) => {
+      worker.abandon();
+      send({ type: "failed", error: toErrorData(memoryFullError(problem, null)) });
+    },
+  });
 }
 
 async function gatherReport(

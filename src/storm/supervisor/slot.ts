@@ -34,7 +34,7 @@ export interface SlotContext {
   readonly onError: (error: unknown) => void;
   /** Is told when a worker of this slot has ended. */
   readonly ended: (topologyId: string, port: number) => void;
-  /** Gets the errors that a worker cannot report itself: a call that does not return, and a start that has failed. */
+  /** Gets the errors that a worker cannot report itself: a call that does not return, a start that has failed, and a full heap. */
   readonly reportError: (topologyId: string, port: number, report: HangReport) => void;
 }
 

@@ -35,7 +35,8 @@ function findStartError(log: string, printed: string): string | null {
   return message ?? (log === "" && lines.length > 0 ? lines.slice(0, 2).join("; ") : null);
 }
 
-async function readFrom(fs: FileSystem, path: string, position: number): Promise<string> {
+/** Returns at most 512 KB. */
+export async function readFrom(fs: FileSystem, path: string, position: number): Promise<string> {
   if ((await fs.stat(path)) === null) return "";
   const file = await fs.open(path, "read");
   try {

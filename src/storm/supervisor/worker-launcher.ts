@@ -5,7 +5,7 @@ import { resolve } from "../../platform/base/paths.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
 import { type Child, type Runtime, type SpawnOptions, systemFeatures } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, getArtifactsPath, type LocalState } from "../cluster-state/index.ts";
-import { devSessionKey, listMappedBlobs, type StormConf } from "../conf/index.ts";
+import { devSessionKey, listMappedBlobs, readMemoryLimitMb, type StormConf, toHeapOption } from "../conf/index.ts";
 import {
   buildJavaCommand,
   buildJavaWorkerConf,
@@ -16,6 +16,7 @@ import {
   readJavaComponents,
 } from "../java/worker/index.ts";
 import type { CodeStore } from "./code-store.ts";
+import { readMemoryError } from "./memory-error.ts";
 import { StandbyWorkers } from "./standby-workers.ts";
 import { watchStart } from "./start-error.ts";
 import { readTopologyConf } from "./topology-conf.ts";
@@ -37,7 +38,7 @@ export interface LauncherOptions {
 
 export interface LaunchedWorker {
   readonly workerId: string;
-  /** Resolves when the worker's process has ended: with the error of a Java worker that failed at its start, otherwise with null. */
+  /** Resolves when the worker's process has ended: with an error that it could not report itself, otherwise with null. */
   readonly ended: Promise<string | null>;
 }
 
@@ -88,7 +89,8 @@ export class WorkerLauncher {
     const topologyConf = await readTopologyConf(this.#runtime, codeDirectory);
     const java = await this.#prepareJava(topologyId, codeDirectory, topologyConf);
     const artifacts = getArtifactsPath(logDir, topologyId, port);
-    const hasStandby = java === undefined && canUseStandby(topologyConf);
+    const limitMb = java === undefined ? readMemoryLimitMb(topologyConf, this.#options.conf.values) : null;
+    const hasStandby = java === undefined && limitMb === null && canUseStandby(topologyConf);
     if (hasStandby) await fs.makeDirectory(artifacts);
     const standby = hasStandby ? await this.#standbys.take(port, artifacts) : null;
     using unsent = new DisposableStack();
@@ -111,6 +113,7 @@ export class WorkerLauncher {
       standby?.child ??
       (await this.#runtime.processes.spawn({
         ...(java === undefined ? buildNodeCommand(worker) : buildJavaCommand({ ...worker, ...java })),
+        ...toHeapOption(limitMb),
         env,
         detached: true,
         output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
@@ -121,6 +124,9 @@ export class WorkerLauncher {
     await this.#files.recordPid(workerId, child.pid);
     const ended = child.exited.then(({ code, signal }) => {
       this.#onExit(workerId, port, code, signal);
+      const topologyName = String(topologyConf["topology.name"] ?? topologyId);
+      if (java === undefined)
+        return readMemoryError(fs, { artifacts, home, topologyName, limitMb }, { code, signal }).catch(() => null);
       const hasFailed = code !== null && code !== 0 && code !== terminatedJavaCode;
       return hasFailed && readStartError !== null ? readStartError().catch(() => null) : null;
     });

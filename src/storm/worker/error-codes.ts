@@ -25,6 +25,32 @@ export const workerErrorCodes: ErrorCodes = {
       hint: "在显示的那一行附近找死循环，或在 topology 的 conf 里调高这个上限。",
     },
   },
+  "SL-MEMORY-LOW": {
+    meaning:
+      "A worker uses 80 % of its memory: of worker.heap.memory.mb, of V8's heap, or of the machine. The warning names its largest state.",
+    hint: "Keep fewer keys, use more workers, or raise worker.heap.memory.mb.",
+    zh: {
+      meaning: "worker 已用了 80% 的内存：worker.heap.memory.mb、V8 的堆或机器的内存。警告里有它最大的状态。",
+      hint: "少保存一些 key，使用更多 worker，或调高 worker.heap.memory.mb。",
+    },
+  },
+  "SL-MEMORY-FULL": {
+    meaning:
+      "A worker ran out of memory, and ended. On a cluster it starts again, and its states in memory begin empty.",
+    hint: "Keep fewer keys, use more workers, or raise worker.heap.memory.mb.",
+    zh: {
+      meaning: "worker 用完了内存，已经退出。在集群上它会重新启动，内存里的状态从空开始。",
+      hint: "少保存一些 key，使用更多 worker，或调高 worker.heap.memory.mb。",
+    },
+  },
+  "SL-MAP-FULL": {
+    meaning: "A Map, a Set or the state of one task has reached V8's limit of 16,777,216 keys. The worker ends.",
+    hint: "Spread the keys over more tasks with a fields grouping, or remove keys that are no longer needed.",
+    zh: {
+      meaning: "一个 task 的 Map、Set 或状态达到了 V8 的上限 16,777,216 个 key。worker 会退出。",
+      hint: "用 fields grouping 把 key 分散到更多 task，或删除不再需要的 key。",
+    },
+  },
   "SL-THREAD-ENDED": {
     meaning: "A thread of a worker ended: its components ran out of memory, or called process.exit. The worker ends.",
     hint: "Keep less in memory, or raise storm-lab.worker.thread.memory.max.mb. Throw an error instead of calling process.exit.",

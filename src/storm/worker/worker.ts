@@ -21,6 +21,7 @@ import {
 } from "../topology/index.ts";
 import type { Endpoint, Transport } from "../transport/index.ts";
 import type { Hang } from "./hangs.ts";
+import { explainFullMap, type ThreadMemory } from "./memory-watch.ts";
 import { Peers } from "./peers.ts";
 import { createWorkerReport, joinReports, type WorkerReport } from "./results.ts";
 import type { ThreadCode, ThreadInfo } from "./threads/messages.ts";
@@ -144,7 +145,7 @@ export class Worker {
       listener: {
         onFailure: (failure) => {
           this.#threads?.abandon();
-          listener.onFailure(failure);
+          listener.onFailure({ ...failure, thrown: explainFullMap(failure.thrown) });
         },
         onReportedError: (failure) => listener.onReportedError(failure),
         onPressure: (taskIds, full) => this.#peers.reportPressure(taskIds, full),
@@ -287,6 +288,21 @@ export class Worker {
       const report = this.report(true, entriesMax);
       return { report, readMs: this.#further.reduce((sum, { readMs }) => sum + readMs, clock.monotonicMs() - startMs) };
     });
+  }
+
+  /** The heap limit of the further threads. Null: there are none. */
+  get threadHeapMbMax(): number | null {
+    return this.#further.length === 0 ? null : (this.conf["storm-lab.worker.thread.memory.max.mb"] as number);
+  }
+
+  /** Returns the memory of each thread, this one first. A thread that is in a long call is left out. */
+  async gatherMemory(collectsGarbage: boolean): Promise<ThreadMemory[]> {
+    const { threads } = this.#options.runtime;
+    const further = this.#threads?.pool?.gatherMemory(collectsGarbage);
+    if (collectsGarbage) threads.collectGarbage();
+    const usage = threads.readMemory();
+    const states = this.runner.contexts.flatMap((context) => context.measureStates());
+    return usage === null ? [] : [{ ...usage, states }, ...((await further) ?? [])];
   }
 
   counters(): TaskCounters[] {

@@ -99,6 +99,7 @@ const texts = {
     zh: "bolt {component} 受限于一个核。在 setBolt 里给它更多的 executor，然后重新提交。",
   },
   silentSlots: { en: "no worker lives on {slots}", zh: "{slots} 上没有存活的 worker" },
+  workerMemory: { en: "On {place} at {time}: {error}", zh: "{place} 上，{time}：{error}" },
   workerDied: {
     en: "the worker on {place} died at {time}: {error}",
     zh: "{place} 上的 worker 在 {time} 退出：{error}",

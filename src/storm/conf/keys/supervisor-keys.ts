@@ -112,7 +112,11 @@ export const supervisorKeys: Keys = {
     }),
     "storm-lab only: the Apache Storm whose worker runs Java topologies; null: the one that docs/engines.md names",
   ),
-  "worker.heap.memory.mb": supported(768, positive, "memory of Java in MB, for workers of Java topologies"),
+  "worker.heap.memory.mb": supported(
+    768,
+    positive,
+    "memory of a worker in MB; the default is only for workers of Java topologies",
+  ),
   "worker.profiler.enabled": unsupported(false, boolean, "Java's profiler", "storm-lab has no command for it"),
   "worker.gc.childopts": supported("", text, "further options of Java, for workers of Java topologies"),
   "worker.log.level.reset.poll.secs": supported(

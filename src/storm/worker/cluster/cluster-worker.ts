@@ -196,6 +196,11 @@ export class ClusterWorker {
       hangs: { hangSecs, onHang: (hang) => void this.#onThreadHang(hang) },
       resourcesDirectory: `${this.#paths.stormDist(this.#slot.topologyId)}/resources`,
       pidDirectory: this.#paths.workerPids(this.#slot.workerId),
+      memory: {
+        home: this.#paths.worker(this.#slot.workerId),
+        writeError: (text) => this.#writeError(Constants.SYSTEM_COMPONENT_ID, text),
+        onFull: (error) => void this.#onFatalError(error),
+      },
       active: this.#active,
       failed: (failure) => this.#onComponentFailure(failure),
     });

@@ -3,6 +3,7 @@ import { getErrorMessage, isStormLabError } from "../../../platform/base/index.t
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { ClusterState } from "../../cluster-state/index.ts";
+import { formatMemoryError } from "../../conf/index.ts";
 import type { ComponentFailure } from "../../executor/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { listUserFrames } from "../../user-code/index.ts";
@@ -63,6 +64,9 @@ export function formatError(thrown: unknown, depth = 0): string {
   const frames = listUserFrames(thrown).map((frame) => `\n    ${frame}`);
   // Only the conf helps against this error, and nothing else on a cluster shows the command that changes it.
   if (isStormLabError(thrown, "SL-MULTILANG-SILENT")) return `${thrown.message}: ${thrown.why}; ${thrown.hint}`;
+  if (isStormLabError(thrown, "SL-MAP-FULL"))
+    return `${thrown.message}: ${thrown.why}; ${thrown.hint}${frames.join("")}`;
+  if (isStormLabError(thrown, "SL-MEMORY-FULL")) return formatMemoryError(thrown);
   if (isStormLabError(thrown)) return `${thrown.message}: ${thrown.why}${frames.join("")}`;
   const head = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   const cause = thrown instanceof Error && depth < causesMax ? thrown.cause : undefined;

@@ -97,6 +97,12 @@ export class ExecutorThread {
         return this.#send({ type: "progress", progress: this.#getProgress(worker) });
       case "ask":
         return this.#answer(worker, message.round, message.entriesMax);
+      case "ask-memory":
+        return this.#send({
+          type: "memory",
+          round: message.round,
+          memory: await worker.gatherMemory(message.collectsGarbage),
+        });
       case "let-go":
         return worker.releaseHeld(message.depth);
       case "last-ticks":

@@ -12,6 +12,7 @@ import type { ExecutorRange, TaskCounters, WorkerIdentity } from "../../executor
 import type { Conf, TransactionalState, TupleStep } from "../../topology/index.ts";
 import type { RingMemory } from "../../transport/index.ts";
 import type { Hang } from "../hangs.ts";
+import type { ThreadMemory } from "../memory-watch.ts";
 import type { WorkerReport } from "../results.ts";
 import type { LocalProgress, TasksByWorker } from "../worker.ts";
 
@@ -63,6 +64,7 @@ export type ToThread =
   | { readonly type: "state"; readonly state: ThreadState }
   /** `entriesMax` is null when the published values are not wanted. */
   | { readonly type: "ask"; readonly round: number; readonly entriesMax: number | null }
+  | { readonly type: "ask-memory"; readonly round: number; readonly collectsGarbage: boolean }
   | { readonly type: "let-go"; readonly depth: number }
   | { readonly type: "last-ticks"; readonly depth: number }
   | { readonly type: "returned"; readonly call: number; readonly value?: unknown; readonly thrown?: Thrown };
@@ -73,6 +75,7 @@ export type FromThread =
   | { readonly type: "opened" | "stopped" | "stuck" | "unstuck" }
   | { readonly type: "progress"; readonly progress: LocalProgress }
   | { readonly type: "answer"; readonly round: number; readonly results: boolean; readonly response: ThreadResponse }
+  | { readonly type: "memory"; readonly round: number; readonly memory: readonly ThreadMemory[] }
   /** `taskId` is null when no task is to blame. */
   | { readonly type: "failed" | "reported"; readonly taskId: number | null; readonly thrown: Thrown }
   | { readonly type: "problem"; readonly error: ErrorData }

@@ -4,6 +4,7 @@ import { type Runtime, type Thread, withTimeout } from "../../../runtime/index.t
 import type { DebugSink } from "../../executor/index.ts";
 import type { TransactionalState } from "../../topology/index.ts";
 import type { Hang } from "../hangs.ts";
+import type { ThreadMemory } from "../memory-watch.ts";
 import { threadEndedError, threadTimeoutError } from "./errors.ts";
 import {
   type FromThread,
@@ -41,6 +42,8 @@ interface Member {
   readonly passed: Set<FromThread["type"]>;
   response: ThreadResponse;
   round: number;
+  /** The last answer about its memory. */
+  measured: { readonly round: number; readonly memory: readonly ThreadMemory[] } | null;
   owesProgress: boolean;
   isStuck: boolean;
   isGone: boolean;
@@ -50,6 +53,8 @@ interface Member {
 const responseTimeoutMs = 4000;
 /** A thread that rests is only late because its results are large. */
 const resultsMsMax = 60_000;
+/** A thread needs seconds to collect the garbage of a large heap. */
+const memoryMsMax = 15_000;
 
 export class ThreadPool {
   /** Storm's name for the executor whose line is being written. */
@@ -107,6 +112,16 @@ export class ThreadPool {
     });
   }
 
+  /** Returns the memory of the threads that answer in time. */
+  async gatherMemory(collectsGarbage: boolean): Promise<ThreadMemory[]> {
+    const round = ++this.#round;
+    const polled = this.#members.filter(({ isStuck, passed }) => !isStuck && passed.has("loaded"));
+    for (const { thread } of polled) thread.send({ type: "ask-memory", round, collectsGarbage } satisfies ToThread);
+    const isDone = (member: Member) => (member.measured?.round ?? 0) >= round || !polled.includes(member);
+    await withTimeout(this.#options.runtime.timers, memoryMsMax, this.#waitUntil(isDone), () => {});
+    return polled.flatMap(({ measured }) => (measured?.round === round ? measured.memory : []));
+  }
+
   /** Lets the threads close their components, then ends them. A thread that is stuck in a call is ended at once. */
   async stop(): Promise<void> {
     const closing = this.#members.filter(({ isStuck }) => !isStuck);
@@ -130,6 +145,7 @@ export class ThreadPool {
       passed: new Set(),
       response: plan.response,
       round: 0,
+      measured: null,
       owesProgress: false,
       isStuck: false,
       isGone: false,
@@ -170,6 +186,9 @@ export class ThreadPool {
         member.round = message.round;
         break;
       }
+      case "memory":
+        member.measured = message;
+        break;
       case "failed":
         this.#fail(member, message.taskId, thrownFromData(message.thrown));
         break;

@@ -8,6 +8,8 @@ import { h, type View } from "../view.ts";
 
 /** An error is new for this long, here and in `storm-lab status`. */
 const freshSecs = 600;
+/** The errors about a worker's memory begin with their codes. */
+const memoryCodePrefix = "SL-MEMORY-";
 /** The rest of the page stays in sight. */
 const linesMax = 10;
 
@@ -30,14 +32,18 @@ function listProblems(t: Translate, { status, slots, beating, errors }: UiSnapsh
     ...(status === "ACTIVE" && silent.length > 0 ? [t("silentSlots", { slots: silent.join(", ") })] : []),
     ...errors
       .filter(({ timeSecs }) => timeSecs >= sinceSecs)
-      // The death of a worker is over once another one lives in its slot.
-      .filter(({ component, place }) => component !== "__system" || place === null || !living.has(formatAddress(place)))
+      // The death of a worker is over once another one lives in its slot. A lack of memory is not.
+      .filter(({ component, error, place }) => {
+        const isReplaced = component === "__system" && place !== null && living.has(formatAddress(place));
+        return !isReplaced || error.startsWith(memoryCodePrefix);
+      })
       .map(({ component, error, timeSecs, place }) => {
         const where = {
           place: place === null ? "?" : formatAddress(place),
           time: formatClockTime(timeSecs * 1000),
           error,
         };
+        if (error.startsWith(memoryCodePrefix)) return t("workerMemory", where);
         return component === "__system" ? t("workerDied", where) : t("componentFailed", { component, ...where });
       }),
   ];

@@ -185,6 +185,12 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked>, () => Fin
   "SL-DOCTOR-TUPLES-LATE": () => onTopology({ spouts: [{ id: "spout", failed: 0, completeMs: 20_000 }] }),
   "SL-DOCTOR-WORKER-START": () =>
     onTopology({ hasStarted: false, errors: [{ ...failure, component: "__system", text: "InvalidClassException" }] }),
+  "SL-DOCTOR-WORKER-MEMORY": () =>
+    onTopology({
+      errors: [
+        { ...failure, component: "__system", text: "SL-MEMORY-FULL", memory: { isFatal: true, suggestedMb: 400 } },
+      ],
+    }),
   "SL-DOCTOR-WORKER-LOOP": () =>
     onCluster({
       exits: [

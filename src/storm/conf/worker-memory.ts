@@ -1,0 +1,160 @@
+/** The memory limit of a Node worker, and the errors of a worker that nears or passes a limit. This code is pure. */
+import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import type { Conf } from "../topology/index.ts";
+import { knownKeys } from "./known-keys.ts";
+
+const key = "worker.heap.memory.mb";
+/** V8's own limit on a large machine. */
+const v8HeapMb = 4096;
+
+/** The largest state of a worker, over its tasks there. */
+export interface LargestState {
+  readonly componentId: string;
+  /** Null: it is the state of a stateful bolt. */
+  readonly name: string | null;
+  readonly keys: number;
+}
+
+export interface MemoryProblem {
+  /** `conf`: `worker.heap.memory.mb`. `heap`: V8's limit for the objects of a thread. `machine`: the memory of the machine or container. */
+  readonly limit: "conf" | "heap" | "machine";
+  readonly limitMb: number;
+  readonly usedMb: number;
+  /** Null: the worker knows none. */
+  readonly state: LargestState | null;
+}
+
+/** What a report of a memory problem tells a program. */
+export interface MemoryReport {
+  /** True: the worker has died. False: it has warned. */
+  readonly isFatal: boolean;
+  /** The limit that the report suggests. Null: a higher one would not help. */
+  readonly suggestedMb: number | null;
+}
+
+/**
+ * Returns the limit that the user has set, in MB. Null: there is none. Storm's default is for Java: it counts only if the topology itself
+ * sets it. Throws SL-CONF-VALUE.
+ */
+export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): number | null {
+  const value = topologyConf[key] ?? (nodeConf[key] === knownKeys[key]?.default ? null : nodeConf[key]) ?? null;
+  if (value === null || (typeof value === "number" && value > 0)) return value;
+  throw new StormLabError({
+    code: "SL-CONF-VALUE",
+    what: `${key} is ${JSON.stringify(value)} in the topology's conf`,
+    why: `${key} must be a number above 0`,
+    hint: "set it to the MB that a worker may use, such as 2048",
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Returns the option that gives V8's heap room above a worker's limit. So the worker's own error comes first, which names the state. */
+export function toHeapOption(limitMb: number | null): { readonly heapMbMax?: number } {
+  return limitMb === null ? {} : { heapMbMax: Math.ceil(1.25 * limitMb + 64) };
+}
+
+/** `topologyName` is null in a local run. */
+export function memoryLowError(problem: MemoryProblem, topologyName: string | null): StormLabError {
+  const { usedMb, limitMb, limit } = problem;
+  const source = describeLimit(limit);
+  return new StormLabError({
+    code: "SL-MEMORY-LOW",
+    what: {
+      en: `the worker uses ${usedMb} of its ${limitMb} MB (${source.en})`,
+      zh: `worker 已用了 ${limitMb} MB 中的 ${usedMb} MB（${source.zh}）`,
+    },
+    ...explain(problem, topologyName),
+  });
+}
+
+export function memoryFullError(problem: Omit<MemoryProblem, "usedMb">, topologyName: string | null): StormLabError {
+  const source = describeLimit(problem.limit);
+  return new StormLabError({
+    code: "SL-MEMORY-FULL",
+    what: {
+      en: `the worker ran out of memory at ${problem.limitMb} MB (${source.en})`,
+      zh: `worker 用完了 ${problem.limitMb} MB 内存（${source.zh}）`,
+    },
+    ...explain(problem, topologyName),
+  });
+}
+
+/** Returns the error of a worker that V8 has ended. `warned`: the worker's last warning. `limitMb`: the user's limit. */
+export function heapFullError(
+  warned: MemoryProblem | null,
+  limitMb: number | null,
+  topologyName: string | null,
+): StormLabError {
+  const state = warned?.state ?? null;
+  if (limitMb !== null) return memoryFullError({ limit: "conf", limitMb, state }, topologyName);
+  if (warned?.limit === "heap") return memoryFullError(warned, topologyName);
+  return new StormLabError({
+    code: "SL-MEMORY-FULL",
+    what: { en: "the worker ran out of memory (V8's heap limit)", zh: "worker 用完了内存（V8 的堆上限）" },
+    ...explain({ limit: "heap", limitMb: v8HeapMb, state }, topologyName),
+  });
+}
+
+/** True for the line that Node prints before it ends a process whose heap is full. The words are Node 24's. */
+export function isHeapFullLine(line: string): boolean {
+  return /^FATAL ERROR: .*out of memory/.test(line);
+}
+
+/** Returns the text for a topology's errors. It begins with the error's code. */
+export function formatMemoryError({ code, message, why, hint }: StormLabError): string {
+  return `${code} ${message}; ${why}\n${hint}`;
+}
+
+/** Reads the code and the conf entry in a topology's error. Null: the error is about something else. */
+export function parseMemoryError(text: string): MemoryReport | null {
+  const [, code] = /^(SL-MEMORY-(?:LOW|FULL)) /.exec(text) ?? [];
+  if (code === undefined) return null;
+  const [, suggested] = /worker\.heap\.memory\.mb=(\d+)/.exec(text) ?? [];
+  return { isFatal: code === "SL-MEMORY-FULL", suggestedMb: suggested === undefined ? null : Number(suggested) };
+}
+
+/** A rebalance starts the workers again, with the new limit. */
+export function formatRaiseArgs(topologyName: string, limitMb: number): string {
+  return `rebalance ${quoteTypedArg(topologyName)} -w 0 -c ${key}=${limitMb}`;
+}
+
+function describeLimit(limit: MemoryProblem["limit"]) {
+  if (limit === "conf") return { en: key, zh: key };
+  if (limit === "heap") return { en: "V8's heap limit", zh: "V8 的堆上限" };
+  return { en: "all memory of the machine", zh: "这台机器的全部内存" };
+}
+
+function explain(problem: Omit<MemoryProblem, "usedMb">, topologyName: string | null) {
+  return { why: describeState(problem.state), hint: suggest(problem, topologyName), exitCode: exitCodes.refused };
+}
+
+function describeState(state: LargestState | null) {
+  if (state === null)
+    return {
+      en: "no state is known to be large, so look for a list or map that only grows",
+      zh: "没有发现很大的状态，请找一找只增不减的列表或 map",
+    };
+  const { componentId, name } = state;
+  const keys = state.keys.toLocaleString("en-US");
+  const quoted = name === null ? null : JSON.stringify(name);
+  return {
+    en: `its largest state is ${quoted ?? "that"} of component "${componentId}", with ${keys} keys`,
+    zh: `它最大的状态是组件 "${componentId}" 的${quoted === null ? "状态" : ` ${quoted}`}，有 ${keys} 个 key`,
+  };
+}
+
+function suggest({ limit, limitMb }: Omit<MemoryProblem, "usedMb">, topologyName: string | null) {
+  if (limit === "machine")
+    return {
+      en: "keep fewer keys, keep them in a database, or spread them over more machines",
+      zh: "少保存一些 key，把它们放进数据库，或分散到更多机器上",
+    };
+  const raisedMb = Math.ceil(2 * limitMb);
+  // The heap of a process that runs cannot grow, so a local run needs worker processes.
+  const options = `${raisedMb > v8HeapMb || limit === "heap" ? "--workers 2 " : ""}--conf ${key}=${raisedMb}`;
+  const command = topologyName === null ? null : `storm-lab ${formatRaiseArgs(topologyName, raisedMb)}`;
+  return {
+    en: `keep fewer keys, use more workers, or allow more memory: ${command ?? `run it with ${options}`}`,
+    zh: `少保存一些 key，使用更多 worker，或允许使用更多内存：${command ?? `运行时加上 ${options}`}`,
+  };
+}

@@ -1,0 +1,35 @@
+/** Tells of a worker's memory on a cluster: in its log, among the topology's errors, and in a file for its supervisor. */
+import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
+import type { Runtime, Timer } from "../../../runtime/index.ts";
+import { memoryWarningFile } from "../../cluster-state/index.ts";
+import { formatMemoryError, memoryFullError, memoryLowError } from "../../conf/index.ts";
+import { type MemoryWatchOptions, watchMemory } from "../memory-watch.ts";
+
+export interface MemoryReportOptions extends Pick<MemoryWatchOptions, "limitMb" | "worker"> {
+  readonly runtime: Runtime;
+  readonly topologyName: string;
+  /** The worker's own folder. */
+  readonly home: string;
+  /** Adds an error of the worker to those of the topology. Never rejects. */
+  writeError(text: string): Promise<void>;
+  onFull(error: StormLabError): void;
+}
+
+export function reportMemory(options: MemoryReportOptions): Timer {
+  const { runtime, topologyName, home } = options;
+  return watchMemory({
+    ...options,
+    onWarning: (problem) => {
+      const text = formatMemoryError(memoryLowError(problem, topologyName));
+      runtime.log.warn(text);
+      void options.writeError(text);
+      // If V8 ends the worker, its supervisor takes the state's name from here.
+      runtime.fs
+        .writeFile(`${home}/${memoryWarningFile}`, Buffer.from(JSON.stringify(problem)))
+        .catch((error: unknown) => {
+          runtime.log.debug(`The warning was not saved: ${getErrorMessage(error)}`);
+        });
+    },
+    onFull: (problem) => options.onFull(memoryFullError(problem, topologyName)),
+  });
+}
