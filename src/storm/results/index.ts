@@ -1,7 +1,7 @@
 /** The results of a running topology: what its tasks publish and print, from its workers to a screen. */
-export { type FormatResultsOptions, formatResults, formatResultsView, formatValues } from "./format.ts";
+export { formatResults } from "./format.ts";
 export { ResultsClient, type ResultsClientOptions } from "./results-client.ts";
-export type { TaskOutput, TopologyResults, WorkerState } from "./types.ts";
+export type { TopologyResults } from "./types.ts";
 export { buildResultsView } from "./view.ts";
 export { WorkerResultsReader } from "./worker-reader.ts";
 export { fetchListing, parseRequest, serveResults, wholeResultsFile } from "./worker-server.ts";

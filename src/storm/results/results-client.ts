@@ -18,8 +18,8 @@ export interface ResultsClientOptions {
   /** Returns `storm.log.dir` of a host. Null: it is not on this machine. Only Apache Storm needs it. Default: no host is. */
   readonly findLogDir?: (host: string) => Promise<string | null>;
   /**
-   * The entries that are wanted of each task's large value, up to 10,000. `all`: every entry; a fetch then rejects with SL-RESULTS-TOO-LARGE
-   * if there are more than 5 million. Default: 100.
+   * The entries that are wanted of each task's large value, up to 10,000. `all`: every entry; a fetch then rejects with
+   * SL-RESULTS-TOO-LARGE if there are more than 5 million. Default: 100.
    */
   readonly entriesMax?: number | "all";
 }

@@ -112,8 +112,8 @@ export function explainFullMap(thrown: unknown): unknown {
 function isNearLimit({ runtime, limitMb, worker }: MemoryWatchOptions): boolean {
   const own = runtime.threads.readMemory();
   if (own === null) return false;
-  const limitsMb = [limitMb, worker.threadHeapMbMax].filter((mb) => mb !== null);
-  const bytesMax = Math.min(own.heapBytesMax, own.machineBytes, ...limitsMb.map((mb) => mb * megabyte));
+  const mbMax = Math.min(limitMb ?? Number.POSITIVE_INFINITY, worker.threadHeapMbMax ?? Number.POSITIVE_INFINITY);
+  const bytesMax = Math.min(own.heapBytesMax, own.machineBytes, mbMax * megabyte);
   return Math.max(own.residentBytes, own.heapBytes + own.externalBytes) >= warningShare * bytesMax;
 }
 
@@ -135,7 +135,9 @@ function sumBytes(memory: readonly ThreadMemory[]): number {
 
 /** A further thread whose heap is full ends in good order by itself, and the system decides about the machine's memory. */
 function findFull(memory: readonly ThreadMemory[], limitMb: number | null): MemoryProblem | null {
-  return findOverConf(memory, limitMb, 1) ?? findOverHeap(memory.slice(0, 1), fullHeapShare, ({ heapBytes }) => heapBytes);
+  return (
+    findOverConf(memory, limitMb, 1) ?? findOverHeap(memory.slice(0, 1), fullHeapShare, ({ heapBytes }) => heapBytes)
+  );
 }
 
 function findLow(memory: readonly ThreadMemory[], limitMb: number | null): MemoryProblem | null {

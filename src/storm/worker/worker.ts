@@ -272,8 +272,8 @@ export class Worker {
   }
 
   /**
-   * Asks the further threads for what `progress`, `counters`, `metrics` and `threadFacts` tell. Never rejects, and waits for a limited time.
-   * Null: there is only this thread.
+   * Asks the further threads for what `progress`, `counters`, `metrics` and `threadFacts` tell. Never rejects, and waits for a limited
+   * time. Null: there is only this thread.
    */
   gather(): Promise<void> | null {
     return this.#threads?.pool?.gather(null) ?? null;

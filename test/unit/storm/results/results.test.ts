@@ -1,7 +1,8 @@
 /** Tests how results are cut, found in logs, explained and formatted. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { formatResults, formatValues, type TopologyResults } from "../../../../src/storm/results/index.ts";
+import { formatValues } from "../../../../src/storm/results/format.ts";
+import { formatResults, type TopologyResults } from "../../../../src/storm/results/index.ts";
 import { PrintedLines } from "../../../../src/storm/results/printed-lines.ts";
 import { throttle } from "../../../../src/storm/results/throttle.ts";
 import { limitValues } from "../../../../src/storm/results/values.ts";
