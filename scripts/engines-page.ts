@@ -9,6 +9,7 @@ const inJava: Readonly<Record<string, string>> = {
   ...{ tracking: yes, windows: yes, ticks: yes, hooks: yes, errors: yes, programs: yes },
   ...{ emitAnswer: yes, workerFacts: yes, resetTimeout: yes, files: onlyOurs, publish: onlyOurs },
   direct: `${yes}, in Java`,
+  groupingsOfPrograms: "not tried",
   directOfPrograms: "the worker ends here, too; the submit cannot see such a program in a jar",
   trident: `${yes}, Storm's own`,
   sinks: "not tried with Storm's own bolts",
@@ -33,6 +34,18 @@ ${Object.entries(features).map(renderRow).join("\n")}
 
 \`submit\` refuses a topology that uses a feature marked **no** (\`SL-ENGINE-LACKS\`). It accepts a feature marked **less**, and warns if
 it finds that feature in your source files.
+
+## TypeScript on Apache Storm
+
+- \`FileSpout\` and Trident keep their progress in the cluster's ZooKeeper, at the same paths as on storm-lab.
+- A key reaches the same task as on storm-lab. For this, a component chooses the tasks of a stream itself if the stream has a fields,
+  partial-key or custom grouping, or belongs to Trident. Storm shows all groupings of such a stream as direct. Its shuffles are even,
+  and ignore the load. If a spout sends one tuple to several tasks that way, each copy counts for \`topology.max.spout.pending\`.
+- Values arrive as they left, also \`Date\`, \`Map\`, \`bigint\` and bytes. An instance of a class is an error (\`SL-TUPLE-VALUE\`), also
+  within one worker. If a program in another language reads a stream, all its readers get the values as JSON has them.
+- \`submit\` and \`migrate\` wait until Storm reports that tuples flow, at most three minutes for a topology. A topology that runs for 20
+  seconds without a tuple is fine, too. If a process ends before that, they fail with its error (\`SL-TOPOLOGY-START\`). The topology
+  stays submitted. \`submit --no-wait\` does not wait.
 
 ## Topologies in Java
 
@@ -103,7 +116,7 @@ super("python3", "split.py");                          // with Storm's storm.py 
 \`\`\`
 
 Our nodes and \`storm-lab local\` put \`storm-lab\` on the worker's PATH. Python must be installed. The TypeScript bolt runs in Storm's
-worker, so the column "on Apache Storm" says what it can do.
+worker, so the column "on Apache Storm" says what it can do. But Java does its groupings, and its values travel as JSON.
 
 ## Other commands on Apache Storm
 
@@ -154,8 +167,9 @@ stayed without tasks. \`storm-lab ps\` shows such a worker.
 
 The cluster needs only Storm on Linux. The submit uploads storm-lab itself to the cluster's blob store, once for each version. Storm then
 brings it to the workers that need it. For this, storm-lab must be a single file: the executable itself, \`dist/storm-lab\` of a checkout
-(\`npm run build:binary\`), or the file that \`STORM_LAB_EXECUTABLE\` names. If there is no such file, \`submit\` says so, and the workers
-look for \`storm-lab\` on their PATH. They also do this on a node whose processor does not match the file.
+(\`npm run build:binary\`), or the file that \`STORM_LAB_EXECUTABLE\` names. If there is no such file, \`submit\` says so, and uploads
+a script that starts your installation, such as a clone. That serves the workers on your machine. Workers on other machines then look for
+\`storm-lab\` on their PATH. They also do this on a node whose processor does not match the file.
 
 The blob stays when its topologies are gone: \`storm-lab blobstore list\` shows it, \`storm-lab blobstore delete KEY\` removes it.
 `;

@@ -20,10 +20,13 @@ import { runtime } from "./zookeeper-process.ts";
 const host = "127.0.0.1";
 
 const source = `
-import { BaseRichSpout, BaseBasicBolt, TopologyBuilder } from "storm-lab";
+import { BaseRichSpout, BaseBasicBolt, ShellSpout, TopologyBuilder } from "storm-lab";
 
 class Numbers extends BaseRichSpout {
   override nextTuple() {}
+  override declareOutputFields(declarer: any) { declarer.declare(["number", "name"]); }
+}
+class Program extends ShellSpout {
   override declareOutputFields(declarer: any) { declarer.declare(["number", "name"]); }
 }
 class Sum extends BaseBasicBolt {
@@ -33,7 +36,7 @@ class Sum extends BaseBasicBolt {
 }
 export default (args: string[]) => {
   const builder = new TopologyBuilder();
-  builder.setSpout("numbers", () => new Numbers());
+  builder.setSpout("numbers", () => (args.length === 0 ? new Numbers() : new Program("python3", "-u", "numbers.py")));
   builder.setBolt("sum", () => new Sum()).partialKeyGrouping("numbers", [args[0] ?? "number"]);
   return { name: "sums", topology: builder.createTopology() };
 };
@@ -159,11 +162,15 @@ describe("a submit to Apache Storm", () => {
     assert.equal(own.stdout, "own component storm-lab/topology.ts#numbers\n");
   });
 
-  it("warns that workers need storm-lab on their PATH when the executable cannot be uploaded", async () => {
+  it("lets workers start this installation when the executable cannot be uploaded", {
+    skip: posixOnly("a script for sh"),
+  }, async () => {
     const { stderr } = await submit(directory.join("topology.ts"));
-    assert.match(stderr, /warning the workers need storm-lab on their PATH: /);
-    assert.equal(getShellComponent("numbers").execution_command, "storm-lab");
-    assert.deepEqual(getBlobMap(taken[0]), {});
+    assert.match(stderr, /warning workers on other machines need storm-lab on their PATH: /);
+    await using spout = await startSpout({ PATH: "/usr/bin:/bin" });
+    await spout.exit(timeouts.process);
+    // The folder has no topology, so storm-lab can only say that.
+    assert.match(spout.stderr, /SL-[A-Z-]+ .*topology\.ts/);
   });
 
   it("passes on a metrics consumer in the conf, which a storm-lab cluster refuses", {
@@ -193,7 +200,10 @@ describe("a submit to Apache Storm", () => {
 
   it("is refused before any upload when Apache Storm cannot run the topology", async () => {
     const { stderr } = await submit("/bin/echo", 10, "name");
-    assert.match(stderr, /SL-ENGINE-LACKS.*bolt "sum".*"numbers": partial-key grouping by other fields/);
+    assert.match(
+      stderr,
+      /SL-ENGINE-LACKS.*bolt "sum".*"numbers": customGrouping, or partial-key grouping by other fields/,
+    );
     assert.deepEqual([taken.length, blobs.reservedKeys.size], [0, 0]);
   });
 });

@@ -5,6 +5,7 @@ import {
   DRPCSpout,
   type OutputFieldsDeclarer,
   ReturnResults,
+  ShellSpout,
   TopologyBuilder,
   type TopologyDefinition,
   type Tuple,
@@ -19,12 +20,22 @@ class Shout extends BaseBasicBolt {
   }
 }
 
+class Program extends ShellSpout {
+  override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
+    return declarer.declare(["args", "return-info"]);
+  }
+}
+
 export default ([grouping]: readonly string[]): TopologyDefinition => {
   const builder = new TopologyBuilder();
   builder.setSpout("calls", () => new DRPCSpout("shout"));
   const shout = builder.setBolt("shout", () => new Shout());
-  if (grouping === "own-grouping") shout.customGrouping("calls", { prepare: () => {}, chooseTasks: () => [2] });
-  else shout.shuffleGrouping("calls");
+  shout.shuffleGrouping("calls");
+  if (grouping === "own-grouping") {
+    // This program only reads its input.
+    builder.setSpout("program", () => new Program("grep", "^never$"));
+    shout.customGrouping("program", { prepare: () => {}, chooseTasks: () => [] });
+  }
   builder.setBolt("return", () => new ReturnResults()).shuffleGrouping("shout");
   return { name: "shout", conf: {}, topology: builder.createTopology() };
 };

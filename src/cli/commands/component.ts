@@ -20,13 +20,13 @@ export const componentCommand = defineCommand({
     en:
       "Speaks Storm's multilang protocol over standard input and output. So a topology of yours runs on Apache Storm, too:\n" +
       "storm-lab submit writes this command into it, and sends storm-lab along.\n" +
-      "Such a process gets less information than a component in storm-lab's own worker: emit does not return task ids, " +
+      "Such a process gets less information than a component in storm-lab's own worker: emit returns task ids only on request, " +
       "resetTimeout does nothing, and counters and gauges go to the worker's log. " +
       "What the component prints goes there, too.",
     zh:
       "通过标准输入和输出使用 Storm 的 multilang 协议。所以你的 topology 也能在 Apache Storm 上运行：" +
       "storm-lab submit 会把这条命令写进去，并把 storm-lab 一起发送过去。\n" +
-      "Storm 向这种进程提供的信息比 storm-lab 自己的 worker 少：emit 不返回 task id，resetTimeout 不起作用，计数器和 gauge 写进 worker 的日志。组件打印的内容也在那里。",
+      "Storm 向这种进程提供的信息比 storm-lab 自己的 worker 少：emit 只在要求时才返回 task id，resetTimeout 不起作用，计数器和 gauge 写进 worker 的日志。组件打印的内容也在那里。",
   },
   args: [
     {

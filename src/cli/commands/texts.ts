@@ -219,8 +219,8 @@ const texts = {
     zh: "storm-lab 自己已存入集群的 blob store，名为 {key}：那里的 worker 用它运行你的组件",
   },
   programNotCarried: {
-    en: "the workers need storm-lab on their PATH: this one is not a single executable that could go along (npm run build:binary makes it)",
-    zh: "worker 的 PATH 中必须有 storm-lab：当前程序不是可以随 topology 发送的单个可执行文件（npm run build:binary 可生成）",
+    en: "workers on other machines need storm-lab on their PATH: only a single executable can go along (npm run build:binary makes it)",
+    zh: "其他机器上的 worker 的 PATH 中必须有 storm-lab：当前程序不是可以随 topology 发送的单个可执行文件（npm run build:binary 可生成）",
   },
   mavensOption: {
     en: "{option} is an option of the program here; Maven's proxies and its folder stand in ~/.m2/settings.xml",

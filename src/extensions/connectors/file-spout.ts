@@ -4,14 +4,12 @@ import {
   BaseRichSpout,
   type Conf,
   getFileOffsetsPath,
-  MemoryTransactionalState,
   type OutputFieldsDeclarer,
   resolveStatePath,
   type SpoutOutputCollector,
   type SystemContext,
   stateKeys,
   type TopologyContext,
-  type TransactionalState,
   toSystemContext,
 } from "../../storm/topology/index.ts";
 import { FileOffsets } from "./files/file-offsets.ts";
@@ -91,7 +89,7 @@ export class FileSpout extends BaseRichSpout {
     this.backoff = new RetryBackoff(runtime.timers);
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
     const path = resolveStatePath(context, `${getFileOffsetsPath(context.topologyName)}/${thisComponentId}`);
-    const offsets = new FileOffsets(this.state, path, this.context.host);
+    const offsets = new FileOffsets(this.context.transactional, path, this.context.host);
     const kept = await offsets.load();
     await requireFilesHost(this.context, kept);
     const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;
@@ -139,11 +137,6 @@ export class FileSpout extends BaseRichSpout {
   override close(): Promise<void> {
     this.backoff.cancel();
     return this.files.close();
-  }
-
-  /** Apache Storm tells a process nothing about its ZooKeeper. There the offsets live as long as the process. */
-  private get state(): TransactionalState {
-    return this.context.defersTaskIds ? new MemoryTransactionalState() : this.context.transactional;
   }
 
   private emit(emitted: EmittedLine): void {

@@ -1,7 +1,7 @@
 /** Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or an old one unnoticed. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
-import { isSameMachine, requireDataHost, type SystemContext } from "../../storm/topology/index.ts";
+import { isSameMachine, requireStateHost, type SystemContext } from "../../storm/topology/index.ts";
 
 /**
  * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task. `fileKey` names a SQLite file in ZooKeeper; the default is its path.
@@ -18,7 +18,7 @@ export async function openStateDatabase(context: SystemContext, address: string,
   await transactional.replace(`${node}/host`, null, host);
   const dataHost = (await transactional.get(`${node}/host`)) ?? host;
   const lastTopologyId = await transactional.get(`${node}/topology`);
-  if (!isSameMachine(dataHost, host)) requireDataHost(context, parsed.path, dataHost);
+  if (!isSameMachine(dataHost, host)) requireStateHost(context, parsed.path, dataHost);
   else if (lastTopologyId !== null && (await runtime.fs.stat(parsed.path)) === null) {
     if (lastTopologyId === topologyId) throw fileGoneError(parsed.path, host);
     context.reportError(fileGoneError(parsed.path, host));

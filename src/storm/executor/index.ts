@@ -38,3 +38,4 @@ export { TaskContext, type TaskSystem } from "./task-context.ts";
 export { getUserCodeScope, openTaskScope, runInModuleScope, type TaskScope, type UserCodeScope } from "./task-scope.ts";
 export { readTracingConf, type TracingConf } from "./tracing-conf.ts";
 export { type ExtraAnchor, Root, TaskTuple } from "./tuple.ts";
+export { Wiring } from "./wiring.ts";

@@ -22,10 +22,12 @@ import type { TaskContext } from "./task-context.ts";
 
 export interface WiringOptions {
   readonly plan: TopologyPlan;
-  readonly topology: StormTopology;
+  readonly topology: Pick<StormTopology, "description" | "makeGrouping">;
   readonly ids: EdgeIds;
   /** The tasks of this worker, in all its threads. */
   readonly near: ReadonlySet<number>;
+  /** False: shuffles are even, and ignore the load. Default: true. */
+  readonly isLoadKnown?: boolean;
   /** Returns the executor of a task of this thread. */
   findExecutor(taskId: number): Executor | undefined;
 }
@@ -56,21 +58,23 @@ export class Wiring {
 
   /** Returns the streams of a task with their routes. */
   createOutStreams(component: PlannedComponent, context: TaskContext): OutStream[] {
-    return component.streams.map((info) => {
-      const routes: Route[] = [];
-      const directTargets = new Map<number, Target>();
-      for (const { consumer, input, inputIndex } of this.#listSubscriptions(info)) {
-        const targets = this.#getAllTargets(consumer);
-        const { type } = input.grouping;
-        const make = () => this.#route(info, consumer, input, inputIndex, targets, context);
-        if (type === "direct") for (const target of targets) directTargets.set(target.taskId, target);
-        else if (type === "custom" || type === "partial-key") routes.push(make());
-        else routes.push(this.#getSharedRoute(`${info.index} ${inputIndex} ${consumer.id}`, make));
-      }
-      if (component.kind === "acker")
-        for (const target of this.#listSpoutTargets()) directTargets.set(target.taskId, target);
-      return new OutStream(info, routes, directTargets);
-    });
+    return component.streams.map((info) => this.createOutStream(info, context));
+  }
+
+  createOutStream(info: StreamInfo, context: TaskContext): OutStream {
+    const routes: Route[] = [];
+    const directTargets = new Map<number, Target>();
+    for (const { consumer, input, inputIndex } of this.#listSubscriptions(info)) {
+      const targets = this.#getAllTargets(consumer);
+      const { type } = input.grouping;
+      const make = () => this.#route(info, consumer, input, inputIndex, targets, context);
+      if (type === "direct") for (const target of targets) directTargets.set(target.taskId, target);
+      else if (type === "custom" || type === "partial-key") routes.push(make());
+      else routes.push(this.#getSharedRoute(`${info.index} ${inputIndex} ${consumer.id}`, make));
+    }
+    if (this.#options.plan.components.get(info.componentId)?.kind === "acker")
+      for (const target of this.#listSpoutTargets()) directTargets.set(target.taskId, target);
+    return new OutStream(info, routes, directTargets);
   }
 
   /**
@@ -175,8 +179,8 @@ export class Wiring {
 
   #createShuffleRoute(targets: readonly Target[], context: TaskContext): Route {
     const { conf } = context;
-    const { ids } = this.#options;
-    if (conf["topology.disable.loadaware.messaging"] === true) return new ShuffleRoute(targets, ids);
+    const { ids, isLoadKnown = true } = this.#options;
+    if (!isLoadKnown || conf["topology.disable.loadaware.messaging"] === true) return new ShuffleRoute(targets, ids);
     return new LoadAwareShuffleRoute(targets, ids, {
       higher: conf["topology.localityaware.higher.bound"] as number,
       lower: conf["topology.localityaware.lower.bound"] as number,

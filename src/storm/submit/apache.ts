@@ -4,10 +4,12 @@ import { Readable } from "node:stream";
 import { constants, createGzip } from "node:zlib";
 import packageFile from "../../../package.json" with { type: "json" };
 import { readProcessorType, requireProgram } from "../../../provision/index.ts";
+import { quoteShellArg } from "../../platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
+import { getSelfCommand } from "../../runtime/index.ts";
 import { keepBlob } from "../client/index.ts";
-import type { Conf, TopologyDescription } from "../topology/index.ts";
+import { type Conf, type TopologyDescription, toSubprocessDescription } from "../topology/index.ts";
 import {
   bundledProgram,
   confToJson,
@@ -44,12 +46,11 @@ export async function prepareForApacheStorm(
   for (const { name, why } of findLimitedFeatures(packed.sources))
     onEvent({ type: "featureLimited", feature: name, reason: why });
   const needsProgram = description.components.some(({ shell }) => shell === undefined);
-  const key = needsProgram ? await uploadProgram(context, executable) : null;
-  if (needsProgram && key === null) onEvent({ type: "programUnavailable" });
+  const key = needsProgram ? ((await uploadProgram(context, executable)) ?? (await uploadStartScript(context))) : null;
   const blob = { localname: bundledProgram.program, uncompress: true };
   const blobs = key === null ? {} : { [blobsKey]: { ...(conf[blobsKey] as Conf | undefined), [key]: blob } };
   return {
-    topology: topologyToThrift(description, packed.entry, { isBundled: key !== null }),
+    topology: topologyToThrift(toSubprocessDescription(description), packed.entry, { isBundled: key !== null }),
     jsonConf: confToJson({ ...createZooKeeperAuth(context), ...conf, ...blobs }, "the topology's conf"),
   };
 }
@@ -97,6 +98,27 @@ async function uploadProgram(
   );
   if (isNew) onEvent({ type: "programUploaded", key });
   return key;
+}
+
+/** Stores a script that starts this very installation, and returns the key. It serves nodes that have the same files. */
+async function uploadStartScript({ client, onEvent }: UploadContext): Promise<string> {
+  onEvent({ type: "programUnavailable" });
+  const starter = Buffer.from(buildInstalledScript(getSelfCommand()));
+  const digest = createHash("sha256").update(starter).digest("hex").slice(0, digestLength);
+  const key = `storm-lab-${packageFile.version}-${digest}${keySuffix}`;
+  const entry = encodeTarEntry({ path: bundledProgram.starter, isExecutable: true, bytes: starter });
+  await keepBlob(client, key, () => zipped([entry, tarEnd]));
+  return key;
+}
+
+function buildInstalledScript(command: readonly string[]): string {
+  const checks = command.filter((word) => word.startsWith("/")).map((path) => `[ -r ${quoteShellArg(path)} ] && `);
+  return `#!/bin/sh
+${checks.join("")}exec ${command.map(quoteShellArg).join(" ")} "$@"
+command -v storm-lab >/dev/null && exec storm-lab "$@"
+echo "this node has no storm-lab on its PATH; install it here, or submit with the single executable (npm run build:binary)" >&2
+exit 127
+`;
 }
 
 const digestLength = 16;

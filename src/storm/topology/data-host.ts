@@ -1,12 +1,16 @@
 /** Keeps a task on the host whose disk has its data: a SQLite file, or the files that it reads (docs/decisions/069). */
-import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { type ErrorData, exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { isLoopback } from "../../runtime/index.ts";
 import type { SystemContext } from "./system-context.ts";
 
 /** The conf key that lets all workers of a topology run on one host. */
 export const topologyHostKey = "storm-lab.topology.host";
 
-type Task = Pick<SystemContext, "host" | "conf" | "topologyName" | "reportError">;
+/** The conf key in which a worker repeats the host when it has set `topologyHostKey` by itself. */
+export const automaticHostKey = "storm-lab.topology.host.automatic";
+
+type Hint = ErrorData["hint"];
+type Task = Pick<SystemContext, "defersTaskIds" | "host" | "conf" | "topologyName" | "reportError">;
 
 /** The nodes of a cluster on one machine have different loopback addresses, and one disk. */
 export function isSameMachine(a: string, b: string): boolean {
@@ -17,21 +21,14 @@ export function isSameMachine(a: string, b: string): boolean {
  * Call it when `path` was last used on `dataHost`, which is another machine. It throws SL-DATA-ELSEWHERE, and the worker then asks nimbus
  * to move the topology there. If the topology's conf names this host, the user has decided: it reports SL-DATA-LEFT, and returns.
  */
-export function requireDataHost({ host, conf, topologyName, reportError }: Task, path: string, dataHost: string): void {
+export function requireDataHost(task: Task, path: string, dataHost: string): void {
+  const { host, conf, topologyName, reportError } = task;
   if (conf[topologyHostKey] !== host) {
+    // Apache's scheduler does not know the key.
+    if (task.defersTaskIds) throw dataElsewhereError(host, path, dataHost, getCopyHint(host, dataHost));
     const conf = JSON.stringify({ [topologyHostKey]: dataHost });
     const command = `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -t ${quoteTypedArg(conf)}`;
-    throw new StormLabError({
-      code: "SL-DATA-ELSEWHERE",
-      what: {
-        en: `${path} is on ${dataHost}, but this task runs on ${host}`,
-        zh: `${path} 在 ${dataHost} 上，而这个 task 在 ${host} 上`,
-      },
-      why: { en: "here the task would go on with empty or old data", zh: "在这里继续，用到的会是空的或过时的数据" },
-      hint: command,
-      exitCode: exitCodes.conflict,
-      details: { dataHost },
-    });
+    throw dataElsewhereError(host, path, dataHost, command);
   }
   reportError(
     new StormLabError({
@@ -50,6 +47,34 @@ export function requireDataHost({ host, conf, topologyName, reportError }: Task,
       },
     }),
   );
+}
+
+/** Works like `requireDataHost`, but only the user may leave a state behind: a move for another file of the topology does not count. */
+export function requireStateHost(task: Task, path: string, dataHost: string): void {
+  const { host, conf } = task;
+  if (conf[automaticHostKey] === host) throw dataElsewhereError(host, path, dataHost, getCopyHint(host, dataHost));
+  requireDataHost(task, path, dataHost);
+}
+
+function getCopyHint(host: string | null, dataHost: string): Hint {
+  return {
+    en: `use Redis for states on several hosts; or copy the data from ${dataHost}, and submit again with -c ${topologyHostKey}=${host}`,
+    zh: `多台主机上的状态请使用 Redis；或者从 ${dataHost} 复制数据，再加上 -c ${topologyHostKey}=${host} 重新提交`,
+  };
+}
+
+function dataElsewhereError(host: string | null, path: string, dataHost: string, hint: Hint): StormLabError {
+  return new StormLabError({
+    code: "SL-DATA-ELSEWHERE",
+    what: {
+      en: `${path} is on ${dataHost}, but this task runs on ${host}`,
+      zh: `${path} 在 ${dataHost} 上，而这个 task 在 ${host} 上`,
+    },
+    why: { en: "here the task would go on with empty or old data", zh: "在这里继续，用到的会是空的或过时的数据" },
+    hint,
+    exitCode: exitCodes.conflict,
+    details: { dataHost },
+  });
 }
 
 /** Returns the host that an SL-DATA-ELSEWHERE names. Null: something else was thrown. */

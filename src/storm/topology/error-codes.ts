@@ -16,12 +16,12 @@ export const topologyErrorCodes: ErrorCodes = {
   "SL-DATA-ELSEWHERE": {
     meaning:
       "A task runs on one host, and its SQLite file, or the files that it reads, are on another. The worker asks nimbus to run the " +
-      "whole topology there. You see this error only if that fails.",
-    hint: "Run the rebalance that the error shows. For states on several hosts, use Redis.",
+      "whole topology there. You see this error if that fails, and on Apache Storm.",
+    hint: "Do what the error shows. For states on several hosts, use Redis.",
     zh: {
       meaning:
-        "task 在一台主机上运行，而它的 SQLite 文件或它读取的文件在另一台上。worker 会请 nimbus 把整个 topology 移过去。只有这一步失败，你才会看到这个错误。",
-      hint: "运行错误信息给出的 rebalance 命令。要在多台主机上保存状态，请使用 Redis。",
+        "task 在一台主机上运行，而它的 SQLite 文件或它读取的文件在另一台上。worker 会请 nimbus 把整个 topology 移过去。这一步失败时，或在 Apache Storm 上，你会看到这个错误。",
+      hint: "按错误信息的提示操作。要在多台主机上保存状态，请使用 Redis。",
     },
   },
   "SL-DATA-LEFT": {

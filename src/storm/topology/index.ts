@@ -32,7 +32,14 @@ export {
 } from "./config.ts";
 export type { Counter, Published, PublishedState, TopologyContext, WorkerTopologyContext } from "./context.ts";
 export { findCycles } from "./cycles.ts";
-export { isSameMachine, readDataHost, requireDataHost, topologyHostKey } from "./data-host.ts";
+export {
+  automaticHostKey,
+  isSameMachine,
+  readDataHost,
+  requireDataHost,
+  requireStateHost,
+  topologyHostKey,
+} from "./data-host.ts";
 export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";
 export type { TopologyFrame } from "./frames.ts";
 export type { CustomStreamGrouping, GroupingSpec, LoadMapping, StreamId } from "./groupings.ts";
@@ -68,6 +75,14 @@ export {
   type StreamFields,
   type StreamSpec,
 } from "./streams.ts";
+export {
+  findAuthorsGrouping,
+  isProgram,
+  listSubprocessStreams,
+  restoreGroupings,
+  subprocessKeys,
+  toSubprocessDescription,
+} from "./subprocess-streams.ts";
 export { type SystemContext, type TupleHolder, toSystemContext } from "./system-context.ts";
 export { countTasks, partitionFixed } from "./tasks.ts";
 export {

@@ -13,15 +13,15 @@ export interface SystemContext extends TopologyContext {
   fail(thrown: unknown): void;
   /** Shows an error in the UI and the log, like a collector's `reportError`. The task goes on. */
   reportError(error: unknown): void;
-  /** The name of the worker's host in its cluster. Null: a local run, or a component in a process of its own. */
+  /** The name of the worker's host in its cluster. Null: a local run. */
   readonly host: string | null;
   /** True: the queues that this task emits to are full. The task is not called meanwhile, and should not emit by itself. */
   isBlocked(): boolean;
   /** Calls `end` once when the worker has failed, and logs its error. `cleanup` and `close` are not called then. */
   addFailureCleanup(end: () => Promise<unknown>): void;
   /**
-   * True: the component runs in a process of its own, where `emit` cannot return the task ids. Hooks are told them later, when the worker
-   * has sent them.
+   * True: the component runs in a process of its own, where `emit` returns the task ids only with `subprocessKeys.needsTaskIds`.
+   * Hooks are told them after `emit` has returned.
    */
   readonly defersTaskIds: boolean;
   /** The number of tuples that the component still works on after `execute` has returned. A local run does not end before it is 0. */

@@ -1,9 +1,11 @@
 /** Checks a topology before anything runs. Source: Storm's topology validation and Concepts. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { AnyComponent } from "./components.ts";
 import { type Conf, Config, isComponentKey, mergeConf, toConf, validateConf } from "./config.ts";
 import { findCycles } from "./cycles.ts";
 import { StreamCollector, type StreamSpec } from "./streams.ts";
+import { subprocessKeys } from "./subprocess-streams.ts";
 import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
 import { isSystemId } from "./topology-id.ts";
 
@@ -83,13 +85,14 @@ function describeComponent(draft: DraftComponent): ComponentSpec {
   const collector = new StreamCollector();
   draft.component.declareOutputFields(collector);
   const { shellCommand } = draft.component;
+  const isStartedByUs = "shellCommand" in draft.component && shellCommand === undefined;
   return Object.freeze({
     id: draft.id,
     kind: draft.component.componentKind,
     parallelismHint: draft.parallelismHint,
     streams: collectStreams(draft.id, collector),
     inputs: Object.freeze([...draft.inputs]),
-    conf,
+    conf: isStartedByUs ? Object.freeze({ ...conf, [subprocessKeys.isProgram]: true }) : conf,
     ...(shellCommand === undefined ? {} : { shell: shellCommand }),
   });
 }

@@ -4,7 +4,7 @@
  */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import type { ComponentSpec, GroupingSpec, TopologyDescription } from "../topology/index.ts";
+import { type ComponentSpec, type GroupingSpec, isProgram, type TopologyDescription } from "../topology/index.ts";
 import { isFirstField } from "./thrift/grouping.ts";
 
 export type Feature = { readonly name: Text } & (
@@ -33,22 +33,27 @@ export const features = {
   },
   partialKeyElse: {
     name: { en: "partial-key grouping by other fields", zh: "按其他字段的 partial-key grouping" },
-    onApacheStorm: "no",
-    why: {
-      en: "Storm's Thrift cannot pass these fields to Storm's grouping class",
-      zh: "Storm 的 Thrift 结构无法把这些字段传给它内置的 grouping 类",
-    },
-    isUsed: (grouping, source, streamId) =>
-      grouping.type === "partial-key" && !isFirstField(grouping.fields, source.streams[streamId]?.fields ?? []),
+    onApacheStorm: "yes",
   },
   customGrouping: {
     name: { en: "a grouping of one's own (customGrouping)", zh: "自定义 grouping（customGrouping）" },
+    onApacheStorm: "yes",
+  },
+  groupingsOfPrograms: {
+    name: {
+      en: "customGrouping, or partial-key grouping by other fields, of what a program in another language emits",
+      zh: "对其他语言程序所发 tuple 的 customGrouping，或按其他字段的 partial-key grouping",
+    },
     onApacheStorm: "no",
     why: {
-      en: "groupings run inside of Storm's worker, which is Java",
-      zh: "grouping 在 Storm 的 worker 里运行，而 worker 是 Java 程序",
+      en: "Storm's worker groups these tuples, and it runs only groupings in Java",
+      zh: "这些 tuple 由 Storm 的 worker 分组，而它只能运行 Java 写的 grouping",
     },
-    isUsed: ({ type }) => type === "custom",
+    isUsed: (grouping, source, streamId) => {
+      if (!isProgram(source)) return false;
+      if (grouping.type !== "partial-key") return grouping.type === "custom";
+      return !isFirstField(grouping.fields, source.streams[streamId]?.fields ?? []);
+    },
   },
   direct: {
     name: {
@@ -67,7 +72,7 @@ export const features = {
       en: "Apache Storm 2.8 ends the worker when such a program names a task",
       zh: "这种程序一指定 task，Apache Storm 2.8 就会结束 worker",
     },
-    isUsed: ({ type }, { shell }) => type === "direct" && shell !== undefined,
+    isUsed: ({ type }, source) => type === "direct" && isProgram(source),
   },
   coordination: {
     name: {
@@ -80,30 +85,13 @@ export const features = {
     name: { en: "DRPC functions by DRPCSpout and ReturnResults", zh: "用 DRPCSpout 和 ReturnResults 写的 DRPC 函数" },
     onApacheStorm: "yes",
   },
-  trident: {
-    name: { en: "Trident", zh: "Trident" },
-    onApacheStorm: "no",
-    why: {
-      en: "Apache Storm has a Trident of its own, for Java; ours needs the task ids that emit returns",
-      zh: "Apache Storm 有自己的 Trident（Java）；我们的 Trident 需要 emit 返回的 task id",
-    },
-    // Source: the names of the streams in src/extensions/trident.
-    isUsed: (_grouping, _source, streamId) => /^\$(batch|coord)-/.test(streamId),
-  },
+  trident: { name: { en: "Trident", zh: "Trident" }, onApacheStorm: "yes" },
   sinks: {
     name: { en: "RedisStoreBolt, SqliteInsertBolt", zh: "RedisStoreBolt、SqliteInsertBolt" },
     onApacheStorm: "yes",
   },
   kafka: { name: { en: "KafkaSpout", zh: "KafkaSpout" }, onApacheStorm: "yes" },
-  files: {
-    name: { en: "FileSpout", zh: "FileSpout" },
-    onApacheStorm: "less",
-    why: {
-      en: "it forgets how far it has read when its process ends, and begins anew",
-      zh: "进程结束后它会忘记读到哪里，并从头开始",
-    },
-    pattern: /\bFileSpout\b/,
-  },
+  files: { name: { en: "FileSpout", zh: "FileSpout" }, onApacheStorm: "yes" },
   tracking: {
     name: { en: "message ids, anchoring, ack and fail", zh: "消息 id、锚定、ack 和 fail" },
     onApacheStorm: "yes",
@@ -113,8 +101,8 @@ export const features = {
     name: { en: "stateful bolts, saved in SQLite or Redis", zh: "带状态的 bolt，状态保存在 SQLite 或 Redis" },
     onApacheStorm: "less",
     why: {
-      en: "with SQLite, a task that moves to another host finds an empty or an old file there; use Redis on several hosts",
-      zh: "使用 SQLite 时，task 换到另一台主机后会用到空的或过时的文件；多台主机请使用 Redis",
+      en: "with SQLite, a task that moves to another host stops with an error (SL-DATA-ELSEWHERE); use Redis on several hosts",
+      zh: "使用 SQLite 时，task 换到另一台主机后会报错并停止（SL-DATA-ELSEWHERE）；多台主机请使用 Redis",
     },
     pattern: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
   },
@@ -126,15 +114,13 @@ export const features = {
     name: { en: "the task ids that emit returns", zh: "emit 返回的 task id" },
     onApacheStorm: "less",
     why: {
-      en: "reading them is an error (SL-CHILD-UNTOLD); hooks get them later",
-      zh: "读取它们会出错（SL-CHILD-UNTOLD）；hook 稍后会得知",
+      en: "set storm-lab.multilang.task.ids to true in the component's conf, or reading them may be an error (SL-CHILD-UNTOLD)",
+      zh: "请在组件的 conf 里把 storm-lab.multilang.task.ids 设为 true，否则读取它们可能出错（SL-CHILD-UNTOLD）",
     },
   },
   workerFacts: {
     name: { en: "thisWorkerPort and thisWorkerTasks", zh: "thisWorkerPort 和 thisWorkerTasks" },
-    onApacheStorm: "less",
-    why: { en: "to ask for them is an error (SL-CHILD-UNTOLD)", zh: "读取它们会出错（SL-CHILD-UNTOLD）" },
-    pattern: /\.thisWorker(Port|Tasks)\b/,
+    onApacheStorm: "yes",
   },
   resetTimeout: {
     name: { en: "resetTimeout", zh: "resetTimeout" },

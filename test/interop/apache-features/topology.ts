@@ -112,7 +112,8 @@ class Doer extends BaseRichBolt {
     collector.emitDirect(reader, "direct", tuple, [reader]);
     const tasks = collector.emit(tuple, ["word"]);
     this.probeUnsupported("emitAnswer", () => tasks.length);
-    this.probeUnsupported("workerFacts", () => context.thisWorkerPort);
+    if (context.thisWorkerPort > 0 && context.thisWorkerTasks.includes(context.thisTaskId))
+      this.note("workerFacts known");
     collector.resetTimeout(tuple);
     if (this.executed++ > 0) {
       collector.ack(tuple);
@@ -265,10 +266,10 @@ export default function features(args: readonly string[]): TopologyDefinition {
     .partialKeyGrouping("numbers", "partialKey", ["round"])
     .directGrouping("numbers", "direct")
     .directGrouping("doer", "direct")
-    .shuffleGrouping("program")
     .shuffleGrouping("lines")
     .addConfiguration("topology.tick.tuple.freq.secs", 1);
-  if (lacking) reader.customGrouping("doer", { prepare: () => {}, chooseTasks: () => [] });
+  if (lacking) reader.customGrouping("program", { prepare: () => {}, chooseTasks: () => [] });
+  else reader.shuffleGrouping("program");
   builder.setSpout("calls", () => new DRPCSpout("capitals"));
   builder.setBolt("answer", () => new CapitalsAnswerBolt()).shuffleGrouping("calls");
   builder.setBolt("return", () => new ReturnResults()).shuffleGrouping("answer");

@@ -1,10 +1,13 @@
 /** Checks that Apache Storm on Apache ZooKeeper keeps the engine contract, as far as docs/engines.md says. */
 import { quickJava } from "./engine.ts";
 import { describeEngine } from "./engine-contract.ts";
+import { checkFailedStart } from "./state-cases.ts";
 
 /** Another version, an archive or a folder, as below `apache:` in cluster.yaml. */
 const named = process.env.STORM_LAB_APACHE_STORM;
 const storm = named === undefined ? "" : `apache: { storm: ${JSON.stringify(named)} }\n`;
 const plan = `engine: apache-storm\n${storm}zookeeper: { engine: apache, servers: 1 }\nsupervisors: { count: 1 }\n`;
 
-describeEngine("Apache Storm", `${plan}${quickJava}  topology.component.resources.onheap.memory.mb: 64\n`);
+describeEngine("Apache Storm", `${plan}${quickJava}  topology.component.resources.onheap.memory.mb: 64\n`, {
+  "a submit fails with the error of a bolt that cannot start": checkFailedStart,
+});

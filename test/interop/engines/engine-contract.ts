@@ -8,6 +8,7 @@ import { Engine } from "./engine.ts";
 import { checkDrpcCalls } from "./function-case.ts";
 import { checkFurtherGroupings, checkLabGroupings } from "./grouping-cases.ts";
 import { checkPythonSplit } from "./python-case.ts";
+import { checkKeysAndOffsets, checkTrident } from "./state-cases.ts";
 import { checkEndsAfterWait, checkSurvivesKills, isRebalanced } from "./tracked-cases.ts";
 import { checkWordCount } from "./word-count-case.ts";
 
@@ -17,6 +18,8 @@ const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
   "so do the others; what the engine lacks is refused": checkFurtherGroupings,
   "a Python program splits sentences, and another one when it is killed": checkPythonSplit,
   "functions answer calls": checkDrpcCalls,
+  "keys reach the same tasks unchanged, and a FileSpout goes on where it was": checkKeysAndOffsets,
+  "Trident counts exactly once, also through a killed worker": checkTrident,
   "every tracked sentence is acked, whatever gets kill -9": checkSurvivesKills,
   "a rebalance gives it other workers and executors": isRebalanced,
   "a kill with a wait lets it finish what is under way": checkEndsAfterWait,

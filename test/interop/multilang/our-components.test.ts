@@ -34,7 +34,7 @@ const allFeatures = join(repositoryRoot, "test", "interop", "apache-features", "
 const noted = [
   ...["shuffle", "fields", "all", "global", "none", "localOrShuffle"].map((grouping) => `groupings ${grouping}`),
   ...["partialKey first", "direct numbers", "direct doer", "tracking ack", "tracking fail", "ticks tick", "hooks emit"],
-  ...["programs WORD", "emitAnswer SL-CHILD-UNTOLD", "workerFacts SL-CHILD-UNTOLD"],
+  ...["programs WORD", "emitAnswer SL-CHILD-UNTOLD", "workerFacts known"],
   ...["windows of 2", "states committed", "files line"],
 ];
 const logged: Readonly<Record<string, RegExp>> = {
@@ -197,6 +197,8 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
       // The previous test checks these features, or test/interop/kafka-spout does, since it is an ordinary spout.
       "coordination",
       "kafka",
+      // The engine contract checks these.
+      ...["trident", "customGrouping", "partialKeyElse"],
     ];
     const claimed = Object.entries(features).filter(([, { onApacheStorm }]) => onApacheStorm !== "no");
     assert.deepEqual([...new Set(shown)].sort(), claimed.map(([feature]) => feature).sort());
@@ -206,6 +208,6 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
   test("an unsupported feature is refused at submit with SL-ENGINE-LACKS", async () => {
     const args = ["submit", allFeatures, "--lacking", "--folder", cluster.directory.join("refused")];
     const { stderr } = await cluster.run(args, 10);
-    assert.match(stderr, /SL-ENGINE-LACKS.*bolt "reader" does with "doer": a grouping of one's own/);
+    assert.match(stderr, /SL-ENGINE-LACKS.*bolt "reader" does with "program": customGrouping, or partial-key/);
   });
 });

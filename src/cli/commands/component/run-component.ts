@@ -1,4 +1,5 @@
 /** Loads a component and runs it for the worker that has started this process. Errors are reported to that worker. */
+import { hostname } from "node:os";
 import {
   exitCodes,
   getErrorMessage,
@@ -13,7 +14,12 @@ import { ComponentProcess, type ErrorFormatter, Parent } from "../../../storm/mu
 import { ShellBolt, ShellSpout } from "../../../storm/multilang/index.ts";
 import type { AnyComponent } from "../../../storm/topology/index.ts";
 import { type LoadedComponent, loadComponent } from "../../../storm/user-code/index.ts";
-import { componentError, publishComponentResults, reportedError } from "../../../storm/worker/index.ts";
+import {
+  componentError,
+  openComponentWorker,
+  publishComponentResults,
+  reportedError,
+} from "../../../storm/worker/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
 import { captureOutput } from "../../user-code-output.ts";
@@ -50,9 +56,19 @@ export async function runComponent(context: CommandContext, { file, id, args }: 
     if (handshake !== null) await parent.sendPid(handshake);
     if (loaded instanceof LoadFailure) throw loadError(loaded.thrown, id, handshake);
     if (handshake === null) throw noParentProcessError(quoteTypedArg(file));
-    const { component, mapUserPaths, ...directories } = loaded;
+    const { component, topology, mapUserPaths, ...directories } = loaded;
     const errors = createErrorFormatter(mapUserPaths);
-    userCodeGuard.run = new ComponentProcess({ runtime, parent, handshake, component, directories, errors });
+    await using worker = await openComponentWorker(runtime, handshake, topology.description, hostname());
+    userCodeGuard.run = new ComponentProcess({
+      runtime,
+      parent,
+      handshake: worker.handshake,
+      worker: worker.identity,
+      component,
+      topology,
+      directories,
+      errors,
+    });
     await using _results = await publishComponentResults(runtime, handshake, userCodeGuard.run, process.ppid);
     const error = await userCodeGuard.run.run(Promise.race([parent.ended, waitForAbort(context.interrupted)]));
     if (error === null) return exitCodes.done;

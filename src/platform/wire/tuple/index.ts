@@ -4,3 +4,4 @@ export { FrameReader, type TupleSink } from "./frame-reader.ts";
 export { FrameWriter } from "./frame-writer.ts";
 export type { AddressedTuple } from "./row.ts";
 export { encodeHelloFrame, encodePressureFrame, readPressure } from "./status-frame.ts";
+export { ValueTextCodec } from "./value-text.ts";

@@ -1,6 +1,11 @@
 /** Makes the command that runs one of Apache's own daemons with this machine's Java. */
 
-import { buildZooKeeperProcess, describeStormProcess, readLocalJavaFacts } from "../../../../provision/index.ts";
+import {
+  addStormLabToPath,
+  buildZooKeeperProcess,
+  describeStormProcess,
+  readLocalJavaFacts,
+} from "../../../../provision/index.ts";
 import { join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { readStormConf } from "../../conf/index.ts";
@@ -48,11 +53,15 @@ async function buildStormProcess(
 ) {
   // The warnings about keys that only Java supports do not apply here.
   const { conf } = await readStormConf(runtime, { file: config, candidates: [], overrides });
-  return describeStormProcess(daemon, {
+  const { args, env } = describeStormProcess(daemon, {
     home,
     config,
     overrides,
     logFolder: String(conf.get("storm.log.dir") ?? join(home, "logs")),
     childOptions: parseJavaOptions(conf.get(`${daemon}.childopts`)),
   });
+  if (daemon !== "supervisor") return { args, env };
+  // Workers inherit the PATH. A topology in Java starts its components in TypeScript by the name `storm-lab`.
+  const PATH = await addStormLabToPath(runtime, join(conf.getString("storm.local.dir"), "bin"));
+  return { args, env: { ...env, PATH } };
 }

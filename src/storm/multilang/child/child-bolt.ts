@@ -1,6 +1,7 @@
 /** Runs a bolt that gets its tuples from the worker over a pipe. */
 
 import { heartbeatStream, type TupleMessage } from "../../../platform/wire/multilang/index.ts";
+import { ValueTextCodec } from "../../../platform/wire/tuple/index.ts";
 import {
   BoltExecutor,
   BoltTask,
@@ -11,7 +12,7 @@ import {
   type TaskMetrics,
   type TopologyPlan,
 } from "../../executor/index.ts";
-import type { BoltComponent } from "../../topology/index.ts";
+import { type BoltComponent, listSubprocessStreams } from "../../topology/index.ts";
 import { type ChildOutputs, ChildTuple } from "./child-outputs.ts";
 import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
 
@@ -27,11 +28,16 @@ export class ChildBolt implements ChildTask {
   readonly #task: BoltTask;
   readonly #executor: BoltExecutor;
   readonly #streams: StreamNumbers;
+  readonly #codec = new ValueTextCodec();
+  /** The streams whose values arrive encoded. */
+  readonly #encoded: ReadonlySet<StreamInfo>;
 
   constructor(parts: TaskParts<BoltComponent>) {
     const { component, context, environment, loop, plan } = parts;
     this.#parts = parts;
     this.#streams = new StreamNumbers(plan);
+    const encoded = listSubprocessStreams(plan.conf).filter(({ isEncoded }) => isEncoded);
+    this.#encoded = new Set(encoded.map(({ componentId, streamId }) => this.#streams.getStream(componentId, streamId)));
     this.outputs = createOutputs(parts);
     this.#task = new BoltTask(component, context, this.outputs, environment);
     this.#executor = new BoltExecutor(context.thisComponentId, [this.#task], queueTuplesMax, environment, loop);
@@ -42,7 +48,7 @@ export class ChildBolt implements ChildTask {
   }
 
   receive(message: unknown): void {
-    const { id, comp, stream, task, tuple: values } = message as TupleMessage;
+    const { id, comp, stream, task, tuple: sent } = message as TupleMessage;
     // The answer shows that this process reads, however much waits.
     if (stream === heartbeatStream) {
       this.#parts.send({ command: "sync" });
@@ -50,6 +56,7 @@ export class ChildBolt implements ChildTask {
       return;
     }
     const info = this.#streams.getStream(comp ?? "__system", stream);
+    const values = this.#encoded.has(info) ? this.#codec.decode(sent) : sent;
     const tuple = new ChildTuple(values, info, task, this.#parts.handshakeContext.taskid, anyRoot, 0, 0);
     tuple.id = id;
     this.#executor.queue.push(tuple);

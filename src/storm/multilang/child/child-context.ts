@@ -12,15 +12,18 @@ type Groupings = ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>;
 /** Folders that the component may use. */
 export type TaskDirectories = Pick<WorkerIdentity, "codeDirectory" | "resourcesDirectory" | "pidDirectory">;
 
+/** What is known about the worker beyond the handshake. Without `transactional`, progress lives as long as the process. */
+export type KnownWorker = Partial<Pick<WorkerIdentity, "host" | "port" | "tasks" | "transactional">>;
+
 export class ChildContext extends TaskContext {
   override readonly defersTaskIds = true;
   readonly #handshakeContext: HandshakeContext;
 
-  /** Questions about the worker's port or tasks, or about components that are no neighbours, throw SL-CHILD-UNTOLD. */
+  /** Questions about an unknown port or unknown tasks of the worker, or about components that are no neighbours, throw SL-CHILD-UNTOLD. */
   constructor(
     plan: TopologyPlan,
     handshakeContext: HandshakeContext,
-    directories: TaskDirectories,
+    worker: TaskDirectories & KnownWorker,
     system: TaskSystem,
   ) {
     const topologyName = String(plan.conf["topology.name"] ?? "");
@@ -28,14 +31,13 @@ export class ChildContext extends TaskContext {
     const transactional = new MemoryTransactionalState();
     super(
       plan,
-      { topologyId, topologyName, host: null, port: 0, tasks: [], transactional, ...directories },
+      { topologyId, topologyName, host: null, port: 0, tasks: [], transactional, ...worker },
       handshakeContext.taskid,
       system,
     );
     this.#handshakeContext = handshakeContext;
-    this.#refuse("thisWorkerPort", "the port of its worker");
-    this.#refuse("thisWorkerTasks", "the other tasks of its worker");
-    this.#refuse("transactional", "state that survives its worker");
+    if (worker.port === undefined) this.#refuse("thisWorkerPort", "the port of its worker");
+    if (worker.tasks === undefined) this.#refuse("thisWorkerTasks", "the other tasks of its worker");
   }
 
   override getComponentStreams(componentId: string): readonly string[] {
@@ -69,7 +71,7 @@ export class ChildContext extends TaskContext {
     throw this.#notInHandshakeError(`the ${what} of "${componentId}"`);
   }
 
-  #refuse(key: "thisWorkerPort" | "thisWorkerTasks" | "transactional", what: string): void {
+  #refuse(key: "thisWorkerPort" | "thisWorkerTasks", what: string): void {
     const get = (): never => {
       throw this.#notInHandshakeError(what);
     };

@@ -1,9 +1,11 @@
-/** Sends a task's emits as messages to the worker, which does the grouping. */
+/** Sends a task's emits as messages to the worker. That does the grouping, unless the stream has routes here. */
 
 import type { ChildMessage } from "../../../platform/wire/multilang/index.ts";
+import { ValueTextCodec } from "../../../platform/wire/tuple/index.ts";
 import { EdgeIds, type OutStream, type Root, type Target, TaskOutputs, TaskTuple } from "../../executor/index.ts";
 import { defaultStreamId, type EmitInfo, type TaskHook } from "../../topology/index.ts";
 import { notInHandshakeError } from "./child-context.ts";
+import { RootCopies } from "./root-copies.ts";
 
 /** A tuple from the worker, which knows it by `id`. */
 export class ChildTuple extends TaskTuple {
@@ -35,6 +37,12 @@ export function toRootId(number: number): [hi: number, lo: number] {
 type Send = (message: ChildMessage) => void;
 
 export class ChildOutputs extends TaskOutputs {
+  readonly copies = new RootCopies();
+  /** The streams whose values travel encoded. */
+  readonly encoded = new Set<OutStream>();
+  /** The streams whose tasks are chosen here. */
+  readonly routed = new Set<OutStream>();
+  readonly #codec = new ValueTextCodec();
   readonly #send: Send;
   readonly #taskIds: readonly number[];
   #emitHooks: readonly TaskHook[] = [];
@@ -102,21 +110,71 @@ export class ChildOutputs extends TaskOutputs {
   #emit(out: OutStream, tuple: readonly unknown[], tracked: Tracked): readonly number[] {
     out.checkNotDirect();
     out.emitted++;
+    const isRouted = this.routed.has(out);
+    if (isRouted && out.routes.length > 0) return this.#emitRouted(out, tuple, tracked);
     const isAwaited = this.#emitHooks.length > 0;
     const { streamId } = out.info;
     const stream = streamId === defaultStreamId ? undefined : streamId;
     // Each answer would be one more message, and a component could not wait for it without blocking.
-    this.#send({ command: "emit", need_task_ids: isAwaited, stream, ...tracked, tuple } as ChildMessage);
+    this.#send({
+      command: "emit",
+      need_task_ids: isAwaited,
+      stream,
+      ...tracked,
+      tuple: this.#encode(out, tuple),
+    } as ChildMessage);
     if (isAwaited) this.#unanswered.push({ values: tuple, stream: streamId, taskId: this.taskId });
-    return this.#taskIds;
+    return isRouted ? [] : this.#taskIds;
+  }
+
+  #emitRouted(out: OutStream, values: readonly unknown[], tracked: Tracked): readonly number[] {
+    const outTasks = chooseTasks(out, values);
+    const tuple = this.#encode(out, values);
+    const { streamId: stream } = out.info;
+    out.countEmit(outTasks.length);
+    if (tracked.id !== undefined) this.copies.add(tracked.id as number, outTasks.length);
+    // Storm drops a tuple for a task that does not read the stream, such as the spout itself, and acks it at once.
+    const tasks = outTasks.length === 0 && tracked.id !== undefined ? [this.taskId] : outTasks;
+    for (const task of tasks)
+      this.#send({ command: "emit", need_task_ids: false, stream, task: task + aboveInt, ...tracked, tuple });
+    if (this.#emitHooks.length > 0) this.#notifyLater({ values, stream, taskId: this.taskId, outTasks });
+    return outTasks;
+  }
+
+  /** Hooks hear of every plain emit after it has returned, whoever has chosen the tasks. */
+  #notifyLater(info: EmitInfo): void {
+    void Promise.resolve().then(() => {
+      for (const hook of this.#emitHooks) hook.emit?.(info);
+    });
+  }
+
+  #encode(out: OutStream, values: readonly unknown[]): readonly unknown[] {
+    return this.encoded.has(out) ? this.#codec.encode(values) : values;
   }
 
   #emitTo(out: OutStream, tuple: readonly unknown[], { taskId: task, only: outTasks }: Target, tracked: Tracked): void {
     out.emitted++;
     const { streamId: stream } = out.info;
-    this.#send({ command: "emit", need_task_ids: false, stream, task: task + aboveInt, ...tracked, tuple });
+    this.#send({
+      command: "emit",
+      need_task_ids: false,
+      stream,
+      task: task + aboveInt,
+      ...tracked,
+      tuple: this.#encode(out, tuple),
+    });
     for (const hook of this.#emitHooks) hook.emit?.({ values: tuple, stream, taskId: this.taskId, outTasks });
   }
+}
+
+function chooseTasks({ sole, routes }: OutStream, values: readonly unknown[]): readonly number[] {
+  if (sole !== null) return (sole.targets[sole.pick(values)] as Target).only;
+  const tasks: number[] = [];
+  for (const route of routes) {
+    const index = route.pick(values);
+    for (const each of index >= 0 ? [index] : route.picked) tasks.push((route.targets[each] as Target).taskId);
+  }
+  return tasks;
 }
 
 /**

@@ -77,6 +77,7 @@ export class ChildSpout implements ChildTask {
         return;
       case "ack":
       case "fail":
+        if (!this.outputs.copies.settle(Number(id), command)) return;
         this.#task.receive(new TaskTuple(toRootId(Number(id)), this.#ackerStreams[command], 0, 0, null, 0, 0));
         return;
       case "activate":

@@ -12,9 +12,11 @@ import {
 } from "../../executor/index.ts";
 import {
   type ComponentKind,
+  findAuthorsGrouping,
   type GroupingSpec,
   type InputSpec,
   isSystemId,
+  listSubprocessStreams,
   mergeConf,
   topologyDefaults,
 } from "../../topology/index.ts";
@@ -23,12 +25,19 @@ import {
 export function planFromHandshake({ conf: handshakeConf, context }: Handshake, kind: ComponentKind): TopologyPlan {
   const conf = mergeConf(topologyDefaults, handshakeConf);
   const componentOfTask = listTaskComponents(context);
+  const restore = (readerId: string, input: InputSpec): InputSpec => ({
+    ...input,
+    grouping: findAuthorsGrouping(listSubprocessStreams(conf), readerId, input) ?? input.grouping,
+  });
   const streams: StreamInfo[] = [];
   const components = new Map<string, PlannedComponent>();
   for (const id of new Set(componentOfTask.filter((name) => name !== ""))) {
     const isSystem = isSystemId(id);
     const own = listStreams(context, id).map(([streamId, fields]) => {
-      const isDirect = listTargets(context, streamId).some(({ grouping }) => grouping.type === "direct");
+      const isDirect = listTargets(context, streamId).some(
+        ({ componentId, grouping }) =>
+          restore(componentId, { componentId: id, streamId, grouping }).grouping.type === "direct",
+      );
       return new StreamInfo(streams.length, id, streamId, fields, id === context.componentid && isDirect);
     });
     pushAll(streams, own);
@@ -36,7 +45,7 @@ export function planFromHandshake({ conf: handshakeConf, context }: Handshake, k
       id,
       kind: isSystem ? "acker" : id === context.componentid ? kind : "rich-bolt",
       conf,
-      inputs: listInputs(context, id),
+      inputs: listInputs(context, id).map((input) => restore(id, input)),
       tasks: componentOfTask.flatMap((name, index) => (name === id ? [index + 1] : [])),
       streams: own,
     });

@@ -9,9 +9,9 @@ import {
   type TaskMetrics,
   type TaskTuple,
 } from "../../executor/index.ts";
-import type { AnyComponent, Published } from "../../topology/index.ts";
+import type { AnyComponent, Published, StormTopology } from "../../topology/index.ts";
 import { ChildBolt } from "./child-bolt.ts";
-import { ChildContext, type TaskDirectories } from "./child-context.ts";
+import { ChildContext, type KnownWorker, type TaskDirectories } from "./child-context.ts";
 import type { ChildTuple } from "./child-outputs.ts";
 import { ChildSpout } from "./child-spout.ts";
 import type { ChildTask, TaskParts } from "./child-task.ts";
@@ -26,6 +26,10 @@ export interface ChildOptions {
   readonly component: AnyComponent;
   readonly directories: Omit<TaskDirectories, "pidDirectory">;
   readonly errors: ErrorFormatter;
+  /** The topology that has made the component. It is needed where the component chooses its target tasks. */
+  readonly topology?: StormTopology;
+  /** Default: nothing is known. */
+  readonly worker?: KnownWorker;
 }
 
 /** Turns a component's errors into texts for people. */
@@ -57,7 +61,7 @@ export class ComponentProcess {
   #isOver = false;
 
   constructor(options: ChildOptions) {
-    const { runtime, parent, handshake, component, directories } = options;
+    const { runtime, parent, handshake, component, directories, topology = null, worker = {} } = options;
     this.#options = options;
     this.#loop = new Loop(runtime.timers, () => this.#runTurn());
     const plan = planFromHandshake(handshake, component.componentKind);
@@ -65,7 +69,7 @@ export class ComponentProcess {
     this.#context = new ChildContext(
       plan,
       handshakeContext,
-      { ...directories, pidDirectory },
+      { ...directories, ...worker, pidDirectory },
       {
         runtime,
         // The worker decides when it asks a spout for tuples.
@@ -79,6 +83,8 @@ export class ComponentProcess {
     );
     const parts: Omit<TaskParts, "component"> = {
       ...{ runtime, plan, handshakeContext, context: this.#context, loop: this.#loop },
+      topology,
+      workerTasks: worker.tasks ?? [],
       environment: this.#createEnvironment(),
       send: (message) => this.#send(message),
     };

@@ -8,7 +8,7 @@ import { resourcesFolder } from "../archive/manifest.ts";
 import { findManifest, type LoadedCode, loadUnpacked } from "./load-code.ts";
 import { loadTopology } from "./load-topology.ts";
 
-export interface LoadedComponent extends Pick<LoadedCode, "codeDirectory" | "mapUserPaths"> {
+export interface LoadedComponent extends Pick<LoadedCode, "topology" | "codeDirectory" | "mapUserPaths"> {
   readonly component: AnyComponent;
   /** The topology's `resources`, where components that are processes work. */
   readonly resourcesDirectory: string;
@@ -33,7 +33,7 @@ export async function loadComponent(
   const { components } = topology.description;
   if (!components.some((each) => each.id === id)) throw unknownComponentError(file, id, components);
   const resourcesDirectory = manifest === null ? join(codeDirectory, resourcesFolder) : resources;
-  return { component: topology.makeComponent(id), codeDirectory, resourcesDirectory, mapUserPaths };
+  return { component: topology.makeComponent(id), topology, codeDirectory, resourcesDirectory, mapUserPaths };
 }
 
 function unknownComponentError(file: string, id: string, components: readonly ComponentSpec[]): StormLabError {

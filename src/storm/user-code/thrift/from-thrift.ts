@@ -13,6 +13,7 @@ import {
   type Conf,
   Constants,
   findCycles,
+  restoreGroupings,
   type StreamSpec,
   type TopologyDescription,
 } from "../../topology/index.ts";
@@ -34,7 +35,7 @@ export function topologyFromThrift(topology: StormTopology): TopologyDescription
   const bolts = [...topology.bolts].map(([id, { bolt_object, common }]: [string, Bolt]) =>
     toComponentSpec(id, "rich-bolt", bolt_object, common, all),
   );
-  const components = [...spouts, ...bolts].sort((a, b) => (a.id < b.id ? -1 : 1));
+  const components = [...spouts, ...bolts].map(restoreGroupings).sort((a, b) => (a.id < b.id ? -1 : 1));
   const warnings = findCycles(components).map((cycle) => `the components ${cycle.join(" → ")} form a cycle`);
   return Object.freeze({ components: Object.freeze(components), warnings });
 }

@@ -3,7 +3,7 @@ import { getErrorMessage } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../client/index.ts";
 import type { StormConf } from "../../conf/index.ts";
-import { topologyHostKey } from "../../topology/index.ts";
+import { automaticHostKey, topologyHostKey } from "../../topology/index.ts";
 
 /** The worker cannot run meanwhile, and its successor tries again. */
 const timeoutMs = 3000;
@@ -24,7 +24,10 @@ export async function moveToHost(
   try {
     const { name, isMoving } = await fetchState();
     if (isMoving) return true;
-    const options = { wait_secs: 0, topology_conf_overrides: JSON.stringify({ [topologyHostKey]: host }) };
+    const options = {
+      wait_secs: 0,
+      topology_conf_overrides: JSON.stringify({ [topologyHostKey]: host, [automaticHostKey]: host }),
+    };
     await nimbus.calls.rebalance({ name, options }, { timeoutMs });
     return true;
   } catch (error) {

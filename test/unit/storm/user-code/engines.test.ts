@@ -20,18 +20,16 @@ function describeReader(...inputs: readonly InputSpec[]): TopologyDescription {
 }
 
 const refused: Readonly<Record<string, TopologyDescription>> = {
-  partialKeyElse: describeReader({
-    ...{ componentId: "lines", streamId: "default" },
-    grouping: { type: "partial-key", fields: ["number"] },
-  }),
-  customGrouping: describeReader({
-    ...{ componentId: "lines", streamId: "default" },
+  groupingsOfPrograms: describeReader({
+    componentId: "program",
+    streamId: "default",
     grouping: { type: "custom", className: "ToTheLast" },
   }),
   directOfPrograms: describeReader({ componentId: "program", streamId: "named", grouping: { type: "direct" } }),
-  trident: describeReader({ componentId: "lines", streamId: "$batch-bg0", grouping: { type: "all" } }),
 };
 const taken = describeReader(
+  { componentId: "lines", streamId: "default", grouping: { type: "custom", className: "ToTheLast" } },
+  { componentId: "lines", streamId: "default", grouping: { type: "partial-key", fields: ["number"] } },
   { componentId: "lines", streamId: "default", grouping: { type: "partial-key", fields: ["line"] } },
   { componentId: "lines", streamId: "named", grouping: { type: "direct" } },
   { componentId: "program", streamId: "default", grouping: { type: "fields", fields: ["number"] } },

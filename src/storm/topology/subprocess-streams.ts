@@ -1,0 +1,93 @@
+/**
+ * On Apache Storm each component is a subprocess, and Java's worker would group its tuples. Where the result depends on the grouping, the
+ * subprocess chooses the tasks itself, and Storm sees a direct grouping (docs/decisions/094). This code is pure.
+ */
+import type { Conf } from "./config.ts";
+import type { GroupingSpec, StreamId } from "./groupings.ts";
+import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
+
+export const subprocessKeys = {
+  /** In a component's conf: the `SubprocessStream`s that it emits or reads. `submit` sets it for Apache Storm. */
+  streams: "storm-lab.multilang.streams",
+  /** In a component's conf: true if it reads the task ids that `emit` returns. */
+  needsTaskIds: "storm-lab.multilang.task.ids",
+  /** In a component's conf: true if it is another program, which `storm-lab component` only starts. */
+  isProgram: "storm-lab.multilang.program",
+} as const;
+
+export interface SubprocessStream extends StreamId {
+  /** True: storm-lab runs the source and all readers, so values that JSON would change travel encoded. */
+  readonly isEncoded: boolean;
+  /** The author's grouping of each reader, if the source chooses the tasks. Empty: Storm's worker chooses them. */
+  readonly groupings: readonly (readonly [readerId: string, grouping: GroupingSpec])[];
+}
+
+/** Java hashes other values than we do, and cannot run an author's class. */
+const chosenBySource: ReadonlySet<GroupingSpec["type"]> = new Set(["fields", "partial-key", "custom"]);
+
+export function isProgram({ shell, conf }: ComponentSpec): boolean {
+  return shell !== undefined || conf[subprocessKeys.isProgram] === true;
+}
+
+/** `conf`: a component's. */
+export function listSubprocessStreams(conf: Conf): readonly SubprocessStream[] {
+  return (conf[subprocessKeys.streams] ?? []) as readonly SubprocessStream[];
+}
+
+/** Returns the description that Apache Storm gets. */
+export function toSubprocessDescription(description: TopologyDescription): TopologyDescription {
+  const streams = description.components.flatMap((source) => planStreams(source, description));
+  const components = description.components.map((spec) => {
+    const own = streams.filter(
+      (stream) => stream.componentId === spec.id || spec.inputs.some((input) => isSameStream(input, stream)),
+    );
+    const inputs = spec.inputs.map((input): InputSpec => {
+      return findAuthorsGrouping(own, spec.id, input) === undefined
+        ? input
+        : { ...input, grouping: { type: "direct" } };
+    });
+    return own.length === 0 ? spec : { ...spec, inputs, conf: { ...spec.conf, [subprocessKeys.streams]: own } };
+  });
+  return { ...description, components };
+}
+
+/** Undoes `toSubprocessDescription` for one component. */
+export function restoreGroupings(spec: ComponentSpec): ComponentSpec {
+  const { [subprocessKeys.streams]: streams, ...conf } = spec.conf;
+  if (streams === undefined) return spec;
+  const own = listSubprocessStreams(spec.conf);
+  const inputs = spec.inputs.map((input) => ({
+    ...input,
+    grouping: findAuthorsGrouping(own, spec.id, input) ?? input.grouping,
+  }));
+  return { ...spec, inputs, conf };
+}
+
+/** Undefined: Storm has the author's grouping. */
+export function findAuthorsGrouping(
+  streams: readonly SubprocessStream[],
+  readerId: string,
+  stream: StreamId,
+): GroupingSpec | undefined {
+  return streams.find((each) => isSameStream(each, stream))?.groupings.find(([id]) => id === readerId)?.[1];
+}
+
+function planStreams(source: ComponentSpec, { components }: TopologyDescription): SubprocessStream[] {
+  if (isProgram(source)) return [];
+  return Object.keys(source.streams).flatMap((streamId) => {
+    const stream = { componentId: source.id, streamId };
+    const readers = components.flatMap((reader) =>
+      reader.inputs.filter((input) => isSameStream(input, stream)).map(({ grouping }) => ({ reader, grouping })),
+    );
+    // Storm refuses a plain emit if one reader has a direct grouping. So the source chooses for all readers of a stream, or for none.
+    const isChosen =
+      source.conf[subprocessKeys.needsTaskIds] === true ||
+      readers.some(({ grouping }) => chosenBySource.has(grouping.type));
+    const groupings = isChosen ? readers.map(({ reader, grouping }) => [reader.id, grouping] as const) : [];
+    return [{ ...stream, isEncoded: !readers.some(({ reader }) => isProgram(reader)), groupings }];
+  });
+}
+
+function isSameStream(a: StreamId, b: StreamId): boolean {
+  return a.componentId === b.componentId && a.streamId === b.streamId;
+}

@@ -1,0 +1,103 @@
+/**
+ * Sends keys that JSON would change through a fields grouping, and reads `FOLDER/lines.txt` with a FileSpout. Each task appends what it
+ * gets to a file in FOLDER.
+ */
+import { appendFileSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
+import {
+  BaseBasicBolt,
+  BaseRichSpout,
+  type Conf,
+  Config,
+  FileSpout,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  TopologyBuilder,
+  type TopologyContext,
+  type TopologyDefinition,
+  type Tuple,
+} from "storm-lab";
+
+export const keys: readonly unknown[] = [
+  ...[-1, -2, -0, 0.1 + 0.2, 2 ** 60, Number.NaN, 5n, 2n ** 70n, "größe-😀", "\ud800", "$storm-lab:", null, true],
+  ...[new Date(86_400_001), new Uint8Array([0, 255]), [1, [2n]], { a: new Date(7) }, new Set(["a"])],
+  new Map<unknown, unknown>([
+    [1, "a"],
+    ["1", 2n],
+  ]),
+];
+
+class KeySpout extends BaseRichSpout {
+  private readonly folder: string;
+  private collector!: SpoutOutputCollector;
+  private readonly waiting = [...keys.keys()];
+
+  constructor(folder: string) {
+    super();
+    this.folder = folder;
+  }
+
+  override open(_conf: Conf, _context: TopologyContext, collector: SpoutOutputCollector): void {
+    this.collector = collector;
+  }
+
+  override nextTuple(): void {
+    const index = this.waiting.shift();
+    if (index !== undefined) this.collector.emit([keys[index], index], index);
+  }
+
+  override ack(index: unknown): void {
+    appendFileSync(`${this.folder}/acked.txt`, `${index}\n`);
+  }
+
+  override fail(index: unknown): void {
+    this.waiting.push(index as number);
+  }
+
+  override declareOutputFields(declarer: OutputFieldsDeclarer): void {
+    declarer.declare(["key", "index"]);
+  }
+}
+
+class RecordBolt extends BaseBasicBolt {
+  private readonly folder: string;
+  private context!: TopologyContext;
+
+  constructor(folder: string) {
+    super();
+    this.folder = folder;
+  }
+
+  override prepare(_conf: Conf, context: TopologyContext): void {
+    if (!context.thisWorkerTasks.includes(context.thisTaskId)) throw new Error("the worker lacks this task");
+    this.context = context;
+  }
+
+  override execute(tuple: Tuple): void {
+    const { thisComponentId, thisTaskIndex } = this.context;
+    const [value, index] = tuple.getValues();
+    const text =
+      typeof index === "number" ? `${index} ${thisTaskIndex} ${isDeepStrictEqual(value, keys[index])}` : value;
+    appendFileSync(`${this.folder}/${thisComponentId}.txt`, `${text}\n`);
+  }
+}
+
+/** Throws in `prepare`. */
+class BrokenBolt extends RecordBolt {
+  override prepare(): void {
+    throw new Error("broken on purpose");
+  }
+}
+
+export default function sendKeys([folder = "", broken]: readonly string[]): TopologyDefinition {
+  const builder = new TopologyBuilder();
+  builder.setSpout("lines", () => new FileSpout(`${folder}/lines.txt`));
+  builder
+    .setBolt("read", () => (broken === undefined ? new RecordBolt(folder) : new BrokenBolt(folder)))
+    .shuffleGrouping("lines");
+  builder.setSpout("keys", () => new KeySpout(folder));
+  builder.setBolt("by-key", () => new RecordBolt(folder), 3).fieldsGrouping("keys", ["key"]);
+  builder.setBolt("copy", () => new RecordBolt(folder)).globalGrouping("keys");
+  const conf = new Config().setNumWorkers(2).setStatsSampleRate(1);
+  return { name: "keys", conf, topology: builder.createTopology() };
+}

@@ -1,0 +1,76 @@
+/** Checks what a state depends on: keys reach their tasks unchanged, sources go on where they were, and Trident counts exactly once. */
+import assert from "node:assert/strict";
+import { appendFile, mkdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { chooseFieldsTask } from "../../../src/storm/topology/index.ts";
+import { eventually, timeouts } from "../../kit/index.ts";
+import { type Engine, killHard } from "./engine.ts";
+import { keys } from "./keys-topology.ts";
+
+const keysTopology = join(import.meta.dirname, "keys-topology.ts");
+const tridentTopology = join(import.meta.dirname, "trident-topology.ts");
+
+export async function checkKeysAndOffsets(engine: Engine): Promise<void> {
+  const folder = engine.getPath("keys");
+  await mkdir(folder);
+  await appendFile(join(folder, "lines.txt"), "first\n");
+  const output = await engine.run(["submit", "--fresh", keysTopology, folder]);
+  if (engine.isApacheStorm) assert.match(output, /tuples flow in keys/);
+  const acked = await waitForLines(join(folder, "acked.txt"), keys.length);
+  assert.deepEqual(acked.toSorted(), [...keys.keys()].map(String).sort(), "one ack for a tuple that two bolts get");
+  const expected = keys.map((key, index) => `${index} ${chooseFieldsTask([key], [0], 3)} true`);
+  assert.deepEqual(new Set(await waitForLines(join(folder, "by-key.txt"), keys.length)), new Set(expected));
+  await waitForLines(join(folder, "read.txt"), 1);
+  await engine.killTopologies("keys");
+  // This submit must find the generation that the fresh one began.
+  await appendFile(join(folder, "lines.txt"), "second\n");
+  await engine.run(["submit", "--no-wait", keysTopology, folder]);
+  assert.deepEqual(await waitForLines(join(folder, "read.txt"), 2), ["first", "second"]);
+  await engine.killTopologies("keys");
+}
+
+export async function checkFailedStart(engine: Engine): Promise<void> {
+  const folder = engine.getPath("broken");
+  await mkdir(folder);
+  const output = await engine.run(["submit", "-c", "topology.workers=1", keysTopology, folder, "broken"], {
+    exitCode: 11,
+  });
+  assert.match(output, /SL-TOPOLOGY-START.*"read".*broken on purpose/s);
+  await engine.killTopologies("keys");
+}
+
+export async function checkTrident(engine: Engine): Promise<void> {
+  const folder = engine.getPath("trident");
+  await mkdir(folder);
+  const addLines = () => appendFile(join(folder, "words.txt"), "a b größe a c\n".repeat(1000));
+  await addLines();
+  await engine.run(["submit", "--no-wait", tridentTopology, folder]);
+  assert.deepEqual(await waitForCounts(engine, 1), [2000, 2000, 5000, 2000]);
+  await addLines();
+  killHard((await engine.listWorkerPids())[0]);
+  await addLines();
+  // The state in memory may have ended with the worker.
+  assert.deepEqual((await waitForCounts(engine, 3)).slice(0, 3), [6000, 6000, 15_000]);
+  await engine.killTopologies("trident");
+}
+
+/** Returns the counts of "a" and of all words, when they have reached those of so many `rounds`. A call fails while a worker is away. */
+function waitForCounts({ lab }: Engine, rounds: number): Promise<readonly number[]> {
+  const call = async () => {
+    await using child = lab.start(["drpc", "call", "counts", "a", "--timeout", "10"]);
+    await child.exit(timeouts.largeCluster);
+    const [counts = []] = JSON.parse(child.stdout || "[]") as number[][];
+    const [rows = 0, log = 0, windowed = 0, memory = 0] = counts;
+    const isAll = Math.min(rows, log) >= 2000 * rounds && windowed >= 5000 * rounds && (rounds > 1 || memory > 0);
+    return isAll ? counts : undefined;
+  };
+  return eventually(call, timeouts.largeCluster, `the counts of ${rounds} rounds`);
+}
+
+function waitForLines(path: string, count: number): Promise<string[]> {
+  const read = async () => {
+    const lines = (await readFile(path, "utf8").catch(() => "")).split("\n").slice(0, -1);
+    return lines.length >= count ? lines : undefined;
+  };
+  return eventually(read, timeouts.largeCluster, `${count} lines in ${path}`);
+}
