@@ -7,7 +7,7 @@ import { getSoftware, getText, isSoftwareInstalled } from "../index.ts";
 import { leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";
 import { listRequiredSoftware } from "./plan.ts";
-import { storeAgain, submitAgain } from "./resubmit.ts";
+import { checkTupleFlow, storeAgain, submitAgain } from "./resubmit.ts";
 import { isPeoplesBlob, keepBlobs, keepTopology, type RunningTopology } from "./running.ts";
 import { getMigrateText } from "./texts.ts";
 
@@ -112,7 +112,9 @@ async function restoreTopologies(migration: Migration, step: StepRunner): Promis
   const { client } = cluster;
   if ((await kept.listBlobs()).length > 0)
     await step(getMigrateText("submitBlobs"), () => storeAgain(migration, client));
-  for (const topology of await kept.listTopologies())
+  const names = await kept.listTopologies();
+  for (const topology of names)
     await step(getMigrateText("submit", { names: topology }), () => submitAgain(migration, client, topology));
   await kept.close();
+  if (migration.to === "apache-storm") await checkTupleFlow(migration, client, names);
 }

@@ -4,7 +4,7 @@ import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { keepBlob, type NimbusClient, uploadFile } from "../../src/storm/client/index.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../../src/storm/java/index.ts";
 import { createZooKeeperAuth, prepareForApacheStorm } from "../../src/storm/submit/apache.ts";
-import { waitForAssignment } from "../../src/storm/submit/index.ts";
+import { waitForAssignment, waitForTuples } from "../../src/storm/submit/index.ts";
 import { confToJson, readArchive, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { createSite, getWorkerStormVersion } from "../index.ts";
 import type { Migration } from "./migration.ts";
@@ -33,6 +33,21 @@ export async function submitAgain(migration: Migration, client: NimbusClient, na
   }
   await kept.dropTopology(name);
   if (isFree) await waitForAssignment({ runtime, client, signal: progress.up.signal }, name);
+}
+
+/** Waits until the active topologies work on Apache Storm, and reports each. Throws SL-TOPOLOGY-START. */
+export async function checkTupleFlow(
+  { progress, context }: Migration,
+  client: NimbusClient,
+  names: readonly string[],
+): Promise<void> {
+  for (const name of names) {
+    const { status, executors } = await client.calls.getTopologyInfoByName({ name });
+    if (status !== "ACTIVE") continue;
+    const waiting = { runtime: context.runtime, client, signal: progress.up.signal };
+    const flow = executors.length === 0 ? "unknown" : await waitForTuples(waiting, name);
+    progress.onSubmitEvent({ type: "tupleFlow", name, flow });
+  }
 }
 
 async function prepareForTargetEngine(

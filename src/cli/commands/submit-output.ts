@@ -1,9 +1,9 @@
 /** Prints what a submission reports: its progress, what runs where, and what to do next. */
 
 import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
-import { translateScheduling } from "../../platform/i18n/index.ts";
+import { createTranslator, translateScheduling } from "../../platform/i18n/index.ts";
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
-import type { SubmitEvent, SubmittedTopology } from "../../storm/submit/index.ts";
+import type { SubmitEvent, SubmittedTopology, TupleFlow } from "../../storm/submit/index.ts";
 import type { ForeignAddon } from "../../storm/user-code/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { ConfInput } from "./storm-conf.ts";
@@ -12,6 +12,22 @@ import { printStateNotice } from "./submit-state.ts";
 import { getCommandTranslator, printText, warn } from "./texts.ts";
 
 const uploadBarColumns = 30;
+
+const flowTexts = {
+  awaitsTuples: {
+    en: "waiting until Storm reports the first tuples of {name}; this can take a minute",
+    zh: "正在等待 Storm 报告 {name} 的第一批 tuple；这可能需要一分钟",
+  },
+  tuplesFlow: { en: "tuples flow in {name}", zh: "{name} 里已有 tuple 在流动" },
+  tuplesIdle: {
+    en: "{name} runs without an error; Storm has counted no tuple yet",
+    zh: "{name} 正在运行，没有错误；Storm 还没有统计到 tuple",
+  },
+  tuplesUnknown: {
+    en: "not all workers of {name} have reported yet; look again with: storm-lab get-errors {name}",
+    zh: "{name} 还有 worker 没有报告；请稍后查看：storm-lab get-errors {name}",
+  },
+} as const;
 
 /** `cluster` is what people call it. */
 export function printSubmitEvent(context: CommandContext, cluster: string, event: SubmitEvent): void {
@@ -48,6 +64,15 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "state":
       printStateNotice(context, event.name, event.notice);
       break;
+    case "waitingForTuples":
+      printText(
+        context,
+        `${context.formatHint(createTranslator(flowTexts, language)("awaitsTuples", { name: escapeControls(event.name) }))}\n`,
+      );
+      break;
+    case "tupleFlow":
+      printTupleFlow(context, event.name, event.flow);
+      break;
     case "dryRun":
       printDryRun(context, event.topology);
       break;
@@ -57,6 +82,14 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     default:
       event satisfies never;
   }
+}
+
+function printTupleFlow(context: CommandContext, name: string, flow: TupleFlow): void {
+  const translate = createTranslator(flowTexts, context.globals.language);
+  const values = { name: quoteTypedArg(name) };
+  if (flow === "unknown") warn(context, translate("tuplesUnknown", values));
+  else if (flow === "idle") printText(context, `${translate("tuplesIdle", values)}\n`);
+  else printText(context, `${context.globals.ascii ? "ok" : "✓"} ${translate("tuplesFlow", values)}\n`);
 }
 
 function printSubmitted(

@@ -7,6 +7,7 @@ import type { NimbusClient } from "../client/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";
 import type { ForeignAddon } from "../user-code/index.ts";
 import type { StateNotice } from "./state-notice.ts";
+import type { TupleFlow } from "./tuple-flow.ts";
 
 export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;
@@ -56,4 +57,6 @@ export type SubmitEvent =
   /** Components of the submitted topology go on where an earlier one stopped. */
   | { readonly type: "state"; readonly name: string; readonly notice: StateNotice }
   | { readonly type: "dryRun"; readonly topology: DryRun }
+  | { readonly type: "waitingForTuples"; readonly name: string }
+  | { readonly type: "tupleFlow"; readonly name: string; readonly flow: TupleFlow }
   | { readonly type: "submitted"; readonly topology: SubmittedTopology };

@@ -14,3 +14,4 @@ export {
 } from "./replace.ts";
 export type { StateNotice } from "./state-notice.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";
+export { type TupleFlow, waitForTuples } from "./tuple-flow.ts";

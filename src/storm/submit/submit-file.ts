@@ -28,6 +28,7 @@ import type { SubmitContext, SubmittedTopology } from "./context.ts";
 import { requireFreeName } from "./free-name.ts";
 import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
 import { createFreshConf, reportState } from "./state-notice.ts";
+import { waitForTuples } from "./tuple-flow.ts";
 
 export interface SubmitFileOptions extends SubmissionArguments {
   /** Default: the name that the file gives. */
@@ -40,7 +41,7 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly replace?: ReplaceFilter | undefined;
   /** True: spouts and stateful bolts start anew, and what they kept under this name is removed. Default: false. */
   readonly fresh?: boolean;
-  /** False: does not wait until the topology has slots. Default: true. */
+  /** False: does not wait until the topology has slots, and on Apache Storm until its tuples flow. Default: true. */
   readonly wait?: boolean;
   /** True: checks each topology and reports it, without a call to nimbus. Default: false. */
   readonly dryRun?: boolean;
@@ -151,6 +152,11 @@ async function submitTopology(
   const info = options.wait === false ? null : await waitForAssignment(context, name);
   onEvent({ type: "submitted", topology: { name, codeBytes, info } });
   await reportState(context, name, description, options.fresh === true);
+  const hasSlots = info !== null && info.executors.length > 0;
+  if (isApache && hasSlots && options.inactive !== true) {
+    onEvent({ type: "waitingForTuples", name });
+    onEvent({ type: "tupleFlow", name, flow: await waitForTuples(context, name) });
+  }
   return { name, codeBytes, info, topology };
 }
 
