@@ -5,7 +5,7 @@ import { InvalidTopologyException, isJavaTopology } from "../../src/platform/wir
 import { checkConf, checkForOwnEngine, StormConf } from "../../src/storm/conf/index.ts";
 import { listJarClasses, requireBytecode } from "../../src/storm/java/index.ts";
 import { validateTopology } from "../../src/storm/nimbus/index.ts";
-import { checkForApacheStorm, topologyFromThrift } from "../../src/storm/user-code/index.ts";
+import { checkForApacheStorm, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { createSite, inspectHosts, javaMin, readLocalJavaFacts } from "../index.ts";
 import type { Migration } from "./migration.ts";
 import { type RunningTopology, readBlobContent } from "./running.ts";
@@ -30,7 +30,9 @@ export async function findIncompatibility(
       { isJava },
     );
     const cluster = new StormConf(migration.desiredLayout.spec.storm);
-    validateTopology(topology, { ...cluster.values, ...conf }, cluster);
+    // The new nimbus gets the author's groupings, not the direct ones that Apache Storm has. It does not look at the module's name.
+    const sent = description === null ? topology : topologyToThrift(description, "topology.ts");
+    validateTopology(sent, { ...cluster.values, ...conf }, cluster);
     if (isJava) await requireJavaOnNodes(migration, running);
     return null;
   } catch (error) {

@@ -4,14 +4,16 @@ import { it } from "node:test";
 import { findIncompatibility } from "../../../../provision/migrate/incompatibility.ts";
 import type { Migration } from "../../../../provision/migrate/migration.ts";
 import type { RunningTopology } from "../../../../provision/migrate/running.ts";
-import { type Conf, TopologyBuilder } from "../../../../src/storm/topology/index.ts";
+import { type Conf, TopologyBuilder, toSubprocessDescription } from "../../../../src/storm/topology/index.ts";
 import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
-import { spout } from "../../../kit/scripted-components.ts";
+import { basicBolt, spout } from "../../../kit/scripted-components.ts";
 
 async function findLack(conf: Conf, storm: Conf = {}, to = "storm-lab"): Promise<string | null> {
   const builder = new TopologyBuilder();
   builder.setSpout("spout", spout({ declares: ["word"], nextTuple: () => {} }));
-  const topology = topologyToThrift(builder.createTopology().description, "topology.js");
+  builder.setBolt("bolt", basicBolt({ execute: () => {} })).fieldsGrouping("spout", ["word"]);
+  // Apache Storm has this form, with a direct grouping.
+  const topology = topologyToThrift(toSubprocessDescription(builder.createTopology().description), "topology.js");
   const lack = await findIncompatibility(
     { to, desiredLayout: { spec: { storm } } } as Migration,
     { topology, conf } as RunningTopology,
