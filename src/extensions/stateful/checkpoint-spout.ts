@@ -10,6 +10,7 @@ import {
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type SystemContext,
+  subprocessKeys,
   type TopologyContext,
   toSystemContext,
 } from "../../storm/topology/index.ts";
@@ -48,6 +49,10 @@ export class CheckpointSpout extends BaseRichSpout {
     declareCheckpoints(declarer);
   }
 
+  getComponentConfiguration(): Conf {
+    return { [subprocessKeys.inactiveStream]: checkpointStreamId };
+  }
+
   /** Throws SL-STATEFUL-ACKERS. */
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     if (conf["topology.acker.executors"] === 0) throw noAckersError();
@@ -80,10 +85,7 @@ export class CheckpointSpout extends BaseRichSpout {
    * saved, too.
    */
   override deactivate(): void {
-    const { runtime, defersTaskIds } = this.context;
-    // A spout in a process of its own can only answer.
-    if (defersTaskIds) return;
-    this.inactive = runtime.timers.every(inactivePollMs, () => {
+    this.inactive = this.context.runtime.timers.every(inactivePollMs, () => {
       Promise.resolve(this.nextTuple()).catch((thrown: unknown) => {
         if (!this.isClosed) this.context.fail(thrown);
       });

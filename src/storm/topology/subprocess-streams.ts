@@ -11,6 +11,8 @@ export const subprocessKeys = {
   streams: "storm-lab.multilang.streams",
   /** In a component's conf: true if it reads the task ids that `emit` returns. */
   needsTaskIds: "storm-lab.multilang.task.ids",
+  /** In a spout's conf: the id of a stream on which it emits while it is inactive. */
+  inactiveStream: "storm-lab.multilang.inactive.stream",
   /** In a component's conf: true if it is another program, which `storm-lab component` only starts. */
   isProgram: "storm-lab.multilang.program",
 } as const;

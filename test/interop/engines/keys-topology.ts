@@ -7,9 +7,11 @@ import { isDeepStrictEqual } from "node:util";
 import {
   BaseBasicBolt,
   BaseRichSpout,
+  BaseStatefulBolt,
   type Conf,
-  Config,
   FileSpout,
+  type KeyValueState,
+  type OutputCollector,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   TopologyBuilder,
@@ -82,6 +84,35 @@ class RecordBolt extends BaseBasicBolt {
   }
 }
 
+/** Counts the lines in its state, and appends the number at each checkpoint. */
+class CountBolt extends BaseStatefulBolt<KeyValueState<string, number>> {
+  private readonly folder: string;
+  private collector!: OutputCollector;
+  private state!: KeyValueState<string, number>;
+
+  constructor(folder: string) {
+    super();
+    this.folder = folder;
+  }
+
+  override prepare(_conf: Conf, _context: TopologyContext, collector: OutputCollector): void {
+    this.collector = collector;
+  }
+
+  override initState(state: KeyValueState<string, number>): void {
+    this.state = state;
+  }
+
+  override execute(tuple: Tuple): void {
+    this.state.put("lines", this.state.get("lines", 0) + 1);
+    this.collector.ack(tuple);
+  }
+
+  override preCommit(): void {
+    appendFileSync(`${this.folder}/count.txt`, `${this.state.get("lines", 0)}\n`);
+  }
+}
+
 /** Throws in `prepare`. */
 class BrokenBolt extends RecordBolt {
   override prepare(): void {
@@ -95,9 +126,15 @@ export default function sendKeys([folder = "", broken]: readonly string[]): Topo
   builder
     .setBolt("read", () => (broken === undefined ? new RecordBolt(folder) : new BrokenBolt(folder)))
     .shuffleGrouping("lines");
+  builder.setBolt("count", () => new CountBolt(folder)).shuffleGrouping("lines");
   builder.setSpout("keys", () => new KeySpout(folder));
   builder.setBolt("by-key", () => new RecordBolt(folder), 3).fieldsGrouping("keys", ["key"]);
   builder.setBolt("copy", () => new RecordBolt(folder)).globalGrouping("keys");
-  const conf = new Config().setNumWorkers(2).setStatsSampleRate(1);
+  const conf = {
+    "topology.workers": 2,
+    "topology.stats.sample.rate": 1,
+    "topology.state.provider": "sqlite",
+    "topology.state.provider.config": `sqlite:${folder}/state.db`,
+  };
   return { name: "keys", conf, topology: builder.createTopology() };
 }

@@ -20,12 +20,17 @@ export async function checkKeysAndOffsets(engine: Engine): Promise<void> {
   assert.deepEqual(acked.toSorted(), [...keys.keys()].map(String).sort(), "one ack for a tuple that two bolts get");
   const expected = keys.map((key, index) => `${index} ${chooseFieldsTask([key], [0], 3)} true`);
   assert.deepEqual(new Set(await waitForLines(join(folder, "by-key.txt"), keys.length)), new Set(expected));
-  await waitForLines(join(folder, "read.txt"), 1);
+  await waitForCount(folder, 1);
+  // Checkpoints go on while the spouts are inactive. The workers learn of it within a few checkpoints.
+  await engine.run(["deactivate", "keys"]);
+  const checkpoints = join(folder, "count.txt");
+  await waitForLines(checkpoints, (await waitForLines(checkpoints, 1)).length + 6);
   await engine.killTopologies("keys");
   // This submit must find the generation that the fresh one began.
   await appendFile(join(folder, "lines.txt"), "second\n");
   await engine.run(["submit", "--no-wait", keysTopology, folder]);
   assert.deepEqual(await waitForLines(join(folder, "read.txt"), 2), ["first", "second"]);
+  await waitForCount(folder, 2);
   await engine.killTopologies("keys");
 }
 
@@ -65,6 +70,15 @@ function waitForCounts({ lab }: Engine, rounds: number): Promise<readonly number
     return isAll ? counts : undefined;
   };
   return eventually(call, timeouts.largeCluster, `the counts of ${rounds} rounds`);
+}
+
+/** Waits for three checkpoints with this count. By then its lines are acked, and the spout has saved its offset. */
+async function waitForCount(folder: string, count: number): Promise<void> {
+  const read = async () => {
+    const counts = (await waitForLines(join(folder, "count.txt"), 1)).map(Number).filter((each) => each >= count);
+    return counts.length >= 3 ? counts : undefined;
+  };
+  assert.deepEqual(new Set(await eventually(read, timeouts.largeCluster, `a count of ${count}`)), new Set([count]));
 }
 
 function waitForLines(path: string, count: number): Promise<string[]> {

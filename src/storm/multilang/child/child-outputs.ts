@@ -62,6 +62,11 @@ export class ChildOutputs extends TaskOutputs {
     if (emit !== undefined) for (const hook of this.#emitHooks) hook.emit?.({ ...emit, outTasks });
   }
 
+  /** Emits a tracked tuple that no task gets. Storm drops it, and acks `id`. */
+  emitToNobody(stream: string, id: number): void {
+    this.#send({ command: "emit", need_task_ids: false, stream, task: this.taskId + aboveInt, id, tuple: [] });
+  }
+
   override setHooks(hooks: readonly TaskHook[]): void {
     this.#emitHooks = hooks.filter((hook) => hook.emit !== undefined);
   }

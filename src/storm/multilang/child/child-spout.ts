@@ -13,12 +13,14 @@ import {
   type TaskMetrics,
   TaskTuple,
 } from "../../executor/index.ts";
-import type { IRichSpout } from "../../topology/index.ts";
+import { type IRichSpout, subprocessKeys } from "../../topology/index.ts";
 import { type ChildOutputs, RootNumbers, toRootId } from "./child-outputs.ts";
 import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
 
 /** When more commands wait here, the worker is told to wait; it may send them in advance. */
 const commandsMax = 1024;
+/** The id of the tuple that keeps the commands coming. Those of the spout's tuples are not negative. */
+const keepAliveId = -1;
 
 export class ChildSpout implements ChildTask {
   readonly outputs: ChildOutputs;
@@ -27,6 +29,8 @@ export class ChildSpout implements ChildTask {
   readonly #scope: AsyncResource;
   readonly #commands = new BoundedQueue<SpoutCommand>(commandsMax);
   readonly #ackerStreams: Readonly<Record<"ack" | "fail", StreamInfo>>;
+  #isInactive = false;
+  #hasKeepAlive = false;
 
   constructor(parts: TaskParts<IRichSpout>) {
     const { component, context, environment, runtime } = parts;
@@ -77,18 +81,34 @@ export class ChildSpout implements ChildTask {
         return;
       case "ack":
       case "fail":
+        if (id === keepAliveId) {
+          this.#hasKeepAlive = false;
+          this.#keepAlive();
+          return;
+        }
         if (!this.outputs.copies.settle(Number(id), command)) return;
         this.#task.receive(new TaskTuple(toRootId(Number(id)), this.#ackerStreams[command], 0, 0, null, 0, 0));
         return;
       case "activate":
+        this.#isInactive = false;
         this.#task.activate();
         return;
       case "deactivate":
+        this.#isInactive = true;
         this.#task.deactivate();
+        this.#keepAlive();
         return;
       default:
         throw unknownCommandError(command);
     }
+  }
+
+  /** Storm reads what a spout says only after a command, and an inactive spout gets only acks. So each ack is answered with a new tuple. */
+  #keepAlive(): void {
+    const stream = this.#parts.plan.conf[subprocessKeys.inactiveStream];
+    if (typeof stream !== "string" || !this.#isInactive || this.#hasKeepAlive) return;
+    this.#hasKeepAlive = true;
+    this.outputs.emitToNobody(stream, keepAliveId);
   }
 
   #sendSync(): void {
