@@ -41,7 +41,7 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
     const database = await openStateDatabase(system, this.database);
     const close = () => database.close();
     system.addFailureCleanup(close);
-    const { table, log, open } = await openPartition<T>({
+    const { table, ...loaded } = await openPartition<T>({
       store: database,
       name,
       partition: context.thisTaskIndex,
@@ -49,7 +49,7 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
       seed: system.runtime.random.uint32(),
       timers: system.runtime.timers,
     });
-    const state = new TableMapState({ name, table, durable: { log, open, onGap: system.reportError, close } });
+    const state = new TableMapState({ name, table, durable: { ...loaded, onGap: system.reportError, close } });
     state.register(system);
     return state;
   }

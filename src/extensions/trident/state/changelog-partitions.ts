@@ -4,12 +4,14 @@
  * - `NAME/changelog/layout`: the number of the current layout. Every write depends on it, so an earlier layout never changes.
  * - `NAME/changelog/L/partitions`: the number of tasks of layout L, until that layout is removed.
  * - `NAME/changelog/L/I/…`: the epoch, the head and the records of task I.
+ * - `NAME/changelog/L/I/divided`: the earlier number of tasks, if an import has divided the keys by their hashes.
  *
  * An import is complete when its log has an open transaction. No batch is committed before all tasks have opened, so a layout with an
  * incomplete import has nothing of its own, and the next one imports from the layout before it.
  */
 import { exitCodes, findMax, StormLabError } from "../../../platform/base/index.ts";
 import type { Timers } from "../../../runtime/index.ts";
+import type { Values } from "../../../storm/topology/index.ts";
 import {
   Changelog,
   Changes,
@@ -49,6 +51,8 @@ export interface Partition<T> {
   readonly log: Changelog<T>;
   /** The changes of the last batch, which the table does not have yet. */
   readonly open: Changes<T>;
+  /** Throws SL-TRIDENT-PARTITIONS for a key whose value an import has given to another task. Absent: no import has divided the keys. */
+  readonly checkKey?: (key: Values) => void;
 }
 
 interface Layout {
@@ -60,7 +64,7 @@ interface Layout {
 
 /** Makes this task the only writer of its partition, and loads it. */
 export async function openPartition<T>(options: PartitionOptions): Promise<Partition<T>> {
-  const { name, partition, seed } = options;
+  const { name, partition, partitions, seed } = options;
   const number = await enterLayout(options);
   const prefix = `${toLayoutPrefix(name, number)}/${partition}`;
   const expected = new Map([[toLayoutKey(name), String(number)]]);
@@ -70,11 +74,30 @@ export async function openPartition<T>(options: PartitionOptions): Promise<Parti
   await own.log.load(own.open);
   const earlier = await readEarlierLayouts(store, name, number);
   const [oldest] = earlier;
-  if (oldest === undefined) return own;
-  if (own.log.txid === null) await importKeys(options, earlier.findLast(isComplete) ?? oldest, own);
-  const current = await readLayout(store, name, number);
-  if (current !== null && isComplete(current)) for (const layout of earlier) await removeLayout(store, layout);
-  return own;
+  if (oldest !== undefined) {
+    if (own.log.txid === null) {
+      const source = earlier.findLast(isComplete) ?? oldest;
+      await store.write(new Map([[toDividedKey(prefix), await findDivided(options, source)]]));
+      await importKeys(options, source, own);
+    }
+    const current = await readLayout(store, name, number);
+    if (current !== null && isComplete(current)) for (const layout of earlier) await removeLayout(store, layout);
+  }
+  const [divided] = await store.get([toDividedKey(prefix)]);
+  if (divided === undefined) return own;
+  // One earlier task had all keys, so the import could not see how the stream is partitioned.
+  const checkKey = (key: Values): void => {
+    if (choosePartition(key, partitions) !== partition) throw notGroupedError(name, Number(divided), partitions);
+  };
+  return { ...own, checkKey };
+}
+
+/** Returns the number of tasks whose keys this import, or an earlier one, divides anew. Undefined: each key stays with its task. */
+async function findDivided({ store, partition, partitions }: PartitionOptions, { prefix, heads }: Layout) {
+  if (partitions === 1 || heads.every((head) => (head?.end ?? 0) === 0)) return undefined;
+  if (heads.length !== partitions) return String(heads.length);
+  const [divided] = await store.get([toDividedKey(`${prefix}/${partition}`)]);
+  return divided;
 }
 
 /** Returns the number of the current layout, after it has begun one for this number of tasks if that was needed. */
@@ -184,7 +207,7 @@ async function removeLayout(store: StateStore, { prefix, heads }: Layout): Promi
     const end = head?.end ?? 0;
     for (let from = head?.oldest ?? 0; from < end; from += removalsMax)
       await remove(listRecordKeys(log, from, Math.min(end, from + removalsMax)));
-    await remove([toHeadKey(log), `${log}/epoch`]);
+    await remove([toHeadKey(log), `${log}/epoch`, toDividedKey(log)]);
   }
   await remove([`${prefix}/partitions`]);
 }
@@ -193,15 +216,20 @@ function toLayoutKey(name: string): string {
   return `${name}/changelog/layout`;
 }
 
+function toDividedKey(logPrefix: string): string {
+  return `${logPrefix}/divided`;
+}
+
 function toLayoutPrefix(name: string, number: number): string {
   return `${name}/changelog/${number}`;
 }
 
 function notGroupedError(name: string, before: number, now: number): StormLabError {
+  const tasks = before === 1 ? "1 task" : `${before} tasks`;
   return new StormLabError({
     code: "SL-TRIDENT-PARTITIONS",
     what: {
-      en: `the state "${name}" was written by ${before} tasks, and cannot be divided among ${now}`,
+      en: `the state "${name}" was written by ${tasks}, and cannot be divided among ${now}`,
       zh: `状态 "${name}" 是由 ${before} 个 task 写的，不能分给 ${now} 个 task`,
     },
     why: {
@@ -209,7 +237,7 @@ function notGroupedError(name: string, before: number, now: number): StormLabErr
       zh: "它的 stream 没有按状态的 key 分区，所以几个 task 可能有同一个 key",
     },
     hint: {
-      en: `run the state with ${before} tasks again; nothing is lost`,
+      en: `run the state with ${tasks} again; nothing is lost`,
       zh: `请重新用 ${before} 个 task 运行这个状态；数据没有丢失`,
     },
     exitCode: exitCodes.refused,

@@ -18,8 +18,8 @@ const keys: readonly Values[] = [...equalKeys.map(([key]) => [key]), [], ["north
 const createStore = () => new UnreliableStore(new SeededRandom(1));
 
 async function openTask(store: StateStore, partition = 0, partitions = 1, onGap = assert.ifError): Promise<State> {
-  const { table, log, open } = await openPartition<number>({ store, name: "counts", partition, partitions, seed: 1 });
-  return new TableMapState({ name: "counts", table, durable: { log, open, onGap, close: async () => {} } });
+  const { table, ...loaded } = await openPartition<number>({ store, name: "counts", partition, partitions, seed: 1 });
+  return new TableMapState({ name: "counts", table, durable: { ...loaded, onGap, close: async () => {} } });
 }
 
 /** A count that reaches 5 is removed. */
@@ -155,6 +155,23 @@ describe("a Trident state in changelogs", () => {
     await assert.rejects(openTask(store, 0, 3), { code: "SL-TRIDENT-PARTITIONS" });
     for (const partition of [0, 1])
       assert.deepEqual(await (await openTask(store, partition, 2)).multiGet([["storm"]]), [1]);
+    for (const partition of [0, 1]) await commit(await openTask(store, partition, 2), 2, [["storm"]]);
+  });
+
+  it("refuses a key that it has given to another task, when one task's state is divided, and loses nothing", async () => {
+    const store = createStore();
+    await commit(await openTask(store), 1, [["storm"]]);
+    const other = 1 - choosePartition(["storm"], 2);
+    await openTask(store, 1 - other, 2);
+    // The second start finds the import done, and the third one imports again.
+    for (const start of [1, 2, 3]) {
+      if (start === 3) await openTask(store, 0, 3);
+      const refusal = { code: "SL-TRIDENT-PARTITIONS", message: /written by 1 task,/ };
+      await assert.rejects(commit(await openTask(store, other, 2), 2, [["storm"]]), refusal);
+    }
+    const single = await openTask(store);
+    await commit(single, 2, [["storm"]]);
+    assert.deepEqual(await single.multiGet([["storm"]]), [2]);
   });
 
   it("refuses to load without one of its records", async () => {
