@@ -53,10 +53,10 @@ export const statefulErrorCodes: ErrorCodes = {
   },
   "SL-STATEFUL-FENCED": {
     meaning: "Another task has opened the same state, so this one may not write it any more. The worker ends.",
-    hint: "A worker that was replaced needs nothing. If two topologies write one state, give each state a name of its own.",
+    hint: "A worker that was replaced needs nothing. If two streams or topologies write one state, give each state a name of its own.",
     zh: {
       meaning: "另一个 task 打开了同一个状态，所以这个 task 不能再写它。它的 worker 会结束。",
-      hint: "被替换的 worker 不需要处理。如果两个 topology 在写同一个状态，请给每个状态起不同的名字。",
+      hint: "被替换的 worker 不需要处理。如果两个 stream 或 topology 在写同一个状态，请给每个状态起不同的名字。",
     },
   },
   "SL-STATEFUL-CHANGELOG": {

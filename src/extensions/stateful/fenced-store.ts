@@ -53,8 +53,8 @@ export function fencedError(name: string): StormLabError {
       zh: `另一个 task 打开了状态 "${name}"，所以这个 task 不再写它`,
     },
     why: {
-      en: "this worker was replaced, or two topologies write a state of the same name",
-      zh: "这个 worker 已被替换，或者有两个 topology 在写同名的状态",
+      en: "this worker was replaced, or two streams or topologies write a state of the same name",
+      zh: "这个 worker 已被替换，或者有两个 stream 或 topology 在写同名的状态",
     },
     hint: {
       en: "if the worker was replaced, nothing is lost; otherwise give each state a name of its own",
