@@ -69,6 +69,14 @@ export const tridentErrorCodes: ErrorCodes = {
       hint: "用原来的 task 数启动 topology。",
     },
   },
+  "SL-TRIDENT-EARLIER-RUN": {
+    meaning: "A state in a database has the batches of an earlier run. A local run always begins with the first batch.",
+    hint: "Give the state a new name or an empty database. Only a cluster goes on where a stream has stopped.",
+    zh: {
+      meaning: "数据库里的状态有之前一次运行的批次。本地运行总是从第一个批次开始。",
+      hint: "给状态换个名字，或使用空的数据库。只有集群才会从 stream 停下的位置继续。",
+    },
+  },
   "SL-TRIDENT-STATIC": {
     meaning: "newStaticState got a ChangelogMapStateFactory. Only the tasks that write a changelog have its values.",
     hint: "Keep a state that others read with DatabaseMapStateFactory.",

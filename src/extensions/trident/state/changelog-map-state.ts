@@ -3,6 +3,7 @@ import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { type Conf, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
 import { openStateDatabase } from "../../stateful/index.ts";
 import { openPartition } from "./changelog-partitions.ts";
+import { isLocalRun } from "./commit-errors.ts";
 import type { MapState, StateFactory } from "./state.ts";
 import { getStateUse } from "./state-use.ts";
 import { TableMapState } from "./table-map-state.ts";
@@ -49,7 +50,8 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
       seed: system.runtime.random.uint32(),
       timers: system.runtime.timers,
     });
-    const state = new TableMapState({ name, table, durable: { ...loaded, onGap: system.reportError, close } });
+    const durable = { ...loaded, isLocal: isLocalRun(system), onGap: system.reportError, close };
+    const state = new TableMapState({ name, table, durable });
     state.register(system);
     return state;
   }

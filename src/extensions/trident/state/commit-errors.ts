@@ -1,6 +1,6 @@
 /** The errors of a commit that all of storm-lab's own states share. */
-import { getErrorMessage, isStormLabError, StormLabError } from "../../../platform/base/index.ts";
-import { ReportedFailedException } from "../../../storm/topology/index.ts";
+import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../../platform/base/index.ts";
+import { ReportedFailedException, type SystemContext } from "../../../storm/topology/index.ts";
 
 /** A write that failed fails its batch, whose replay replaces it. A fenced task can never write again, so its worker must end. */
 export function toWriteFailure(name: string, error: unknown): Error {
@@ -14,6 +14,31 @@ export function stateAheadError(name: string, newest: number, txid: number): Rep
     `the state "${name}" has transaction ${newest}, and refuses the older transaction ${txid}. If the stream started from the beginning, ` +
       "use a new state with another name",
   );
+}
+
+/** True: the stream begins with its first batch in each run, since no ZooKeeper keeps its progress. */
+export function isLocalRun({ host, defersTaskIds }: SystemContext): boolean {
+  return host === null && !defersTaskIds;
+}
+
+/** No replay can cure this, so the run ends. */
+export function earlierRunError(name: string, newest: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-EARLIER-RUN",
+    what: {
+      en: `the state "${name}" has ${newest} batches of an earlier run`,
+      zh: `状态 "${name}" 里有之前一次运行的 ${newest} 个批次`,
+    },
+    why: {
+      en: "a local run always begins with the first batch, so it would count them twice",
+      zh: "本地运行总是从第一个批次开始，所以会把它们重复统计",
+    },
+    hint: {
+      en: "give the state a new name or an empty database; only a cluster goes on where a stream has stopped",
+      zh: "请给状态换个名字，或使用空的数据库；只有集群才会从 stream 停下的位置继续",
+    },
+    exitCode: exitCodes.refused,
+  });
 }
 
 export function missingBatchesError(name: string, first: number, last: number): StormLabError {

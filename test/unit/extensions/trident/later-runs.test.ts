@@ -1,0 +1,82 @@
+/** Tests what a later run finds in a Trident state that an earlier one has left in a database. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { MemoryStore } from "../../../../src/extensions/stateful/index.ts";
+import {
+  ChangelogMapStateFactory,
+  DatabaseMapStateFactory,
+  type MapState,
+} from "../../../../src/extensions/trident/index.ts";
+import { type WindowContents, WindowStore } from "../../../../src/extensions/trident/state/window-store.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
+import type { TopologyContext } from "../../../../src/storm/topology/index.ts";
+
+const address = "redis://localhost:6379/0";
+const ignore = (): void => {};
+
+/** `host` is null in a local run. */
+function createContext(database: MemoryStore, host: string | null, thisTaskIndex = 0, tasks = 1): TopologyContext {
+  const context = {
+    runtime: { databases: { open: async () => database }, random: new SeededRandom(1) },
+    host,
+    defersTaskIds: false,
+    thisTaskIndex,
+    getComponentTasks: () => Array.from({ length: tasks }, (_, index) => index + 1),
+    addFailureCleanup: ignore,
+    registerState: ignore,
+    publishEntries: ignore,
+    reportError: assert.ifError,
+  };
+  return context as unknown as TopologyContext;
+}
+
+async function commitBatches(state: MapState<number>, txids: readonly number[]): Promise<void> {
+  for (const txid of txids) {
+    await state.beginCommit(txid);
+    await state.commit(txid);
+  }
+}
+
+for (const Factory of [ChangelogMapStateFactory, DatabaseMapStateFactory]) {
+  describe(`a state of ${Factory.name} that is ahead of its stream`, () => {
+    const open = (database: MemoryStore, host: string | null) =>
+      new Factory<number>(address, "counts").makeState({}, createContext(database, host));
+
+    it("ends a second local run, which no replay could cure", async () => {
+      const database = new MemoryStore();
+      await commitBatches(await open(database, null), [1, 2, 3]);
+      await assert.rejects(commitBatches(await open(database, null), [1]), { code: "SL-TRIDENT-EARLIER-RUN" });
+    });
+
+    it("only fails the batch on a cluster, and within one local run", async () => {
+      const database = new MemoryStore();
+      const state = await open(database, null);
+      await commitBatches(state, [1, 2, 3]);
+      await assert.rejects(commitBatches(state, [1]), { name: "ReportedFailedException" });
+      await assert.rejects(commitBatches(await open(database, "node1"), [1]), { name: "ReportedFailedException" });
+    });
+  });
+}
+
+describe("windows in a changelog", () => {
+  it("go on in their own tasks after the number of tasks has changed", async () => {
+    const database = new MemoryStore();
+    const factory = new ChangelogMapStateFactory<WindowContents>(address, "windows");
+    const windows: unknown[] = [];
+    for (const [index, tasks] of [2, 5, 3].entries()) {
+      const states: MapState<WindowContents>[] = [];
+      for (let task = 0; task < tasks; task++)
+        states.push(await factory.makeState({}, createContext(database, "node1", task, tasks)));
+      for (const [task, state] of states.entries()) {
+        await state.beginCommit(index + 1);
+        const store = new WindowStore(state, { length: 3, slide: 3 }, task);
+        for (const rows of await store.addBatch([[10 * task + index]], 0, false)) windows.push(rows.flat());
+        await state.commit(index + 1);
+      }
+    }
+    assert.deepEqual(windows, [
+      [0, 1, 2],
+      [10, 11, 12],
+    ]);
+  });
+});
