@@ -4,6 +4,7 @@ import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { type ApacheStorm as Commands, prepareApacheStorm } from "../../scripts/interop/apache-storm.ts";
 import { type ApacheEnsemble, prepareApacheZooKeeper } from "../../scripts/interop/apache-zookeeper.ts";
@@ -25,6 +26,8 @@ import { signalProcesses } from "./worker-processes.ts";
 
 const run = promisify(execFile);
 const runtime = createRealRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
+const stormLab = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
+const topology = fileURLToPath(new URL("topology.ts", import.meta.url));
 const host = "127.0.0.1";
 /** A log writer starts each worker, and its command line contains the worker's. */
 const roles = [
@@ -105,9 +108,10 @@ export class ApacheStorm implements ComparedCluster {
   }
 
   async submit(options: TopologyOptions): Promise<void> {
-    const [program = "", ...args] = this.#parts.commands.submit(this.#parts.jar, "PeerTopology", [
-      JSON.stringify(options),
-    ]);
+    const json = JSON.stringify(options);
+    const [program = "", ...args] = options.isOnApacheStorm
+      ? [process.execPath, stormLab, "submit", "--no-wait", "--config", this.config, topology, json]
+      : this.#parts.commands.submit(this.#parts.jar, "PeerTopology", [json]);
     await run(program, args, { timeout: timeoutMs, cwd: this.#parts.folder, maxBuffer: outputBytesMax });
   }
 

@@ -151,11 +151,11 @@ function listContestants(each: TopologyCase, getCluster: (column: Column) => Com
     .reverse()
     .map((column) => ({
       column,
-      side: getCluster(column),
+      side: getCluster(topology.isOnApacheStorm ? peerColumn : column),
       topology: column === "storm-lab" ? topology : (each.peer?.topology ?? topology),
       conf: column === "storm-lab" ? {} : { ...each.peer?.conf, ...(column === tunedColumn ? tuned : {}) },
       perTuple,
-      warmUpMs: getWarmUpMs(topology.isJar ? peerColumn : column),
+      warmUpMs: getWarmUpMs(topology.isJar || topology.isOnApacheStorm ? peerColumn : column),
     }));
 }
 

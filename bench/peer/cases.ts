@@ -79,6 +79,13 @@ export const topologyCases: readonly TopologyCase[] = [
   compute(4),
   exactlyOnceCase(1),
   exactlyOnceCase(2),
+  {
+    name: "our Trident on Apache Storm",
+    lines: [{ figure: "1000/s" }],
+    topology: { ...plainWords, shape: "trident", isOnApacheStorm: true },
+    peer: { topology: { ...plainWords, shape: "trident" }, conf: {} },
+    perTuple: wordsPerSentence,
+  },
   // Storm's storm.py waits for an answer after each word, so both sides wait.
   splitterCase("Python splitters, Storm's adapter", "python", atLeast(2)),
   splitterCase("Python splitters, our adapter", "lab-python", atLeast(2)),

@@ -32,7 +32,9 @@ export const peers: Readonly<Record<string, Peer>> = {
     version: `${apacheStormVersion} on ZooKeeper ${apacheZooKeeperVersion}`,
     topologyCases,
     otherCases: [...yardsticks, ...otherCases],
-    notes: [],
+    notes: [
+      'In "our Trident on Apache Storm" both columns run in Apache\'s worker. Our costs there leave out the processes of the components.',
+    ],
     // Seen on two quiet cores: the JVM has compiled Storm's hot code after half a minute.
     warmUpMs: 30_000,
     measureMs: 4000,
