@@ -72,7 +72,7 @@ function waitForCounts({ lab }: Engine, rounds: number): Promise<readonly number
   return eventually(call, timeouts.largeCluster, `the counts of ${rounds} rounds`);
 }
 
-/** Waits for three checkpoints with this count. By then its lines are acked, and the spout has saved its offset. */
+/** Waits for three checkpoints with this count. Then the lines are acked, and the spout has saved its offset. */
 async function waitForCount(folder: string, count: number): Promise<void> {
   const read = async () => {
     const counts = (await waitForLines(join(folder, "count.txt"), 1)).map(Number).filter((each) => each >= count);
