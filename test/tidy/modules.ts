@@ -37,7 +37,7 @@ export const modules: readonly Module[] = [
   { path: "src/platform/http", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
   { path: "src/zookeeper", mayImport: ["base", "runtime", "wire", "metrics", "http"], entryPoints: ["index.ts"] },
   { path: "src/storm/topology", mayImport: ["base", "runtime"], entryPoints: ["index.ts", "topology-id.ts"] },
-  { path: "src/storm/conf", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
+  { path: "src/storm/conf", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts", "worker-memory.ts"] },
   {
     path: "src/storm/cluster-state",
     mayImport: ["base", "runtime", "topology", "wire", "zookeeper"],
@@ -106,7 +106,7 @@ export const modules: readonly Module[] = [
       "metrics",
       "http",
     ],
-    entryPoints: ["index.ts", "cluster/index.ts"],
+    entryPoints: ["index.ts", "cluster/index.ts", "component-worker.ts"],
   },
   {
     path: "src/storm/local",

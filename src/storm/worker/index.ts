@@ -7,11 +7,10 @@ export {
   memoryLowError,
   readMemoryLimitMb,
   toHeapOption,
-} from "../conf/index.ts";
+} from "../conf/worker-memory.ts";
 export type { ResultValue } from "../results/values.ts";
 export { componentError, describeScope, reportedError, toWorkerError, uncaughtError } from "./component-error.ts";
 export { publishComponentResults } from "./component-results.ts";
-export { openComponentWorker } from "./component-worker.ts";
 export { createHangDetector, type Hang, hangError } from "./hangs.ts";
 export { watchMemory } from "./memory-watch.ts";
 export { mergeReports, type TopologyReport, type WorkerReport } from "./results.ts";

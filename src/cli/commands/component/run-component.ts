@@ -14,12 +14,8 @@ import { ComponentProcess, type ErrorFormatter, Parent } from "../../../storm/mu
 import { ShellBolt, ShellSpout } from "../../../storm/multilang/index.ts";
 import type { AnyComponent } from "../../../storm/topology/index.ts";
 import { type LoadedComponent, loadComponent } from "../../../storm/user-code/index.ts";
-import {
-  componentError,
-  openComponentWorker,
-  publishComponentResults,
-  reportedError,
-} from "../../../storm/worker/index.ts";
+import { openComponentWorker } from "../../../storm/worker/component-worker.ts";
+import { componentError, publishComponentResults, reportedError } from "../../../storm/worker/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
 import { captureOutput } from "../../user-code-output.ts";

@@ -49,6 +49,7 @@ const ruled: Readonly<Record<string, keyof typeof wants>> = {
   "topology.state.checkpoint.interval.ms": "positive",
   "topology.state.provider": "className",
   "topology.state.provider.config": "text",
+  "storm-lab.state.changelog": "yesOrNo",
   "storm-lab.subprocess.memory.max.mb": "positive",
   "storm-lab.task.execute.max.in.flight": "positiveInteger",
   "storm-lab.worker.threads": "positiveInteger",
@@ -145,7 +146,7 @@ test("Config sets Storm's keys", () => {
 
 test("the constants of Config are keys that have a rule", () => {
   const constants = Object.values(Config as unknown as Record<string, string>);
-  assert.equal(constants.length, 17);
+  assert.equal(constants.length, 18);
   for (const key of constants) assert.ok(key in ruled, key);
 });
 
