@@ -23,6 +23,7 @@ import {
   type OutputFieldsDeclarer,
   ReturnResults,
   ShellBolt,
+  ShellSpout,
   type SpoutOutputCollector,
   SqliteInsertBolt,
   TopologyBuilder,
@@ -208,6 +209,12 @@ class Rounds extends BaseStatefulBolt<KeyValueState<string, number>> {
 }
 
 /** Emits each word in capitals. */
+class ProgramSpout extends ShellSpout {
+  override declareOutputFields(declarer: OutputFieldsDeclarer): void {
+    declarer.declare(["word"]);
+  }
+}
+
 class Program extends ShellBolt {
   override declareOutputFields(declarer: OutputFieldsDeclarer): void {
     declarer.declare(["word"]);
@@ -266,10 +273,14 @@ export default function features(args: readonly string[]): TopologyDefinition {
     .partialKeyGrouping("numbers", "partialKey", ["round"])
     .directGrouping("numbers", "direct")
     .directGrouping("doer", "direct")
+    .shuffleGrouping("program")
     .shuffleGrouping("lines")
     .addConfiguration("topology.tick.tuple.freq.secs", 1);
-  if (lacking) reader.customGrouping("program", { prepare: () => {}, chooseTasks: () => [] });
-  else reader.shuffleGrouping("program");
+  if (lacking) {
+    // Beside a stateful bolt, storm-lab runs the bolts that are programs, to pass on checkpoints. Only such a spout runs by itself.
+    builder.setSpout("program-spout", () => new ProgramSpout("python3", "words.py"));
+    reader.customGrouping("program-spout", { prepare: () => {}, chooseTasks: () => [] });
+  }
   builder.setSpout("calls", () => new DRPCSpout("capitals"));
   builder.setBolt("answer", () => new CapitalsAnswerBolt()).shuffleGrouping("calls");
   builder.setBolt("return", () => new ReturnResults()).shuffleGrouping("answer");

@@ -208,6 +208,6 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
   test("an unsupported feature is refused at submit with SL-ENGINE-LACKS", async () => {
     const args = ["submit", allFeatures, "--lacking", "--folder", cluster.directory.join("refused")];
     const { stderr } = await cluster.run(args, 10);
-    assert.match(stderr, /SL-ENGINE-LACKS.*bolt "reader" does with "program": customGrouping, or partial-key/);
+    assert.match(stderr, /SL-ENGINE-LACKS.*bolt "reader" does with "program-spout": customGrouping, or partial-key/);
   });
 });
