@@ -11,7 +11,7 @@
  * - Only one task writes a log, so its own head is the truth. A write that failed may have been done; the next one replaces it.
  * - The final records from `first` on give the final table. Those from `round` on have a value for each key that `#isInRound` marks.
  */
-import { type Entries, formatRecords, type ParsedRecord } from "./record.ts";
+import { type Entries, formatRecords } from "./record.ts";
 import {
   emptyHead,
   type Head,
@@ -69,11 +69,12 @@ export class Changelog<V> {
     const table = this.#table;
     const [saved] = await readHeads(this.#place.store, [this.#place.prefix]);
     const head = saved ?? emptyHead;
-    await readRecords<V>(this.#place, head, (record, recordNumber) => {
+    await readRecords<V>(this.#place, head, ({ packedKeys, values }, recordNumber) => {
       const isOpen = recordNumber >= head.open;
       const isInRound = !isOpen && recordNumber >= head.round;
-      if (isInRound) this.#roundEntries += Math.max(writeEntriesMin, record.values.length);
-      forEachEntry(record, table, (number, value) => {
+      if (isInRound) this.#roundEntries += Math.max(writeEntriesMin, values.length);
+      table.keys.addPacked(packedKeys, (number, index) => {
+        const value = index < values.length ? values[index] : undefined;
         if (isOpen) open.set(number, value);
         else table.set(number, value);
         if (isInRound) this.#mark(number);
@@ -189,14 +190,4 @@ function describeWrite({ size, numbers }: Entries<unknown>, cursor: number, ends
   const changedNumbers = new Int32Array(size);
   for (let i = 0; i < size; i++) changedNumbers[i] = numbers[i] as number;
   return { changedNumbers, entries: size === 0 ? 0 : Math.max(writeEntriesMin, size), cursor, endsRound };
-}
-
-/** Adds the keys of a record to the table, and visits the number of each with its value. */
-function forEachEntry<V>(
-  { packedKeys, values }: ParsedRecord<V>,
-  { keys }: ValueTable<V>,
-  visit: (number: number, value: V | undefined) => void,
-): void {
-  for (let index = 0, from = 0; from < packedKeys.length; index++, from = keys.packedEnd)
-    visit(keys.addPacked(packedKeys, from), index < values.length ? values[index] : undefined);
 }

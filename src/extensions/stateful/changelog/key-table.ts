@@ -13,11 +13,19 @@ const firstCapacity = 64;
 /** `String.fromCharCode` gets at most so many arguments. */
 const unitsMax = 4096;
 
+/**
+ * In a large table, a key costs three reads that miss the processor's cache, each after the one before. So many keys are taken together,
+ * and a short loop does the same read for each of them. Then the processor waits for all of these at once.
+ */
+const blockKeys = 128;
+const blockHashes = new Int32Array(blockKeys);
+const blockEnds = new Uint32Array(blockKeys);
+/** Takes what those loops read, so that the compiler keeps them. */
+const prefetched = new Uint32Array(blockKeys);
+
 export class KeyTable {
   /** The number of keys. */
   size = 0;
-  /** After `addPacked`: where the next packed key begins. */
-  packedEnd = 0;
   readonly seed: number;
   #bytes = new Uint8Array(16 * firstCapacity);
   /** Where each key begins in `#bytes`, and where the next one would. */
@@ -45,19 +53,17 @@ export class KeyTable {
     return this.#lookUp(key, true);
   }
 
-  /** Like `add`, for the packed key that begins at `from`. */
-  addPacked(packed: Uint8Array, from: number): number {
-    let hash = this.seed;
-    let end = from;
-    for (; end < packed.length && packed[end] !== endByte; end++) hash = addToHash(hash, packed[end] as number);
-    this.packedEnd = ++end;
-    const slot = this.#probe(hash, packed, from, end);
-    const known = this.#slots[slot + 1] as number;
-    if (known !== 0) return known - 1;
-    let to = this.#reserve(end - from);
-    const bytes = this.#bytes;
-    for (let at = from; at < end; at++) bytes[to++] = packed[at] as number;
-    return this.#insert(slot, hash, to);
+  /** Like `add`, for each of these packed keys. `visit` gets its number, and its index among them. It must not use a key table. */
+  addPacked(packed: Uint8Array, visit: (number: number, index: number) => void): void {
+    for (let from = 0, index = 0; from < packed.length; ) {
+      const count = hashBlock(this.seed, packed, from);
+      this.#prefetchBlock(count);
+      for (let i = 0; i < count; i++) {
+        const end = blockEnds[i] as number;
+        visit(this.#addHashed(blockHashes[i] as number, packed, from, end), index++);
+        from = end;
+      }
+    }
   }
 
   /** Returns the length of a packed key, in bytes. */
@@ -74,6 +80,7 @@ export class KeyTable {
     const packed = new Uint8Array(length);
     let next = 0;
     for (let i = from; i < to; i++) {
+      if ((i - from) % blockKeys === 0) this.#prefetchKeys(numbers, i, Math.min(to, i + blockKeys));
       const number = numbers[i] as number;
       const end = starts[number + 1] as number;
       for (let at = starts[number] as number; at < end; at++) packed[next++] = bytes[at] as number;
@@ -89,6 +96,31 @@ export class KeyTable {
   clear(): void {
     if (this.size > 0) this.#slots.fill(0);
     this.size = 0;
+  }
+
+  #prefetchBlock(count: number): void {
+    const slots = this.#slots;
+    const mask = slots.length - 1;
+    for (let i = 0; i < count; i++) prefetched[i] = slots[(((blockHashes[i] as number) << 1) & mask) + 1] as number;
+    // A slot has the key's number plus 1. The key ends where that next one begins.
+    for (let i = 0; i < count; i++) prefetched[i] = this.#starts[prefetched[i] as number] as number;
+    const last = this.#bytes.length - 1;
+    for (let i = 0; i < count; i++) prefetched[i] = this.#bytes[Math.min(last, prefetched[i] as number)] as number;
+  }
+
+  #prefetchKeys(numbers: ArrayLike<number>, from: number, to: number): void {
+    for (let i = from; i < to; i++)
+      prefetched[i - from] = this.#bytes[this.#starts[numbers[i] as number] as number] as number;
+  }
+
+  #addHashed(hash: number, packed: Uint8Array, from: number, end: number): number {
+    const slot = this.#probe(hash, packed, from, end);
+    const known = this.#slots[slot + 1] as number;
+    if (known !== 0) return known - 1;
+    let to = this.#reserve(end - from);
+    const bytes = this.#bytes;
+    for (let at = from; at < end; at++) bytes[to++] = packed[at] as number;
+    return this.#insert(slot, hash, to);
   }
 
   /** Packs the key behind the last one. It stays there if it is added. */
@@ -193,6 +225,18 @@ export function unpackKey(packed: Uint8Array, from: number): MapKey {
 /** Returns where the next key begins, behind the packed key at `from`. */
 export function skipKey(packed: Uint8Array, from: number): number {
   return packed.indexOf(endByte, from) + 1;
+}
+
+/** Fills `blockHashes` and `blockEnds` for the packed keys from `from` on. Returns how many it has taken. */
+function hashBlock(seed: number, packed: Uint8Array, from: number): number {
+  let count = 0;
+  for (let at = from; at < packed.length && count < blockKeys; count++) {
+    let hash = seed;
+    for (; at < packed.length && packed[at] !== endByte; at++) hash = addToHash(hash, packed[at] as number);
+    blockHashes[count] = hash;
+    blockEnds[count] = ++at;
+  }
+  return count;
 }
 
 function addToHash(hash: number, byte: number): number {

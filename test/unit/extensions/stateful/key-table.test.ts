@@ -29,12 +29,13 @@ describe("a key table", () => {
       }
       const packed = table.pack([...numbers.values()], 0, numbers.size);
       const other = new KeyTable(seed + 1);
+      const added: number[] = [];
+      other.addPacked(packed, (number, index) => void added.push(number, index));
       let from = 0;
       for (const [key, number] of numbers) {
         assert.deepEqual([table.getKey(number), unpackKey(packed, from)], [key, key]);
-        assert.deepEqual([other.addPacked(packed, from), other.find(key)], [number, number]);
+        assert.deepEqual([added[2 * number], added[2 * number + 1], other.find(key)], [number, number, number]);
         from = skipKey(packed, from);
-        assert.equal(other.packedEnd, from);
       }
     });
     fc.assert(property);
