@@ -39,6 +39,7 @@ import { prometheusCommand } from "./commands/prometheus.ts";
 import { remoteConfValueCommand } from "./commands/remote-conf-value.ts";
 import { resultsCommand } from "./commands/results.ts";
 import { runCommand } from "./commands/run.ts";
+import { savepointCommand } from "./commands/savepoint.ts";
 import { simulateCommand } from "./commands/simulate.ts";
 import { submitCommand } from "./commands/submit.ts";
 import { killWorkersCommand, nodeHealthCheckCommand, supervisorCommand } from "./commands/supervisor.ts";
@@ -86,6 +87,7 @@ export const commandTable: readonly CommandSpec[] = [
   monitorCommand,
   plotCommand,
   setLogLevelCommand,
+  savepointCommand,
   blobstoreCommand,
   newCommand,
   localCommand,

@@ -26,6 +26,7 @@ import { childErrorCodes } from "../storm/multilang/child/error-codes.ts";
 import { multilangErrorCodes } from "../storm/multilang/error-codes.ts";
 import { nimbusErrorCodes } from "../storm/nimbus/error-codes.ts";
 import { resultsErrorCodes } from "../storm/results/error-codes.ts";
+import { savepointErrorCodes } from "../storm/savepoint/error-codes.ts";
 import { scheduleErrorCodes } from "../storm/scheduler/error-codes.ts";
 import { submitErrorCodes } from "../storm/submit/error-codes.ts";
 import { supervisorErrorCodes } from "../storm/supervisor/error-codes.ts";
@@ -60,6 +61,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     httpErrorCodes,
     javaErrorCodes,
     submitErrorCodes,
+    savepointErrorCodes,
     multilangErrorCodes,
     transportErrorCodes,
     uiErrorCodes,

@@ -300,6 +300,11 @@ export interface Database {
    */
   scan(prefix: string): Promise<ReadonlyMap<string, string>>;
   /**
+   * Like `scan`, for a few thousand keys at a time. `cursor` is null at first, and then that of the page before. A key that stays meanwhile
+   * comes at least once; a Redis may repeat it.
+   */
+  scanPage(prefix: string, cursor: string | null): Promise<ScanPage>;
+  /**
    * Runs statements in the database's own language, for data that other programs read there. All or none are done, as with `write`; but a
    * Redis that refuses one command may still do the others, which `findRefusedStatements` reads from the error. Returns one result for
    * each: the rows of SQLite, the reply of Redis. A simulated Redis knows no commands.
@@ -307,6 +312,12 @@ export interface Database {
   run(statements: readonly Statement[]): Promise<readonly unknown[]>;
   /** Closes after the calls that were made before it. Idempotent. */
   close(): Promise<void>;
+}
+
+export interface ScanPage {
+  readonly texts: ReadonlyMap<string, string>;
+  /** Null: this is the last page. */
+  readonly cursor: string | null;
 }
 
 /** SQL and the values of its question marks, or a command of Redis and its arguments. */

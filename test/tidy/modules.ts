@@ -87,7 +87,12 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts", "topology/index.ts"],
   },
   { path: "src/storm/transport", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
-  { path: "src/storm/executor", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
+  {
+    path: "src/storm/savepoint",
+    mayImport: ["base", "runtime", "topology", "conf", "wire", "client"],
+    entryPoints: ["index.ts"],
+  },
+  { path: "src/storm/executor", mayImport: ["base", "runtime", "topology", "savepoint"], entryPoints: ["index.ts"] },
   {
     path: "src/storm/worker",
     mayImport: [
@@ -115,7 +120,8 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/submit",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "user-code", "provision"],
+    // biome-ignore format: a line for each name would make this file too long
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "provision"],
     entryPoints: ["index.ts", "apache.ts"],
   },
   {
@@ -362,6 +368,7 @@ export const modules: readonly Module[] = [
       "stateful",
       "connectors",
       "trident",
+      "savepoint",
       "submit",
       "dev",
       "java",

@@ -29,7 +29,8 @@ export async function runSubmitJar(
 ): Promise<number> {
   const { options, rest } = input;
   if (options.name !== undefined) throw notForJarsError("name");
-  for (const option of ["inactive", "dryRun", "fresh"] as const) if (options[option]) throw notForJarsError(option);
+  for (const option of ["inactive", "dryRun", "fresh", "from"] as const)
+    if (options[option]) throw notForJarsError(option);
   for (const option of mavensOptions) {
     if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }

@@ -1,10 +1,16 @@
 /** Runs `storm-lab submit`: it reads the options, and prints what `submitFile` reports. */
 
-import { exitCodes } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
 import { allowSubmitKeys, parseOverrides } from "../../storm/conf/index.ts";
-import { submitFile } from "../../storm/submit/index.ts";
+import { openSavepointFile } from "../../storm/savepoint/index.ts";
+import {
+  openSavepointContext,
+  type SavepointProgress,
+  type SubmitEvent,
+  submitFile,
+} from "../../storm/submit/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import { exitAtHangup } from "../interruption.ts";
@@ -13,6 +19,7 @@ import { refuseJarsOptions } from "./jar-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { checkConfForEngine, createRetryReporter } from "./nimbus-call.ts";
 import { resolveProgramPath } from "./program-path.ts";
+import { SavepointProgressLine } from "./savepoint-output.ts";
 import { openClient } from "./storm-conf.ts";
 import type { submitCommand } from "./submit.ts";
 import { printNextCommands, printSubmitEvent } from "./submit-output.ts";
@@ -23,6 +30,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   const path = resolve(file);
   if (await isJavaProgram(path)) return (await import("./submit-jar.ts")).runSubmitJar(context, input, file);
   refuseJarsOptions(options, path);
+  if (options.from !== undefined && options.inactive) throw inactiveRestoreError();
   exitAtHangup(process);
   const { runtime, conf, cluster, ifOwn } = await openClient(context, input, "submit");
   const signal = context.interrupted;
@@ -30,8 +38,18 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   const dryRun = options.dryRun;
   // A dry run needs no cluster.
   if (!dryRun) await checkConfForEngine(context, allowSubmitKeys(ifOwn, options.conf), client.calls);
+  await using savepoint =
+    options.from === undefined ? null : await openSavepointFile(runtime.fs, resolve(options.from));
+  await using savepointClient = new NimbusClient({ runtime, conf });
+  using line = new SavepointProgressLine(context);
+  const onProgress = (progress: SavepointProgress) => line.show(progress);
+  await using savepoints = openSavepointContext({ runtime, client: savepointClient, signal, onProgress }, conf);
+  const onEvent = (event: SubmitEvent) => {
+    line.clear();
+    printSubmitEvent(context, cluster, event);
+  };
   const [submitted] = await submitFile(
-    { runtime, client, signal, onEvent: (event) => printSubmitEvent(context, cluster, event) },
+    { runtime, client, signal, onEvent },
     {
       path,
       args: input.rest,
@@ -41,6 +59,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       replace: options.replace ? () => true : undefined,
       inactive: options.inactive,
       fresh: options.fresh,
+      from: savepoint === null ? undefined : { file: savepoint, context: savepoints },
       wait: options.wait,
       dryRun,
       executable: findOwnExecutable(),
@@ -48,4 +67,20 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   );
   if (submitted !== undefined && !dryRun) printNextCommands(context, submitted.name, options);
   return exitCodes.done;
+}
+
+function inactiveRestoreError(): StormLabError {
+  return new StormLabError({
+    code: "SL-COMMAND-VALUE",
+    what: { en: "--inactive does not work with --from", zh: "--inactive 不能和 --from 一起使用" },
+    why: {
+      en: "the tasks load a savepoint only when their topology is active",
+      zh: "只有 topology 处于活动状态时，task 才会加载 savepoint",
+    },
+    hint: {
+      en: "leave out --inactive, and deactivate the topology afterwards",
+      zh: "去掉 --inactive，之后再停用 topology",
+    },
+    exitCode: exitCodes.usage,
+  });
 }

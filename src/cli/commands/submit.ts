@@ -81,6 +81,13 @@ export const submitCommand = defineCommand({
         zh: "从头开始：清除这个名字下 spout 的读取进度和 bolt 的状态",
       },
     },
+    {
+      flags: "--from <file>",
+      summary: {
+        en: "begin with the states and positions of a savepoint, in place of those that the topology has",
+        zh: "从 savepoint 里的状态和位置开始，取代 topology 现有的状态和位置",
+      },
+    },
     { flags: "--no-wait", summary: { en: "return as soon as nimbus has taken it", zh: "nimbus 收下后立即返回" } },
     {
       flags: "--dry-run",

@@ -88,7 +88,8 @@ export class FileSpout extends BaseRichSpout {
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
     this.backoff = new RetryBackoff(runtime.timers);
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
-    const path = resolveStatePath(context, `${getFileOffsetsPath(context.topologyName)}/${thisComponentId}`);
+    const ownPath = `${getFileOffsetsPath(context.topologyName)}/${thisComponentId}`;
+    const path = resolveStatePath(context, ownPath);
     const offsets = new FileOffsets(this.context.transactional, path, this.context.host);
     const kept = await offsets.load();
     await requireFilesHost(this.context, kept);
@@ -102,6 +103,11 @@ export class FileSpout extends BaseRichSpout {
     });
     this.context.addFailureCleanup(() => this.close());
     await this.files.begin(kept);
+    // Each task stores its offsets once a second. When all have, the first one saves them.
+    this.context.savepoints.add({
+      isAtRest: () => this.files.isStored,
+      save: async () => (thisTaskIndex === 0 ? { kind: "positions", paths: [ownPath] } : null),
+    });
   }
 
   override nextTuple(): void | Promise<void> {

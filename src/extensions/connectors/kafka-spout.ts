@@ -4,6 +4,8 @@ import {
   BaseRichSpout,
   type Conf,
   type OutputFieldsDeclarer,
+  type RestoredContent,
+  type SavedEntries,
   type SpoutOutputCollector,
   type SystemContext,
   stateKeys,
@@ -113,11 +115,13 @@ export class KafkaSpout extends BaseRichSpout {
       topics,
       strategy: firstPollOffsetStrategy ?? "UNCOMMITTED_EARLIEST",
       commitMs: offsetCommitPeriodMs ?? commitMsDefault,
+      restored: await readOffsets(this.context.savepoints.findRestored("kafka")),
       isMine: (index) => index % tasks === thisTaskIndex,
       onRecords: () => this.context.wakeUp(),
       onError: (error) => collector.reportError(error),
     });
     this.topics = consumer;
+    this.context.savepoints.add({ save: async () => ({ kind: "kafka", entries: listOffsets(consumer) }) });
     this.context.addFailureCleanup(() => this.stop());
     await consumer.begin().catch((error: unknown) => {
       throw isStormLabError(error) ? error : kafkaUnreachableError(bootstrapServers, error);
@@ -175,6 +179,17 @@ export class KafkaSpout extends BaseRichSpout {
     const { source, record } = emitted.fetched;
     this.collector.emit([source.topic, source.partition, record.offset, record.key, record.value], emitted);
   }
+}
+
+async function* listOffsets({ offsets }: TopicConsumer): SavedEntries {
+  yield Array.from(offsets, ([partition, offset]) => [JSON.stringify(partition), String(offset)]);
+}
+
+async function readOffsets(restored: RestoredContent | null): Promise<ReadonlyMap<string, number>> {
+  const offsets = new Map<string, number>();
+  for await (const entries of restored?.entries ?? [])
+    for (const [partition, offset] of entries) offsets.set(JSON.parse(partition) as string, Number(offset));
+  return offsets;
 }
 
 /** JavaScript and YAML have no types that would catch a wrong value. */

@@ -58,6 +58,8 @@ export class CheckpointSpout extends BaseRichSpout {
     if (conf["topology.acker.executors"] === 0) throw noAckersError();
     this.context = toSystemContext(context);
     this.collector = collector;
+    // Checkpoints bring the stateful bolts to rest.
+    this.context.savepoints.add({ keepsRunning: true });
     this.intervalMs = Math.max(intervalMsMin, conf["topology.state.checkpoint.interval.ms"] as number);
     this.store = await openStateStore(conf, this.context);
     this.context.addFailureCleanup(() => this.close());

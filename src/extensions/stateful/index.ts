@@ -8,6 +8,7 @@ export { ChangelogState } from "./changelog-state.ts";
 export { fencedError, fenceStore } from "./fenced-store.ts";
 export { JoinBolt } from "./joins/join-bolt.ts";
 export type { KeyValueState, StateKey } from "./key-value-state.ts";
+export { toSavedEntries } from "./saved-entries.ts";
 export { openStateDatabase } from "./state-database.ts";
 export { serializeValue } from "./state-serializer.ts";
 export { MemoryStore, type StateStore } from "./state-store.ts";

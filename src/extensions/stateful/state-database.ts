@@ -1,16 +1,19 @@
 /** Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or an old one unnoticed. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
-import { isSameMachine, requireStateHost, type SystemContext } from "../../storm/topology/index.ts";
+import { isSameMachine, requireStateHost, type SystemContext, stateKeys } from "../../storm/topology/index.ts";
 
 /**
  * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task. `fileKey` names a SQLite file in ZooKeeper; the default is its path.
+ * If the conf has `storm-lab.state.database`, that database takes the place of each SQLite file.
  *
  * Throws the errors of `Databases.open`. On a cluster it also throws SL-DATA-ELSEWHERE if the file is on another host, and
  * SL-STATEFUL-FILE-GONE if the file has vanished under a running topology. After a new submit, the second is only reported.
  */
-export async function openStateDatabase(context: SystemContext, address: string, fileKey?: string): Promise<Database> {
+export async function openStateDatabase(context: SystemContext, given: string, fileKey?: string): Promise<Database> {
   const { runtime, host, topologyId } = context;
+  const replacement = parseDatabaseAddress(given).kind === "sqlite" ? context.conf[stateKeys.database] : null;
+  const address = typeof replacement === "string" ? replacement : given;
   const parsed = parseDatabaseAddress(address);
   if (parsed.kind !== "sqlite" || host === null) return runtime.databases.open(address);
   const { transactional } = context;

@@ -9,6 +9,7 @@ import {
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type TopologyContext,
+  toSystemContext,
   type Values,
 } from "../../storm/topology/index.ts";
 import { declareStreams, groupStreams } from "./group-streams.ts";
@@ -47,6 +48,8 @@ export class CallSpout extends BaseRichSpout {
 
   override open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
+    // A call changes no state.
+    toSystemContext(context).savepoints.add({ keepsRunning: true });
     this.targets = this.plan.groups.flatMap(({ targets }) => targets.flatMap((id) => context.getComponentTasks(id)));
     this.next = context.thisTaskId * callsOfTask;
     const emit = (values: Values, messageId: unknown): readonly number[] => this.begin(values, messageId);

@@ -93,13 +93,14 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     this.pendingMax = (conf["topology.max.spout.pending"] as number | null) ?? 1;
     this.everyMs = conf["topology.trident.batch.emit.interval.millis"] as number;
     this.by = Buffer.from(this.context.runtime.random.bytes(8)).toString("hex");
-    this.path = resolveStatePath(context, `${this.given.map(({ streamId }) => streamId).join("+")}/coordinator`);
+    this.path = resolveStatePath(context, this.ownPath);
     this.sources = await Promise.all(
       this.given.map(async ({ streamId, spout }) => ({
         streamId,
         coordinator: await spout.getCoordinator(streamId, conf, context),
       })),
     );
+    this.joinSavepoints();
     this.text = await this.context.transactional.get(this.path);
     if (this.text === null) return;
     const remembered = JSON.parse(this.text) as StoredProgress;
@@ -146,6 +147,21 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     for (const { coordinator } of this.sources) await coordinator.close?.();
   }
 
+  private get ownPath(): string {
+    return `${this.given.map(({ streamId }) => streamId).join("+")}/coordinator`;
+  }
+
+  /** The batches under way are committed while a savepoint waits. The sources keep their positions below the ids of their streams. */
+  private joinSavepoints(): void {
+    const sourcePaths = this.given.flatMap(({ streamId }) => [`${streamId}/user`, `${streamId}/files`]);
+    this.context.savepoints.add({
+      keepsRunning: true,
+      isAtRest: () => this.attempts.size === 0 && this.committed === null,
+      countChanges: () => this.current,
+      save: async () => ({ kind: "positions", paths: [this.ownPath, ...sourcePaths] }),
+    });
+  }
+
   private get isOver(): boolean {
     return this.sources.every(({ coordinator }) => coordinator.isExhausted?.() === true);
   }
@@ -156,7 +172,8 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     if (this.context.runtime.clock.monotonicMs() - this.begunMs < this.everyMs) return null;
     let txid = this.current;
     while (this.active.has(txid)) txid++;
-    return txid;
+    const isPaused = this.context.savepoints.phase !== "none" && !this.attempts.has(txid);
+    return isPaused ? null : txid;
   }
 
   /** Records a commit, begins a batch, or does both in one write. No task is told before the write is done. */

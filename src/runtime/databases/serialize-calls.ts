@@ -20,6 +20,7 @@ export function serializeCalls(database: Database): Database {
     write: (changes) => next(async () => (changes.size === 0 ? undefined : database.write(changes))),
     writeIf: (expected, changes) => next(() => database.writeIf(expected, changes)),
     scan: (prefix) => next(() => database.scan(prefix)),
+    scanPage: (prefix, cursor) => next(() => database.scanPage(prefix, cursor)),
     run: (statements) => next(async () => (statements.length === 0 ? [] : database.run(statements))),
     close: () => {
       closed ??= next(() => database.close());

@@ -1,6 +1,6 @@
 /** The exchanges with Redis that take more than one command, and what its error replies mean. They need Redis 6.0, and no scripts. */
 
-import type { Statement } from "../runtime.ts";
+import type { ScanPage, Statement } from "../runtime.ts";
 
 /** One SCAN looks at about so many keys, which takes Redis a few milliseconds. */
 const scanPageKeys = 2000;
@@ -51,7 +51,7 @@ export async function invalidateWatches(redis: Redis, key: string): Promise<void
 
 /** Lists the keys page by page, so that Redis serves other clients in between. Then it reads all values at one moment. */
 export async function scanPrefix(redis: Redis, prefix: string, onPage: () => void): Promise<Map<string, string>> {
-  const pattern = `${prefix.replace(/[\\*?[\]]/g, "\\$&")}*`;
+  const pattern = toPattern(prefix);
   // SCAN may name a key twice.
   const found = new Set<string>();
   let cursor = "0";
@@ -71,7 +71,21 @@ export async function scanPrefix(redis: Redis, prefix: string, onPage: () => voi
     if (error !== null) throw error;
     return reply as (string | null)[];
   });
-  // MGET has no value for a key of another type.
+  return toTexts(keys, values);
+}
+
+export async function scanPrefixPage(redis: Redis, prefix: string, cursor: string | null): Promise<ScanPage> {
+  const [next, keys] = await redis.scan(cursor ?? "0", "MATCH", toPattern(prefix), "COUNT", scanPageKeys);
+  const values = keys.length === 0 ? [] : await redis.mget(keys);
+  return { texts: toTexts(keys, values), cursor: next === "0" ? null : next };
+}
+
+function toPattern(prefix: string): string {
+  return `${prefix.replace(/[\\*?[\]]/g, "\\$&")}*`;
+}
+
+/** MGET has no value for a key of another type. */
+function toTexts(keys: readonly string[], values: readonly (string | null)[]): Map<string, string> {
   return new Map(keys.flatMap((key, index) => (typeof values[index] === "string" ? [[key, values[index]]] : [])));
 }
 

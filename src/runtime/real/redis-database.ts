@@ -14,7 +14,7 @@ import {
   databaseUnreachableError,
 } from "../databases/errors.ts";
 import { pause } from "../pause.ts";
-import type { Database, Statement } from "../runtime.ts";
+import type { Database, ScanPage, Statement } from "../runtime.ts";
 import {
   executeTransaction,
   invalidateWatches,
@@ -23,6 +23,7 @@ import {
   isTemporaryReply,
   readEvictionPolicy,
   scanPrefix,
+  scanPrefixPage,
   watchValues,
 } from "./redis-commands.ts";
 import { realClock, realTimers } from "./time.ts";
@@ -85,6 +86,10 @@ export class RedisDatabase implements Database {
   async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
     this.#refuseEviction();
     return this.#request(({ redis, restartTimeout }) => scanPrefix(redis, prefix, restartTimeout));
+  }
+
+  scanPage(prefix: string, cursor: string | null): Promise<ScanPage> {
+    return this.#request(({ redis }) => scanPrefixPage(redis, prefix, cursor));
   }
 
   async run(commands: readonly Statement[]): Promise<readonly unknown[]> {

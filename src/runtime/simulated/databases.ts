@@ -35,6 +35,7 @@ export function createSimulatedDatabases(
         write: (changes) => acknowledge(database.write(changes)),
         writeIf: (expected, changes) => acknowledge(database.writeIf(expected, changes)),
         scan: (prefix) => database.scan(prefix),
+        scanPage: (prefix, cursor) => database.scanPage(prefix, cursor),
         run: (statements) => acknowledge(database.run(statements)),
         close: () => database.close(),
       });

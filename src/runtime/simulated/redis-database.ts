@@ -5,7 +5,7 @@
 
 import type { RedisAddress } from "../databases/address.ts";
 import { databaseRefusedError, databaseTimeoutMs, databaseUnreachableError } from "../databases/errors.ts";
-import type { Clock, Database, Links, RequestLink, Statement } from "../runtime.ts";
+import type { Clock, Database, Links, RequestLink, ScanPage, Statement } from "../runtime.ts";
 import type { Program } from "./kernel.ts";
 
 /** Null is what JSON has for undefined. */
@@ -77,6 +77,10 @@ export class SimulatedRedisDatabase implements Database {
 
   async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
     return new Map((await this.#request({ scan: prefix }, retryMs)) as [string, string][]);
+  }
+
+  async scanPage(prefix: string): Promise<ScanPage> {
+    return { texts: await this.scan(prefix), cursor: null };
   }
 
   run([statement]: readonly Statement[]): Promise<readonly unknown[]> {

@@ -7,7 +7,7 @@ import { posix } from "node:path";
 import type { SqliteAddress } from "../databases/address.ts";
 import { databaseRefusedError } from "../databases/errors.ts";
 import type { SqliteConnection } from "../real/sqlite-connection.ts";
-import { type Database, FsError, type Statement } from "../runtime.ts";
+import { type Database, FsError, type ScanPage, type Statement } from "../runtime.ts";
 import type { Disk } from "./disk.ts";
 import { DiskFile } from "./disk-file.ts";
 import type { SimulatedFileSystem } from "./file-system.ts";
@@ -59,6 +59,10 @@ export class SimulatedSqliteDatabase implements Database {
 
   scan(prefix: string): Promise<ReadonlyMap<string, string>> {
     return this.#read("scan", () => this.#connection.scan(prefix));
+  }
+
+  scanPage(prefix: string, cursor: string | null): Promise<ScanPage> {
+    return this.#read("scan", () => this.#connection.scanPage(prefix, cursor));
   }
 
   run(statements: readonly Statement[]): Promise<readonly unknown[]> {

@@ -57,8 +57,11 @@ export class BoltTask {
 
   async prepare(): Promise<void> {
     const { conf } = this.context;
-    if (this.#rich !== null) await this.#rich.prepare(conf, this.context, this.#collector);
-    else await this.#basic?.prepare(conf, this.context);
+    await this.context.savepoints.open(() =>
+      this.#rich === null
+        ? this.#basic?.prepare(conf, this.context)
+        : this.#rich.prepare(conf, this.context, this.#collector),
+    );
     if (this.context.hooks.length === 0) return;
     this.#hooked = true;
     this.sampler.takeAll();
@@ -67,6 +70,7 @@ export class BoltTask {
   }
 
   async cleanup(): Promise<void> {
+    this.context.savepoints.stop();
     try {
       await this.#component.cleanup();
     } finally {

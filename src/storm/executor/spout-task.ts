@@ -62,7 +62,8 @@ export class SpoutTask {
 
   async open(): Promise<void> {
     const { conf } = this.context;
-    await this.#spout.open(conf, this.context, this.#createCollector());
+    const part = { isAtRest: () => this.pendingCount === 0 && !this.awaiting, countChanges: () => this.#emits };
+    await this.context.savepoints.open(() => this.#spout.open(conf, this.context, this.#createCollector()), part);
     if (this.context.hooks.length === 0) return;
     this.outputs.setHooks(this.context.hooks);
     for (const hook of this.context.hooks) hook.prepare?.(conf, this.context);
@@ -78,6 +79,7 @@ export class SpoutTask {
   }
 
   async close(): Promise<void> {
+    this.context.savepoints.stop();
     try {
       await this.#spout.close();
     } finally {
@@ -88,6 +90,7 @@ export class SpoutTask {
 
   /** Returns true if it emitted, or may still emit because it returned a promise. */
   nextTuple(): boolean {
+    if (this.context.savepoints.isPaused) return false;
     const before = this.#emits;
     const promise = this.#spout.nextTuple();
     if (!isPromise(promise)) return this.#emits !== before;

@@ -1,6 +1,7 @@
 /** Implements `TopologyContext` with a plan. */
 import { exitCodes, must, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { TaskAgent, takesPart } from "../savepoint/index.ts";
 import type {
   Conf,
   Counter,
@@ -15,6 +16,7 @@ import type {
   TransactionalState,
   TupleHolder,
 } from "../topology/index.ts";
+import { savepointKeys, stateKeys } from "../topology/index.ts";
 import { getComponent, isSystemKind, type PlannedComponent, type TopologyPlan } from "./plan.ts";
 import { type PublishedPart, type PublishedSource, readPublished } from "./published-values.ts";
 
@@ -81,6 +83,7 @@ export class TaskContext implements SystemContext {
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
+  readonly savepoints: TaskAgent;
   readonly #plan: TopologyPlan;
   readonly #published = new Map<string, PublishedSource | (() => PublishedSource)>();
   readonly #states: RegisteredState[] = [];
@@ -109,6 +112,11 @@ export class TaskContext implements SystemContext {
     this.thisComponentId = component.id;
     this.thisTaskIndex = component.tasks.indexOf(taskId);
     this.conf = component.conf;
+    const isOnCluster = worker.host !== null;
+    this.savepoints = new TaskAgent(
+      this,
+      isOnCluster && takesPart(component.kind === "spout", component.conf) && keepsState(plan),
+    );
   }
 
   getComponentIds(): readonly string[] {
@@ -221,6 +229,11 @@ export class TaskContext implements SystemContext {
       exitCode: exitCodes.refused,
     });
   }
+}
+
+/** A task that runs as a process has only its own component's conf in its plan. */
+function keepsState({ conf, components }: TopologyPlan): boolean {
+  return conf[savepointKeys.isEnabled] === true || [...components.values()].some((each) => stateKeys.kind in each.conf);
 }
 
 function put(map: Map<string, Map<string, GroupingSpec>>, first: string, second: string, grouping: GroupingSpec): void {

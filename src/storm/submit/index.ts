@@ -12,6 +12,8 @@ export {
   type ReplaceFilter,
   removeMatching,
 } from "./replace.ts";
+export { openSavepointContext, type SavepointProgress } from "./savepoint/context.ts";
+export { type TakenSavepoint, takeSavepoint } from "./savepoint/take-savepoint.ts";
 export type { StateNotice } from "./state-notice.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";
 export { type TupleFlow, waitForTuples } from "./tuple-flow.ts";

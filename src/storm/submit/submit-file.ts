@@ -1,6 +1,7 @@
 /** Loads a topology file or a program that calls StormSubmitter, packs its code, and submits each topology that it makes. */
 import { detectEngine, fetchNodeSystems, uploadFile } from "../client/index.ts";
 import { isTopologyKey } from "../conf/index.ts";
+import type { SavepointFile } from "../savepoint/index.ts";
 import {
   type Conf,
   type ConfLike,
@@ -27,6 +28,8 @@ import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
 import { requireFreeName } from "./free-name.ts";
 import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
+import type { SavepointContext } from "./savepoint/context.ts";
+import { Restore } from "./savepoint/restore.ts";
 import { createFreshConf, reportState } from "./state-notice.ts";
 import { waitForTuples } from "./tuple-flow.ts";
 
@@ -41,6 +44,8 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly replace?: ReplaceFilter | undefined;
   /** True: spouts and stateful bolts start anew, and what they kept under this name is removed. Default: false. */
   readonly fresh?: boolean;
+  /** The topology begins with the states and positions of this savepoint. It is active afterwards. Default: none. */
+  readonly from?: { readonly file: SavepointFile; readonly context: SavepointContext } | undefined;
   /** False: does not wait until the topology has slots, and on Apache Storm until its tuples flow. Default: true. */
   readonly wait?: boolean;
   /** True: checks each topology and reports it, without a call to nimbus. Default: false. */
@@ -119,6 +124,8 @@ async function submitTopology(
   validateJsonConf(conf, "the topology's conf");
   for (const text of description.warnings) onEvent({ type: "warning", text });
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
+  const { from } = options;
+  const restore = from === undefined ? null : new Restore(from.context, from.file, { name, description, conf });
   if (options.dryRun === true) {
     onEvent({ type: "dryRun", topology: { name, conf, description, codeBytes } });
     return { name, codeBytes, info: null, topology };
@@ -130,7 +137,8 @@ async function submitTopology(
   const replaces = await canReplace(client, name, options.replace);
   if (!replaces) await requireFreeName(context, name);
   const { executable } = options;
-  const sentConf = options.fresh === true ? { ...conf, ...createFreshConf(context, isApache) } : conf;
+  const isFresh = options.fresh === true || restore !== null;
+  const sentConf = isFresh ? { ...conf, ...createFreshConf(context, isApache), ...restore?.conf } : conf;
   const sent = isApache
     ? await (await import("./apache.ts")).prepareForApacheStorm(context, {
         description,
@@ -142,16 +150,20 @@ async function submitTopology(
   const location = await uploadFile(client, archive, (sentBytes, totalBytes) =>
     onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
   );
-  if (replaces) await killForReplacement(context, name);
-  await client.calls.submitTopologyWithOpts({
-    name,
-    uploadedJarLocation: location,
-    ...sent,
-    options: { initial_status: options.inactive === true ? "INACTIVE" : "ACTIVE" },
-  });
+  const submit = async (): Promise<void> => {
+    if (replaces) await killForReplacement(context, name);
+    const initial_status = options.inactive === true || restore !== null ? "INACTIVE" : "ACTIVE";
+    await client.calls.submitTopologyWithOpts({
+      name,
+      uploadedJarLocation: location,
+      ...sent,
+      options: { initial_status },
+    });
+  };
+  await (restore === null ? submit() : restore.run(submit));
   const info = options.wait === false ? null : await waitForAssignment(context, name);
   onEvent({ type: "submitted", topology: { name, codeBytes, info } });
-  await reportState(context, name, description, options.fresh === true);
+  if (restore === null) await reportState(context, name, description, options.fresh === true);
   const hasSlots = info !== null && info.executors.length > 0;
   if (isApache && hasSlots && options.inactive !== true) {
     onEvent({ type: "waitingForTuples", name });

@@ -55,6 +55,15 @@ export type {
 export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "./keys.ts";
 export { NamedValues } from "./named-values.ts";
+export type {
+  RestoredContent,
+  SavedContent,
+  SavedEntries,
+  SavedEntry,
+  SavepointPart,
+  TaskSavepoints,
+} from "./savepoint-parts.ts";
+export { savepointKeys } from "./savepoint-parts.ts";
 export {
   getFileOffsetsPath,
   getGenerationsPath,

@@ -12,6 +12,8 @@ export const stateKeys = {
   fresh: "storm-lab.state.fresh",
   /** The time of the last fresh submit, in milliseconds since 1970. Absent or 0: there was none. */
   generation: "storm-lab.state.generation",
+  /** In a topology's conf: the address of a database that takes the place of each SQLite file of its states. */
+  database: "storm-lab.state.database",
   /** Set by nimbus: the components that have run in this generation before, with the number of tasks that each began with. */
   earlierTasks: "storm-lab.state.earlier.tasks",
 } as const;

@@ -2,6 +2,7 @@
 import { must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { TopologyContext } from "./context.ts";
+import type { TaskSavepoints } from "./savepoint-parts.ts";
 import type { PublishedEntries, RegisteredState } from "./state-reports.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 
@@ -31,6 +32,7 @@ export interface SystemContext extends TopologyContext {
   /** Adds a state to those that a warning about memory may name. */
   registerState(state: RegisteredState): void;
   readonly transactional: TransactionalState;
+  readonly savepoints: TaskSavepoints;
   /** Set by a component that holds tuples while it waits for more. */
   holder: TupleHolder | null;
   /** The topology's `resources` directory. A component that is a process works there. */

@@ -10,6 +10,7 @@ import {
   getGenerationsPath,
   getStateGeneration,
   getStateKind,
+  savepointKeys,
   stateKeys,
   type TopologyDescription,
   type TransactionalState,
@@ -37,6 +38,7 @@ export async function openComponentWorker(
   const transactional = new TransactionalZnodes(runtime, getTransactionalSettings(new StormConf(addLogin(conf))));
   const host = String(conf["storm.local.hostname"] ?? hostName);
   const hasState = components.some((each) => getStateKind({ ...conf, ...each.conf }) !== null);
+  const isSavable = components.some((each) => stateKeys.kind in each.conf);
   const hasOwnGeneration = components.some(
     ({ id, conf: own }) => id === context.componentid && stateKeys.generation in own,
   );
@@ -44,7 +46,10 @@ export async function openComponentWorker(
     const generation =
       hasState && !hasOwnGeneration ? await recordGeneration(transactional, conf) : getStateGeneration(conf);
     return {
-      handshake: { ...handshake, conf: { ...conf, [stateKeys.generation]: generation } },
+      handshake: {
+        ...handshake,
+        conf: { ...conf, [stateKeys.generation]: generation, [savepointKeys.isEnabled]: isSavable },
+      },
       identity: { ...slot, host, transactional },
       [Symbol.asyncDispose]: () => transactional.close(),
     };

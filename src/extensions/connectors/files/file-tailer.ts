@@ -47,6 +47,15 @@ export class FileTailer {
     });
   }
 
+  /** True: the stored offsets are those of the acked lines. */
+  get isStored(): boolean {
+    const { offsets } = this.options;
+    return (
+      this.done.size === 0 &&
+      [...this.files.values()].every(({ inode, path, acked }) => offsets.has(inode, path, acked.position))
+    );
+  }
+
   /** Returns lines of one of the files. `read`: all files are read to the end. `later`: a last line may be incomplete. */
   async next(): Promise<ReadLines | "read" | "later"> {
     let isAllRead = true;

@@ -53,6 +53,8 @@ interface TopicConsumerOptions {
   readonly topics: readonly string[];
   readonly strategy: FirstPollOffsetStrategy;
   readonly commitMs: number;
+  /** The offsets of a savepoint, by `formatPartition`. At the start they take the place of the committed ones. Default: none. */
+  readonly restored?: ReadonlyMap<string, number>;
   /** Decides by a partition's place among all partitions whether it belongs to this task. */
   readonly isMine: (index: number) => boolean;
   /** Called when there are records. */
@@ -116,6 +118,11 @@ export class TopicConsumer {
   get isAtEnd(): boolean {
     if (this.next < this.records.length || this.ready.length > 0) return false;
     return [...this.partitions.values()].every(({ isAtEnd }) => isAtEnd);
+  }
+
+  /** How far all records of each partition are acked, by `formatPartition`. */
+  get offsets(): ReadonlyMap<string, number> {
+    return new Map(Array.from(this.partitions, ([name, { acked }]) => [name, acked.position]));
   }
 
   async close(): Promise<void> {
@@ -217,7 +224,9 @@ export class TopicConsumer {
       if (source.leader === null) this.setStall(source, "no broker leads it");
     }
     const added = [...mine.values()].filter((partition) => !this.partitions.has(formatPartition(partition)));
-    if (added.length > 0) await this.startPartitions(added, await reader.fetchCommitted(added));
+    if (added.length === 0) return;
+    const restored = this.timers.length === 0 ? (this.options.restored ?? []) : [];
+    await this.startPartitions(added, new Map([...(await reader.fetchCommitted(added)), ...restored]));
   }
 
   /** `committed`: where the group goes on. Partitions without a commit begin as the strategy says, if they are there at the start. */

@@ -119,6 +119,16 @@ export class Changelog<V> {
     if (this.#table.compact()) this.#forgetMarks();
   }
 
+  /** Drops all values, also those of the table. The store learns of it with the next `write` or `flush`. */
+  clear(): void {
+    const { oldest, end } = this.#head;
+    this.#head = { oldest, first: end, round: end, open: end, end, txid: null };
+    this.#open = null;
+    this.#roundEntries = 0;
+    this.#forgetMarks();
+    this.#table.clear();
+  }
+
   /** Drops the open transaction. The store learns of it with the next `write` or `flush`. */
   discard(): void {
     this.#open = null;

@@ -55,6 +55,12 @@ export class ValueTable<V> {
     }
   }
 
+  clear(): void {
+    this.keys.clear();
+    this.#values = [];
+    this.size = 0;
+  }
+
   /** Drops the keys without a value if they are the greater part. True: it has, and all keys have new numbers. */
   compact(): boolean {
     const removed = this.keys.size - this.size;

@@ -52,7 +52,7 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
     });
     const durable = { ...loaded, isLocal: isLocalRun(system), onGap: system.reportError, close };
     const state = new TableMapState({ name, table, durable });
-    state.register(system);
+    await state.register(system);
     return state;
   }
 }

@@ -2,8 +2,10 @@
  * Tells storm-lab's own factories what a topology does with the state that they are making. It goes by the context, so it also reaches a
  * factory that user code has wrapped.
  */
-import type { Conf, TopologyContext } from "../../../storm/topology/index.ts";
+
+import { type Conf, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
 import type { StateNode, StateUse } from "../steps/step.ts";
+import { countSavedStates } from "./saved-state.ts";
 
 const useByContext = new WeakMap<TopologyContext, StateUse>();
 
@@ -11,7 +13,11 @@ const useByContext = new WeakMap<TopologyContext, StateUse>();
 export async function makeState({ factory, use }: StateNode, conf: Conf, context: TopologyContext): Promise<unknown> {
   useByContext.set(context, use);
   try {
-    return await factory.makeState(conf, context);
+    const savedStates = countSavedStates(context);
+    const state = await factory.makeState(conf, context);
+    if (use !== "static" && countSavedStates(context) === savedStates)
+      toSystemContext(context).savepoints.add({ save: async () => ({ kind: "foreign" }) });
+    return state;
   } finally {
     useByContext.delete(context);
   }

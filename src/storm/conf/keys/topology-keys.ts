@@ -26,6 +26,8 @@ const noThreads = "executors take turns in their thread, and rings join the thre
 const own: Readonly<Record<string, string>> = {
   "storm-lab.task.execute.max.in.flight": "storm-lab only: how many tuples a task may work on at once",
   "storm-lab.state.changelog": "storm-lab only: stateful bolts save their states as changelogs, not as rows",
+  "storm-lab.state.database":
+    "storm-lab only: this database, such as a Redis, takes the place of each SQLite file of a state",
   "storm-lab.subprocess.memory.max.mb": "storm-lab only: a multilang process that uses more memory than this is killed",
   "storm-lab.worker.threads":
     "storm-lab only: the threads of each worker; without a value, bolts that compute get the cores",

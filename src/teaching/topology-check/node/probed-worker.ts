@@ -150,7 +150,7 @@ export class ProbedWorker implements ProbeListener {
     const scope = getUserCodeScope();
     const component = scope === null || scope === "module" ? "" : scope.componentId;
     const probe = this.#probes.get(getRunningTask());
-    const call = async <T>(method: Exclude<keyof Database, "close">, ...args: unknown[]): Promise<T> => {
+    const call = async <T>(method: Exclude<keyof Database, "close" | "scanPage">, ...args: unknown[]): Promise<T> => {
       if (method !== "get" && method !== "scan")
         probe?.record({ kind: "write", text: nameWrite(address, method === "run" ? "run" : "write", component) });
       const response = await this.#request({ address, method, args, component });
@@ -160,6 +160,7 @@ export class ProbedWorker implements ProbeListener {
     return {
       get: (keys) => call("get", keys),
       scan: (prefix) => call("scan", prefix),
+      scanPage: async (prefix) => ({ texts: await call("scan", prefix), cursor: null }),
       write: (changes) => call("write", changes),
       writeIf: (expected, changes) => call("writeIf", expected, changes),
       run: (statements) => call("run", statements),

@@ -20,7 +20,7 @@ export type StorageRequest =
   | { readonly address: null; readonly method: keyof TransactionalState; readonly args: readonly unknown[] }
   | {
       readonly address: string;
-      readonly method: Exclude<keyof Database, "close">;
+      readonly method: Exclude<keyof Database, "close" | "scanPage">;
       readonly args: readonly unknown[];
       /** The component that calls. */
       readonly component: string;

@@ -50,6 +50,7 @@ const ruled: Readonly<Record<string, keyof typeof wants>> = {
   "topology.state.provider": "className",
   "topology.state.provider.config": "text",
   "storm-lab.state.changelog": "yesOrNo",
+  "storm-lab.state.database": "text",
   "storm-lab.subprocess.memory.max.mb": "positive",
   "storm-lab.task.execute.max.in.flight": "positiveInteger",
   "storm-lab.worker.threads": "positiveInteger",

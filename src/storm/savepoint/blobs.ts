@@ -1,0 +1,29 @@
+/** Moves the sections of a task through the cluster's blob store. */
+import { blobAccess } from "../../platform/wire/thrift/index.ts";
+import { downloadBlob, NimbusClient, writeBlob } from "../client/index.ts";
+import { StormConf } from "../conf/index.ts";
+import type { SystemContext } from "../topology/index.ts";
+
+type Task = Pick<SystemContext, "runtime" | "conf">;
+
+/** Returns the number of bytes. Rejects like a call of nimbus, and with what `content` throws. */
+export async function uploadSection(
+  { runtime, conf }: Task,
+  key: string,
+  content: AsyncIterable<Uint8Array>,
+): Promise<number> {
+  await using client = new NimbusClient({ runtime, conf: new StormConf(conf) });
+  const acl = [{ type: "OTHER" as const, access: blobAccess.READ | blobAccess.WRITE | blobAccess.ADMIN }];
+  return await writeBlob(client, key, content, { acl });
+}
+
+export async function* downloadSection({ runtime, conf }: Task, key: string): AsyncGenerator<Uint8Array> {
+  await using client = new NimbusClient({ runtime, conf: new StormConf(conf) });
+  yield* (await downloadBlob(client, key)).chunks;
+}
+
+/** A blob that is gone already is no error. Never rejects. */
+export async function deleteSections({ runtime, conf }: Task, keys: readonly string[]): Promise<void> {
+  await using client = new NimbusClient({ runtime, conf: new StormConf(conf), retryTimes: 0 });
+  for (const key of keys) await client.calls.deleteBlob({ key }).catch(() => undefined);
+}

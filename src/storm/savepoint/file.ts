@@ -1,0 +1,137 @@
+/**
+ * The file of a savepoint: a line of JSON that lists the sections, their bytes one after the other, and a last line with the SHA-256 of all
+ * that. Nothing here holds more than one chunk of it.
+ */
+import { createHash } from "node:crypto";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
+import type { FileHandle, FileSystem } from "../../runtime/index.ts";
+import type { Section } from "./protocol.ts";
+
+const format = "storm-lab savepoint";
+const version = 1;
+const beginning = `{"format":"${format}",`;
+const chunkBytes = 1024 * 1024;
+/** 64 hexadecimal digits and a line break. */
+const checksumBytes = 65;
+
+export interface SavepointHeader {
+  readonly topologyName: string;
+  /** In milliseconds since 1970. */
+  readonly createdAtMs: number;
+  readonly sections: readonly Section[];
+}
+
+export interface SavepointFile extends SavepointHeader, AsyncDisposable {
+  /** Returns the bytes of the section with this index. */
+  readSection(index: number): AsyncIterable<Uint8Array>;
+}
+
+/**
+ * Writes the file whole or not at all, so that only its owner can read it. `readSection` returns as many bytes as the section says. Returns
+ * the file's size in bytes. Throws `FsError`, and what `readSection` throws.
+ */
+export async function writeSavepointFile(
+  fs: FileSystem,
+  path: string,
+  header: SavepointHeader,
+  readSection: (index: number) => AsyncIterable<Uint8Array>,
+): Promise<number> {
+  const partPath = `${path}.part`;
+  await fs.writeFile(partPath, new Uint8Array(), 0o600);
+  const handle = await fs.open(partPath, "read-write");
+  const hash = createHash("sha256");
+  let size = 0;
+  const append = async (bytes: Uint8Array): Promise<void> => {
+    await handle.write(bytes, size);
+    hash.update(bytes);
+    size += bytes.length;
+  };
+  try {
+    await append(Buffer.from(`${JSON.stringify({ format, version, ...header })}\n`));
+    for (const index of header.sections.keys()) for await (const bytes of readSection(index)) await append(bytes);
+    await handle.write(Buffer.from(`${hash.digest("hex")}\n`), size);
+    await handle.sync();
+  } catch (error) {
+    await handle.close();
+    await fs.remove(partPath);
+    throw error;
+  }
+  await handle.close();
+  await fs.rename(partPath, path);
+  // Not every system can sync a folder.
+  await fs.syncDirectory(dirname(path)).catch(() => undefined);
+  return size + checksumBytes;
+}
+
+/** Reads the whole file once, to check it. Throws SL-SAVEPOINT-FILE. */
+export async function openSavepointFile(fs: FileSystem, path: string): Promise<SavepointFile> {
+  if ((await fs.stat(path))?.kind !== "file") throw badFileError(path, reasons.missing);
+  const handle = await fs.open(path, "read");
+  try {
+    const { header, headerBytes } = await verify(handle, path);
+    const readSection = (index: number) => {
+      const start = header.sections.slice(0, index).reduce((sum, { bytes }) => sum + bytes, headerBytes);
+      return readRange(handle, start, start + (header.sections[index]?.bytes ?? 0));
+    };
+    return { ...header, readSection, [Symbol.asyncDispose]: () => handle.close() };
+  } catch (error) {
+    await handle.close();
+    throw error;
+  }
+}
+
+async function verify(handle: FileHandle, path: string): Promise<{ header: SavepointHeader; headerBytes: number }> {
+  const size = await handle.size();
+  if ((await readText(handle, 0, Math.min(size, beginning.length))) !== beginning)
+    throw badFileError(path, reasons.other);
+  const end = Math.max(0, size - checksumBytes);
+  const hash = createHash("sha256");
+  let position = 0;
+  let headerBytes = 0;
+  for await (const bytes of readRange(handle, 0, end)) {
+    hash.update(bytes);
+    if (headerBytes === 0 && bytes.includes(0x0a)) headerBytes = position + bytes.indexOf(0x0a) + 1;
+    position += bytes.length;
+  }
+  if ((await readText(handle, end, size)) !== `${hash.digest("hex")}\n`) throw badFileError(path, reasons.damaged);
+  const header = JSON.parse(await readText(handle, 0, headerBytes)) as SavepointHeader & { readonly version: number };
+  if (header.version !== version) throw badFileError(path, reasons.newer);
+  return { header, headerBytes };
+}
+
+async function* readRange(handle: FileHandle, start: number, end: number): AsyncGenerator<Uint8Array> {
+  for (let position = start; position < end; ) {
+    const bytes = new Uint8Array(Math.min(chunkBytes, end - position));
+    const count = await handle.read(bytes, position);
+    if (count === 0) throw new Error("the savepoint's file became shorter while it was read");
+    yield bytes.subarray(0, count);
+    position += count;
+  }
+}
+
+async function readText(handle: FileHandle, start: number, end: number): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  for await (const bytes of readRange(handle, start, end)) chunks.push(bytes);
+  return Buffer.concat(chunks).toString();
+}
+
+const reasons = {
+  missing: { en: "there is no such file", zh: "没有这个文件" },
+  other: { en: "it does not begin like a savepoint", zh: "它的开头不像 savepoint" },
+  damaged: { en: "it is cut off or damaged: its checksum does not match", zh: "它不完整或已损坏：校验和不符" },
+  newer: { en: "a newer storm-lab has written it", zh: "它是更新的 storm-lab 写的" },
+} as const;
+
+function badFileError(path: string, why: (typeof reasons)[keyof typeof reasons]): StormLabError {
+  return new StormLabError({
+    code: "SL-SAVEPOINT-FILE",
+    what: { en: `${path} cannot be restored`, zh: `无法恢复 ${path}` },
+    why,
+    hint: {
+      en: "nothing has changed; name a file that storm-lab savepoint has written, or copy it again",
+      zh: "没有做任何改动；请指定 storm-lab savepoint 写出的文件，或者重新复制一次",
+    },
+    exitCode: exitCodes.refused,
+  });
+}

@@ -1,0 +1,19 @@
+/** Savepoints: the tasks' side, what they and the command tell each other, and the file. `src/storm/submit/savepoint` is the command's side. */
+export { openSavepointFile, type SavepointFile, type SavepointHeader, writeSavepointFile } from "./file.ts";
+export {
+  formatEntries,
+  getPendingPath,
+  getReportsPath,
+  getRequestPath,
+  getRestorePath,
+  getTopologyPath,
+  leaseMs,
+  parseEntries,
+  type RestorePlan,
+  type SavepointRequest,
+  type Section,
+  type StoredSection,
+  type TaskReport,
+  takesPart,
+} from "./protocol.ts";
+export { TaskAgent } from "./task-agent.ts";

@@ -1,0 +1,177 @@
+/** Answers the requests for a savepoint in one task, and restores one when the task opens. protocol.ts describes the exchange. */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import type { Timer } from "../../runtime/index.ts";
+import type { RestoredContent, SavepointPart, SystemContext, TaskSavepoints } from "../topology/index.ts";
+import {
+  getReportsPath,
+  getRequestPath,
+  getTopologyPath,
+  leaseMs,
+  type SavepointRequest,
+  type StoredSection,
+  type TaskReport,
+} from "./protocol.ts";
+import { TaskRestore } from "./task-restore.ts";
+import { saveSection } from "./task-sections.ts";
+
+/** The pause between two looks at ZooKeeper: without a request, and with one. */
+const idlePollMs = 1000;
+const busyPollMs = 100;
+
+/** The task's work on one request. */
+interface Session {
+  readonly id: string;
+  /** Tells this session from an earlier one for the same request. */
+  readonly nonce: number;
+  round: number;
+  renewedAtMs: number;
+  readonly blobKeys: string[];
+  upload: Promise<void> | null;
+  progress: Pick<TaskReport, "entries" | "sections" | "hasForeignState" | "error">;
+}
+
+export class TaskAgent implements TaskSavepoints {
+  phase: TaskSavepoints["phase"] = "none";
+  /** True: the spout's `nextTuple` must not be called. */
+  isPaused = false;
+  readonly #context: SystemContext;
+  readonly #isEnabled: boolean;
+  readonly #parts: SavepointPart[] = [];
+  #restore: TaskRestore | null = null;
+  #session: Session | null = null;
+  #timer: Timer | null = null;
+  #isStopped = false;
+
+  /** `isEnabled`: the task runs on a cluster, and takes part in savepoints. */
+  constructor(context: SystemContext, isEnabled: boolean) {
+    this.#context = context;
+    this.#isEnabled = isEnabled;
+  }
+
+  add(part: SavepointPart): void {
+    this.#parts.push(part);
+  }
+
+  findRestored(kind: "bolt" | "trident" | "kafka", name?: string): RestoredContent | null {
+    return this.#restore?.find(kind, name) ?? null;
+  }
+
+  /**
+   * Calls `openComponent`, which loads what `findRestored` returns, and then begins to look for requests. `spout` stands for a spout's
+   * pending tuples. Rejects like `openComponent`, and with SL-SAVEPOINT-RESTORE.
+   */
+  open(openComponent: () => void | Promise<void>, spout?: SavepointPart): void | Promise<void> {
+    return this.#isEnabled ? this.#openEnabled(openComponent, spout) : openComponent();
+  }
+
+  /** Ends the looks at ZooKeeper. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+  }
+
+  async #openEnabled(openComponent: () => void | Promise<void>, spout: SavepointPart | undefined): Promise<void> {
+    this.#restore = await TaskRestore.open(this.#context);
+    await openComponent();
+    await this.#restore?.finish();
+    this.#restore = null;
+    if (spout !== undefined && !this.#keepsRunning) this.add(spout);
+    this.#context.addFailureCleanup(async () => this.stop());
+    this.#schedulePoll();
+  }
+
+  get #keepsRunning(): boolean {
+    return this.#parts.some(({ keepsRunning }) => keepsRunning === true);
+  }
+
+  get #reportPath(): string {
+    return `${getReportsPath(this.#context.topologyId)}/${this.#context.thisTaskId}`;
+  }
+
+  #schedulePoll(): void {
+    if (this.#isStopped) return;
+    const { runtime } = this.#context;
+    this.#timer = runtime.timers.after(this.#session === null ? idlePollMs : busyPollMs, () => {
+      this.#poll()
+        .catch((error: unknown) =>
+          runtime.log.debug(`no answer to a request for a savepoint: ${getErrorMessage(error)}`),
+        )
+        .finally(() => this.#schedulePoll());
+    });
+  }
+
+  async #poll(): Promise<void> {
+    const { transactional, topologyId, runtime } = this.#context;
+    if (this.#session !== null && runtime.clock.monotonicMs() - this.#session.renewedAtMs > leaseMs) {
+      runtime.log.warn("The savepoint's command has ended without a word. The topology goes on.");
+      await this.#endSession();
+      return transactional.remove(getTopologyPath(topologyId));
+    }
+    const text = await transactional.get(getRequestPath(topologyId));
+    const request = text ? (JSON.parse(text) as SavepointRequest) : null;
+    if (request?.phase === "stopped") {
+      this.stop();
+      this.#setPhase("writing");
+      return transactional.remove(this.#reportPath);
+    }
+    if (this.#session !== null && this.#session.id !== request?.id) await this.#endSession();
+    if (request !== null) await this.#answer(request, request.phase);
+  }
+
+  async #answer({ id, round }: SavepointRequest, phase: "pausing" | "writing"): Promise<void> {
+    const { transactional, runtime } = this.#context;
+    const renewedAtMs = runtime.clock.monotonicMs();
+    const nonce = this.#session?.nonce ?? runtime.random.uint32();
+    this.#session ??= { id, nonce, round: -1, renewedAtMs, blobKeys: [], upload: null, progress: { entries: 0 } };
+    const session = this.#session;
+    if (round === session.round) return;
+    session.round = round;
+    session.renewedAtMs = renewedAtMs;
+    this.#setPhase(phase);
+    if (phase === "writing") session.upload ??= this.#upload(session);
+    const isAtRest = this.#parts.every((part) => part.isAtRest?.() !== false);
+    const version = [nonce, ...this.#parts.map((part) => part.countChanges?.() ?? 0)].join();
+    const report: TaskReport = { id, round, isAtRest, version, ...session.progress };
+    await transactional.set(this.#reportPath, JSON.stringify(report));
+  }
+
+  /** Never rejects: the report has the error. */
+  async #upload(session: Session): Promise<void> {
+    const onEntries = (count: number): void => {
+      if (this.#session !== session || this.#isStopped) throw new Error("the savepoint was given up");
+      session.progress = { entries: session.progress.entries + count };
+    };
+    try {
+      const sections: StoredSection[] = [];
+      let hasForeignState = false;
+      for (const part of this.#parts) {
+        const content = (await part.save?.()) ?? null;
+        if (content?.kind === "foreign") hasForeignState = true;
+        if (content === null || content.kind === "foreign") continue;
+        const blobKey = `storm-lab-savepoint-${session.id}-${session.nonce}-${sections.length}`;
+        session.blobKeys.push(blobKey);
+        sections.push(await saveSection(this.#context, content, blobKey, onEntries));
+      }
+      session.progress = { ...session.progress, sections, hasForeignState };
+    } catch (error) {
+      session.progress = { ...session.progress, error: getErrorMessage(error) };
+    }
+  }
+
+  /** The task goes on first, whatever happens to the rest. */
+  async #endSession(): Promise<void> {
+    const session = this.#session;
+    this.#session = null;
+    this.#setPhase("none");
+    this.#context.wakeUp();
+    await session?.upload;
+    if (session !== null && session.blobKeys.length > 0)
+      await (await import("./blobs.ts")).deleteSections(this.#context, session.blobKeys);
+    await this.#context.transactional.remove(this.#reportPath);
+  }
+
+  #setPhase(phase: TaskSavepoints["phase"]): void {
+    this.phase = phase;
+    this.isPaused = phase !== "none" && !this.#keepsRunning;
+  }
+}

@@ -1,0 +1,113 @@
+/** Gives a task its sections of the savepoint that its topology was submitted with. */
+import { exitCodes, findMax, StormLabError } from "../../platform/base/index.ts";
+import { type RestoredContent, type SavedEntries, type SystemContext, savepointKeys } from "../topology/index.ts";
+import { getPendingPath, getRestorePath, parseEntries, type RestorePlan, type StoredSection } from "./protocol.ts";
+
+/** A task tells how far it is at most so often. */
+const progressMs = 500;
+
+export class TaskRestore {
+  readonly #context: SystemContext;
+  readonly #id: string;
+  readonly #plan: RestorePlan;
+  /** The component's sections that the task has not asked for yet. */
+  readonly #unclaimed: Set<StoredSection>;
+  #entries = 0;
+  #reportedAtMs = 0;
+
+  /** Null: the task has nothing to restore. Throws SL-SAVEPOINT-RESTORE and SL-ZK-… errors. */
+  static async open(context: SystemContext): Promise<TaskRestore | null> {
+    const { conf, transactional, thisComponentId, thisTaskIndex } = context;
+    const id = conf[savepointKeys.restoreId];
+    if (typeof id !== "string") return null;
+    const text = await transactional.get(getRestorePath(id));
+    if (!text) return null;
+    const plan = JSON.parse(text) as RestorePlan;
+    if (!plan.isReady) throw unfinishedRestoreError();
+    const isPending = (await transactional.get(getPendingPath(id, thisComponentId, thisTaskIndex))) !== null;
+    return isPending ? new TaskRestore(context, id, plan) : null;
+  }
+
+  private constructor(context: SystemContext, id: string, plan: RestorePlan) {
+    this.#context = context;
+    this.#id = id;
+    this.#plan = plan;
+    this.#unclaimed = new Set(plan.sections.filter(({ component }) => component === context.thisComponentId));
+  }
+
+  find(kind: StoredSection["kind"], name: string | undefined): RestoredContent | null {
+    const { thisComponentId, thisTaskIndex } = this.#context;
+    const all = [...this.#unclaimed].filter((section) => section.kind === kind && section.name === name);
+    if (all.length === 0) return null;
+    for (const section of all) this.#unclaimed.delete(section);
+    const tasks = this.#context.getComponentTasks(thisComponentId).length;
+    const isOwn = kind !== "kafka" && all.length === tasks && all.every((section) => section.tasks === tasks);
+    const sections = isOwn ? all.filter(({ taskIndex }) => taskIndex === thisTaskIndex) : all;
+    const txid = findMax(
+      all.map((section) => section.txid ?? 0),
+      0,
+    );
+    return { txid, isOwn, entries: this.#read(sections) };
+  }
+
+  /** Call it when the task is open. The last task removes the plan and its blobs. Throws SL-SAVEPOINT-RESTORE and SL-ZK-… errors. */
+  async finish(): Promise<void> {
+    const { transactional, thisComponentId, thisTaskIndex } = this.#context;
+    const [unclaimed] = this.#unclaimed;
+    if (unclaimed !== undefined) throw unclaimedStateError(unclaimed);
+    await transactional.remove(getPendingPath(this.#id, thisComponentId, thisTaskIndex));
+    if ((await transactional.list(getRestorePath(this.#id))).length > 0) return;
+    const keys = this.#plan.sections.map(({ blobKey }) => blobKey);
+    await (await import("./blobs.ts")).deleteSections(this.#context, keys);
+    await transactional.remove(getRestorePath(this.#id));
+  }
+
+  async *#read(sections: readonly StoredSection[]): SavedEntries {
+    const { runtime, transactional, thisComponentId, thisTaskIndex } = this.#context;
+    const { downloadSection } = await import("./blobs.ts");
+    for (const { blobKey } of sections) {
+      for await (const entries of parseEntries(downloadSection(this.#context, blobKey))) {
+        yield entries;
+        this.#entries += entries.length;
+        if (runtime.clock.monotonicMs() - this.#reportedAtMs < progressMs) continue;
+        this.#reportedAtMs = runtime.clock.monotonicMs();
+        await transactional.set(getPendingPath(this.#id, thisComponentId, thisTaskIndex), String(this.#entries));
+      }
+    }
+  }
+}
+
+const submitAgain = {
+  en: "submit the topology again with --replace and --from",
+  zh: "请用 --replace 和 --from 重新提交 topology",
+};
+
+function unfinishedRestoreError(): StormLabError {
+  return new StormLabError({
+    code: "SL-SAVEPOINT-RESTORE",
+    what: { en: "the savepoint of this topology is not restored", zh: "这个 topology 的 savepoint 还没有恢复" },
+    why: {
+      en: "its submit has ended before it wrote the positions of the sources",
+      zh: "提交在写入数据源的位置之前就结束了",
+    },
+    hint: submitAgain,
+    exitCode: exitCodes.refused,
+  });
+}
+
+function unclaimedStateError({ component, name }: StoredSection): StormLabError {
+  const state = name === undefined ? "" : ` "${name}"`;
+  return new StormLabError({
+    code: "SL-SAVEPOINT-RESTORE",
+    what: {
+      en: `the savepoint has a state${state} for "${component}", but this component has no such state`,
+      zh: `savepoint 里有 "${component}" 的状态${state}，但这个组件没有这样的状态`,
+    },
+    why: { en: "the state would be lost", zh: "这个状态会丢失" },
+    hint: {
+      en: `give the state its earlier name and kind, and ${submitAgain.en}`,
+      zh: `请恢复状态原来的名字和种类，然后${submitAgain.zh}`,
+    },
+    exitCode: exitCodes.refused,
+  });
+}

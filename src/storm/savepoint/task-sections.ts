@@ -1,0 +1,44 @@
+/** Uploads what the parts of a task hold, as sections of a savepoint. */
+import { resolveStatePath, type SavedContent, type SavedEntries, type SystemContext } from "../topology/index.ts";
+import { formatEntries, type StoredSection } from "./protocol.ts";
+
+/** `onEntries` gets the number of entries after each part, and throws to stop the upload. */
+export async function saveSection(
+  context: SystemContext,
+  content: Exclude<SavedContent, { kind: "foreign" }>,
+  blobKey: string,
+  onEntries: (count: number) => void,
+): Promise<StoredSection> {
+  const source = content.kind === "positions" ? listPositions(context, content.paths) : content.entries;
+  let entries = 0;
+  async function* listChunks(): AsyncGenerator<Uint8Array> {
+    for await (const part of source) {
+      entries += part.length;
+      onEntries(part.length);
+      yield formatEntries(part);
+    }
+  }
+  // Most workers never need a client of nimbus for this.
+  const bytes = await (await import("./blobs.ts")).uploadSection(context, blobKey, listChunks());
+  return {
+    kind: content.kind,
+    component: context.thisComponentId,
+    taskIndex: context.thisTaskIndex,
+    tasks: context.getComponentTasks(context.thisComponentId).length,
+    ...(content.kind === "trident" ? { name: content.name, txid: content.txid } : {}),
+    entries,
+    bytes,
+    blobKey,
+  };
+}
+
+/** Each entry is a path and the text of its node. A path of `paths` is listed even without a node, so that a restore empties it. */
+async function* listPositions(context: SystemContext, paths: readonly string[]): SavedEntries {
+  const { transactional } = context;
+  const waiting = [...paths];
+  for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) {
+    const resolved = resolveStatePath(context, path);
+    yield [[JSON.stringify(path), JSON.stringify((await transactional.get(resolved)) ?? "")]];
+    for (const name of await transactional.list(resolved)) waiting.push(`${path}/${name}`);
+  }
+}

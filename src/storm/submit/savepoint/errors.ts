@@ -1,0 +1,99 @@
+/** The errors of the savepoint command, and of `submit --from`. */
+import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+
+export function nothingToSaveError(name: string, isJava: boolean): StormLabError {
+  const java = {
+    en: "a topology in Java keeps its states in Storm's own way",
+    zh: "Java 写的 topology 用 Storm 自己的方式保存状态",
+  };
+  const other = {
+    en: "it has no stateful bolt, no Trident stream, no FileSpout and no KafkaSpout",
+    zh: "它没有有状态的 bolt、Trident stream、FileSpout 或 KafkaSpout",
+  };
+  return new StormLabError({
+    code: "SL-SAVEPOINT-NOTHING",
+    what: { en: `${name} keeps nothing that a savepoint can hold`, zh: `${name} 没有 savepoint 能保存的内容` },
+    why: isJava ? java : other,
+    hint: { en: "submit it again without a savepoint", zh: "不用 savepoint，直接重新提交" },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function unwritableFileError(path: string, why: Text | string): StormLabError {
+  return new StormLabError({
+    code: "SL-SAVEPOINT-FILE",
+    what: { en: `the savepoint cannot be written to ${path}`, zh: `无法把 savepoint 写到 ${path}` },
+    why,
+    hint: { en: "name a new file in a folder that you can write", zh: "请在可写的文件夹里指定一个新文件" },
+    exitCode: exitCodes.refused,
+  });
+}
+
+/** `silent`: the components with a task that has not answered. `busy`: the others that are not at rest. */
+export function noRestError(
+  name: string,
+  seconds: number,
+  silent: readonly string[],
+  busy: readonly string[],
+): StormLabError {
+  const noAnswer = {
+    en: `${silent.join(", ")} did not answer; a task answers only while it runs`,
+    zh: `${silent.join("、")} 没有应答；task 只有在运行时才会应答`,
+  };
+  const noRest = {
+    en: `${busy.join(", ")} still had work under way; a bolt may hold tuples, or never ack them`,
+    zh: `${busy.join("、")} 仍有未完成的工作；可能有 bolt 持有 tuple，或者从不 ack`,
+  };
+  return new StormLabError({
+    code: "SL-SAVEPOINT-NO-REST",
+    what: {
+      en: `${name} did not come to rest within ${seconds} s, and goes on without a savepoint`,
+      zh: `${name} 在 ${seconds} 秒内没有静止下来，没有写 savepoint，它会继续运行`,
+    },
+    why: silent.length > 0 ? noAnswer : noRest,
+    hint: `storm-lab get-errors ${quoteTypedArg(name)}`,
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function savepointFailedError(name: string, why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-SAVEPOINT-FAILED",
+    what: { en: `no savepoint of ${name} was written`, zh: `没有写出 ${name} 的 savepoint` },
+    why,
+    hint: { en: "the topology goes on as before; try again", zh: "topology 照常继续运行；请再试一次" },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function misfitError(why: Text, hint: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-SAVEPOINT-RESTORE",
+    what: {
+      en: "the savepoint does not fit this topology, so nothing was submitted",
+      zh: "savepoint 与这个 topology 不匹配，所以没有提交",
+    },
+    why,
+    hint,
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function notRestoredError(name: string, why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-SAVEPOINT-RESTORE",
+    what: {
+      en: `${name} has not loaded its savepoint, and was killed`,
+      zh: `${name} 没有加载它的 savepoint，已被终止`,
+    },
+    why,
+    hint: {
+      en: "the file is unchanged; mend the cause, and submit with --from again",
+      zh: "文件没有改变；请排除原因，再用 --from 提交一次",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export const interrupted: Text = { en: "the command was interrupted", zh: "命令被中断了" };

@@ -1,0 +1,92 @@
+/** Holds the request for a savepoint in ZooKeeper, renews it, and collects the tasks' reports. */
+import { pause } from "../../../runtime/index.ts";
+import {
+  getReportsPath,
+  getRequestPath,
+  getTopologyPath,
+  type SavepointRequest,
+  type TaskReport,
+} from "../../savepoint/index.ts";
+import type { SavepointContext } from "./context.ts";
+import { interrupted, savepointFailedError } from "./errors.ts";
+
+/** The time between two renewals. Tasks look more often. */
+const roundMs = 250;
+/** A request that is not renewed within this time belongs to a command that has died. */
+const abandonedMs = 3000;
+/** Tasks have so long to remove their blobs and their reports. */
+const releaseMs = 5000;
+
+export class Request {
+  readonly #context: SavepointContext;
+  readonly #topology: { readonly id: string; readonly name: string };
+  #request: SavepointRequest;
+  #text: string | null = null;
+
+  constructor(context: SavepointContext, topology: { readonly id: string; readonly name: string }) {
+    this.#context = context;
+    this.#topology = topology;
+    this.#request = { id: Buffer.from(context.runtime.random.bytes(8)).toString("hex"), phase: "pausing", round: 0 };
+  }
+
+  /** The round of the last renewal. */
+  get round(): number {
+    return this.#request.round;
+  }
+
+  /** Takes the place of a request whose command has died. Throws SL-SAVEPOINT-FAILED if that command still runs. */
+  async begin(): Promise<void> {
+    const { transactional, runtime, signal } = this.#context;
+    const other = await transactional.get(getRequestPath(this.#topology.id));
+    if (other !== null) await pause(runtime.timers, abandonedMs, signal);
+    await this.#write(other, this.#request);
+  }
+
+  /** Renews the request, waits for a moment, and returns the reports that answer it, by task id. Throws SL-SAVEPOINT-FAILED. */
+  async poll(phase: SavepointRequest["phase"]): Promise<ReadonlyMap<number, TaskReport>> {
+    const { transactional, runtime, signal } = this.#context;
+    await this.renew(phase);
+    await pause(runtime.timers, roundMs, signal);
+    const folder = getReportsPath(this.#topology.id);
+    const names = await transactional.list(folder);
+    const texts = await Promise.all(names.map((name) => transactional.get(`${folder}/${name}`)));
+    const reports = texts.map(
+      (text, index) => [Number(names[index]), text ? (JSON.parse(text) as TaskReport) : null] as const,
+    );
+    return new Map(reports.flatMap(([task, report]) => (report?.id === this.#request.id ? [[task, report]] : [])));
+  }
+
+  /** Throws SL-SAVEPOINT-FAILED if the command is interrupted, or if the request is no longer its own. */
+  async renew(phase: SavepointRequest["phase"]): Promise<void> {
+    if (this.#context.signal.aborted) throw savepointFailedError(this.#topology.name, interrupted);
+    await this.#write(this.#text, { ...this.#request, phase, round: this.round + 1 });
+  }
+
+  /** Lets the tasks go on, unless they are stopped, and removes the request. Never rejects: the lease ends by itself, too. */
+  async release(): Promise<void> {
+    await this.#remove().catch(() => undefined);
+  }
+
+  async #remove(): Promise<void> {
+    const { transactional, runtime } = this.#context;
+    const { id } = this.#topology;
+    if (this.#text === null || (await transactional.get(getRequestPath(id))) !== this.#text) return;
+    if (this.#request.phase !== "stopped") await transactional.remove(getRequestPath(id));
+    const endMs = runtime.clock.monotonicMs() + releaseMs;
+    while ((await transactional.list(getReportsPath(id))).length > 0 && runtime.clock.monotonicMs() < endMs)
+      await pause(runtime.timers, roundMs);
+    await transactional.remove(getTopologyPath(id));
+  }
+
+  async #write(before: string | null, request: SavepointRequest): Promise<void> {
+    const text = JSON.stringify(request);
+    if (!(await this.#context.transactional.replace(getRequestPath(this.#topology.id), before, text))) {
+      throw savepointFailedError(this.#topology.name, {
+        en: "another command is taking a savepoint of it, or this one was away for too long",
+        zh: "另一个命令正在给它做 savepoint，或者这个命令离开得太久了",
+      });
+    }
+    this.#request = request;
+    this.#text = text;
+  }
+}

@@ -1,0 +1,236 @@
+/**
+ * Restores a savepoint into a topology that is being submitted, on either engine. The topology is submitted inactive, with a new generation
+ * of its state. Its components open only when it is activated, so the sources' positions can be written before.
+ */
+import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
+import { blobAccess } from "../../../platform/wire/thrift/index.ts";
+import { pause } from "../../../runtime/index.ts";
+import { writeBlob } from "../../client/index.ts";
+import {
+  getPendingPath,
+  getRestorePath,
+  parseEntries,
+  type RestorePlan,
+  type SavepointFile,
+  type StoredSection,
+  takesPart,
+} from "../../savepoint/index.ts";
+import {
+  type Conf,
+  countTasks,
+  getFileOffsetsPath,
+  resolveStatePath,
+  savepointKeys,
+  type TopologyDescription,
+} from "../../topology/index.ts";
+import { waitForAssignment } from "../assignment.ts";
+import type { SavepointContext } from "./context.ts";
+import { interrupted, misfitError, notRestoredError } from "./errors.ts";
+
+const pollMs = 250;
+/** The tasks may load nothing for so long. Their workers start meanwhile, perhaps twice. */
+const stalledMs = 120_000;
+/** The workers of a replaced topology may still write its positions. They count as written when they have stayed so for this long. */
+const settleMs = 1000;
+const settleAttemptsMax = 30;
+
+export interface RestoredTopology {
+  readonly name: string;
+  readonly description: TopologyDescription;
+  /** The topology's own conf. */
+  readonly conf: Conf;
+}
+
+/** Throws SL-SAVEPOINT-RESTORE if a part of the savepoint has no place in the topology. */
+function requireFit({ sections }: SavepointFile, { description, conf }: RestoredTopology): void {
+  for (const { component: id, kind, tasks } of sections) {
+    const component = description.components.find((each) => each.id === id);
+    if (component === undefined || !takesPart(false, component.conf)) {
+      throw misfitError(
+        {
+          en: `it holds what "${id}" has kept, but the topology has no such component that keeps anything`,
+          zh: `它保存着 "${id}" 的内容，但这个 topology 没有这样一个保存内容的组件`,
+        },
+        {
+          en: "submit the topology that the savepoint was taken of, with the same ids",
+          zh: "请提交做 savepoint 时的那个 topology，并保持 id 不变",
+        },
+      );
+    }
+    const now = countTasks(component.parallelismHint, { ...conf, ...component.conf });
+    if (kind !== "bolt" || now === tasks) continue;
+    throw misfitError(
+      {
+        en: `"${id}" had ${tasks} tasks and has ${now} now, so keys would go to other tasks`,
+        zh: `"${id}" 原来有 ${tasks} 个 task，现在有 ${now} 个，key 会分到别的 task`,
+      },
+      { en: `give "${id}" ${tasks} tasks`, zh: `请给 "${id}" ${tasks} 个 task` },
+    );
+  }
+}
+
+export class Restore {
+  /** Add it to the topology's conf, and submit the topology inactive and fresh. */
+  readonly conf: Conf;
+  readonly #context: SavepointContext;
+  readonly #file: SavepointFile;
+  readonly #topology: RestoredTopology;
+  readonly #id: string;
+  readonly #sections: StoredSection[] = [];
+
+  /** Throws like `requireFit`. */
+  constructor(context: SavepointContext, file: SavepointFile, topology: RestoredTopology) {
+    requireFit(file, topology);
+    this.#context = context;
+    this.#file = file;
+    this.#topology = topology;
+    this.#id = Buffer.from(context.runtime.random.bytes(8)).toString("hex");
+    this.conf = { [savepointKeys.restoreId]: this.#id };
+  }
+
+  /**
+   * Uploads the states, calls `submit`, writes the positions, activates the topology, and waits until each task has loaded its state. After
+   * an error, the new topology is killed, and nothing of the savepoint stays on the cluster. Throws SL-SAVEPOINT-RESTORE, and the errors of
+   * `submit`, nimbus and ZooKeeper.
+   */
+  async run(submit: () => Promise<void>): Promise<void> {
+    const { client, transactional } = this.#context;
+    const { name } = this.#topology;
+    let isSubmitted = false;
+    try {
+      await this.#upload();
+      await this.#writePlan(false);
+      await submit();
+      isSubmitted = true;
+      const { id } = await waitForAssignment(this.#context, name);
+      await this.#writePositions(JSON.parse(await client.calls.getTopologyConf({ id })) as Conf);
+      await this.#writePlan(true);
+      await client.calls.activate({ name });
+      await this.#waitUntilLoaded();
+    } catch (error) {
+      // Without its plan, a task would begin with an empty state. So the plan stays if the topology does.
+      if (isSubmitted) await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } });
+      await this.#removePlan().catch(() => undefined);
+      if (!isSubmitted || isStormLabError(error, "SL-SAVEPOINT-RESTORE")) throw error;
+      const reason = getErrorMessage(error);
+      throw notRestoredError(name, { en: reason, zh: reason });
+    }
+    if ((await transactional.get(getRestorePath(this.#id))) !== null) await this.#removePlan();
+  }
+
+  async #upload(): Promise<void> {
+    const { client, onProgress } = this.#context;
+    const file = this.#file;
+    const totalBytes = file.sections.reduce(
+      (sum, section) => sum + (section.kind === "positions" ? 0 : section.bytes),
+      0,
+    );
+    let bytes = 0;
+    async function* read(index: number): AsyncGenerator<Uint8Array> {
+      for await (const chunk of file.readSection(index)) {
+        yield chunk;
+        bytes += chunk.length;
+        onProgress({ step: "uploading", bytes, totalBytes });
+      }
+    }
+    const acl = [{ type: "OTHER" as const, access: blobAccess.READ | blobAccess.WRITE | blobAccess.ADMIN }];
+    for (const [index, section] of file.sections.entries()) {
+      if (section.kind === "positions") continue;
+      const blobKey = `storm-lab-savepoint-${this.#id}-${index}`;
+      this.#sections.push({ ...section, blobKey });
+      await writeBlob(client, blobKey, read(index), { acl });
+    }
+  }
+
+  async #writePlan(isReady: boolean): Promise<void> {
+    const { transactional } = this.#context;
+    const { description, conf } = this.#topology;
+    const loading = description.components.filter(({ id }) => this.#sections.some(({ component }) => component === id));
+    for (const { id, parallelismHint, conf: own } of isReady ? loading : []) {
+      const tasks = countTasks(parallelismHint, { ...conf, ...own });
+      for (let index = 0; index < tasks; index++) await transactional.set(getPendingPath(this.#id, id, index), "0");
+    }
+    const plan: RestorePlan = { isReady, sections: this.#sections };
+    await transactional.set(getRestorePath(this.#id), JSON.stringify(plan));
+  }
+
+  /** `submittedConf` has the generation that nimbus has chosen. */
+  async #writePositions(submittedConf: Conf): Promise<void> {
+    const { transactional, runtime } = this.#context;
+    const nodes = await this.#readPositions(submittedConf);
+    for (let attempt = 0; attempt < settleAttemptsMax; attempt++) {
+      for (const path of nodes.keys()) await transactional.remove(path);
+      for (const [path, text] of nodes) if (text !== "") await transactional.set(path, text);
+      await pause(runtime.timers, settleMs);
+      const found = await Promise.all([...nodes.keys()].map(async (path) => (await transactional.get(path)) ?? ""));
+      if ([...nodes.values()].every((text, index) => text === found[index])) return;
+    }
+    throw notRestoredError(this.#topology.name, {
+      en: "another topology writes the positions of its streams",
+      zh: "另一个 topology 正在写它的 stream 的位置",
+    });
+  }
+
+  /** Returns the text of each node by its path in the new topology. An empty text stands for a node without one. */
+  async #readPositions(submittedConf: Conf): Promise<ReadonlyMap<string, string>> {
+    const { name, description } = this.#topology;
+    const oldFiles = `${getFileOffsetsPath(this.#file.topologyName)}/`;
+    const nodes = new Map<string, string>();
+    for (const [index, { kind, component }] of this.#file.sections.entries()) {
+      if (kind !== "positions") continue;
+      const conf = { ...submittedConf, ...description.components.find(({ id }) => id === component)?.conf };
+      for await (const entries of parseEntries(this.#file.readSection(index))) {
+        for (const [key, value] of entries) {
+          const saved = JSON.parse(key) as string;
+          const path = saved.startsWith(oldFiles)
+            ? `${getFileOffsetsPath(name)}/${saved.slice(oldFiles.length)}`
+            : saved;
+          nodes.set(resolveStatePath({ conf, topologyName: name }, path), JSON.parse(value) as string);
+        }
+      }
+    }
+    return nodes;
+  }
+
+  async #waitUntilLoaded(): Promise<void> {
+    const { transactional, runtime, signal, onProgress } = this.#context;
+    const folder = getRestorePath(this.#id);
+    const entriesByTask = new Map<string, number>();
+    let seen = "";
+    let seenAtMs = 0;
+    for (
+      let pending = await transactional.list(folder);
+      pending.length > 0;
+      pending = await transactional.list(folder)
+    ) {
+      const texts = await Promise.all(pending.map((task) => transactional.get(`${folder}/${task}`)));
+      for (const [index, task] of pending.entries())
+        if (texts[index] !== null) entriesByTask.set(task, Number(texts[index]));
+      onProgress({ step: "loading", entries: [...entriesByTask.values()].reduce((sum, count) => sum + count, 0) });
+      if (texts.join() !== seen) seenAtMs = runtime.clock.monotonicMs();
+      seen = texts.join();
+      await this.#requireNoError(runtime.clock.monotonicMs() - seenAtMs > stalledMs, pending);
+      await pause(runtime.timers, pollMs, signal);
+      if (signal.aborted) throw notRestoredError(this.#topology.name, interrupted);
+    }
+  }
+
+  /** A worker may die once, as when its topology moves to its files. An error that comes again will not go away. */
+  async #requireNoError(isStalled: boolean, pending: readonly string[]): Promise<void> {
+    const { name } = this.#topology;
+    const { errors, sched_status: scheduling } = await this.#context.client.calls.getTopologyInfoByName({ name });
+    const lines = [...errors].flatMap(([component, list]) =>
+      list.map(({ error }) => `${component}: ${error.split("\n", 1)[0]}`),
+    );
+    const repeated = lines.find((line) => lines.filter((other) => other === line).length > 2);
+    if (repeated === undefined && !isStalled) return;
+    const reason = repeated ?? lines[0] ?? (scheduling || decodeURIComponent(pending.join(", ")));
+    throw notRestoredError(name, { en: `its tasks did not open: ${reason}`, zh: `它的 task 没有打开：${reason}` });
+  }
+
+  async #removePlan(): Promise<void> {
+    const { client, transactional } = this.#context;
+    for (const { blobKey: key } of this.#sections) await client.calls.deleteBlob({ key }).catch(() => undefined);
+    await transactional.remove(getRestorePath(this.#id));
+  }
+}

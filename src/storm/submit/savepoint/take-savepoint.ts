@@ -1,0 +1,265 @@
+/** Takes a savepoint of a running topology, on either engine. `src/storm/savepoint/protocol.ts` describes the exchange with its tasks. */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { dirname } from "../../../platform/base/paths.ts";
+import { isJavaTopology, type StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { FsError } from "../../../runtime/index.ts";
+import { downloadBlob } from "../../client/index.ts";
+import {
+  type Section,
+  type StoredSection,
+  type TaskReport,
+  takesPart,
+  writeSavepointFile,
+} from "../../savepoint/index.ts";
+import { type Conf, stateKeys } from "../../topology/index.ts";
+import { topologyFromThrift } from "../../user-code/index.ts";
+import type { SavepointContext } from "./context.ts";
+import { noRestError, nothingToSaveError, savepointFailedError, unwritableFileError } from "./errors.ts";
+import { Request } from "./request.ts";
+
+/** Nothing may change for so long before the topology counts as at rest. Tuples without a message id are under way meanwhile. */
+const restMs = 1000;
+/** The tasks may save nothing for so long. */
+const stalledMs = 60_000;
+/** The request is renewed so often while the file is written. */
+const renewalMs = 1000;
+/** The default time to come to rest is this, and two message timeouts. */
+const timeoutSecsMin = 30;
+
+export interface SavepointOptions {
+  /** The topology's name. */
+  readonly name: string;
+  /** The file to write. It must not exist. */
+  readonly path: string;
+  /** How long the topology may take to come to rest, in seconds. Default: two message timeouts, and 30 more. */
+  readonly timeoutSecs?: number | undefined;
+  /** True: the topology is killed while it is at rest, so it does nothing that the savepoint lacks. Default: it goes on. */
+  readonly kill?: boolean;
+}
+
+export interface TakenSavepoint {
+  readonly sections: readonly Section[];
+  /** The file's size. */
+  readonly bytes: number;
+  /** The components with a state of the user's own class, which is not in the file. */
+  readonly foreignComponents: readonly string[];
+}
+
+interface Running {
+  readonly id: string;
+  readonly name: string;
+  /** The component of each task that takes part. */
+  readonly components: ReadonlyMap<number, string>;
+  readonly timeoutSecs: number;
+}
+
+type Reports = ReadonlyMap<number, TaskReport>;
+
+/** True: a savepoint of this topology would hold something. */
+export function canSave(topology: StormTopology): boolean {
+  return (
+    !isJavaTopology(topology) && topologyFromThrift(topology).components.some(({ conf }) => stateKeys.kind in conf)
+  );
+}
+
+/**
+ * Pauses the spouts, waits until the topology is at rest, and writes its states and its sources' positions as one file. The topology goes
+ * on afterwards, also after an error. Throws SL-SAVEPOINT-… errors, and those of nimbus and ZooKeeper.
+ *
+ * @example
+ * await takeSavepoint(context, { name: "word-count", path: "/backup/monday.savepoint" });
+ */
+export async function takeSavepoint(context: SavepointContext, options: SavepointOptions): Promise<TakenSavepoint> {
+  await requireNewFile(context, options.path);
+  const running = await fetchRunning(context, options);
+  const request = new Request(context, running);
+  let stored: readonly StoredSection[] = [];
+  try {
+    await request.begin();
+    const atRest = await waitForRest(context, request, running);
+    const reports = await waitForSections(context, request, running, atRest);
+    stored = [...reports].sort(([a], [b]) => a - b).flatMap(([, { sections = [] }]) => sections);
+    const sections = stored.map(({ blobKey: _, ...section }) => section);
+    const bytes = await download(context, request, { ...options, sections, stored });
+    if (options.kill === true) await killAtRest(context, request, running, atRest, options.path);
+    const foreign = [...reports].filter(([, report]) => report.hasForeignState === true);
+    return {
+      sections,
+      bytes,
+      foreignComponents: listComponents(
+        running,
+        foreign.map(([task]) => task),
+      ),
+    };
+  } finally {
+    for (const { blobKey: key } of stored) await context.client.calls.deleteBlob({ key }).catch(() => undefined);
+    await request.release();
+  }
+}
+
+async function requireNewFile({ runtime: { fs } }: SavepointContext, path: string): Promise<void> {
+  if ((await fs.stat(path)) !== null) throw unwritableFileError(path, { en: "it exists already", zh: "它已经存在" });
+  await fs.checkWritable(dirname(path)).catch((error: unknown) => {
+    throw unwritableFileError(path, getErrorMessage(error));
+  });
+}
+
+async function fetchRunning(
+  { client: { calls } }: SavepointContext,
+  { name, timeoutSecs }: SavepointOptions,
+): Promise<Running> {
+  const { id, executors } = await calls.getTopologyInfoByName({ name });
+  const topology = await calls.getUserTopology({ id });
+  if (!canSave(topology)) throw nothingToSaveError(name, isJavaTopology(topology));
+  const parts = topologyFromThrift(topology).components.filter(({ id, conf }) =>
+    takesPart(topology.spouts.has(id), conf),
+  );
+  const components = new Map<number, string>();
+  for (const { component_id, executor_info } of executors) {
+    if (!parts.some((part) => part.id === component_id)) continue;
+    for (let task = executor_info.task_start; task <= executor_info.task_end; task++)
+      components.set(task, component_id);
+  }
+  const silent = parts.map((part) => part.id).filter((part) => ![...components.values()].includes(part));
+  if (silent.length > 0) throw noRestError(name, 0, silent, []);
+  const conf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
+  const defaultSecs = timeoutSecsMin + 2 * Number(conf["topology.message.timeout.secs"] ?? 30);
+  return { id, name, components, timeoutSecs: timeoutSecs ?? defaultSecs };
+}
+
+/** Returns reports that all tasks have given twice, the second time at least `restMs` after the first. */
+async function waitForRest(context: SavepointContext, request: Request, running: Running): Promise<Reports> {
+  const { clock } = context.runtime;
+  const tasks = [...running.components.keys()];
+  const endMs = clock.monotonicMs() + running.timeoutSecs * 1000;
+  let first: Reports = new Map();
+  let firstAtMs = 0;
+  /** The first round that has begun `restMs` after `first`. */
+  let dueRound = Number.POSITIVE_INFINITY;
+  let busy: readonly number[] = [];
+  for (;;) {
+    const reports = await request.poll("pausing");
+    const silent = tasks.filter((task) => !reports.has(task));
+    const changed = tasks.filter((task) => !isStill(reports.get(task), first.get(task)));
+    if (changed.length > 0) {
+      busy = changed;
+      first = reports;
+      firstAtMs = clock.monotonicMs();
+      dueRound = Number.POSITIVE_INFINITY;
+    } else if (clock.monotonicMs() - firstAtMs >= restMs) dueRound = Math.min(dueRound, request.round + 1);
+    const late = tasks.filter((task) => (reports.get(task)?.round ?? 0) < dueRound);
+    if (late.length === 0) return reports;
+    context.onProgress({ step: "pausing", components: listComponents(running, changed) });
+    if (clock.monotonicMs() < endMs) continue;
+    const absent = Number.isFinite(dueRound) ? late : silent;
+    throw noRestError(
+      running.name,
+      running.timeoutSecs,
+      listComponents(running, absent),
+      listComponents(running, busy),
+    );
+  }
+}
+
+/** Returns reports that all tasks have given after the last one had saved its sections. */
+async function waitForSections(
+  context: SavepointContext,
+  request: Request,
+  running: Running,
+  atRest: Reports,
+): Promise<Reports> {
+  const { clock } = context.runtime;
+  let entries = -1;
+  let progressAtMs = 0;
+  let dueRound = Number.POSITIVE_INFINITY;
+  for (;;) {
+    const reports = await request.poll("writing");
+    requireStill(running, reports, atRest);
+    const all = [...reports.values()];
+    if (all.every(({ round }) => round >= dueRound)) return reports;
+    if (all.every(({ sections }) => sections !== undefined)) dueRound = Math.min(dueRound, request.round + 1);
+    const saved = all.reduce((sum, report) => sum + report.entries, 0);
+    if (saved !== entries) progressAtMs = clock.monotonicMs();
+    entries = saved;
+    context.onProgress({ step: "saving", entries });
+    if (clock.monotonicMs() - progressAtMs < stalledMs) continue;
+    throw savepointFailedError(running.name, {
+      en: `its tasks have saved nothing for ${stalledMs / 1000} s`,
+      zh: `它的 task 已经 ${stalledMs / 1000} 秒没有保存任何内容`,
+    });
+  }
+}
+
+function isStill(report: TaskReport | undefined, before: TaskReport | undefined): boolean {
+  return report?.isAtRest === true && before?.isAtRest === true && report.version === before.version;
+}
+
+function requireStill({ name, components }: Running, reports: Reports, atRest: Reports): void {
+  for (const [task, component] of components) {
+    const { error } = reports.get(task) ?? {};
+    if (error !== undefined)
+      throw savepointFailedError(name, {
+        en: `${component} could not save: ${error}`,
+        zh: `${component} 无法保存：${error}`,
+      });
+    if (isStill(reports.get(task), atRest.get(task))) continue;
+    throw savepointFailedError(name, {
+      en: `${component} has changed or started again while the savepoint was written`,
+      zh: `写 savepoint 期间，${component} 发生了变化或重新启动了`,
+    });
+  }
+}
+
+/** Writes the file, and returns its size. */
+async function download(
+  { runtime, client, onProgress }: SavepointContext,
+  request: Request,
+  {
+    name,
+    path,
+    sections,
+    stored,
+  }: SavepointOptions & { sections: readonly Section[]; stored: readonly StoredSection[] },
+): Promise<number> {
+  const totalBytes = sections.reduce((sum, section) => sum + section.bytes, 0);
+  let bytes = 0;
+  let renewedAtMs = runtime.clock.monotonicMs();
+  async function* readSection(index: number): AsyncGenerator<Uint8Array> {
+    const section = stored[index] as StoredSection;
+    if (section.bytes === 0) return;
+    for await (const chunk of (await downloadBlob(client, section.blobKey)).chunks) {
+      yield chunk;
+      bytes += chunk.length;
+      onProgress({ step: "downloading", bytes, totalBytes });
+      if (runtime.clock.monotonicMs() - renewedAtMs < renewalMs) continue;
+      await request.renew("writing");
+      renewedAtMs = runtime.clock.monotonicMs();
+    }
+  }
+  const header = { topologyName: name, createdAtMs: Math.floor(runtime.clock.nowMs()), sections };
+  return writeSavepointFile(runtime.fs, path, header, readSection).catch((error: unknown) => {
+    throw error instanceof FsError ? unwritableFileError(path, error.message) : error;
+  });
+}
+
+/** A topology that has gone on after the savepoint is not killed, and its file is removed. */
+async function killAtRest(
+  context: SavepointContext,
+  request: Request,
+  running: Running,
+  atRest: Reports,
+  path: string,
+): Promise<void> {
+  try {
+    requireStill(running, await request.poll("writing"), atRest);
+  } catch (error) {
+    await context.runtime.fs.remove(path);
+    throw error;
+  }
+  await context.client.calls.killTopologyWithOpts({ name: running.name, options: { wait_secs: 0 } });
+  await request.renew("stopped");
+}
+
+function listComponents({ components }: Running, tasks: readonly number[]): string[] {
+  return [...new Set(tasks.map((task) => components.get(task) ?? String(task)))].sort();
+}

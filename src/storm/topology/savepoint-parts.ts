@@ -1,0 +1,63 @@
+/** How storm-lab's own components take part in a savepoint (docs/decisions/096). */
+
+export const savepointKeys = {
+  /** In a component's conf: true if it has states, although it has no `stateKeys.kind`. */
+  hasStates: "storm-lab.savepoint.states",
+  /** In the conf of a task that runs as a process: true if any component of its topology keeps something. */
+  isEnabled: "storm-lab.savepoint.enabled",
+  /** In a topology's conf: the id of the plan that its tasks restore. */
+  restoreId: "storm-lab.savepoint.restore",
+} as const;
+
+/** The text of `encodeKey`, and the value as tagged JSON. */
+export type SavedEntry = readonly [key: string, value: string];
+
+/** Entries in parts, so that nobody holds them all. */
+export type SavedEntries = AsyncIterable<readonly SavedEntry[]>;
+
+/** What a task puts into a savepoint. */
+export type SavedContent =
+  /** A stateful bolt's state. It goes back to the task with the same index. */
+  | { readonly kind: "bolt"; readonly entries: SavedEntries }
+  /** Keys of a Trident state, after the transaction `txid`. */
+  | { readonly kind: "trident"; readonly name: string; readonly txid: number; readonly entries: SavedEntries }
+  /** The offsets of a Kafka group, by partition. */
+  | { readonly kind: "kafka"; readonly entries: SavedEntries }
+  /** The nodes of the `TransactionalState` at and below these paths, as `resolveStatePath` takes them. */
+  | { readonly kind: "positions"; readonly paths: readonly string[] }
+  /** A state of the user's own class, which the savepoint cannot hold. */
+  | { readonly kind: "foreign" };
+
+/** Something of a task that a savepoint waits for, or holds. */
+export interface SavepointPart {
+  /** True: the task is a spout that needs its `nextTuple` to come to rest, or that changes no state. It is not paused. Default: false. */
+  readonly keepsRunning?: boolean;
+  /** False: it has work that is not saved yet. Default: it is at rest. */
+  isAtRest?(): boolean;
+  /** Returns a number that changes whenever its content may have changed. Default: nothing changes. */
+  countChanges?(): number;
+  /** Called while the whole topology is at rest. Null, and the default: it has nothing to save. */
+  save?(): Promise<SavedContent | null>;
+}
+
+/** What a savepoint has for a task. */
+export interface RestoredContent {
+  /** Only for Trident: the last transaction that the entries include. */
+  readonly txid: number;
+  /** A stateful bolt gets its own entries. A Trident state and a Kafka spout get those of all tasks. */
+  readonly entries: SavedEntries;
+  /** True: these are exactly the entries that the task with the same index has saved, among the same number of tasks. */
+  readonly isOwn: boolean;
+}
+
+export interface TaskSavepoints {
+  /** `pausing`: spouts begin nothing new. `writing`: the topology is at rest, and must stay so. */
+  readonly phase: "none" | "pausing" | "writing";
+  /** Call it while the task is opened or prepared. */
+  add(part: SavepointPart): void;
+  /**
+   * Returns what the task must load in place of its state, while it is opened or prepared. Null: the topology was not submitted with
+   * `--from`, the task has loaded it before, or the savepoint has nothing of this kind. `name`: that of a Trident state.
+   */
+  findRestored(kind: "bolt" | "trident" | "kafka", name?: string): RestoredContent | null;
+}
