@@ -155,6 +155,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "1000000 keys",
     env: { STORM_LAB_KEYS: "1000000" },
   },
+  savepoints: {
+    what: "savepoints of a million keys, from each kind of state into another",
+    kind: "e2e",
+    tests: "e2e/savepoints",
+    measure: "1000000 keys",
+    env: { STORM_LAB_KEYS: "1000000" },
+  },
   differential: {
     what: "generated topologies on storm-lab and on Apache Storm: acks and groupings, windows and joins, Trident",
     kind: "interop",

@@ -16,6 +16,7 @@ const longFiles: readonly string[] = [
     "ensemble-command",
     "trident-kills",
     "many-keys",
+    "savepoints",
     "simulate",
     "hostile-ports",
   ]),

@@ -1,0 +1,124 @@
+/** Moves word counts from one state to another with savepoints, on a cluster of real processes. STORM_LAB_KEYS sets the number of words. */
+import assert from "node:assert/strict";
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { after, before, describe, it } from "node:test";
+import { exitCodes } from "../../src/platform/base/index.ts";
+import { timeouts } from "../kit/index.ts";
+import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
+import { assertNoBlobsLeft, CountedText, name, save, savedCounts } from "./savepoints.ts";
+
+const words = Number(process.env.STORM_LAB_KEYS ?? 3000);
+
+const neverAcks = `import { BaseRichBolt, FileSpout, TopologyBuilder } from "storm-lab";
+class Hold extends BaseRichBolt {
+  execute() {
+    console.log("holds a line");
+  }
+}
+export default ([file]) => {
+  const builder = new TopologyBuilder();
+  builder.setSpout("lines", new FileSpout(file));
+  builder.setBolt("hold", () => new Hold()).shuffleGrouping("lines");
+  return { name: "holds", conf: { "topology.message.timeout.secs": 600 }, topology: builder.createTopology() };
+};
+`;
+
+describe("a savepoint", { timeout: timeouts.test }, () => {
+  let lab: ClusterHome;
+  const toAddress = (file: string) => `sqlite:${lab.directory.join(file)}`;
+
+  before(async () => {
+    lab = await createClusterHome();
+    await writeFile(
+      lab.directory.join("cluster.yaml"),
+      "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 4 }\n",
+    );
+    await lab.up("-f", "cluster.yaml");
+  });
+  after(() => lab[Symbol.asyncDispose]());
+
+  it("moves a Trident state through every kind of state, and another number of tasks", async () => {
+    const text = new CountedText(lab, "trident.txt", words);
+    await text.addRound();
+    await lab.run(["submit", savedCounts, text.path, "memory"]);
+    await text.assertCounted();
+    await text.addRound();
+    // The topology is at work, so it must come to rest first.
+    assert.equal(await save(lab, "memory.savepoint", "--kill"), words);
+    await lab.run(["submit", "--from", "memory.savepoint", savedCounts, text.path, "rows", toAddress("rows.db"), "3"]);
+    await text.addRound();
+    assert.equal(await save(lab, "rows.savepoint"), words);
+    const changelog = [savedCounts, text.path, "changelog", toAddress("changelog.db"), "2"];
+    await lab.run(["submit", "--replace", "--from", "rows.savepoint", ...changelog]);
+    await text.addRound();
+    await text.assertCounted();
+    // The database has newer counts than this savepoint.
+    await lab.run(["submit", "--replace", "--from", "memory.savepoint", ...changelog]);
+    await text.assertCounted();
+    await lab.run([
+      "submit",
+      "--replace",
+      "--from",
+      "memory.savepoint",
+      savedCounts,
+      text.path,
+      "rows",
+      toAddress("rows.db"),
+      "2",
+    ]);
+    await save(lab, "last.savepoint", "--kill");
+    await lab.run(["submit", "--from", "last.savepoint", savedCounts, text.path, "memory", "-", "1"]);
+    await text.assertCounted();
+    await assertNoBlobsLeft(lab);
+  });
+
+  it("moves a stateful bolt's state and its FileSpout's offset, and a topology that it does not fit keeps running", async () => {
+    const text = new CountedText(lab, "bolt.txt", words);
+    await text.addRound();
+    await lab.run(["submit", "--replace", "--fresh", savedCounts, text.path, "bolt", toAddress("first.db")]);
+    await text.assertCounted();
+    assert.equal(await save(lab, "bolt.savepoint"), words);
+    await text.addRound();
+    await text.assertCounted();
+
+    const second = [savedCounts, text.path, "bolt", toAddress("second.db")];
+    const whole = await readFile(lab.directory.join("bolt.savepoint"));
+    await writeFile(lab.directory.join("cut.savepoint"), whole.subarray(0, whole.length - 100));
+    const before = await lab.run(["list", "--output", "json"]).then((json) => /saved-counts-\d+-\d+/.exec(json)?.[0]);
+    assert.match(await lab.run(["submit", "--replace", "--from", "cut.savepoint", ...second], exitCodes.refused), /SL-SAVEPOINT-FILE/);
+    assert.match(
+      await lab.run(["submit", "--replace", "--from", "bolt.savepoint", ...second, "3"], exitCodes.refused),
+      /had 2 tasks and has 3/,
+    );
+    assert.match(await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused), /exists already/);
+    assert.match(await lab.run(["list", "--output", "json"]), new RegExp(`"${before}"`));
+
+    await lab.run([
+      "submit",
+      "--replace",
+      "--from",
+      "bolt.savepoint",
+      "-c",
+      "storm-lab.state.changelog=true",
+      ...second,
+    ]);
+    await text.addRound();
+    await text.assertCounted();
+    await assertNoBlobsLeft(lab);
+  });
+
+  it("is not written of a topology that does not come to rest", async () => {
+    await writeFile(lab.directory.join("holds.mjs"), neverAcks);
+    await writeFile(lab.directory.join("held.txt"), "a line\n");
+    await lab.run(["submit", "holds.mjs", lab.directory.join("held.txt")]);
+    await lab.runUntilMatch(["results", "holds"], /holds a line/);
+    assert.match(
+      await lab.run(["savepoint", "holds", "--timeout", "5"], exitCodes.refused),
+      /SL-SAVEPOINT-NO-REST.*lines still had work/s,
+    );
+    assert.deepEqual(
+      (await readdir(lab.directory.path)).filter((file) => file.startsWith("holds.savepoint")),
+      [],
+    );
+  });
+});

@@ -1,0 +1,55 @@
+/** Takes and restores savepoints of word counts on a running cluster of either engine. Each total must stay exact. */
+import assert from "node:assert/strict";
+import { appendFile } from "node:fs/promises";
+import { join } from "../../src/platform/base/paths.ts";
+import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
+import type { ClusterHome } from "./cluster-processes.ts";
+
+export const savedCounts = join(repositoryRoot, "test", "kit", "saved-counts", "topology.ts");
+export const name = "saved-counts";
+
+/** A file that gets the same words again and again, so that all have the same count. */
+export class CountedText {
+  readonly path: string;
+  /** How often the file has each word. */
+  rounds = 0;
+  readonly #lab: ClusterHome;
+  readonly #words: number;
+
+  /** `words`: a multiple of 10. */
+  constructor(lab: ClusterHome, fileName: string, words: number) {
+    this.#lab = lab;
+    this.path = lab.directory.join(fileName);
+    this.#words = words;
+  }
+
+  async addRound(): Promise<void> {
+    const listWords = (line: number) => Array.from({ length: 10 }, (_, index) => `word${10 * line + index}`);
+    const lines = Array.from({ length: this.#words / 10 }, (_, line) => `${listWords(line).join(" ")}\n`);
+    await appendFile(this.path, lines.join(""));
+    this.rounds++;
+  }
+
+  /** Waits until the topology's results have each word as often as the file does. No count may ever be higher. */
+  async assertCounted(): Promise<void> {
+    const look = async () => {
+      const { values } = JSON.parse(await this.#lab.run(["results", name, "--all", "--output", "json"]));
+      const counts = Object.values((values?.counts ?? {}) as Record<string, number>);
+      const higher = counts.find((count) => count > this.rounds);
+      if (higher !== undefined) return `a word is counted ${higher} times, not ${this.rounds}`;
+      return counts.filter((count) => count === this.rounds).length === this.#words ? "exact" : undefined;
+    };
+    assert.equal(await eventually(look, timeouts.job, `each word to be counted ${this.rounds} times`), "exact");
+  }
+}
+
+/** Returns the number of keys in the new savepoint. */
+export async function save(lab: ClusterHome, file: string, ...options: string[]): Promise<number> {
+  const { sections } = JSON.parse(await lab.run(["savepoint", name, "--to", file, "--output", "json", ...options]));
+  const states = (sections as { kind: string; entries: number }[]).filter(({ kind }) => kind !== "positions");
+  return states.reduce((sum, { entries }) => sum + entries, 0);
+}
+
+export async function assertNoBlobsLeft(lab: ClusterHome): Promise<void> {
+  assert.doesNotMatch(await lab.run(["blobstore", "list"]), /savepoint/);
+}
