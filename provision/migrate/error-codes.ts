@@ -18,6 +18,15 @@ export const migrateErrorCodes: ErrorCodes = {
       hint: "修改这个 topology，或先终止它；各引擎支持的功能见 docs/engines.md。",
     },
   },
+  "SL-MIGRATE-STATE": {
+    meaning:
+      "A topology has a state in SQLite that the migration would leave behind, or cannot move. Nothing was changed.",
+    hint: "On several hosts, name a Redis with --state. The topology must be active, and its states need names of their own.",
+    zh: {
+      meaning: "某个 topology 有保存在 SQLite 里的状态，迁移会把它落下，或者无法移动它。没有做任何改动。",
+      hint: "在多台主机上，请用 --state 指定一个 Redis。topology 必须是活动的，而且它的状态要有各自的名字。",
+    },
+  },
   "SL-MIGRATE-LATE": {
     meaning: "A topology that was stopped for a migration did not end in time.",
     hint: "Look into nimbus' log, and run the same command again.",

@@ -3,12 +3,14 @@
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { pause } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
+import { abandonRestore, takeSavepoint } from "../../src/storm/submit/index.ts";
 import { getSoftware, getText, isSoftwareInstalled } from "../index.ts";
-import { leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
+import { explainNoRest, leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";
 import { listRequiredSoftware } from "./plan.ts";
 import { checkTupleFlow, storeAgain, submitAgain } from "./resubmit.ts";
 import { isPeoplesBlob, keepBlobs, keepTopology, type RunningTopology } from "./running.ts";
+import { getMigratedConf, toSavepointContext, usesSavepoint } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
 type StepRunner = (text: Text, work: () => Promise<unknown>) => Promise<void>;
@@ -53,16 +55,31 @@ async function saveAndKillTopologies(
   step: StepRunner,
 ): Promise<void> {
   const { kept, waitSecs } = migration;
-  const names = running.map(({ base }) => base.name).join(", ");
   await using cluster = await migration.operations.connect();
   const { client, state } = cluster;
+  const savepoints = toSavepointContext(migration, cluster);
   await keepBlobs(kept, client);
-  if (running.length === 0) return waitUntilGone(migration, state);
+  // What an interrupted restore has submitted is killed. The folder still has that topology, with its savepoint.
+  const complete: RunningTopology[] = [];
+  for (const one of running)
+    if (!(await kept.hasSavepoint(one.base.name)) || !(await abandonRestore(savepoints, one.base.name)))
+      complete.push(one);
+  if (complete.length === 0) return waitUntilGone(migration, state);
+  const names = complete.map(({ base }) => base.name).join(", ");
   await step(getMigrateText("keep", { names }), async () => {
-    for (const topology of running) await keepTopology(kept, client, topology);
+    for (const one of complete) await keepTopology(kept, client, { ...one, conf: getMigratedConf(migration, one) });
   });
+  const saved = complete.filter((one) => usesSavepoint(migration, one));
+  for (const {
+    base: { name },
+  } of saved) {
+    const options = { name, path: kept.getSavepointPath(name), kill: true };
+    await step(getMigrateText("savepoint", { names: name }), () =>
+      takeSavepoint(savepoints, options).catch(explainNoRest),
+    );
+  }
   await step(getMigrateText("stop", { names }), async () => {
-    for (const { base } of running)
+    for (const { base } of complete.filter((one) => !saved.includes(one)))
       await client.calls.killTopologyWithOpts({ name: base.name, options: { wait_secs: waitSecs } });
     await waitUntilGone(migration, state);
   });
@@ -114,7 +131,7 @@ async function restoreTopologies(migration: Migration, step: StepRunner): Promis
     await step(getMigrateText("submitBlobs"), () => storeAgain(migration, client));
   const names = await kept.listTopologies();
   for (const topology of names)
-    await step(getMigrateText("submit", { names: topology }), () => submitAgain(migration, client, topology));
+    await step(getMigrateText("submit", { names: topology }), () => submitAgain(migration, cluster, topology));
   await kept.close();
   if (migration.to === "apache-storm") await checkTupleFlow(migration, client, names);
 }

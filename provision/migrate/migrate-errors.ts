@@ -1,6 +1,7 @@
 /** The errors that prevent a migration. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import type { RunningTopology } from "./running.ts";
 
 /** `reasons` holds a reason for each topology. */
 export function cannotRunError(title: string, names: readonly string[], reasons: Text): StormLabError {
@@ -75,5 +76,75 @@ export function migrationInterruptedError(): StormLabError {
     why: { en: "somebody pressed Ctrl-C, or sent SIGTERM", zh: "有人按了 Ctrl-C，或发送了 SIGTERM" },
     hint: { en: "run the same command again", zh: "再运行同一条命令" },
     exitCode: exitCodes.interrupted,
+  });
+}
+
+/** `engine`: the one that the cluster is to have. */
+export function needsRedisError(engine: string, topologies: readonly RunningTopology[]): StormLabError {
+  const names = topologies.map(({ base }) => base.name).join(", ");
+  const files = topologies
+    .flatMap(({ sqliteFiles }) => sqliteFiles.map(({ key, host }) => `${host}:${key}`))
+    .join(", ");
+  const command = `storm-lab migrate ${engine} --state redis://HOST:6379/0`;
+  return new StormLabError({
+    code: "SL-MIGRATE-STATE",
+    what: {
+      en: `${names} must move from SQLite to a Redis; nothing was changed`,
+      zh: `${names} 必须从 SQLite 移到 Redis；没有做任何改动`,
+    },
+    why: {
+      en: `a task may start on any host, but its state lies on one (${files})`,
+      zh: `task 可能在任何主机上启动，而它的状态只在一台上（${files}）`,
+    },
+    hint: { en: `name a Redis that all hosts reach: ${command}`, zh: `请指定所有主机都能访问的 Redis：${command}` },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function needsSavepointError(names: readonly string[]): StormLabError {
+  return new StormLabError({
+    code: "SL-MIGRATE-STATE",
+    what: {
+      en: `the state of ${names.join(", ")} cannot move; nothing was changed`,
+      zh: `${names.join(", ")} 的状态无法移动；没有做任何改动`,
+    },
+    why: {
+      en: "a state moves with a savepoint, which only an active topology gets",
+      zh: "状态靠 savepoint 移动，而只有活动的 topology 才会做 savepoint",
+    },
+    hint: { en: "activate it or kill it, and leave out --no-savepoints", zh: "请激活或终止它，并去掉 --no-savepoints" },
+    exitCode: exitCodes.refused,
+  });
+}
+
+/** `owners`: the topology of each state of that name. */
+export function sameStateNameError(state: string, owners: readonly string[]): StormLabError {
+  return new StormLabError({
+    code: "SL-MIGRATE-STATE",
+    what: {
+      en: `several Trident states are named "${state}" (${owners.join(", ")}); nothing was changed`,
+      zh: `有几个 Trident 状态都叫 "${state}"（${owners.join(", ")}）；没有做任何改动`,
+    },
+    why: { en: "in one Redis, each would replace the other", zh: "在同一个 Redis 里，它们会互相覆盖" },
+    hint: {
+      en: "move one of them first: take its savepoint, and submit it with --from and another database",
+      zh: "请先移走其中一个：给它做 savepoint，再用 --from 和另一个数据库提交",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+/** Rethrows the error of a savepoint. A topology that does not come to rest can still move without one. */
+export function explainNoRest(error: unknown): never {
+  if (!isStormLabError(error, "SL-SAVEPOINT-NO-REST")) throw error;
+  throw new StormLabError({
+    code: error.code,
+    what: error.messages.what,
+    why: error.messages.why,
+    hint: {
+      en: "to leave its states where they are, add --no-savepoints to the same command",
+      zh: "要让它的状态留在原处，请在同一条命令后面加上 --no-savepoints",
+    },
+    exitCode: error.exitCode,
   });
 }

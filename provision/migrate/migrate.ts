@@ -21,6 +21,7 @@ import { createOperations, type Engine, type Migration, type MigrationProgress }
 import { MigrationStore } from "./migration-store.ts";
 import { describeMigration, type MigrationPlan, requireRunnable, type UserClusterFile } from "./plan.ts";
 import { fetchRunningTopologies, type RunningTopology } from "./running.ts";
+import { requireMovableStates } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
 export interface MigrateOptions {
@@ -29,6 +30,10 @@ export interface MigrateOptions {
   readonly zookeeper?: "storm-lab" | "apache" | undefined;
   /** How long pending tuples may take to finish, in seconds. Default: each topology's message timeout. */
   readonly waitSecs?: number | undefined;
+  /** False: no savepoints are taken, so states and positions stay where they are. Default: true. */
+  readonly savepoints?: boolean | undefined;
+  /** The address of a Redis that takes the place of the SQLite files of states. Default: they stay. */
+  readonly state?: string | undefined;
   /** True: the checks run and the plan is returned, but nothing is changed. Default: false. */
   readonly dryRun?: boolean;
   /** True: `confirm` is not called. Default: false. */
@@ -47,7 +52,7 @@ export type MigrateResult =
 
 /**
  * Takes the cluster's lock. After a failure, the same call continues, and a call with the old engine goes back. Rejects with the errors of
- * `up`, and with SL-MIGRATE-LACKS, SL-MIGRATE-LEFT, SL-MIGRATE-LATE and SL-MIGRATE-INTERRUPTED.
+ * `up`, and with SL-MIGRATE-… and SL-SAVEPOINT-… errors.
  */
 export function migrateCluster(
   context: ProvisionContext,
@@ -79,6 +84,7 @@ async function migrate(
   await createSite(context, layout).requireNewPorts(desiredLayout);
   const running = from === to ? null : await runningNow(migration);
   await requireRunnable(migration, running ?? []);
+  requireMovableStates(migration, running ?? []);
   const copy = await updateUserFile(migration);
   if (options.dryRun === true)
     return { outcome: "planned", plan: await describeMigration(migration, running ?? [], copy) };
@@ -121,6 +127,8 @@ async function loadMigration(
     clusterFile,
     kept,
     waitSecs,
+    takesSavepoints: options.savepoints !== false,
+    stateDatabase: options.state,
   };
 }
 
@@ -133,7 +141,7 @@ async function runningNow({ operations }: Migration): Promise<RunningTopology[] 
   const rows = await operations.site.list();
   if (!rows.some(({ role, state }) => role === "nimbus" && state === "running")) return null;
   await using cluster = await operations.connect();
-  return await fetchRunningTopologies(cluster.state, cluster.client);
+  return await fetchRunningTopologies(cluster);
 }
 
 /** Returns the new text of the person's own file, from which the cluster was made. Null: there is none. */

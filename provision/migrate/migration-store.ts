@@ -21,7 +21,7 @@ type TopologyMetadata = Pick<SavedTopology, "status" | "conf" | "credentials">;
 
 const thrift = gzipThrift(StormTopology);
 /** Topology names have no dot, so no two topologies share a file. */
-const extensions = { conf: ".conf.json", topology: ".topology", archive: ".jar" } as const;
+const extensions = { conf: ".conf.json", topology: ".topology", archive: ".jar", savepoint: ".savepoint" } as const;
 
 export class MigrationStore {
   /** The folder, with `listTopologies` and `listBlobs` below it. */
@@ -44,6 +44,8 @@ export class MigrationStore {
 
   /** The conf file is written last. A topology without it does not count, so each is stored completely or not at all. */
   async keepTopology({ name, topology, archive, ...metadata }: SavedTopology): Promise<void> {
+    // The topology has gone on since an earlier attempt took this savepoint.
+    await this.#remove("topologies", `${name}${extensions.savepoint}`);
     await this.#write("topologies", `${name}${extensions.archive}`, archive);
     await this.#write("topologies", `${name}${extensions.topology}`, thrift.encode(topology));
     await this.#write("topologies", `${name}${extensions.conf}`, Buffer.from(`${writeJson(metadata)}\n`));
@@ -56,6 +58,16 @@ export class MigrationStore {
     return { name, ...metadata, topology, archive: new Uint8Array(await read(extensions.archive)) };
   }
 
+  /** The file exists only if the topology has a savepoint. It is written after `keepTopology`. */
+  getSavepointPath(name: string): string {
+    return `${this.folder}/topologies/${name}${extensions.savepoint}`;
+  }
+
+  async hasSavepoint(name: string): Promise<boolean> {
+    return (await this.#runtime.fs.stat(this.getSavepointPath(name))) !== null;
+  }
+
+  /** The conf file is removed first. */
   async dropTopology(name: string): Promise<void> {
     for (const ending of Object.values(extensions)) await this.#remove("topologies", `${name}${ending}`);
   }

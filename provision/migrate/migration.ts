@@ -1,9 +1,10 @@
 /** Describes one migration: the cluster, its old and new engine, and the way to its daemons and its state. */
 import { NimbusClient } from "../../src/storm/client/index.ts";
-import { type ClusterState, openClusterState } from "../../src/storm/cluster-state/index.ts";
-import { getZooKeeperSettings } from "../../src/storm/conf/index.ts";
+import { type ClusterState, openClusterState, TransactionalZnodes } from "../../src/storm/cluster-state/index.ts";
+import { getTransactionalSettings, getZooKeeperSettings } from "../../src/storm/conf/index.ts";
 import type { JavaEvent } from "../../src/storm/java/index.ts";
 import type { SubmitEvent } from "../../src/storm/submit/index.ts";
+import type { TransactionalState } from "../../src/storm/topology/index.ts";
 import {
   type ClusterFile,
   type ClusterLayout,
@@ -63,11 +64,18 @@ export interface Migration {
   readonly kept: MigrationStore;
   /** Undefined: each topology's own message timeout. */
   readonly waitSecs: number | undefined;
+  /** False: states and positions stay where they are. */
+  readonly takesSavepoints: boolean;
+  /** The database that takes the place of the SQLite files of states. Undefined: they stay. */
+  readonly stateDatabase: string | undefined;
 }
 
 export interface ClusterConnection extends AsyncDisposable {
   readonly client: NimbusClient;
+  /** An interruption does not end the calls of this client. */
+  readonly cleanupClient: NimbusClient;
   readonly state: ClusterState;
+  readonly transactional: TransactionalState;
 }
 
 export function createOperations(
@@ -92,11 +100,15 @@ async function connect(
   const conf = await prepareClient(context, layout, onWarning);
   const client = new NimbusClient({ runtime, conf, signal });
   const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: connectionTimeoutMs });
+  const cleanupClient = new NimbusClient({ runtime, conf });
+  const transactional = new TransactionalZnodes(runtime, { ...getTransactionalSettings(conf), connectionTimeoutMs });
   return {
     client,
+    cleanupClient,
     state,
+    transactional,
     async [Symbol.asyncDispose]() {
-      await Promise.all([client.close(), state.close()]);
+      await Promise.all([client.close(), cleanupClient.close(), state.close(), transactional.close()]);
     },
   };
 }

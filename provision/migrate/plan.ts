@@ -3,6 +3,8 @@
 import type { StormLabError } from "../../src/platform/base/index.ts";
 import { type Language, localize, type Text } from "../../src/platform/i18n/index.ts";
 import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
+import { parseDatabaseAddress } from "../../src/runtime/index.ts";
+import { canSave } from "../../src/storm/submit/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import {
   type ApacheSoftware,
@@ -17,6 +19,7 @@ import { findIncompatibility } from "./incompatibility.ts";
 import { cannotRunError } from "./migrate-errors.ts";
 import { type Migration, titles } from "./migration.ts";
 import type { RunningTopology } from "./running.ts";
+import { usesSavepoint } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
 /** Returns Apache's programs that this machine needs after the migration. */
@@ -93,6 +96,7 @@ export async function describeMigration(
   const lines: Text[] = [
     ...software.flat().map(getText),
     ...(names.length === 0 ? [] : [getMigrateText("keep", { names: names.join(", ") })]),
+    ...running.flatMap((one) => describeState(migration, one)),
     ...(names.length === 0 ? [] : [getMigrateText("stop", { names: names.join(", ") })]),
     ...(from === to ? [] : [getMigrateText("daemons")]),
     getMigrateText("file", { file, engine: to, zookeeper }),
@@ -111,4 +115,18 @@ export async function describeMigration(
       .map(({ address }) => `${address}:${layout.ports.drpc}`),
     lacksExecutable: to === "apache-storm" && context.executable === null && running.some(needsExecutable),
   };
+}
+
+/** Says what becomes of the topology's states and positions. */
+function describeState(migration: Migration, one: RunningTopology): Text[] {
+  const names = one.base.name;
+  if (!canSave(one.topology)) return [];
+  if (!usesSavepoint(migration, one)) return [getMigrateText("noSavepoint", { names })];
+  const { stateDatabase } = migration;
+  const moved = stateDatabase === undefined ? [] : one.sqliteFiles;
+  const database = stateDatabase === undefined ? "" : parseDatabaseAddress(stateDatabase).shown;
+  return [
+    getMigrateText("savepoint", { names }),
+    ...moved.map(({ key: file, host }) => getMigrateText("moveState", { names, file, host, database })),
+  ];
 }

@@ -3,12 +3,21 @@
 import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { keepBlob, type NimbusClient, uploadFile } from "../../src/storm/client/index.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../../src/storm/java/index.ts";
+import { openSavepointFile } from "../../src/storm/savepoint/index.ts";
 import { createZooKeeperAuth, prepareForApacheStorm } from "../../src/storm/submit/apache.ts";
-import { waitForAssignment, waitForTuples } from "../../src/storm/submit/index.ts";
+import {
+  abandonRestore,
+  createFreshConf,
+  Restore,
+  requireFreeName,
+  waitForAssignment,
+  waitForTuples,
+} from "../../src/storm/submit/index.ts";
 import { confToJson, readArchive, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { createSite, getWorkerStormVersion } from "../index.ts";
-import type { Migration } from "./migration.ts";
+import type { ClusterConnection, Migration } from "./migration.ts";
 import type { SavedTopology } from "./migration-store.ts";
+import { toSavepointContext } from "./states.ts";
 
 /** Blobs come first, since topologies may refer to them. */
 export async function storeAgain({ kept }: Migration, client: NimbusClient): Promise<void> {
@@ -18,21 +27,45 @@ export async function storeAgain({ kept }: Migration, client: NimbusClient): Pro
   }
 }
 
-/** Resolves when the topology has its slots. If a topology of this name already runs, an earlier attempt has submitted it. */
-export async function submitAgain(migration: Migration, client: NimbusClient, name: string): Promise<void> {
-  const { progress, context, kept } = migration;
+/**
+ * Resolves when the topology has its slots, and has loaded its savepoint. If a topology of this name already runs, an earlier attempt has
+ * submitted it, or has never killed it.
+ */
+export async function submitAgain(migration: Migration, cluster: ClusterConnection, name: string): Promise<void> {
+  const { progress, context, kept, to } = migration;
   const { runtime } = context;
-  const isFree = await client.calls.isTopologyNameAllowed({ name });
-  if (isFree) {
-    const topology = await kept.readTopology(name);
-    const sent = await prepareForTargetEngine(migration, client, topology);
-    const uploadedJarLocation = await uploadFile(client, topology.archive);
-    const creds = new Map(Object.entries(topology.credentials ?? {}));
-    const options = { initial_status: topology.status, ...(creds.size === 0 ? {} : { creds: { creds } }) };
-    await client.calls.submitTopologyWithOpts({ name, uploadedJarLocation, ...sent, options });
+  const { client } = cluster;
+  const waiting = { runtime, client, signal: progress.up.signal, onEvent: progress.onSubmitEvent };
+  const savepoints = toSavepointContext(migration, cluster);
+  const hasSavepoint = await kept.hasSavepoint(name);
+  const taken = (await client.calls.getTopologySummaries()).find((each) => each.name === name);
+  if (taken !== undefined) {
+    const isAbandoned = hasSavepoint && (await abandonRestore(savepoints, name));
+    if (!isAbandoned && taken.status !== "KILLED") return kept.dropTopology(name);
+    await requireFreeName(waiting, name);
+  }
+  const topology = await kept.readTopology(name);
+  if (!hasSavepoint) await submitKept(migration, client, topology);
+  else {
+    await using file = await openSavepointFile(runtime.fs, kept.getSavepointPath(name));
+    const restore = new Restore(savepoints, file, {
+      name,
+      description: topologyFromThrift(topology.topology),
+      conf: topology.conf,
+    });
+    const conf = { ...topology.conf, ...createFreshConf(waiting, to === "apache-storm"), ...restore.conf };
+    await restore.run(() => submitKept(migration, client, { ...topology, conf, status: "INACTIVE" }));
   }
   await kept.dropTopology(name);
-  if (isFree) await waitForAssignment({ runtime, client, signal: progress.up.signal }, name);
+  await waitForAssignment(waiting, name);
+}
+
+async function submitKept(migration: Migration, client: NimbusClient, topology: SavedTopology): Promise<void> {
+  const sent = await prepareForTargetEngine(migration, client, topology);
+  const uploadedJarLocation = await uploadFile(client, topology.archive);
+  const creds = new Map(Object.entries(topology.credentials ?? {}));
+  const options = { initial_status: topology.status, ...(creds.size === 0 ? {} : { creds: { creds } }) };
+  await client.calls.submitTopologyWithOpts({ name: topology.name, uploadedJarLocation, ...sent, options });
 }
 
 /** Waits until the active topologies work on Apache Storm, and reports each. Throws SL-TOPOLOGY-START. */

@@ -5,12 +5,13 @@ import { gunzipSync } from "node:zlib";
 import { pushAll, readJson } from "../../src/platform/base/index.ts";
 import { gzipThrift, type StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import { downloadBlob, type NimbusClient } from "../../src/storm/client/index.ts";
-import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
+import { isSavepointBlob } from "../../src/storm/savepoint/index.ts";
 import { isProgramKey } from "../../src/storm/submit/apache.ts";
-import type { Conf } from "../../src/storm/topology/index.ts";
+import { type Conf, listSqliteFiles, type SqliteFile } from "../../src/storm/topology/index.ts";
 import { confFromJson } from "../../src/storm/user-code/index.ts";
 import { applyCurrentParallelism, restoreSubmittedConf } from "./as-submitted.ts";
 import { topologyUnreadableError } from "./migrate-errors.ts";
+import type { ClusterConnection } from "./migration.ts";
 import type { MigrationStore } from "./migration-store.ts";
 
 export interface RunningTopology {
@@ -20,13 +21,19 @@ export interface RunningTopology {
   readonly topology: StormTopology;
   readonly conf: Conf;
   readonly credentials: Readonly<Record<string, string>>;
+  /** The SQLite files of its states. */
+  readonly sqliteFiles: readonly SqliteFile[];
 }
 
 /** The maximum size of an unpacked conf. */
 const confBytesMax = 16 * 1024 * 1024;
 
 /** Topologies that are being killed are left out. */
-export async function fetchRunningTopologies(state: ClusterState, client: NimbusClient): Promise<RunningTopology[]> {
+export async function fetchRunningTopologies({
+  state,
+  client,
+  transactional,
+}: ClusterConnection): Promise<RunningTopology[]> {
   const cluster = readJson(await client.calls.getNimbusConf()) as Conf;
   const found: RunningTopology[] = [];
   for (const id of await state.listTopologyIds()) {
@@ -38,7 +45,8 @@ export async function fetchRunningTopologies(state: ClusterState, client: Nimbus
     const kept = gunzipSync(await readBlobContent(client, `${id}-stormconf.ser`), { maxOutputLength: confBytesMax });
     const conf = restoreSubmittedConf(confFromJson(kept.toString("utf8"), `the conf of ${id}`), cluster, base);
     const credentials = Object.fromEntries((await state.getCredentials(id))?.creds ?? []);
-    found.push({ id, base, topology: applyCurrentParallelism(topology, base), conf, credentials });
+    const sqliteFiles = await listSqliteFiles(transactional, id);
+    found.push({ id, base, topology: applyCurrentParallelism(topology, base), conf, credentials, sqliteFiles });
   }
   return found;
 }
@@ -49,10 +57,12 @@ export async function keepTopology(
   { id, base, topology, conf, credentials }: RunningTopology,
 ): Promise<void> {
   const archive = await readBlobContent(client, `${id}-stormjar.jar`);
-  // After a rebalance, a topology returns to its earlier status.
-  const status =
-    (base.status === "REBALANCING" ? base.prev_status : base.status) === "INACTIVE" ? "INACTIVE" : "ACTIVE";
-  await kept.keepTopology({ name: base.name, status, conf, credentials, topology, archive });
+  await kept.keepTopology({ name: base.name, status: getSubmitStatus(base), conf, credentials, topology, archive });
+}
+
+/** After a rebalance, a topology returns to its earlier status. */
+export function getSubmitStatus(base: StormBase): "ACTIVE" | "INACTIVE" {
+  return (base.status === "REBALANCING" ? base.prev_status : base.status) === "INACTIVE" ? "INACTIVE" : "ACTIVE";
 }
 
 /** Stores people's own blobs. */
@@ -68,9 +78,9 @@ export async function keepBlobs(kept: MigrationStore, client: NimbusClient): Pro
   for (const key of keys.filter(isPeoplesBlob)) await kept.keepBlob(key, await readBlobContent(client, key));
 }
 
-/** True: the blob belongs neither to a topology nor to a storm-lab program that was sent along. */
+/** True: the blob belongs to no topology, no savepoint, and no storm-lab program that was sent along. */
 export function isPeoplesBlob(key: string): boolean {
-  return !topologyBlob.test(key) && !isProgramKey(key);
+  return !topologyBlob.test(key) && !isProgramKey(key) && !isSavepointBlob(key);
 }
 
 /** The keys of the blobs that nimbus stores for a topology. */

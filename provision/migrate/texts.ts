@@ -11,6 +11,18 @@ const texts = {
     en: "keep {names}: code, configuration, number of executors",
     zh: "保存 {names}：代码、配置、executor 数",
   },
+  savepoint: {
+    en: "save the states and positions of {names} in a savepoint",
+    zh: "把 {names} 的状态和位置保存到 savepoint",
+  },
+  noSavepoint: {
+    en: "take no savepoint of {names}: its states in memory are lost, and the others stay where they are",
+    zh: "不给 {names} 做 savepoint：它在内存里的状态会丢失，其他状态留在原处",
+  },
+  moveState: {
+    en: "move the state of {names} from {file} on {host} to {database}; the file stays",
+    zh: "把 {names} 的状态从 {host} 上的 {file} 移到 {database}；文件会保留",
+  },
   stop: {
     en: "stop {names}: the spouts first, then what is under way gets time to end",
     zh: "停止 {names}：先停 spout，再留时间处理完在途的 tuple",

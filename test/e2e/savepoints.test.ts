@@ -11,6 +11,7 @@ const words = Number(process.env.STORM_LAB_KEYS ?? 3000);
 
 const neverAcks = `import { BaseRichBolt, FileSpout, TopologyBuilder } from "storm-lab";
 class Hold extends BaseRichBolt {
+  prepare() {}
   execute() {
     console.log("holds a line");
   }
@@ -85,7 +86,10 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     const whole = await readFile(lab.directory.join("bolt.savepoint"));
     await writeFile(lab.directory.join("cut.savepoint"), whole.subarray(0, whole.length - 100));
     const before = await lab.run(["list", "--output", "json"]).then((json) => /saved-counts-\d+-\d+/.exec(json)?.[0]);
-    assert.match(await lab.run(["submit", "--replace", "--from", "cut.savepoint", ...second], exitCodes.refused), /SL-SAVEPOINT-FILE/);
+    assert.match(
+      await lab.run(["submit", "--replace", "--from", "cut.savepoint", ...second], exitCodes.refused),
+      /SL-SAVEPOINT-FILE/,
+    );
     assert.match(
       await lab.run(["submit", "--replace", "--from", "bolt.savepoint", ...second, "3"], exitCodes.refused),
       /had 2 tasks and has 3/,

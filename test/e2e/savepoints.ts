@@ -31,9 +31,9 @@ export class CountedText {
   }
 
   /** Waits until the topology's results have each word as often as the file does. No count may ever be higher. */
-  async assertCounted(): Promise<void> {
+  async assertCounted(topology = name): Promise<void> {
     const look = async () => {
-      const { values } = JSON.parse(await this.#lab.run(["results", name, "--all", "--output", "json"]));
+      const { values } = JSON.parse(await this.#lab.run(["results", topology, "--all", "--output", "json"]));
       const counts = Object.values((values?.counts ?? {}) as Record<string, number>);
       const higher = counts.find((count) => count > this.rounds);
       if (higher !== undefined) return `a word is counted ${higher} times, not ${this.rounds}`;

@@ -244,6 +244,7 @@ export const modules: readonly Module[] = [
       "client",
       "user-code",
       "nimbus",
+      "savepoint",
       "submit",
       "java",
       "provision",

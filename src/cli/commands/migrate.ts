@@ -51,6 +51,20 @@ export const migrateCommand = defineCommand({
         zh: "等在途的 tuple 处理完的秒数；省略时为各 topology 的消息超时",
       },
     },
+    {
+      flags: "--state <address>",
+      summary: {
+        en: "a Redis that takes the place of the SQLite files of states, such as redis://node1:6379/0",
+        zh: "用来取代状态的 SQLite 文件的 Redis，例如 redis://node1:6379/0",
+      },
+    },
+    {
+      flags: "--no-savepoints",
+      summary: {
+        en: "leave states and positions where they are; states in memory are lost",
+        zh: "让状态和位置留在原处；内存里的状态会丢失",
+      },
+    },
     dryRunOption,
     yesOption,
   ],

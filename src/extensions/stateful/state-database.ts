@@ -1,7 +1,13 @@
 /** Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or an old one unnoticed. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
-import { isSameMachine, requireStateHost, type SystemContext, stateKeys } from "../../storm/topology/index.ts";
+import {
+  getSqliteFilePath,
+  isSameMachine,
+  requireStateHost,
+  type SystemContext,
+  stateKeys,
+} from "../../storm/topology/index.ts";
 
 /**
  * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task. `fileKey` names a SQLite file in ZooKeeper; the default is its path.
@@ -17,7 +23,7 @@ export async function openStateDatabase(context: SystemContext, given: string, f
   const parsed = parseDatabaseAddress(address);
   if (parsed.kind !== "sqlite" || host === null) return runtime.databases.open(address);
   const { transactional } = context;
-  const node = `sqlite-files/${encodeURIComponent(fileKey ?? parsed.path)}`;
+  const node = getSqliteFilePath(fileKey ?? parsed.path);
   await transactional.replace(`${node}/host`, null, host);
   const dataHost = (await transactional.get(`${node}/host`)) ?? host;
   const lastTopologyId = await transactional.get(`${node}/topology`);

@@ -7,7 +7,7 @@ export {
   getRequestPath,
   getRestorePath,
   getTopologyPath,
-  leaseMs,
+  isSavepointBlob,
   parseEntries,
   type RestorePlan,
   type SavepointRequest,
@@ -15,5 +15,6 @@ export {
   type StoredSection,
   type TaskReport,
   takesPart,
+  toBlobKey,
 } from "./protocol.ts";
 export { TaskAgent } from "./task-agent.ts";

@@ -64,7 +64,7 @@ export interface RestorePlan {
 
 /** `conf`: the component's own. All spouts take part, and the bolts that keep something. */
 export function takesPart(isSpout: boolean, conf: Conf): boolean {
-  return isSpout || stateKeys.kind in conf || conf[savepointKeys.hasStates] === true;
+  return isSpout || stateKeys.kind in conf || savepointKeys.states in conf;
 }
 
 /** The paths are those of the `TransactionalState`. */
@@ -110,4 +110,16 @@ export async function* parseEntries(chunks: AsyncIterable<Uint8Array>): AsyncGen
       return [line.slice(0, tab), line.slice(tab + 1)];
     });
   }
+}
+
+const blobPrefix = "storm-lab-savepoint-";
+
+/** `parts` tell this section from all others. */
+export function toBlobKey(...parts: readonly (string | number)[]): string {
+  return blobPrefix + parts.join("-");
+}
+
+/** True: the blob holds a section on its way to or from a file. */
+export function isSavepointBlob(key: string): boolean {
+  return key.startsWith(blobPrefix);
 }

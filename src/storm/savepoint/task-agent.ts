@@ -10,6 +10,7 @@ import {
   type SavepointRequest,
   type StoredSection,
   type TaskReport,
+  toBlobKey,
 } from "./protocol.ts";
 import { TaskRestore } from "./task-restore.ts";
 import { saveSection } from "./task-sections.ts";
@@ -148,7 +149,7 @@ export class TaskAgent implements TaskSavepoints {
         const content = (await part.save?.()) ?? null;
         if (content?.kind === "foreign") hasForeignState = true;
         if (content === null || content.kind === "foreign") continue;
-        const blobKey = `storm-lab-savepoint-${session.id}-${session.nonce}-${sections.length}`;
+        const blobKey = toBlobKey(session.id, session.nonce, sections.length);
         session.blobKeys.push(blobKey);
         sections.push(await saveSection(this.#context, content, blobKey, onEntries));
       }

@@ -4,6 +4,7 @@
  */
 export { waitForAssignment } from "./assignment.ts";
 export type { DryRun, SubmitEvent, SubmittedTopology } from "./context.ts";
+export { requireFreeName } from "./free-name.ts";
 export {
   canReplace,
   killForReplacement,
@@ -12,8 +13,10 @@ export {
   type ReplaceFilter,
   removeMatching,
 } from "./replace.ts";
-export { openSavepointContext, type SavepointProgress } from "./savepoint/context.ts";
-export { type TakenSavepoint, takeSavepoint } from "./savepoint/take-savepoint.ts";
+export { openSavepointContext, type SavepointContext, type SavepointProgress } from "./savepoint/context.ts";
+export { abandonRestore, Restore } from "./savepoint/restore.ts";
+export { canSave, type TakenSavepoint, takeSavepoint } from "./savepoint/take-savepoint.ts";
 export type { StateNotice } from "./state-notice.ts";
+export { createFreshConf } from "./state-notice.ts";
 export { type SubmittedFromFile, submitFile } from "./submit-file.ts";
 export { type TupleFlow, waitForTuples } from "./tuple-flow.ts";

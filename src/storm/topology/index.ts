@@ -64,6 +64,7 @@ export type {
   TaskSavepoints,
 } from "./savepoint-parts.ts";
 export { savepointKeys } from "./savepoint-parts.ts";
+export { getSqliteFilePath, listSqliteFiles, type SqliteFile } from "./sqlite-files.ts";
 export {
   getFileOffsetsPath,
   getGenerationsPath,

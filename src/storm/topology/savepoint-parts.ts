@@ -1,8 +1,8 @@
 /** How storm-lab's own components take part in a savepoint (docs/decisions/096). */
 
 export const savepointKeys = {
-  /** In a component's conf: true if it has states, although it has no `stateKeys.kind`. */
-  hasStates: "storm-lab.savepoint.states",
+  /** In a component's conf: set if it writes Trident states. It lists the names of those that storm-lab keeps in a database. */
+  states: "storm-lab.savepoint.states",
   /** In the conf of a task that runs as a process: true if any component of its topology keeps something. */
   isEnabled: "storm-lab.savepoint.enabled",
   /** In a topology's conf: the id of the plan that its tasks restore. */

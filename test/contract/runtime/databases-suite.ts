@@ -85,6 +85,20 @@ export function defineDatabasesSuite(side: DatabaseHarness): void {
         assert.deepEqual(await other.get([...keys, ...keys]), [...expected, ...expected]);
       }));
 
+    it("lists the keys of a prefix page by page", () =>
+      withBoth(async (mine, other) => {
+        const rows = new Map(Array.from({ length: 6000 }, (_, index) => [`counts:[${index}]`, String(index)]));
+        await mine.write(new Map([...rows, ["counts:a", "other"], ["count", "other"]]));
+        const found = new Map<string, string>();
+        let cursor: string | null = null;
+        do {
+          const page = await other.scanPage("counts:[", cursor);
+          for (const [key, value] of page.texts) found.set(key, value);
+          cursor = page.cursor;
+        } while (cursor !== null);
+        assert.deepEqual(found, rows);
+      }));
+
     it("behaves like a Map, with any string as key, value and prefix", () =>
       withBoth(async (mine, other) => {
         const expected = new Map<string, string>();

@@ -22,8 +22,9 @@ import { TableMapState } from "./table-map-state.ts";
 export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
   /** The state is opaque: a replayed batch does not count twice, even if it has other tuples. */
   readonly guarantee = "opaque";
+  /** The state's name in its database. */
+  readonly name: string;
   private readonly database: string;
-  private readonly name: string;
 
   /** `database`: `sqlite:/folder/file.db` or `redis://host:port/0`. `name`: the state's name, which must be unique in the database. */
   constructor(database: string, name: string) {

@@ -14,6 +14,7 @@ import {
   type SavepointFile,
   type StoredSection,
   takesPart,
+  toBlobKey,
 } from "../../savepoint/index.ts";
 import {
   type Conf,
@@ -69,6 +70,30 @@ function requireFit({ sections }: SavepointFile, { description, conf }: Restored
   }
 }
 
+/**
+ * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that. False: the topology
+ * has no such restore, or its tasks finish it by themselves.
+ */
+export async function abandonRestore(context: SavepointContext, name: string): Promise<boolean> {
+  const { client, transactional } = context;
+  const { id, status } = await client.calls.getTopologyInfoByName({ name });
+  const restoreId = (JSON.parse(await client.calls.getTopologyConf({ id })) as Conf)[savepointKeys.restoreId];
+  const text = typeof restoreId === "string" ? await transactional.get(getRestorePath(restoreId)) : null;
+  if (!text || status === "ACTIVE" || status === "REBALANCING") return false;
+  if (status !== "KILLED") await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } });
+  await removePlan(context, String(restoreId), (JSON.parse(text) as RestorePlan).sections);
+  return true;
+}
+
+async function removePlan(
+  { client, transactional }: SavepointContext,
+  id: string,
+  sections: readonly StoredSection[],
+): Promise<void> {
+  for (const { blobKey: key } of sections) await client.calls.deleteBlob({ key }).catch(() => undefined);
+  await transactional.remove(getRestorePath(id));
+}
+
 export class Restore {
   /** Add it to the topology's conf, and submit the topology inactive and fresh. */
   readonly conf: Conf;
@@ -110,12 +135,13 @@ export class Restore {
     } catch (error) {
       // Without its plan, a task would begin with an empty state. So the plan stays if the topology does.
       if (isSubmitted) await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } });
-      await this.#removePlan().catch(() => undefined);
+      await removePlan(this.#context, this.#id, this.#sections).catch(() => undefined);
       if (!isSubmitted || isStormLabError(error, "SL-SAVEPOINT-RESTORE")) throw error;
       const reason = getErrorMessage(error);
       throw notRestoredError(name, { en: reason, zh: reason });
     }
-    if ((await transactional.get(getRestorePath(this.#id))) !== null) await this.#removePlan();
+    if ((await transactional.get(getRestorePath(this.#id))) !== null)
+      await removePlan(this.#context, this.#id, this.#sections);
   }
 
   async #upload(): Promise<void> {
@@ -136,7 +162,7 @@ export class Restore {
     const acl = [{ type: "OTHER" as const, access: blobAccess.READ | blobAccess.WRITE | blobAccess.ADMIN }];
     for (const [index, section] of file.sections.entries()) {
       if (section.kind === "positions") continue;
-      const blobKey = `storm-lab-savepoint-${this.#id}-${index}`;
+      const blobKey = toBlobKey(this.#id, index);
       this.#sections.push({ ...section, blobKey });
       await writeBlob(client, blobKey, read(index), { acl });
     }
@@ -226,11 +252,5 @@ export class Restore {
     if (repeated === undefined && !isStalled) return;
     const reason = repeated ?? lines[0] ?? (scheduling || decodeURIComponent(pending.join(", ")));
     throw notRestoredError(name, { en: `its tasks did not open: ${reason}`, zh: `它的 task 没有打开：${reason}` });
-  }
-
-  async #removePlan(): Promise<void> {
-    const { client, transactional } = this.#context;
-    for (const { blobKey: key } of this.#sections) await client.calls.deleteBlob({ key }).catch(() => undefined);
-    await transactional.remove(getRestorePath(this.#id));
   }
 }

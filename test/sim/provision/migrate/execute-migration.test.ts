@@ -13,7 +13,7 @@ import type { Runtime } from "../../../../src/runtime/index.ts";
 import { keepBlob, NimbusClient, uploadFile } from "../../../../src/storm/client/index.ts";
 import { openClusterState } from "../../../../src/storm/cluster-state/index.ts";
 import { getZooKeeperSettings } from "../../../../src/storm/conf/index.ts";
-import { TopologyBuilder } from "../../../../src/storm/topology/index.ts";
+import { MemoryTransactionalState, TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 import { readArchive, topologyToThrift, zipFiles } from "../../../../src/storm/user-code/index.ts";
 import { getTiming, SimulatedCluster } from "../../../../src/teaching/simulation/index.ts";
 import { spout } from "../../../kit/scripted-components.ts";
@@ -49,10 +49,12 @@ function createOperations(cluster: SimulatedCluster, runtime: Runtime): ClusterO
     connect: async () => {
       const opened = {
         client: new NimbusClient({ runtime, conf }),
+        transactional: new MemoryTransactionalState(),
         state: openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: 60_000 }),
       };
       return {
         ...opened,
+        cleanupClient: opened.client,
         [Symbol.asyncDispose]: async () => void (await Promise.all([opened.client.close(), opened.state.close()])),
       };
     },
@@ -94,10 +96,12 @@ async function setUp() {
     clusterFile: file,
     kept: new MigrationStore(runtime, desiredLayout.folder),
     waitSecs: 1,
+    takesSavepoints: true,
+    stateDatabase: undefined,
   };
   const readTopologies = async () => {
     await using opened = await operations.connect();
-    return await fetchRunningTopologies(opened.state, opened.client);
+    return await fetchRunningTopologies(opened);
   };
   const before = await finish(readTopologies());
   const assertRestored = async () => {

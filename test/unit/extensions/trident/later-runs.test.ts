@@ -21,6 +21,7 @@ function createContext(database: MemoryStore, host: string | null, thisTaskIndex
     host,
     defersTaskIds: false,
     thisTaskIndex,
+    savepoints: { add: () => {}, findRestored: () => null },
     getComponentTasks: () => Array.from({ length: tasks }, (_, index) => index + 1),
     addFailureCleanup: ignore,
     registerState: ignore,

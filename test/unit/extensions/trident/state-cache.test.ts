@@ -102,6 +102,7 @@ describe("several tasks on the rows of one Trident state", () => {
       runtime: { databases: { open: async () => database } },
       getComponentTasks: () => tasks,
       thisTaskIndex,
+      savepoints: { add: () => {}, findRestored: () => null },
     };
     const factory = new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts");
     return (await makeState({ factory, use }, {}, context as unknown as TopologyContext)) as MapState<number>;

@@ -1,0 +1,54 @@
+/** Finds out what becomes of the topologies' states in a migration, before anything is changed. */
+import type { SavepointContext } from "../../src/storm/submit/index.ts";
+import { canSave } from "../../src/storm/submit/index.ts";
+import { type Conf, savepointKeys, stateKeys, topologyHostKey } from "../../src/storm/topology/index.ts";
+import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
+import { createSite } from "../index.ts";
+import { needsRedisError, needsSavepointError, sameStateNameError } from "./migrate-errors.ts";
+import type { ClusterConnection, Migration } from "./migration.ts";
+import { getSubmitStatus, type RunningTopology } from "./running.ts";
+
+/** True: the topology moves with a savepoint. An inactive one does not, since a restore would activate it. */
+export function usesSavepoint({ takesSavepoints }: Migration, { base, topology }: RunningTopology): boolean {
+  return takesSavepoints && getSubmitStatus(base) === "ACTIVE" && canSave(topology);
+}
+
+/** Returns the conf with which the topology is submitted again. Without a SQLite file, it is no longer bound to a host. */
+export function getMigratedConf({ stateDatabase }: Migration, { conf, sqliteFiles }: RunningTopology): Conf {
+  if (stateDatabase === undefined || sqliteFiles.length === 0) return conf;
+  const { [topologyHostKey]: _, ...rest } = conf;
+  return { ...rest, [stateKeys.database]: stateDatabase };
+}
+
+/** Throws SL-MIGRATE-STATE if a SQLite state would be left behind on its host, or could not move into the database of `--state`. */
+export function requireMovableStates(migration: Migration, running: readonly RunningTopology[]): void {
+  const { context, desiredLayout, stateDatabase, to } = migration;
+  const inFiles = running.filter(({ sqliteFiles }) => sqliteFiles.length > 0);
+  if (stateDatabase === undefined) {
+    const hasSeveralHosts = !createSite(context, desiredLayout).sharesDownloads && desiredLayout.nodes.length > 1;
+    if (hasSeveralHosts && inFiles.length > 0) throw needsRedisError(to, inFiles);
+    return;
+  }
+  const unsaved = inFiles.filter((topology) => !usesSavepoint(migration, topology));
+  if (unsaved.length > 0) throw needsSavepointError(unsaved.map(({ base }) => base.name));
+  const names = running.flatMap((one) => listStateNames(one).map((state) => ({ state, one })));
+  for (const [state, owners] of Map.groupBy(names, (each) => each.state)) {
+    if (owners.length === 1 || !owners.some(({ one }) => inFiles.includes(one))) continue;
+    throw sameStateNameError(
+      state,
+      owners.map(({ one }) => one.base.name),
+    );
+  }
+}
+
+/** The names of its Trident states in databases. */
+function listStateNames({ topology }: RunningTopology): string[] {
+  if (!canSave(topology)) return [];
+  return topologyFromThrift(topology).components.flatMap(({ conf }) => (conf[savepointKeys.states] ?? []) as string[]);
+}
+
+/** Nobody draws the progress of a savepoint within a step. */
+export function toSavepointContext({ context, progress }: Migration, cluster: ClusterConnection): SavepointContext {
+  const { transactional, cleanupClient: client } = cluster;
+  return { runtime: context.runtime, client, transactional, signal: progress.up.signal, onProgress: () => {} };
+}

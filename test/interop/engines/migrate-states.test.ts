@@ -1,0 +1,50 @@
+/** Moves word counts with their states to Apache Storm and back, and with a savepoint into a real Redis. Each total must stay exact. */
+import assert from "node:assert/strict";
+import { mkdir } from "node:fs/promises";
+import { test } from "node:test";
+import { assertNoBlobsLeft, CountedText, name, savedCounts } from "../../e2e/savepoints.ts";
+import { runtime } from "../../e2e/zookeeper-process.ts";
+import { findFreePort, timeouts } from "../../kit/index.ts";
+import { RedisServer } from "../databases/redis-server.ts";
+import { interopSkipped } from "../interop.ts";
+import { Engine, quickJava } from "./engine.ts";
+
+const plan = `pace: storm\nzookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\n${quickJava}`;
+const words = 500;
+
+test("states in SQLite and in memory move to Apache Storm and back", {
+  skip: interopSkipped,
+  timeout: timeouts.test,
+}, async () => {
+  const engine = await Engine.start(plan);
+  await using lab = engine.lab;
+  await mkdir(engine.getPath("redis"));
+  await using redis = new RedisServer(engine.getPath("redis"), await findFreePort());
+  await redis.start();
+  const address = `redis://127.0.0.1:${redis.port}/0`;
+  const text = new CountedText(lab, "text.txt", words);
+  const assertNextRound = async () => {
+    await text.addRound();
+    for (const topology of [name, "in-memory"]) await text.assertCounted(topology);
+  };
+  const migrate = (...args: string[]) =>
+    engine.run(["migrate", ...args, "--zookeeper", "storm-lab"], { withinMs: timeouts.job });
+  await text.addRound();
+  const submit = ["submit", "-c", "topology.workers=1"];
+  await engine.run([...submit, savedCounts, text.path, "bolt", `sqlite:${engine.getPath("state.db")}`, "1"]);
+  await engine.run([...submit, "--name", "in-memory", savedCounts, text.path, "memory", "-", "1"]);
+  await assertNextRound();
+
+  const planned = await migrate("apache-storm", "--state", address, "--dry-run");
+  assert.match(planned, /move the state of saved-counts from \S+state\.db on \S+ to redis:/);
+  await migrate("apache-storm", "--state", address, "--yes");
+  await assertNextRound();
+  await migrate("storm-lab", "--yes");
+  await assertNextRound();
+
+  await assertNoBlobsLeft(lab);
+  const database = await runtime.databases.open(address);
+  const rows = [...(await database.scan(`${name}/`)).keys()].filter((key) => key.includes("/value/"));
+  await database.close();
+  assert.equal(rows.length, words);
+});
