@@ -129,8 +129,8 @@ function badFileError(path: string, why: (typeof reasons)[keyof typeof reasons])
     what: { en: `${path} cannot be restored`, zh: `无法恢复 ${path}` },
     why,
     hint: {
-      en: "nothing has changed; name a file that storm-lab savepoint has written, or copy it again",
-      zh: "没有做任何改动；请指定 storm-lab savepoint 写出的文件，或者重新复制一次",
+      en: "nothing has changed; name the file of a savepoint, or copy it again",
+      zh: "没有做任何改动；请指定 savepoint 的文件，或者重新复制一次",
     },
     exitCode: exitCodes.refused,
   });

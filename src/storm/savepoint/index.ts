@@ -1,7 +1,6 @@
-/** Savepoints: the tasks' side, what they and the command tell each other, and the file. `src/storm/submit/savepoint` is the command's side. */
-export { openSavepointFile, type SavepointFile, type SavepointHeader, writeSavepointFile } from "./file.ts";
+/** Savepoints: the tasks' side, what they and the command tell each other, and the file. The command's side is in `submit`. */
+export { openSavepointFile, type SavepointFile, writeSavepointFile } from "./file.ts";
 export {
-  formatEntries,
   getPendingPath,
   getReportsPath,
   getRequestPath,

@@ -81,7 +81,7 @@ export function getReportsPath(topologyId: string): string {
   return `${getTopologyPath(topologyId)}/reports`;
 }
 
-/** The node has the plan. Its children are the pending nodes, each with the number of entries that its task has read. */
+/** The node has the plan. The children are the pending nodes, each with the number of entries that its task has read. */
 export function getRestorePath(restoreId: string): string {
   return `__restores/${restoreId}`;
 }

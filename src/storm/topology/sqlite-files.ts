@@ -4,7 +4,7 @@ import type { TransactionalState } from "./transactional-state.ts";
 const root = "sqlite-files";
 
 export interface SqliteFile {
-  /** Its path, or `~/TOPOLOGY` for the default file of a topology's stateful bolts. */
+  /** The path, or `~/TOPOLOGY` for the default file of a topology's stateful bolts. */
   readonly key: string;
   readonly host: string;
 }

@@ -1,6 +1,6 @@
 /**
  * Restores a savepoint into a topology that is being submitted, on either engine. The topology is submitted inactive, with a new generation
- * of its state. Its components open only when it is activated, so the sources' positions can be written before.
+ * of its state. The components open only when it is activated, so the sources' positions can be written before.
  */
 import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
 import { blobAccess } from "../../../platform/wire/thrift/index.ts";

@@ -2,12 +2,8 @@ import assert from "node:assert/strict";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
-import {
-  formatEntries,
-  openSavepointFile,
-  parseEntries,
-  writeSavepointFile,
-} from "../../../../src/storm/savepoint/index.ts";
+import { openSavepointFile, parseEntries, writeSavepointFile } from "../../../../src/storm/savepoint/index.ts";
+import { formatEntries } from "../../../../src/storm/savepoint/protocol.ts";
 import type { SavedEntry } from "../../../../src/storm/topology/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
 
