@@ -5,7 +5,9 @@ import { it } from "node:test";
 import { startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 
 const megabyte = 1024 * 1024;
-const args = ["--expose-gc", "--max-semi-space-size=8", join(import.meta.dirname, "pretenuring-program.ts")];
+/** Only optimized code pretenures. On a busy machine, a compiler in another thread would finish too late. */
+const flags = ["--expose-gc", "--max-semi-space-size=8", "--no-concurrent-recompilation"];
+const args = [...flags, join(import.meta.dirname, "pretenuring-program.ts")];
 const measureGrowth = async (mode: string) =>
   Number(await waitForOutput(startProcess(process.execPath, [...args, mode]), timeouts.command));
 
