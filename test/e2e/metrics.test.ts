@@ -98,11 +98,14 @@ it("every daemon serves Prometheus metrics, and the counters rise while a word c
   );
   assert.equal(sumSamples(after, "storm_cluster_topologies", { status: "ACTIVE" }), 1);
   assert.equal(sumSamples(after, "storm_nimbus_calls_total", { method: "submitTopologyWithOpts" }), 1);
-  const used = sumSamples(after, "storm_cluster_slots", { state: "used" });
-  assert.ok(used > 0);
   const scraped = await Promise.all(supervisors.map(scrape));
   const sum = (name: string, labels = {}) => scraped.reduce((total, each) => total + sumSamples(each, name, labels), 0);
-  assert.equal(sum("storm_supervisor_slots", { state: "RUNNING" }), used);
+  const used = sum("storm_supervisor_slots", { state: "RUNNING" });
+  assert.ok(used > 0);
+  // Nimbus learns of a used slot from its supervisor's next heartbeat.
+  const hasUsedSlots = async () =>
+    sumSamples(await scrape(nimbus), "storm_cluster_slots", { state: "used" }) === used || undefined;
+  await eventually(hasUsedSlots, timeouts.response, `nimbus to count ${used} used slots`);
   assert.ok(sum("storm_supervisor_workers_launched_total") >= used);
 
   await assertCountsWhileRunning(lab, nimbus);
