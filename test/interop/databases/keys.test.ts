@@ -57,7 +57,13 @@ it("a bolt's state and a Trident state find their keys again in real databases",
   await using redis = new RedisServer(folder.path, await findFreePort());
   await redis.start();
   const runtime = createRealRuntime({ name: "keys", self: { command: [] } });
-  const context = { runtime, host: null, getComponentTasks: () => [1], thisTaskIndex: 0 } as unknown as TopologyContext;
+  const context = {
+    runtime,
+    conf: {},
+    host: null,
+    getComponentTasks: () => [1],
+    thisTaskIndex: 0,
+  } as unknown as TopologyContext;
   for (const address of [`redis://127.0.0.1:${redis.port}/0`, `sqlite:${folder.join("keys.db")}`]) {
     for (const txid of [1, 2]) {
       const bolt = await countInBolt(address);
