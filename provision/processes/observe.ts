@@ -31,10 +31,22 @@ export async function observe(
     files: new Map(texts),
     folders: new Set(stats.flatMap(([path, stat]) => (stat?.kind === "directory" ? [path] : []))),
     software: new Set(software),
-    spareNodes: nodeNames.filter((name) => !desiredNames.has(name)).map((name) => `${layout.folder}/${name}`),
+    spareNodes: await keepNodeFolders(
+      runtime,
+      nodeNames.filter((name) => !desiredNames.has(name)).map((name) => `${layout.folder}/${name}`),
+    ),
     isPrivate: (((await runtime.fs.stat(layout.folder))?.mode ?? 0) & groupAndOthers) === 0,
     atOldAddress: await findStuckDaemons(runtime, layout),
   };
+}
+
+/**
+ * Apache's nimbus puts its own `storm.local.dir` into each topology's conf, and a worker makes that folder on its host. Such a folder was
+ * never a node there.
+ */
+async function keepNodeFolders({ fs }: Runtime, folders: readonly string[]): Promise<string[]> {
+  const entries = await Promise.all(folders.map((folder) => listFolderIfExists(fs, folder)));
+  return folders.filter((_, index) => entries[index]?.join() !== "storm-local");
 }
 
 /** Leaves out daemons that move to the new address by themselves: those of storm-lab do, unless they listen on loopback. */
