@@ -271,6 +271,15 @@ export const provisionErrorCodes: ErrorCodes = {
       hint: "用 npm run build:binary 生成，或用 STORM_LAB_EXECUTABLE 指明。",
     },
   },
+  "SL-STATE-LOSS": {
+    meaning:
+      "The command would lose the state of a running topology, or leave it behind on a host. Nothing was changed.",
+    hint: "Save the state with `storm-lab savepoint NAME`. Then add --accept-state-loss to the command.",
+    zh: {
+      meaning: "这条命令会丢失运行中的 topology 的状态，或把它留在某台主机上。没有做任何改动。",
+      hint: "用 `storm-lab savepoint NAME` 保存状态，然后在命令后加上 --accept-state-loss。",
+    },
+  },
   "SL-HOST-LEFT": {
     meaning: "storm-lab down could not reach a host, so that host's part of the cluster is still there.",
     hint: "Run `storm-lab down` again when the host is back. If it never comes back, run `storm-lab down --forget`.",

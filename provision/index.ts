@@ -126,9 +126,11 @@ export {
   fetchNewestError,
   listRecentErrors,
 } from "./operations/status.ts";
-export { prepareClient } from "./operations/stored-state.ts";
+export { prepareClient, queryTransactional } from "./operations/stored-state.ts";
 export { prepareChange, prepareUp } from "./operations/up.ts";
 export { listSteps, type Plan, type PlanStep } from "./plan/actions.ts";
+export { describeLoss, type Loss, needsConsent, requireConsent } from "./plan/loss.ts";
+export { listKeptComponents } from "./plan/losses.ts";
 export { callAnyNimbus } from "./processes/call-nimbus.ts";
 export { readNetworkFaults } from "./processes/fault-file.ts";
 export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";

@@ -48,6 +48,7 @@ const longFiles: readonly string[] = [
   ...toTestPaths("e2e", [
     "api-reference",
     "fresh-submit",
+    "state-loss",
     "blobs-in-workers",
     "dev-cluster",
     "results",

@@ -28,11 +28,14 @@ export interface Snapshot {
 export class BenchCluster implements AsyncDisposable {
   readonly home: string;
   readonly #program: string;
+  /** An older storm-lab may lack the option that accepts the loss of states. */
+  readonly #consent: readonly string[];
   #removed: Promise<void> | null = null;
 
   private constructor(home: string, root: string) {
     this.home = home;
     this.#program = join(root, "bin", "storm-lab.mjs");
+    this.#consent = root === checkout ? ["--yes", "--accept-state-loss"] : ["--yes"];
   }
 
   /** `root` is the folder of the storm-lab that runs it. An interrupted benchmark ends its cluster, unless it listens to signals itself. */
@@ -85,7 +88,9 @@ export class BenchCluster implements AsyncDisposable {
 
   /** Idempotent. */
   [Symbol.asyncDispose](): Promise<void> {
-    this.#removed ??= this.run("down", "--all", "--yes").then(() => rm(this.home, { recursive: true, force: true }));
+    this.#removed ??= this.run("down", "--all", ...this.#consent).then(() =>
+      rm(this.home, { recursive: true, force: true }),
+    );
     return this.#removed;
   }
 }

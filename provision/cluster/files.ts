@@ -70,7 +70,12 @@ function buildBatchFiles({ spec }: ClusterLayout, folder: string, program: reado
   });
   return [
     build("start-all", "Starts the daemons.", ["up", "--file", "%~dp0cluster.yaml"]),
-    build("stop-all", "Stops the daemons and workers, and keeps the data.", ["down", "--keep-data", "--yes"]),
+    build("stop-all", "Stops the daemons and workers, and keeps the data.", [
+      "down",
+      "--keep-data",
+      "--yes",
+      "--accept-state-loss",
+    ]),
   ];
 }
 

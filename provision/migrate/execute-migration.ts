@@ -20,10 +20,19 @@ export async function executeMigration(
   migration: Migration,
   running: readonly RunningTopology[] | null,
 ): Promise<void> {
-  const { operations, context, layout, from, to, formerFile, clusterFile } = migration;
+  const {
+    operations,
+    context,
+    layout,
+    from,
+    to,
+    formerFile,
+    clusterFile,
+    acceptsStateLoss: acceptStateLoss,
+  } = migration;
   // The hosts may have an older version of the program, which does not know all requests.
   if (operations.site.installsProgram && from !== to && from === layout.spec.engine)
-    await operations.converge(formerFile, { yes: true, skipIfUnchanged: true });
+    await operations.converge(formerFile, { yes: true, skipIfUnchanged: true, acceptStateLoss });
   await withSteps(migration, async (step) => {
     // Missing programs are downloaded first, while nothing is lost yet.
     for (const software of listRequiredSoftware(migration, running ?? []))
@@ -33,7 +42,7 @@ export async function executeMigration(
     if (running !== null) await saveAndKillTopologies(migration, running, step);
     await step(getMigrateText("daemons"), () => changeHands(migration));
   });
-  await operations.converge(clusterFile, { yes: true });
+  await operations.converge(clusterFile, { yes: true, acceptStateLoss, isEmpty: from !== to });
   await withSteps(migration, (step) => restoreTopologies(migration, step));
 }
 

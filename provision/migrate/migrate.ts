@@ -13,6 +13,7 @@ import {
   readDeployedEngine,
   readEditableFile,
   readRunningFile,
+  requireConsent,
   resolveClusterLayout,
   withClusterLock,
 } from "../index.ts";
@@ -21,7 +22,7 @@ import { createOperations, type Engine, type Migration, type MigrationProgress }
 import { MigrationStore } from "./migration-store.ts";
 import { describeMigration, type MigrationPlan, requireRunnable, type UserClusterFile } from "./plan.ts";
 import { fetchRunningTopologies, type RunningTopology } from "./running.ts";
-import { requireMovableStates } from "./states.ts";
+import { findMigrationLosses, requireMovableStates } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
 export interface MigrateOptions {
@@ -38,6 +39,8 @@ export interface MigrateOptions {
   readonly dryRun?: boolean;
   /** True: `confirm` is not called. Default: false. */
   readonly yes?: boolean;
+  /** True: a topology that gets no savepoint may lose its state in memory. Default: false. */
+  readonly acceptStateLoss?: boolean;
 }
 
 export interface MigrateCallbacks extends MigrationProgress {
@@ -88,6 +91,7 @@ async function migrate(
   const copy = await updateUserFile(migration);
   if (options.dryRun === true)
     return { outcome: "planned", plan: await describeMigration(migration, running ?? [], copy) };
+  requireConsent(migration.name, findMigrationLosses(migration, running ?? []), migration.acceptsStateLoss);
   if (options.yes !== true) await callbacks.confirm(await describeMigration(migration, running ?? [], copy));
   await executeMigration(migration, running).catch((error: unknown) => {
     callbacks.up.onWarning(getMigrateText("broken", { to, from: to === "storm-lab" ? "apache-storm" : "storm-lab" }));
@@ -128,6 +132,7 @@ async function loadMigration(
     kept,
     waitSecs,
     takesSavepoints: options.savepoints !== false,
+    acceptsStateLoss: options.acceptStateLoss === true,
     stateDatabase: options.state,
   };
 }

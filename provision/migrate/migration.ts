@@ -66,6 +66,8 @@ export interface Migration {
   readonly waitSecs: number | undefined;
   /** False: states and positions stay where they are. */
   readonly takesSavepoints: boolean;
+  /** True: a topology may lose its state in memory. */
+  readonly acceptsStateLoss: boolean;
   /** The database that takes the place of the SQLite files of states. Undefined: they stay. */
   readonly stateDatabase: string | undefined;
 }

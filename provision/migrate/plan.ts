@@ -13,13 +13,14 @@ import {
   getText,
   getWorkerStormVersion,
   isSoftwareInstalled,
+  type Loss,
   resolveSoftware,
 } from "../index.ts";
 import { findIncompatibility } from "./incompatibility.ts";
 import { cannotRunError } from "./migrate-errors.ts";
 import { type Migration, titles } from "./migration.ts";
 import type { RunningTopology } from "./running.ts";
-import { usesSavepoint } from "./states.ts";
+import { findMigrationLosses, usesSavepoint } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
 /** Returns Apache's programs that this machine needs after the migration. */
@@ -70,6 +71,7 @@ export interface MigrationPlan {
   /** The heading of the steps. It tells whether an earlier attempt is continued. */
   readonly summary: Text;
   readonly steps: readonly Text[];
+  readonly losses: readonly Loss[];
   /** The `host:port` of each DRPC server. They stay the same. */
   readonly drpcAddresses: readonly string[];
   /** True: topologies will need storm-lab on Apache Storm's nodes, and there is no executable to send there. */
@@ -110,6 +112,7 @@ export async function describeMigration(
     action: getMigrateText("summary", { name, engine }),
     summary: getMigrateText(isHalfDone ? "goOnSummary" : "summary", { name, engine }),
     steps: lines,
+    losses: findMigrationLosses(migration, running),
     drpcAddresses: layout.nodes
       .slice(0, layout.spec.drpc.count)
       .map(({ address }) => `${address}:${layout.ports.drpc}`),

@@ -3,14 +3,28 @@ import type { SavepointContext } from "../../src/storm/submit/index.ts";
 import { canSave } from "../../src/storm/submit/index.ts";
 import { type Conf, savepointKeys, stateKeys, topologyHostKey } from "../../src/storm/topology/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
-import { createSite } from "../index.ts";
+import { createSite, type Loss, listKeptComponents } from "../index.ts";
 import { needsRedisError, needsSavepointError, sameStateNameError } from "./migrate-errors.ts";
 import type { ClusterConnection, Migration } from "./migration.ts";
 import { getSubmitStatus, type RunningTopology } from "./running.ts";
 
 /** True: the topology moves with a savepoint. An inactive one does not, since a restore would activate it. */
-export function usesSavepoint({ takesSavepoints }: Migration, { base, topology }: RunningTopology): boolean {
+export function usesSavepoint(
+  { takesSavepoints }: Pick<Migration, "takesSavepoints">,
+  { base, topology }: RunningTopology,
+): boolean {
   return takesSavepoints && getSubmitStatus(base) === "ACTIVE" && canSave(topology);
+}
+
+/** Returns the states in memory that no savepoint carries over. All other states and positions stay where they are. */
+export function findMigrationLosses(
+  migration: Pick<Migration, "takesSavepoints">,
+  running: readonly RunningTopology[],
+): Loss[] {
+  return running.flatMap((one): Loss[] => {
+    const components = usesSavepoint(migration, one) ? [] : listKeptComponents(one.topology, one.conf).inMemory;
+    return components.length === 0 ? [] : [{ kind: "memory", topology: one.base.name, components }];
+  });
 }
 
 /** Returns the conf with which the topology is submitted again. Without a SQLite file, it is no longer bound to a host. */

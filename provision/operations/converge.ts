@@ -8,12 +8,14 @@ import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listDestructiveSteps, listSteps, type Plan, type PlanStep } from "../plan/actions.ts";
+import { requireConsent } from "../plan/loss.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
 import { withSource } from "./cluster-file.ts";
 import { createSite } from "./create-site.ts";
 import { removeOldHeartbeats } from "./old-heartbeats.ts";
+import { recordLostFiles, withUpLosses } from "./plan-losses.ts";
 import { requireSupportedSystem } from "./system-support.ts";
 import { prepareUp } from "./up.ts";
 
@@ -22,6 +24,10 @@ export interface UpOptions {
   readonly dryRun?: boolean;
   /** True: `confirmStops` is not called. Default: false. */
   readonly yes?: boolean;
+  /** True: a running topology may lose its state. Default: it may not, and the error refers to `up`, which has the option. */
+  readonly acceptStateLoss?: boolean | undefined;
+  /** True: the caller has ended all topologies, so the cluster is not asked what the plan would lose. Default: false. */
+  readonly isEmpty?: boolean;
   /** True: after a failure, processes and files stay as they are. Default: the steps are undone where the site can do that. */
   readonly retain?: boolean;
   /** True: daemons and workers restart with this version of the program, node by node. Default: false. */
@@ -74,7 +80,7 @@ export interface UpResult {
 
 /**
  * Changes only what differs from `desired`, and waits until the cluster works. The caller holds the cluster's lock. Rejects with the errors
- * of the file, of `preflight` and of hosts, and with SL-CLUSTER-MOVED, SL-PORT-BUSY, SL-DAEMON-ENDED and SL-UP-DEADLINE.
+ * of the file, of `preflight` and of hosts, and with SL-CLUSTER-MOVED, SL-STATE-LOSS, SL-PORT-BUSY, SL-DAEMON-ENDED and SL-UP-DEADLINE.
  */
 export async function converge(
   context: ProvisionContext,
@@ -92,7 +98,8 @@ export async function converge(
   requireSupportedSystem(spec, platform);
   const planned = await prepareUp(context, { ...spec, name }, formatClusterFileCopy(file), upgrade);
   const prepared = { ...planned, plan: await withSource(context, planned.plan, file) };
-  const { layout, plan } = prepared;
+  const { layout } = prepared;
+  const plan = options.isEmpty === true ? prepared.plan : await withUpLosses(context, prepared.plan, layout);
   const finish = (outcome: UpResult["outcome"]) => ({
     outcome,
     layout,
@@ -103,6 +110,7 @@ export async function converge(
   if (options.dryRun === true) return finish("planned");
   const steps = listSteps(plan);
   if (options.skipIfUnchanged === true && steps.length === 0) return finish("skipped");
+  requireConsent(name, plan.losses ?? [], options.acceptStateLoss);
   const site = createSite(context, layout);
   // Daemons that run need not work, and "is up" must be true.
   if (steps.every(({ action }) => action.kind === "left"))
@@ -126,6 +134,7 @@ export async function converge(
     return preflight.diagnose(context, layout, fileName, error);
   }
   callbacks.onStepsEnd();
+  await recordLostFiles(context, layout, plan);
   if (spec.engine === "apache-storm") await removeOldHeartbeats(context, layout, onWarning);
   return finish("up");
 }

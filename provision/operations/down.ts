@@ -3,10 +3,12 @@ import { getErrorMessage } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { getZooKeeperRoot } from "../cluster/storm-yaml.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
+import { requireConsent } from "../plan/loss.ts";
 import { loadCluster, type ProvisionContext, requireCluster } from "../site/provision-context.ts";
 import { adoptBeforeDown } from "./adopt-from-file.ts";
 import { loadSiteForRemoval } from "./create-site.ts";
 import { withClusterLock } from "./lock.ts";
+import { withDownLosses } from "./plan-losses.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
 
 export interface DownOptions {
@@ -18,6 +20,8 @@ export interface DownOptions {
   readonly dryRun?: boolean;
   /** True: `confirmRemoval` is not called. Default: false. */
   readonly yes?: boolean;
+  /** True: a running topology may lose its state. Default: false. */
+  readonly acceptStateLoss?: boolean;
 }
 
 export interface DownCallbacks {
@@ -25,6 +29,8 @@ export interface DownCallbacks {
   confirmRemoval(plan: Plan): Promise<void>;
   /** Opens connections that outlive those to the cluster's hosts. Called only for a cluster whose ZooKeeper is not its own. */
   openClientContext(): ProvisionContext;
+  /** Called before the first step, unless `confirmRemoval` has got the plan. */
+  onPlan(plan: Plan): void;
   onStep(step: PlanStep): void;
   /** Called after the last step, also when one has failed. */
   onStepsEnd(): void;
@@ -33,21 +39,26 @@ export interface DownCallbacks {
 
 const zooKeeperTimeoutMs = 10_000;
 
-/** Takes the cluster's lock, and returns the plan that was carried out. Rejects with SL-CLUSTER-NONE, SL-CLUSTER-BUSY and SL-HOST-LEFT. */
+/**
+ * Takes the cluster's lock, and returns the plan that was carried out. Rejects with SL-CLUSTER-NONE, SL-CLUSTER-BUSY, SL-STATE-LOSS and
+ * SL-HOST-LEFT.
+ */
 export async function down(
   context: ProvisionContext,
   name: string,
   options: DownOptions,
   callbacks: DownCallbacks,
 ): Promise<Plan> {
-  const { keepData = false, forget = false, dryRun = false, yes = false } = options;
+  const { keepData = false, forget = false, dryRun = false, yes = false, acceptStateLoss = false } = options;
   await requireCluster(context, name);
   return withClusterLock(context, name, async () => {
     await adoptBeforeDown(context, name);
     const site = await loadSiteForRemoval(context, name);
-    const plan = await site.planDown(keepData);
+    const plan = await withDownLosses(context, name, await site.planDown(keepData), keepData);
     if (dryRun) return plan;
-    if (!keepData && !yes) await callbacks.confirmRemoval(plan);
+    requireConsent(name, plan.losses ?? [], acceptStateLoss);
+    if (keepData || yes) callbacks.onPlan(plan);
+    else await callbacks.confirmRemoval(plan);
     const removeRoot = keepData ? null : await prepareRootRemoval(context, name, callbacks);
     await site.applyDown(plan, { onStep: callbacks.onStep, forget }).finally(callbacks.onStepsEnd);
     await removeRoot?.();

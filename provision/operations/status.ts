@@ -25,6 +25,7 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { fetchServerRole } from "../zookeeper-ensemble/servers.ts";
 import { createSite } from "./create-site.ts";
+import { fetchMissingStates } from "./missing-states.ts";
 
 export interface ClusterStatus {
   readonly name: string;
@@ -37,6 +38,8 @@ export interface ClusterStatus {
 export interface StatusPart {
   readonly well: boolean;
   readonly text: Text;
+  /** Commands that help, each with its use. Default: none. */
+  readonly hints?: readonly Text[];
 }
 
 export interface TopologyStatus {
@@ -93,6 +96,7 @@ export async function fetchClusterStatus(context: ProvisionContext, layout: Clus
   const topologies = await Promise.all(
     (summary?.topologies ?? []).map((each) => fetchTopologyStatus(context, layout, each, rows)),
   );
+  const missing = summary === null ? [] : await fetchMissingStates(context, layout, summary);
   const parts = [
     zookeeper,
     checkNimbus(summary),
@@ -103,6 +107,7 @@ export async function fetchClusterStatus(context: ProvisionContext, layout: Clus
     checkProcesses(rows),
     ...describeSchedulerProblem(topologies),
     ...topologies.flatMap(describeTopologyProblems),
+    ...missing.map((state) => ({ well: false, ...state })),
   ];
   return { name: layout.spec.name, well: parts.every(({ well }) => well), parts, topologies };
 }

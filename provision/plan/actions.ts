@@ -5,6 +5,7 @@ import type { Daemon, Node } from "../cluster/layout.ts";
 import type { ClusterPart } from "../cluster/node-part.ts";
 import type { DesiredFile } from "../machine/desired-file.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
+import type { Loss } from "./loss.ts";
 
 export type Action =
   /** `isPrivate`: only its owner may enter the folder, even if the command shares its other files. */
@@ -45,6 +46,8 @@ export interface Plan {
   /** A sentence such as `create the cluster classroom` or `nothing to do`. */
   readonly summary: Text;
   readonly actions: readonly Action[];
+  /** What the actions lose or leave behind. Null: the cluster could not be asked. Default: nothing. */
+  readonly losses?: readonly Loss[] | null;
 }
 
 /** One line of a plan. */

@@ -36,7 +36,11 @@ export const modules: readonly Module[] = [
   { path: "src/platform/metrics", mayImport: ["base", "runtime"], entryPoints: ["index.ts"] },
   { path: "src/platform/http", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
   { path: "src/zookeeper", mayImport: ["base", "runtime", "wire", "metrics", "http"], entryPoints: ["index.ts"] },
-  { path: "src/storm/topology", mayImport: ["base", "runtime"], entryPoints: ["index.ts", "topology-id.ts"] },
+  {
+    path: "src/storm/topology",
+    mayImport: ["base", "runtime"],
+    entryPoints: ["index.ts", "topology-id.ts", "states.ts"],
+  },
   { path: "src/storm/conf", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts", "worker-memory.ts"] },
   {
     path: "src/storm/cluster-state",
@@ -261,7 +265,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "provision",
-    mayImport: ["base", "runtime", "i18n", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results"],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results"],
     entryPoints: ["index.ts", "machine/managed-process.ts"],
   },
   {

@@ -1,6 +1,7 @@
 /** Finds out what is wrong with the daemons of a Storm cluster and with its topologies, from facts about them. This code is pure. */
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import { formatRaiseArgs } from "../../../src/storm/conf/index.ts";
+import { findAwaitedFiles, formatRecoveryOptions, formatSqliteFile } from "../../../src/storm/topology/states.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import type { ServiceFacts, ZooKeeperFacts } from "./service-facts.ts";
 import type { TopologyFacts } from "./topology-facts.ts";
@@ -37,7 +38,10 @@ export function checkServices(facts: ServiceFacts, reach: ClusterAccess): Findin
       .filter(({ seconds }) => seconds >= unfetchedMinSecs)
       .map(({ name, seconds, place }) => warning("SL-DOCTOR-DRPC-FUNCTION", { name, seconds }, place)),
     ...topologies.flatMap(
-      (topology) => checkOnlyHost(topology, supervisors, reach) ?? checkTopology(topology, free, reach),
+      (topology) =>
+        checkStateFiles(topology, facts, reach) ??
+        checkOnlyHost(topology, supervisors, reach) ??
+        checkTopology(topology, free, reach),
     ),
   ];
 }
@@ -60,6 +64,21 @@ function checkLeader({ leader, seeds }: ServiceFacts, reach: ClusterAccess): Fin
   if (leader === null) return [error("SL-DOCTOR-NIMBUS-LEADER", { seeds }, seeds, formatStartCommand(reach, "nimbus"))];
   const { host, port, seed, problem } = leader;
   return problem === null ? [] : [error("SL-DOCTOR-NIMBUS-NAME", { host, port, seed, problem }, seed)];
+}
+
+/** Null: the topology does not wait for the host of a state. */
+function checkStateFiles(topology: TopologyFacts, facts: ServiceFacts, reach: ClusterAccess): Finding[] | null {
+  const { name, workers, status } = topology;
+  const hosts = (facts.supervisors ?? []).map(({ host }) => host);
+  const files = findAwaitedFiles(facts.sqliteFiles ?? [], topology, hosts);
+  if (workers > 0 || status === "KILLED" || files.length === 0) return null;
+  const submit = on(reach, `submit TOPOLOGY.ts --name ${quoteTypedArg(name)}`);
+  return files.map((file) => {
+    const { fresh, restore } = formatRecoveryOptions(file, hosts);
+    const code = file.isLost ? "SL-DOCTOR-STATE-LOST" : "SL-DOCTOR-STATE-UNREACHABLE";
+    const values = { topology: name, host: file.host, file: formatSqliteFile(file) };
+    return error(code, values, file.host, `${submit} ${fresh}   ${submit} ${restore}`);
+  });
 }
 
 /** Free slots on other hosts do not help a topology that must run on one host. Null: that is not its trouble. */

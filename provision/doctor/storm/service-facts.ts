@@ -12,7 +12,9 @@ import {
   type UnreadableNode,
 } from "../../../src/storm/cluster-state/index.ts";
 import { getConnectString, getZooKeeperSettings, type StormConf } from "../../../src/storm/conf/index.ts";
+import { listAllSqliteFiles, type SqliteFileRecord } from "../../../src/storm/topology/states.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
+import { queryTransactional } from "../../index.ts";
 import { gatherTopologyFacts, type TopologyFacts } from "./topology-facts.ts";
 
 export interface ServiceFacts {
@@ -32,6 +34,8 @@ export interface ServiceFacts {
       }[]
     | null;
   readonly topologies: readonly TopologyFacts[];
+  /** The files of states. They are read only if a topology waits for its host. Default: none. */
+  readonly sqliteFiles?: readonly SqliteFileRecord[];
   /** Ports of DRPC servers on which nobody listens. */
   readonly silent: readonly { readonly place: string; readonly key: string }[];
   /** Calls that no topology fetches. */
@@ -70,7 +74,10 @@ export async function gatherServiceFacts(runtime: Runtime, conf: StormConf): Pro
     findSilentPorts(runtime, conf),
     findUnfetchedCalls(runtime, conf),
   ]);
-  return { memory, unreadable, ...nimbus, seeds: conf.getStrings("nimbus.seeds").join(", "), silent, unfetched };
+  const isWaiting = nimbus.topologies.some(({ host, workers }) => host !== undefined && workers === 0);
+  const sqliteFiles = isWaiting ? await queryTransactional(runtime, conf, listAllSqliteFiles) : null;
+  const seeds = conf.getStrings("nimbus.seeds").join(", ");
+  return { memory, unreadable, ...nimbus, seeds, silent, unfetched, sqliteFiles: sqliteFiles ?? [] };
 }
 
 /** A server that accepts a connection but never answers also counts as away. Perhaps its disk is full. */

@@ -27,6 +27,34 @@ export const topologyTexts = {
       "启动那里的 supervisor，或腾出一个 slot；如果名字写错了，终止 topology，用正确的名字重新提交",
     ],
   ),
+  "SL-DOCTOR-STATE-UNREACHABLE": text(
+    [
+      "the state of {topology} in {file} is unreachable while no supervisor runs on {host}",
+      "{host} 上没有 supervisor 在运行，所以无法访问 {topology} 在 {file} 里的状态",
+    ],
+    [
+      "the topology waits for that host; if it is gone for good, the state is lost: --fresh begins anew, and --from restores a savepoint",
+      "topology 在等那台主机；如果它不会再回来，状态就丢失了：--fresh 从头开始，--from 恢复一个 savepoint",
+    ],
+    [
+      "bring the host back; or submit with --replace and --fresh or --from FILE, and name another host in storm-lab.topology.host",
+      "恢复那台主机；或者提交时加上 --replace 以及 --fresh 或 --from FILE，并用 storm-lab.topology.host 指定另一台主机",
+    ],
+  ),
+  "SL-DOCTOR-STATE-LOST": text(
+    [
+      "the state of {topology} is lost, because {file} was deleted with {host}",
+      "{topology} 的状态已丢失，因为 {file} 已随 {host} 一起删除",
+    ],
+    [
+      "the topology cannot go on without its state: --fresh begins anew, and --from restores a savepoint",
+      "没有状态，topology 无法继续：--fresh 从头开始，--from 恢复一个 savepoint",
+    ],
+    [
+      "submit with --replace and --fresh or --from FILE, and name another host in storm-lab.topology.host",
+      "提交时加上 --replace 以及 --fresh 或 --from FILE，并用 storm-lab.topology.host 指定另一台主机",
+    ],
+  ),
   "SL-DOCTOR-NO-SLOTS": text(
     ["the supervisor on {host} offers no slots: {problem}", "{host} 上的 supervisor 不提供 slot：{problem}"],
     [

@@ -47,7 +47,7 @@ export async function runMigrate(context: CommandContext, input: CommandInput<ty
       if (event.type !== "uploadProgress") printSubmitEvent(context, name, event);
     },
   });
-  if (result.outcome === "planned") return printPlan(context, result.plan);
+  if (result.outcome === "planned") return printPlan(context, result.plan, true);
   const changed = result.outcome === "migrated";
   const text = createTranslator(texts, context.globals.language)(changed ? "done" : "nothing", {
     name,
@@ -70,18 +70,20 @@ function parseOptions({ args, options }: CommandInput<typeof migrateCommand>): M
     state,
     dryRun: options.dryRun,
     yes: options.yes,
+    acceptStateLoss: options.acceptStateLoss,
   };
 }
 
 async function confirmPlan(context: CommandContext, plan: MigrationPlan): Promise<void> {
   if (!canPrompt(context)) throw needsYesError([plan.action]);
-  printPlan(context, plan);
+  printPlan(context, plan, false);
   if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
 }
 
-function printPlan(context: CommandContext, { summary, steps, drpcAddresses, lacksExecutable }: MigrationPlan): void {
+function printPlan(context: CommandContext, plan: MigrationPlan, isDryRun: boolean): void {
+  const { summary, steps, losses, drpcAddresses, lacksExecutable } = plan;
   const { globals, stdout } = context;
-  showLines(context, summary, steps);
+  showLines(context, { summary, actions: steps, losses, isDryRun });
   if (globals.output !== "text") return;
   if (drpcAddresses.length > 0)
     stdout.write(`\n${createTranslator(texts, globals.language)("drpcStays", { places: drpcAddresses.join(", ") })}\n`);

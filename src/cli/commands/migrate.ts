@@ -1,7 +1,7 @@
 /** `storm-lab migrate ENGINE` moves a cluster to the other engine, and back. The topologies and the ZooKeeper data stay. */
 
 import { defineCommand } from "../define-command.ts";
-import { clusterOption, dryRunOption, yesOption } from "./cluster/provision-context.ts";
+import { acceptStateLossOption, clusterOption, dryRunOption, yesOption } from "./cluster/provision-context.ts";
 import { integer } from "./option-values.ts";
 
 export const migrateCommand = defineCommand({
@@ -67,6 +67,7 @@ export const migrateCommand = defineCommand({
     },
     dryRunOption,
     yesOption,
+    acceptStateLossOption,
   ],
   run: async (context, input): Promise<void> => (await import("./migrate-run.ts")).runMigrate(context, input),
 });

@@ -49,7 +49,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
     printSubmitEvent(context, cluster, event);
   };
   const [submitted] = await submitFile(
-    { runtime, client, signal, onEvent },
+    { runtime, client, signal, onEvent, transactional: savepoints.transactional },
     {
       path,
       args: input.rest,

@@ -2,6 +2,7 @@
 import { escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { StateNotice } from "../../storm/submit/index.ts";
+import { describeMissingFile, formatRecoveryOptions, formatSqliteFile } from "../../storm/topology/states.ts";
 import type { CommandContext } from "../command.ts";
 import { warn } from "./texts.ts";
 
@@ -31,6 +32,7 @@ export function printStateNotice(context: CommandContext, name: string, notice: 
       "To start anew, give the stream and the state new names.",
     zh: `${name} 接着使用你的数据库里的 Trident 状态，加了 --fresh 也一样（${components}）。要从头开始，请给 stream 和状态都换个名字。`,
   }));
+  for (const missing of notice.missing) warn(context, escapeControls(describeMissingState(name, missing)[language]));
   for (const { id, before, now } of notice.resized) {
     const text: Text = {
       en:
@@ -40,4 +42,23 @@ export function printStateNotice(context: CommandContext, name: string, notice: 
     };
     warn(context, text[language]);
   }
+}
+
+function describeMissingState(
+  name: string,
+  { file, chosenHost, supervisorHosts }: StateNotice["missing"][number],
+): Text {
+  const path = formatSqliteFile(file);
+  const what =
+    chosenHost === null || file.isLost
+      ? describeMissingFile(name, file)
+      : {
+          en: `${name}: its state in ${path} is on ${file.host}. Unless you have copied that file, the state on ${chosenHost} begins empty`,
+          zh: `${name}：${path} 里的状态在 ${file.host} 上。除非你复制过这个文件，否则 ${chosenHost} 上的状态从空开始`,
+        };
+  const { fresh, restore } = formatRecoveryOptions(file, chosenHost === null ? supervisorHosts : [chosenHost]);
+  return {
+    en: `${what.en}. To begin anew, submit it with ${fresh}. To restore a savepoint, submit it with ${restore}.`,
+    zh: `${what.zh}。要从头开始，请在提交时加上 ${fresh}。要恢复 savepoint，请在提交时加上 ${restore}。`,
+  };
 }

@@ -61,6 +61,7 @@ const texts = {
   remove: { en: "Remove it, with its data?", zh: "连同数据一起删除吗？" },
   isStopped: { en: "The cluster {name} is stopped; its data is kept.", zh: "集群 {name} 已停止，数据已保留。" },
   isGone: { en: "The cluster {name} is gone.", zh: "集群 {name} 已删除。" },
+  stateFilesStay: { en: "These state files stay: {files}", zh: "这些状态文件会保留：{files}" },
   writeOnHost: { en: "{node}: write {count} folders and files", zh: "{node}：写入 {count} 个文件夹和文件" },
   makeFolders: { en: "make {count} folders", zh: "建立 {count} 个文件夹" },
   wroteFiles: { en: "wrote {count} folders and files", zh: "写好 {count} 个文件夹和文件" },

@@ -4,7 +4,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
-import type { Conf, TopologyDescription } from "../topology/index.ts";
+import type { Conf, TopologyDescription, TransactionalState } from "../topology/index.ts";
 import type { ForeignAddon } from "../user-code/index.ts";
 import type { StateNotice } from "./state-notice.ts";
 import type { TupleFlow } from "./tuple-flow.ts";
@@ -12,6 +12,8 @@ import type { TupleFlow } from "./tuple-flow.ts";
 export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;
   readonly client: NimbusClient;
+  /** With it, a submit says when the state of the last run is missing. Default: it does not look. */
+  readonly transactional?: TransactionalState;
   /** Ends the waits for a free name and for slots. */
   readonly signal: AbortSignal;
   readonly onEvent: (event: Event) => void;

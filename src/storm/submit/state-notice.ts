@@ -2,8 +2,9 @@
 import type { NimbusCalls } from "../client/index.ts";
 import { type Conf, countTasks, getStateKind, stateKeys, type TopologyDescription } from "../topology/index.ts";
 import type { SubmitContext } from "./context.ts";
+import { type EarlierFiles, findMissingStates, type MissingState } from "./missing-state.ts";
 
-/** Each list has ids of components. */
+/** The lists of strings have ids of components. */
 export interface StateNotice {
   /** They have run under this name before, and continue. */
   readonly resumed: readonly string[];
@@ -15,6 +16,8 @@ export interface StateNotice {
   readonly database: readonly string[];
   /** Stateful bolts whose state began with another number of tasks. */
   readonly resized: readonly { readonly id: string; readonly before: number; readonly now: number }[];
+  /** The files of its last run that the topology cannot use. If there is one, no component counts as continuing. */
+  readonly missing: readonly MissingState[];
 }
 
 /** Returns the conf that asks for a new state. Apache's nimbus only passes the generation on; ours chooses it by its own clock. */
@@ -27,10 +30,14 @@ export async function reportState(
   { client, onEvent }: Pick<SubmitContext, "client" | "onEvent">,
   name: string,
   description: TopologyDescription,
-  isFresh: boolean,
+  { isFresh, earlier }: { readonly isFresh: boolean; readonly earlier: EarlierFiles },
 ): Promise<void> {
   if (!description.components.some(({ conf }) => stateKeys.kind in conf)) return;
-  const notice = describeState(description, await fetchConf(client.calls, name), isFresh);
+  const conf = await fetchConf(client.calls, name);
+  const missing = findMissingStates(earlier, description, conf, isFresh);
+  const continuing = describeState(description, conf, isFresh);
+  const withoutState = { resumed: [], maybeResumed: [], database: [], resized: [] };
+  const notice = { ...continuing, ...(missing.length === 0 ? {} : withoutState), missing };
   if (Object.values(notice).some((list) => list.length > 0)) onEvent({ type: "state", name, notice });
 }
 
@@ -39,7 +46,11 @@ async function fetchConf(calls: NimbusCalls, name: string): Promise<Conf> {
   return JSON.parse(await calls.getTopologyConf({ id })) as Conf;
 }
 
-function describeState({ components }: TopologyDescription, topologyConf: Conf, isFresh: boolean): StateNotice {
+function describeState(
+  { components }: TopologyDescription,
+  topologyConf: Conf,
+  isFresh: boolean,
+): Omit<StateNotice, "missing"> {
   const earlier = new Map(Object.entries((topologyConf[stateKeys.earlierTasks] ?? {}) as Record<string, number>));
   const all = components.map(({ id, conf: own, parallelismHint }) => {
     const conf = { ...topologyConf, ...own };

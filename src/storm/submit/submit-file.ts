@@ -27,6 +27,7 @@ import {
 import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
 import { requireFreeName } from "./free-name.ts";
+import { fetchEarlierFiles } from "./missing-state.ts";
 import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
 import type { SavepointContext } from "./savepoint/context.ts";
 import { Restore } from "./savepoint/restore.ts";
@@ -160,10 +161,11 @@ async function submitTopology(
       options: { initial_status },
     });
   };
+  const earlier = restore === null ? await fetchEarlierFiles(context, name, description) : null;
   await (restore === null ? submit() : restore.run(submit));
   const info = options.wait === false ? null : await waitForAssignment(context, name);
   onEvent({ type: "submitted", topology: { name, codeBytes, info } });
-  if (restore === null) await reportState(context, name, description, options.fresh === true);
+  if (earlier !== null) await reportState(context, name, description, { isFresh, earlier });
   const hasSlots = info !== null && info.executors.length > 0;
   if (isApache && hasSlots && options.inactive !== true) {
     onEvent({ type: "waitingForTuples", name });

@@ -1,4 +1,7 @@
 /** What ZooKeeper knows about the SQLite files of states: the host of each, and the topology that has opened it last. */
+import { isLoopback } from "../../runtime/index.ts";
+import { topologyHostKey } from "./data-host.ts";
+import { parseTopologyName } from "./topology-id.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 
 const root = "sqlite-files";
@@ -9,17 +12,87 @@ export interface SqliteFile {
   readonly host: string;
 }
 
-/** The node has the children `host` and `topology`. */
+export interface SqliteFileRecord extends SqliteFile {
+  /** The topology that has opened the file last. It may have ended. */
+  readonly topologyId: string;
+  /** True: storm-lab has deleted the file with its machine, and no topology has made a new one since. */
+  readonly isLost: boolean;
+}
+
+/** The node has the children `host`, `topology` and `lost`. The last holds the id of the topology whose file was deleted. */
 export function getSqliteFilePath(key: string): string {
   return `${root}/${encodeURIComponent(key)}`;
 }
 
+/** Returns every file that a topology has opened. */
+export async function listAllSqliteFiles(state: TransactionalState): Promise<SqliteFileRecord[]> {
+  const read = async (name: string): Promise<SqliteFileRecord[]> => {
+    const get = (child: string) => state.get(`${root}/${name}/${child}`);
+    const [host, topologyId, lost] = await Promise.all([get("host"), get("topology"), get("lost")]);
+    if (topologyId === null) return [];
+    return [{ key: decodeURIComponent(name), host: host ?? "", topologyId, isLost: lost === topologyId }];
+  };
+  return (await Promise.all((await state.list(root)).map(read))).flat();
+}
+
 /** Returns the files that this topology has opened last. */
 export async function listSqliteFiles(state: TransactionalState, topologyId: string): Promise<SqliteFile[]> {
-  const files: SqliteFile[] = [];
-  for (const name of await state.list(root)) {
-    if ((await state.get(`${root}/${name}/topology`)) !== topologyId) continue;
-    files.push({ key: decodeURIComponent(name), host: (await state.get(`${root}/${name}/host`)) ?? "" });
-  }
-  return files;
+  const own = (await listAllSqliteFiles(state)).filter((file) => file.topologyId === topologyId);
+  return own.map(({ key, host }) => ({ key, host }));
+}
+
+/** Records that the file was deleted. The record ends when another topology opens a new file in its place. */
+export function markSqliteFileLost(state: TransactionalState, { key, topologyId }: SqliteFileRecord): Promise<void> {
+  return state.set(`${getSqliteFilePath(key)}/lost`, topologyId);
+}
+
+/** True: a topology of this name has opened the file last. */
+export function isFileOfTopology({ topologyId }: SqliteFileRecord, name: string): boolean {
+  return parseTopologyName(topologyId) === name;
+}
+
+/** True: no supervisor runs on the file's machine. A cluster on one machine always has its disk. */
+export function isHostAway({ host }: SqliteFile, supervisorHosts: readonly string[]): boolean {
+  return !isLoopback(host) && !supervisorHosts.includes(host);
+}
+
+/** Returns the files for whose hosts a topology without workers waits. `host`: its `storm-lab.topology.host`. */
+export function findAwaitedFiles(
+  files: readonly SqliteFileRecord[],
+  topology: { readonly id: string; readonly name: string; readonly host?: unknown },
+  supervisorHosts: readonly string[],
+): SqliteFileRecord[] {
+  const isOwn = (file: SqliteFileRecord) =>
+    file.topologyId === topology.id || (isFileOfTopology(file, topology.name) && file.host === topology.host);
+  return files.filter((file) => isOwn(file) && isHostAway(file, supervisorHosts));
+}
+
+/** Returns the options of `submit` that give up a file. They name a host, since a task leaves a file behind only if the user says so. */
+export function formatRecoveryOptions(
+  { host }: SqliteFile,
+  supervisorHosts: readonly string[],
+): Readonly<Record<"fresh" | "restore", string>> {
+  const target = supervisorHosts.includes(host) ? host : (supervisorHosts.toSorted()[0] ?? "HOST");
+  const conf = `-c ${topologyHostKey}=${target}`;
+  return { fresh: `--replace --fresh ${conf}`, restore: `--replace --from FILE ${conf}` };
+}
+
+/** Returns the file's path for people. The default file lies in storm-lab's folder on its host. */
+export function formatSqliteFile({ key }: Pick<SqliteFile, "key">, home = "$STORM_LAB_HOME"): string {
+  return key.startsWith("~/") ? `${home}/state/${key.slice(2)}.db` : key;
+}
+
+/** Describes a file that is lost, or whose host is away. */
+export function describeMissingFile(name: string, file: SqliteFileRecord): Readonly<Record<"en" | "zh", string>> {
+  const { host } = file;
+  const path = formatSqliteFile(file);
+  if (file.isLost)
+    return {
+      en: `${name}: its state is lost, because ${path} was deleted with ${host}`,
+      zh: `${name}：状态已丢失，因为 ${path} 已随 ${host} 一起删除`,
+    };
+  return {
+    en: `${name}: its state in ${path} is unreachable while no supervisor runs on ${host}. If that host is gone for good, the state is lost`,
+    zh: `${name}：${host} 上没有 supervisor 在运行，所以无法访问 ${path} 里的状态。如果这台主机不会再回来，状态就丢失了`,
+  };
 }

@@ -8,6 +8,8 @@ import type { TopologyContext } from "./context.ts";
 export const stateKeys = {
   /** In a component's conf: a `StateKind`. */
   kind: "storm-lab.state.kind",
+  /** In a component's conf: true if it writes a Trident state in memory. */
+  inMemory: "storm-lab.state.in.memory",
   /** In a submitted conf: true asks nimbus for a new generation. Nimbus does not store it. */
   fresh: "storm-lab.state.fresh",
   /** The time of the last fresh submit, in milliseconds since 1970. Absent or 0: there was none. */
@@ -28,6 +30,11 @@ type StateKind = "position" | "keyed" | "kafka" | "database";
 export function getStateKind(conf: Conf): StateKind | null {
   const kind = (conf[stateKeys.kind] ?? null) as StateKind | null;
   return kind === "keyed" && /memory/i.test(String(conf["topology.state.provider"] ?? "memory")) ? null : kind;
+}
+
+/** True: the component has a state that ends with its worker. `conf`: a component's, over its topology's. */
+export function isInMemory(conf: Conf): boolean {
+  return conf[stateKeys.inMemory] === true || (conf[stateKeys.kind] === "keyed" && getStateKind(conf) === null);
 }
 
 /** Returns 0 for a topology that was never submitted fresh. */

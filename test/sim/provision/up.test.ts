@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterRequest, createScale, down, ensureUp, type UpOptions, up } from "../../../provision/index.ts";
 import { readTextIfExists } from "../../../src/runtime/index.ts";
+// A plan loads this module when it needs it, and virtual time would not wait for that.
+import "../../../src/storm/cluster-state/index.ts";
 import { SimulatedMachine } from "./simulated-machine.ts";
 
 const file = "/course/cluster.yaml";
@@ -109,6 +111,21 @@ describe("down", () => {
     machine.agrees = true;
     await runDown();
     assert.deepEqual([await listClusters(), machine.world.processes.length], [[], 1]);
+  });
+
+  it("says within seconds that it could not look when ZooKeeper does not answer, and does not call a stopped cluster", async () => {
+    const { machine, runUp } = await setUp();
+    await runUp();
+    const { clock } = machine.context.runtime;
+    const timeDryRun = async () => {
+      const startedMs = clock.monotonicMs();
+      const { losses } = await machine.finish(down(machine.context, "c", { dryRun: true }, machine.callbacks));
+      assert.equal(losses, null);
+      return clock.monotonicMs() - startedMs;
+    };
+    assert.ok((await timeDryRun()) < 4000);
+    await machine.finish(down(machine.context, "c", { keepData: true }, machine.callbacks));
+    assert.ok((await timeDryRun()) < 500);
   });
 
   it("keeps the folder with keepData, and asks nothing", async () => {

@@ -5,6 +5,7 @@ import type { CommandContext } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { badOptionError } from "../option-values.ts";
 import {
+  acceptStateLossOption,
   clusterOption,
   dryRunOption,
   openProvisionContext,
@@ -38,7 +39,7 @@ export const scaleCommand = defineCommand({
       },
     },
   ],
-  options: [clusterOption, dryRunOption, yesOption, retainOption],
+  options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption, retainOption],
   run: async (context, input) => {
     const { createScale } = await import("../../../../provision/index.ts");
     const { changes } = input.args;
@@ -55,7 +56,7 @@ export const reloadCommand = defineCommand({
     en: "apply the changes in a cluster's cluster.yaml",
     zh: "让 cluster.yaml 里的修改在集群上生效",
   },
-  options: [clusterOption, dryRunOption, yesOption, retainOption],
+  options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption, retainOption],
   run: async (context, input) =>
     runChange(context, input, "reload", (await import("../../../../provision/index.ts")).reload),
 });
@@ -71,7 +72,7 @@ export const upgradeCommand = defineCommand({
     en: "The processes of one node restart. The next node follows when the cluster works again. Pending tuples are replayed.",
     zh: "每次重启一个节点的进程，等集群恢复正常再处理下一个节点。正在处理的 tuple 会重发。",
   },
-  options: [clusterOption, dryRunOption, yesOption],
+  options: [clusterOption, dryRunOption, yesOption, acceptStateLossOption],
   run: async (context, input) =>
     runChange(context, input, "upgrade", (await import("../../../../provision/index.ts")).upgrade),
 });

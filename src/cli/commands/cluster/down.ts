@@ -1,12 +1,15 @@
 /** `storm-lab down` removes a cluster with everything that belongs to it. */
 
 import type { DownOptions, Plan, ProvisionContext } from "../../../../provision/index.ts";
+import { escapeControls } from "../../../platform/base/index.ts";
 import { localize } from "../../../platform/i18n/index.ts";
+import { listFolderIfExists } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
-import { getCommandTranslator, printResult, warn } from "../texts.ts";
+import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
 import {
+  acceptStateLossOption,
   clusterOption,
   dryRunOption,
   fileOption,
@@ -47,22 +50,23 @@ export const downCommand = defineCommand({
     },
     dryRunOption,
     yesOption,
+    acceptStateLossOption,
   ],
   run: (context, input): Promise<void> => run(context, input),
 });
 
 async function run(context: CommandContext, input: CommandInput<typeof downCommand>): Promise<void> {
   const { listClusterNames } = await import("../../../../provision/index.ts");
-  const { all, file, keepData, forget, dryRun, yes } = input.options;
+  const { all, file, keepData, forget, dryRun, yes, acceptStateLoss } = input.options;
   const provisionContext = openProvisionContext(context, "down");
-  const options = { keepData, forget, dryRun, yes };
+  const options = { keepData, forget, dryRun, yes, acceptStateLoss };
   const names = all
     ? await listClusterNames(provisionContext)
     : [await resolveTargetCluster(provisionContext, input, file)];
   for (const name of names) await takeDown(context, options, provisionContext, name);
 }
 
-/** Removes everything without asking. */
+/** Removes everything without asking. It is for a cluster that the command has made for its own topologies. */
 export async function removeCluster(
   context: CommandContext,
   provisionContext: ProvisionContext,
@@ -70,7 +74,7 @@ export async function removeCluster(
 ): Promise<void> {
   const { listClusterNames } = await import("../../../../provision/index.ts");
   if ((await listClusterNames(provisionContext)).includes(name))
-    await takeDown(context, { yes: true }, provisionContext, name);
+    await takeDown(context, { yes: true, acceptStateLoss: true }, provisionContext, name, false);
 }
 
 async function takeDown(
@@ -78,7 +82,9 @@ async function takeDown(
   options: DownOptions,
   provisionContext: ProvisionContext,
   name: string,
+  listsLosses = true,
 ): Promise<void> {
+  const { formatLosses } = await import("./loss-output.ts");
   const { down } = await import("../../../../provision/index.ts");
   const { StepPrinter, showPlan } = await import("./steps.ts");
   const { keepData = false, dryRun = false } = options;
@@ -86,13 +92,34 @@ async function takeDown(
   const plan = await down(provisionContext, name, options, {
     confirmRemoval: (planned) => confirmRemoval(context, planned, name),
     openClientContext: () => openProvisionContext(context, "down", { isReadOnly: true }),
+    onPlan: ({ losses = [] }) => {
+      if (listsLosses) printText(context, formatLosses(context.globals.language, losses, false));
+    },
     onStep: (step) => lines.step(step),
     onStepsEnd: () => lines.flush(),
     onWarning: (warning) => warn(context, localize(context.globals.language, warning)),
   });
-  if (dryRun) return showPlan(context, plan);
+  if (dryRun) return showPlan(context, plan, true);
   const text = getCommandTranslator(context)(keepData ? "isStopped" : "isGone", { name });
-  printResult(context, { v: 1, type: "down", name, keepData }, `${text}\n`);
+  const stateFiles = keepData ? [] : await listKeptFiles(provisionContext, plan);
+  const files = escapeControls(
+    stateFiles.map(({ path, host }) => (host === null ? path : `${path} (${host})`)).join(", "),
+  );
+  const kept = files === "" ? "" : `${getCommandTranslator(context)("stateFilesStay", { files })}\n`;
+  printResult(context, { v: 1, type: "down", name, keepData, stateFiles }, `${text}\n${kept}`);
+}
+
+/** If the cluster could not be asked, only the default files on this machine are known. The host of such a file is null. */
+async function listKeptFiles(
+  { runtime, home }: ProvisionContext,
+  { losses = [] }: Plan,
+): Promise<{ readonly path: string; readonly host: string | null }[]> {
+  if (losses !== null)
+    return losses.flatMap((loss) =>
+      loss.kind === "file" && loss.outcome === "kept" ? [{ path: loss.path, host: loss.host }] : [],
+    );
+  const names = await listFolderIfExists(runtime.fs, `${home}/state`);
+  return names.filter((name) => name.endsWith(".db")).map((name) => ({ path: `${home}/state/${name}`, host: null }));
 }
 
 async function confirmRemoval(context: CommandContext, plan: Plan, name: string): Promise<void> {

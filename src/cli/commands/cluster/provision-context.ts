@@ -36,6 +36,10 @@ export const yesOption = {
   flags: "-y, --yes",
   summary: { en: "do not ask", zh: "不再询问" },
 } as const satisfies OptionSpec;
+export const acceptStateLossOption = {
+  flags: "--accept-state-loss",
+  summary: { en: "go on even if a running topology loses its state", zh: "即使运行中的 topology 会丢失状态也继续" },
+} as const satisfies OptionSpec;
 export const dryRunOption = {
   flags: "--dry-run",
   summary: { en: "show the plan and change nothing", zh: "只显示计划，不做任何改动" },

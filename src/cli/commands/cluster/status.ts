@@ -38,11 +38,13 @@ async function run(context: CommandContext, input: CommandInput<typeof statusCom
   const layout = await resolveLayout(provisionContext, input, input.options.file);
   const status = await fetchClusterStatus(provisionContext, layout);
   if (context.globals.output !== "text")
-    context.stdout.write(
-      `${JSON.stringify({ ...status, parts: status.parts.map(({ well, text }) => ({ well, text: text.en })) })}\n`,
-    );
+    context.stdout.write(`${JSON.stringify({ ...status, parts: status.parts.map(toPartJson) })}\n`);
   else await show(context, status);
   return input.options.exitCode && !status.well ? exitCodes.noCluster : exitCodes.done;
+}
+
+function toPartJson({ well, text, hints }: ClusterStatus["parts"][number]): object {
+  return { well, text: text.en, hints: hints?.map(({ en }) => en) };
 }
 
 async function show(context: CommandContext, status: ClusterStatus): Promise<void> {
@@ -50,8 +52,10 @@ async function show(context: CommandContext, status: ClusterStatus): Promise<voi
   const { stdout, globals } = context;
   const t = getCommandTranslator(context);
   stdout.write(`${t("cluster", { name: status.name })}\n`);
-  for (const { well, text } of status.parts)
+  for (const { well, text, hints = [] } of status.parts) {
     stdout.write(`${renderStatusMark(context, well)} ${text[globals.language]}\n`);
+    for (const hint of hints) stdout.write(`  ${context.formatHint(hint[globals.language])}\n`);
+  }
   if (status.topologies.length === 0) return;
   const cells = status.topologies.map(({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling }) => [
     name,

@@ -1,10 +1,11 @@
 /** Shows a plan and its progress: ticked lines for people, and one event in a line for programs. */
-import { listSteps, type Plan, type PlanStep } from "../../../../provision/index.ts";
+import { type Loss, listSteps, type Plan, type PlanStep } from "../../../../provision/index.ts";
 import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult } from "../texts.ts";
+import { formatLosses, toLossesJson } from "./loss-output.ts";
 
-export function showPlan(context: CommandContext, plan: Plan): void {
+export function showPlan(context: CommandContext, plan: Plan, isDryRun = false): void {
   const { globals } = context;
   const steps = listSteps(plan);
   const t = getCommandTranslator(context);
@@ -23,19 +24,34 @@ export function showPlan(context: CommandContext, plan: Plan): void {
     }),
   ];
   const actions = steps.map(({ text }) => text);
-  showLines(context, plan.summary, actions, lines);
+  const { summary, losses = [] } = plan;
+  showLines(context, { summary, actions, losses, isDryRun }, lines);
+}
+
+interface ShownPlan {
+  readonly summary: Text;
+  readonly actions: readonly Text[];
+  /** Null: the cluster could not be asked. */
+  readonly losses: readonly Loss[] | null;
+  readonly isDryRun: boolean;
 }
 
 /** Shows any plan. Programs get all `actions`; people get `lines`, which may be fewer. */
 export function showLines(
   context: CommandContext,
-  summary: Text,
-  actions: readonly Text[],
+  { summary, actions, losses, isDryRun }: ShownPlan,
   lines = actions.map((action) => action[context.globals.language]),
 ): void {
   const numbered = lines.map((line, index) => `${String(index + 1).padStart(4)}  ${line}\n`);
-  const data = { v: 1, type: "plan", summary: summary.en, actions: actions.map(({ en }) => en) };
-  printResult(context, data, `${summary[context.globals.language]}\n${numbered.join("")}`);
+  const data = {
+    v: 1,
+    type: "plan",
+    summary: summary.en,
+    actions: actions.map(({ en }) => en),
+    losses: toLossesJson(losses),
+  };
+  const { language } = context.globals;
+  printResult(context, data, `${summary[language]}\n${numbered.join("")}${formatLosses(language, losses, isDryRun)}`);
 }
 
 function isFile({ kind }: Plan["actions"][number]): boolean {

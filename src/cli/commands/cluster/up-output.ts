@@ -7,6 +7,7 @@ import {
   getFirewallScriptPath,
   listUiUrls,
   openPortLines,
+  type Plan,
   type ProvisionContext,
   type UpCallbacks,
   type UpResult,
@@ -17,6 +18,7 @@ import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
+import { formatLosses } from "./loss-output.ts";
 import { formatClusterHint } from "./provision-context.ts";
 import { StepPrinter, showPlan } from "./steps.ts";
 
@@ -24,6 +26,7 @@ import { StepPrinter, showPlan } from "./steps.ts";
 export function createUpCallbacks(context: CommandContext): UpCallbacks {
   const { globals, stdout } = context;
   const lines = new StepPrinter(context);
+  let shownPlan: Plan | null = null;
   return {
     signal: context.interrupted,
     preflight: createPreflight((code, what) =>
@@ -35,6 +38,7 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
         return;
       }
       showPlan(context, plan);
+      shownPlan = plan;
       if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
     },
     confirmClosing: async (action, isAgreed) => {
@@ -42,7 +46,11 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       warn(context, getAccessTranslator(context)("closing", { action: action[globals.language] }));
       if (!isAgreed && !(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
     },
-    onPlan: ({ summary }) => printText(context, `${summary[globals.language]}\n`),
+    onPlan: (plan) => {
+      const { summary, losses = [] } = plan;
+      printText(context, `${summary[globals.language]}\n`);
+      if (plan !== shownPlan) printText(context, formatLosses(globals.language, losses, false));
+    },
     onStep: (step) => lines.step(step),
     onStepsEnd: (error) => {
       lines.flush();
@@ -55,7 +63,7 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
 /** Prints the plan of a dry run, or the addresses of a cluster that is up. */
 export function printUpResult(context: CommandContext, { outcome, layout, plan, elapsedMs }: UpResult): void {
   if (outcome === "skipped") return;
-  if (outcome === "planned") showPlan(context, plan);
+  if (outcome === "planned") showPlan(context, plan, true);
   else printClusterUp(context, layout, elapsedMs / 1000);
   printOpenPorts(context, layout);
 }

@@ -7,6 +7,7 @@ import { type CommandInput, defineCommand, type OptionsInput } from "../../defin
 import { badOptionError, integer } from "../option-values.ts";
 import { printText } from "../texts.ts";
 import {
+  acceptStateLossOption,
   clusterOption,
   dryRunOption,
   getClusterOption,
@@ -48,6 +49,7 @@ export const upCommand = defineCommand({
     clusterOption,
     dryRunOption,
     yesOption,
+    acceptStateLossOption,
     retainOption,
     paceOption,
     portsOption,
@@ -94,7 +96,12 @@ async function run(context: CommandContext, input: CommandInput<typeof upCommand
 
 /** Reads the options that all commands which change a cluster share. */
 export function parseUpOptions({ options }: UpInput): UpOptions {
-  return { dryRun: options.dryRun, yes: options.yes, retain: options.retain ?? false };
+  return {
+    dryRun: options.dryRun,
+    yes: options.yes,
+    acceptStateLoss: options.acceptStateLoss,
+    retain: options.retain ?? false,
+  };
 }
 
 /** Throws SL-COMMAND-VALUE. */
@@ -129,6 +136,8 @@ function parseNumberOrText(text: string | undefined): number | string | undefine
 }
 
 /** The input of a command that changes a cluster. `upgrade` has no `--retain`. */
-export type UpInput = OptionsInput<typeof clusterOption | typeof dryRunOption | typeof yesOption> & {
+export type UpInput = OptionsInput<
+  typeof clusterOption | typeof dryRunOption | typeof yesOption | typeof acceptStateLossOption
+> & {
   readonly options: { readonly retain?: boolean };
 };

@@ -72,7 +72,7 @@ async function startCluster(labContext: LabContext, name: string): Promise<void>
   const text = formatClusterFile({ ...defaultSpec, name, ports: await findFreePortBlock(provisionContext.runtime) });
   const callbacks = createUpCallbacks(createQuietContext(labContext));
   const result = await withClusterLock(provisionContext, name, () =>
-    converge(provisionContext, name, { text, source: null }, { yes: true }, callbacks),
+    converge(provisionContext, name, { text, source: null }, { yes: true, acceptStateLoss: true }, callbacks),
   );
   printUpResult(createQuietContext(labContext), result);
 }

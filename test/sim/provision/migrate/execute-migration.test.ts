@@ -97,6 +97,7 @@ async function setUp() {
     kept: new MigrationStore(runtime, desiredLayout.folder),
     waitSecs: 1,
     takesSavepoints: true,
+    acceptsStateLoss: false,
     stateDatabase: undefined,
   };
   const readTopologies = async () => {

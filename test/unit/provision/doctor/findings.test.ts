@@ -34,6 +34,11 @@ const onMemory = (changes: Partial<ServiceFacts["memory"]>) =>
   onServices({ memory: { ...good.services.memory, ...changes } });
 const onTopology = (changes: Partial<typeof good.topology>) =>
   onServices({ topologies: [{ ...good.topology, ...changes }] });
+const onStateFile = (isLost: boolean) =>
+  onServices({
+    topologies: [{ ...good.topology, workers: 0, host: "gone" }],
+    sqliteFiles: [{ key: "~/words", host: "gone", topologyId: good.topology.id, isLost }],
+  });
 const onFirst = (...changes: Parameters<typeof createServerFacts> extends [number, ...infer Rest] ? Rest : never) =>
   checkServers([createServerFacts(1, ...changes), createServerFacts(2), createServerFacts(3)]);
 const onHost = (changes: Readonly<Record<string, string | null>>) => [
@@ -178,6 +183,8 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked>, () => Fin
 
   "SL-DOCTOR-SLOTS": () => onTopology({ workers: 1 }),
   "SL-DOCTOR-TOPOLOGY-HOST": () => onTopology({ workers: 0, host: "nod3" }),
+  "SL-DOCTOR-STATE-UNREACHABLE": () => onStateFile(false),
+  "SL-DOCTOR-STATE-LOST": () => onStateFile(true),
   "SL-DOCTOR-FILE-MISSING": () =>
     onTopology({ errors: [{ ...failure, text: "ENOENT: no such file, open 'words.txt'" }] }),
   "SL-DOCTOR-COMPONENT-ERROR": () => onTopology({ errors: [{ ...failure, text: "TypeError: x" }] }),

@@ -1,0 +1,94 @@
+/** Defines what a plan may lose, describes it, and decides which loss needs the user's consent. This code is pure. */
+import { escapeControls, exitCodes, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+
+export type Loss =
+  | { readonly kind: "topology"; readonly topology: string }
+  /** `position`: how far these spouts have read. `memory`: the states that these bolts keep in their workers. */
+  | { readonly kind: "position" | "memory"; readonly topology: string; readonly components: readonly string[] }
+  | FileLoss;
+
+/** The SQLite file of a state. */
+export interface FileLoss {
+  readonly kind: "file";
+  /** `left`: the cluster goes on, and no worker can reach the file any more. `kept`: the file outlives the cluster. */
+  readonly outcome: "deleted" | "left" | "kept";
+  /** Null: no running topology uses the file. */
+  readonly topology: string | null;
+  /** The file's name in ZooKeeper. */
+  readonly key: string;
+  readonly path: string;
+  readonly host: string;
+}
+
+/** True: a running topology loses a state. */
+export function needsConsent(loss: Loss): boolean {
+  return loss.kind === "memory" || (loss.kind === "file" && loss.topology !== null && loss.outcome !== "kept");
+}
+
+/** Returns one sentence, without control characters. */
+export function describeLoss(loss: Loss): Text {
+  const { en, zh } = loss.kind === "file" ? describeFileLoss(loss) : describeTopologyLoss(loss);
+  return { en: escapeControls(en), zh: escapeControls(zh) };
+}
+
+function describeTopologyLoss(loss: Exclude<Loss, FileLoss>): Text {
+  const { topology } = loss;
+  if (loss.kind === "topology") return { en: `the topology ${topology} ends`, zh: `topology ${topology} 会终止` };
+  const ids = loss.components.join(", ");
+  return loss.kind === "memory"
+    ? { en: `${topology} loses its state in memory (${ids})`, zh: `${topology} 会丢失内存里的状态（${ids}）` }
+    : {
+        en: `${topology} loses its position (${ids}), so a later submit reads from the beginning`,
+        zh: `${topology} 会丢失读取位置（${ids}），以后再提交会从头读取`,
+      };
+}
+
+function describeFileLoss({ outcome, topology, path, host }: FileLoss): Text {
+  const en = `the state of ${topology ?? "an earlier topology"} in ${path}`;
+  const zh = `${topology ?? "以前的 topology"} 在 ${path} 里的状态`;
+  switch (outcome) {
+    case "deleted":
+      return { en: `${en} on ${host} is deleted`, zh: `${host} 上 ${zh}会被删除` };
+    case "left":
+      return {
+        en: `${en} is left behind on ${host}, where no worker runs any more`,
+        zh: `${zh}会留在 ${host} 上，而那里不再运行 worker`,
+      };
+    case "kept":
+      return { en: `${en} stays on ${host}`, zh: `${zh}会保留在 ${host} 上` };
+  }
+}
+
+/**
+ * Throws SL-STATE-LOSS if a running topology would lose a state. `isAccepted`: the value of `--accept-state-loss`; undefined: the command
+ * has no such option, so the error names `up`.
+ */
+export function requireConsent(cluster: string, losses: readonly Loss[], isAccepted: boolean | undefined): void {
+  const refused = losses.filter(needsConsent);
+  if (isAccepted === true || refused.length === 0) return;
+  const texts = refused.map(describeLoss);
+  const names = [...new Set(refused.flatMap(({ topology }) => topology ?? []))];
+  const savepoints = names.map((name) => `storm-lab savepoint ${quoteTypedArg(name)} --cluster ${cluster}`).join("   ");
+  const up = `storm-lab up --cluster ${cluster} --accept-state-loss`;
+  const accept =
+    isAccepted === undefined
+      ? { en: `then: ${up}`, zh: `然后运行：${up}` }
+      : { en: "then add --accept-state-loss to the same command", zh: "然后在原来的命令后加上 --accept-state-loss" };
+  throw new StormLabError({
+    code: "SL-STATE-LOSS",
+    what: {
+      en: `nothing was changed, because a state would be lost: ${texts.map(({ en }) => en).join("; ")}`,
+      zh: `没有做任何改动，因为会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
+    },
+    why: {
+      en: "--yes alone does not accept the loss of a running topology's state",
+      zh: "只有 --yes 不表示同意丢失运行中的 topology 的状态",
+    },
+    hint: {
+      en: `${savepoints}   saves the state in a file; ${accept.en}`,
+      zh: `${savepoints}   把状态保存到文件里；${accept.zh}`,
+    },
+    exitCode: exitCodes.usage,
+  });
+}

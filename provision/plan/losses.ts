@@ -1,0 +1,145 @@
+/** Finds the topologies, positions and states that a plan would lose or leave behind (docs/decisions/097). This code is pure. */
+import type { StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import {
+  type Conf,
+  formatSqliteFile,
+  getStateKind,
+  isInMemory,
+  type SqliteFileRecord,
+} from "../../src/storm/topology/states.ts";
+import { type ClusterLayout, listNodesWithRole, toInternalLayout } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { listSteps, type Plan } from "./actions.ts";
+import type { FileLoss, Loss } from "./loss.ts";
+
+/** What a cluster keeps. Hosts have the names by which nimbus knows them. */
+export interface StateFacts {
+  /** Killed ones are left out. */
+  readonly topologies: readonly TopologyStates[];
+  readonly files: readonly SqliteFileRecord[];
+}
+
+export interface TopologyStates extends KeptComponents {
+  readonly id: string;
+  readonly name: string;
+  /** Where its workers run. */
+  readonly slots: readonly { readonly host: string; readonly port: number }[];
+}
+
+/** The ids of a topology's components, by what they keep. */
+interface KeptComponents {
+  readonly inMemory: readonly string[];
+  readonly withPosition: readonly string[];
+}
+
+export interface ClusterChange {
+  readonly plan: Plan;
+  readonly before: ClusterLayout;
+  /** Null: the cluster is removed. A cluster that only stops keeps its layout. */
+  readonly after: ClusterLayout | null;
+}
+
+/** `conf`: the topology's. A Java topology tells nothing about its states. */
+export function listKeptComponents({ spouts, bolts }: StormTopology, conf: Conf): KeptComponents {
+  const components = [...spouts, ...bolts].map(([id, { common }]) => ({
+    id,
+    conf: { ...conf, ...(JSON.parse(common.json_conf || "{}") as Conf) },
+  }));
+  const listIds = (test: (conf: Conf) => boolean) => components.filter((each) => test(each.conf)).map(({ id }) => id);
+  return {
+    inMemory: listIds(isInMemory),
+    withPosition: listIds((each) => getStateKind(each) === "position" || getStateKind(each) === "database"),
+  };
+}
+
+export function findLosses(facts: StateFacts, change: ClusterChange): Loss[] {
+  const ofTopologies = facts.topologies.flatMap((topology) => findTopologyLosses(topology, change));
+  const ofFiles = facts.files.flatMap((file): Loss[] => {
+    const outcome = findFileOutcome(file, change);
+    if (outcome === null) return [];
+    const topology = facts.topologies.find(({ id }) => id === file.topologyId)?.name ?? null;
+    return [{ kind: "file", outcome, topology, key: file.key, path: getPath(file, change.before), host: file.host }];
+  });
+  return [...ofTopologies, ...ofFiles];
+}
+
+function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss[] {
+  const { name: topology, inMemory, withPosition } = states;
+  const ends = leavesZooKeeper(change);
+  const losses: Loss[] = [];
+  if (ends) losses.push({ kind: "topology", topology });
+  // `down` leaves the positions in a ZooKeeper that is not the cluster's own.
+  const keepsPositions = change.after === null && change.before.spec.zookeeper.existing.length > 0;
+  if (ends && !keepsPositions && withPosition.length > 0)
+    losses.push({ kind: "position", topology, components: withPosition });
+  if (inMemory.length > 0 && (ends || stopsWorker(states, change)))
+    losses.push({ kind: "memory", topology, components: inMemory });
+  return losses;
+}
+
+/** True: the cluster is removed, or goes on with another ensemble. */
+function leavesZooKeeper({ before, after }: ClusterChange): boolean {
+  if (after === null) return true;
+  const former = before.spec.zookeeper.existing;
+  const desired = after.spec.zookeeper.existing;
+  return former.length + desired.length > 0 && !former.some((server) => desired.includes(server));
+}
+
+/** Any worker of the topology counts, since nimbus may then give the other workers new tasks, which restarts them too. */
+function stopsWorker({ id, slots }: TopologyStates, change: ClusterChange): boolean {
+  const isStopped = listSteps(change.plan).some(
+    ({ action }) => action.kind === "stop" && "topologyId" in action.process && action.process.topologyId === id,
+  );
+  const replaced = listReplacedHosts(change);
+  const supervisors = listSupervisorNodes(change.after);
+  const isKept = ({ host, port }: TopologyStates["slots"][number]) =>
+    !replaced.includes(host) &&
+    supervisors.some(({ address, slotPorts }) => address === host && slotPorts.includes(port));
+  // The plan does not touch a supervisor that a person has started on another machine.
+  return isStopped || slots.some((slot) => hasHost(change.before, slot.host) && !isKept(slot));
+}
+
+/** Null: the change does not concern the file. */
+function findFileOutcome(file: SqliteFileRecord, change: ClusterChange): FileLoss["outcome"] | null {
+  if (file.isLost) return null;
+  const { plan, before, after } = change;
+  const { sharesMachine, createsMachines } = getTraits(before.spec);
+  const path = getPath(file, before);
+  const isRemoved = listSteps(plan).some(
+    ({ node, action }) =>
+      action.kind === "remove" && (node !== null || sharesMachine) && path.startsWith(`${action.path}/`),
+  );
+  if (isRemoved) return "deleted";
+  if (createsMachines) {
+    if (!hasHost(before, file.host)) return null;
+    if (!hasHost(after, file.host)) return "deleted";
+    // A container's volume holds only storm-lab's folder.
+    if (listReplacedHosts(change).includes(file.host) && !path.startsWith(`${getHome(before)}/`)) return "deleted";
+  }
+  if (after === null) return "kept";
+  const hasSupervisor = (layout: ClusterLayout) =>
+    listSupervisorNodes(layout).some(({ address }) => address === file.host);
+  return !sharesMachine && hasSupervisor(before) && !hasSupervisor(after) ? "left" : null;
+}
+
+function hasHost(layout: ClusterLayout | null, host: string): boolean {
+  return layout !== null && toInternalLayout(layout).nodes.some(({ address }) => address === host);
+}
+
+function listSupervisorNodes(layout: ClusterLayout | null): ClusterLayout["nodes"] {
+  return layout === null ? [] : listNodesWithRole(toInternalLayout(layout), "supervisor");
+}
+
+/** Only containers are replaced, and nimbus knows each by the name of its node. */
+function listReplacedHosts({ plan }: ClusterChange): (string | null)[] {
+  return listSteps(plan).flatMap(({ node, action }) => (action.kind === "machine" && action.isReplaced ? [node] : []));
+}
+
+function getPath(file: SqliteFileRecord, layout: ClusterLayout): string {
+  return formatSqliteFile(file, getHome(layout));
+}
+
+/** Returns storm-lab's folder on the nodes. */
+function getHome({ folder }: ClusterLayout): string {
+  return folder.slice(0, folder.lastIndexOf("/clusters/"));
+}

@@ -1,0 +1,29 @@
+/** Shows what a plan would lose. Null stands for a cluster that could not be asked. */
+import { describeLoss, type Loss, needsConsent } from "../../../../provision/index.ts";
+import { type Catalogue, createTranslator, type Language } from "../../../platform/i18n/index.ts";
+
+const texts = {
+  heading: { en: "What is lost or left behind:", zh: "会丢失或留下的内容：" },
+  unknown: {
+    en: "storm-lab could not look for topologies and states that would be lost: the cluster is stopped, or does not answer.",
+    zh: "集群已停止或没有应答，所以 storm-lab 无法查看会丢失哪些 topology 和状态。",
+  },
+  consent: {
+    en: "The lines with ! need --accept-state-loss. Save those states first with storm-lab savepoint NAME.",
+    zh: "带 ! 的行需要 --accept-state-loss。请先用 storm-lab savepoint NAME 保存这些状态。",
+  },
+} satisfies Catalogue<string>;
+
+/** Returns whole lines. `isDryRun`: they also say which option the real run needs. */
+export function formatLosses(language: Language, losses: readonly Loss[] | null, isDryRun: boolean): string {
+  const t = createTranslator(texts, language);
+  if (losses === null) return `${t("unknown")}\n`;
+  if (losses.length === 0) return "";
+  const lines = losses.map((loss) => `   ${needsConsent(loss) ? "!" : "-"}  ${describeLoss(loss)[language]}`);
+  const advice = isDryRun && losses.some(needsConsent) ? [t("consent")] : [];
+  return `${[t("heading"), ...lines, ...advice].join("\n")}\n`;
+}
+
+export function toLossesJson(losses: readonly Loss[] | null): object[] | null {
+  return losses?.map((loss) => ({ ...loss, needsConsent: needsConsent(loss), text: describeLoss(loss).en })) ?? null;
+}

@@ -1,0 +1,16 @@
+/** A second entry point with what commands need to know about states. It loads nothing else of the module, so they start quickly. */
+export type { Conf } from "./config.ts";
+export { topologyHostKey } from "./data-host.ts";
+export {
+  describeMissingFile,
+  findAwaitedFiles,
+  formatRecoveryOptions,
+  formatSqliteFile,
+  isFileOfTopology,
+  isHostAway,
+  listAllSqliteFiles,
+  markSqliteFileLost,
+  type SqliteFileRecord,
+} from "./sqlite-files.ts";
+export { getStateKind, isInMemory, stateKeys } from "./state-generation.ts";
+export type { TransactionalState } from "./transactional-state.ts";

@@ -1,0 +1,39 @@
+/** Plans on a cluster of real processes name what they would lose, and refuse to lose a state with --yes alone. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { it } from "node:test";
+import { Engine } from "../interop/engines/engine.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
+
+const topology = join(repositoryRoot, "test/kit/saved-counts/topology.ts");
+const small = "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
+
+it("names each loss, and loses a state only with --accept-state-loss", { timeout: timeouts.job }, async () => {
+  const engine = await Engine.start(small);
+  await using lab = engine.lab;
+  const text = engine.getPath("text.txt");
+  await writeFile(text, "a b\n");
+  const submit = (name: string, ...args: string[]) =>
+    lab.run(["submit", "-c", "topology.workers=1", "--name", name, topology, text, ...args, "1"]);
+  await submit("stored", "bolt", `sqlite:${engine.getPath("state.db")}`);
+  await submit("volatile", "memory", "-");
+
+  const plan = await lab.runUntilMatch(["down", "--dry-run"], /- {2}the state of stored in \S+state\.db stays on/);
+  assert.match(plan, /- {2}the topology stored ends\n {3}- {2}stored loses its position \(lines\)/);
+  assert.match(plan, /! {2}volatile loses its state in memory/);
+  const { losses } = JSON.parse(await lab.run(["upgrade", "--dry-run", "-o", "json"]));
+  assert.deepEqual(
+    (losses as Record<string, unknown>[]).map(({ kind, topology: name, needsConsent }) => [kind, name, needsConsent]),
+    [["memory", "volatile", true]],
+  );
+
+  assert.match(await lab.run(["upgrade", "--yes"], 2), /SL-STATE-LOSS .*volatile loses its state in memory/);
+  const refusal = await lab.run(["down", "--yes"], 2);
+  assert.match(refusal, /add --accept-state-loss to the same command/);
+  const [, offered = ""] = /storm-lab (savepoint .*?) {3}/.exec(refusal) ?? [];
+  await lab.run([...offered.split(" "), "--to", engine.getPath("volatile.savepoint")]);
+
+  const removed = await lab.run(["down", "--yes", "--accept-state-loss"]);
+  assert.match(removed, /is gone\.\nThese state files stay: \S+state\.db \(\S+\)\n$/);
+});

@@ -1,0 +1,226 @@
+/** Checks what the plans of each target lose, from facts about a cluster. No host and no container is needed. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type ClusterSpec, defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
+import { type ClusterLayout, layoutCluster } from "../../../provision/cluster/layout.ts";
+import { listClusterParts } from "../../../provision/cluster/node-part.ts";
+import type { RunningTopology } from "../../../provision/migrate/running.ts";
+import { findMigrationLosses } from "../../../provision/migrate/states.ts";
+import type { Action } from "../../../provision/plan/actions.ts";
+import { describeLoss, type Loss, needsConsent, requireConsent } from "../../../provision/plan/loss.ts";
+import { findLosses, listKeptComponents, type StateFacts } from "../../../provision/plan/losses.ts";
+import { planDown, planUpgrade } from "../../../provision/plan/make-plan.ts";
+import { StormLabError } from "../../../src/platform/base/index.ts";
+import type { StormBase } from "../../../src/platform/wire/thrift/index.ts";
+import { toConf } from "../../../src/storm/topology/index.ts";
+import { topologyToThrift } from "../../../src/storm/user-code/index.ts";
+import savedCounts from "../../kit/saved-counts/topology.ts";
+
+const id = "words-1-1700000000";
+const folder = "/lab/clusters/c";
+const summary = { en: "", zh: "" };
+
+function createLayout(target: ClusterSpec["target"], count: number, changes: Partial<ClusterSpec> = {}): ClusterLayout {
+  const names = target === "ssh" ? ["alpha", "beta", "gamma"] : [];
+  const hosts = names.map((host) => ({ host, port: 22 }) as ClusterSpec["hosts"][number]);
+  const zookeeper = { ...defaultSpec.zookeeper, servers: 1 };
+  const supervisors = { ...defaultSpec.supervisors, count, slots: 4 };
+  return layoutCluster({ ...defaultSpec, name: "c", target, hosts, zookeeper, supervisors, ...changes }, folder, true);
+}
+
+/** A topology with a position, whose worker and SQLite file are on `host`. */
+function withFile(host: string, file: Partial<StateFacts["files"][number]> = {}): StateFacts {
+  return {
+    topologies: [{ id, name: "words", slots: [{ host, port: 6700 }], inMemory: [], withPosition: ["lines"] }],
+    files: [{ key: "~/words", host, topologyId: id, isLost: false, ...file }],
+  };
+}
+
+function withMemory(host: string, port = 6700): StateFacts {
+  return {
+    topologies: [{ id, name: "words", slots: [{ host, port }], inMemory: ["count"], withPosition: [] }],
+    files: [],
+  };
+}
+
+/** Returns a line for each loss. One that needs consent begins with "!". */
+function listLines(
+  facts: StateFacts,
+  before: ClusterLayout,
+  after: ClusterLayout | null,
+  actions: readonly Action[] = [],
+) {
+  const losses = findLosses(facts, { plan: { summary, actions }, before, after });
+  return losses.map((loss) => `${needsConsent(loss) ? "! " : ""}${describeLoss(loss).en}`);
+}
+
+const state = "the state of words in /lab/state/words.db";
+const memoryLost = "! words loses its state in memory (count)";
+const ended = [
+  "the topology words ends",
+  "words loses its position (lines), so a later submit reads from the beginning",
+];
+
+describe("a plan for containers", () => {
+  const two = createLayout("containers", 2);
+  const one = createLayout("containers", 1);
+
+  it("deletes a state with the node that it removes, and no other", () => {
+    assert.deepEqual(listLines(withFile("node3"), two, one), [`! ${state} on node3 is deleted`]);
+    assert.deepEqual(listLines(withFile("node2"), two, one), []);
+  });
+
+  it("lists the file of an ended topology without asking for consent", () => {
+    assert.deepEqual(listLines({ ...withFile("node3"), topologies: [] }, two, one), [
+      "the state of an earlier topology in /lab/state/words.db on node3 is deleted",
+    ]);
+  });
+
+  it("leaves a state behind on a node that stays only for ZooKeeper", () => {
+    const after = createLayout("containers", 1, { zookeeper: { ...defaultSpec.zookeeper, servers: 3 } });
+    assert.match(listLines(withFile("node3"), two, after).join(), /^! .* is left behind on node3/);
+  });
+
+  it("deletes all states with down, but none that is lost already", () => {
+    assert.deepEqual(listLines(withFile("node2"), two, null), [...ended, `! ${state} on node2 is deleted`]);
+    assert.deepEqual(listLines(withFile("node2", { isLost: true }), two, null), ended);
+  });
+
+  it("loses with a replaced container its memory and the files outside its volume", () => {
+    const replace: Action = { kind: "machine", what: summary, isReplaced: true };
+    const parts = listClusterParts(two).map((part) => ({ ...part, actions: part.name === "node2" ? [replace] : [] }));
+    const actions: Action[] = [{ kind: "hosts", do: "up", parts }];
+    assert.deepEqual(listLines(withMemory("node2"), two, two, actions), [memoryLost]);
+    assert.deepEqual(listLines(withMemory("node3"), two, two, actions), []);
+    assert.deepEqual(listLines(withFile("node2"), two, two, actions), []);
+    assert.match(
+      listLines(withFile("node2", { key: "/tmp/a.db" }), two, two, actions).join(),
+      /^! .*a\.db on node2 is deleted/,
+    );
+  });
+});
+
+describe("a plan for hosts", () => {
+  const two = createLayout("ssh", 2);
+  const one = createLayout("ssh", 1);
+
+  it("leaves a state behind on a host that leaves, and says so only once", () => {
+    assert.deepEqual(listLines(withFile("gamma"), two, one), [
+      `! ${state} is left behind on gamma, where no worker runs any more`,
+    ]);
+    assert.deepEqual(listLines(withFile("gamma"), one, one), []);
+  });
+
+  it("keeps the files with down", () => {
+    assert.deepEqual(listLines(withFile("gamma"), two, null), [...ended, `${state} stays on gamma`]);
+  });
+
+  it("loses a state in memory with its host or its slot, but not on a supervisor that a person has started", () => {
+    const fewerSlots = createLayout("ssh", 2, { supervisors: { ...two.spec.supervisors, slots: 2 } });
+    assert.deepEqual(listLines(withMemory("gamma"), two, one), [memoryLost]);
+    assert.deepEqual(listLines(withMemory("beta"), two, one), []);
+    assert.deepEqual(listLines(withMemory("beta", 6703), two, fewerSlots), [memoryLost]);
+    assert.deepEqual(listLines(withMemory("beta", 6701), two, fewerSlots), []);
+    assert.deepEqual(listLines(withMemory("other"), two, one), []);
+  });
+
+  it("keeps the positions in a ZooKeeper that is not its own, and loses them when it changes to one", () => {
+    const existing = createLayout("ssh", 2, { zookeeper: { ...defaultSpec.zookeeper, existing: ["zk:2181"] } });
+    const facts = { ...withFile("beta"), files: [] };
+    assert.deepEqual(listLines(facts, existing, null), ended.slice(0, 1));
+    assert.deepEqual(listLines(facts, two, existing), ended);
+    assert.deepEqual(listLines(facts, existing, existing), []);
+  });
+});
+
+describe("a plan for one machine", () => {
+  const layout = createLayout("processes", 2);
+  const process = { pid: 1, identity: "", pidFile: "" };
+  const observe = (topologyId: string) => {
+    const worker = { ...process, id: "worker node2:6710", topologyId };
+    return {
+      running: new Map([["supervisor1", { ...process, id: "supervisor1" }]]),
+      workers: new Map([["supervisor1", [worker]]]),
+    };
+  };
+  const inMemory = withMemory("127.0.0.2", layout.nodes[1]?.slotPorts[0]);
+
+  it("loses a state in memory when it stops a worker of that topology", () => {
+    assert.deepEqual(listLines(inMemory, layout, layout, planUpgrade(layout, observe(id)).actions), [memoryLost]);
+    assert.deepEqual(listLines(inMemory, layout, layout, planDown("c", folder, observe(id), true).actions), [
+      memoryLost,
+    ]);
+    assert.deepEqual(listLines(inMemory, layout, layout, planUpgrade(layout, observe("other-2-1")).actions), []);
+  });
+
+  it("loses no file with a node, since all nodes have one disk", () => {
+    assert.deepEqual(listLines(withFile("127.0.0.3"), layout, createLayout("processes", 1)), []);
+  });
+
+  it("deletes with down only a file in the cluster's folder", () => {
+    const { actions } = planDown("c", folder, observe(id), false);
+    assert.equal(listLines(withFile("127.0.0.2"), layout, null, actions).at(-1), `${state} stays on 127.0.0.2`);
+    const inside = withFile("127.0.0.2", { key: `${folder}/a.db` });
+    assert.match(listLines(inside, layout, null, actions).at(-1) ?? "", /^! .* is deleted$/);
+  });
+});
+
+function createRunning(kind: string, database: string, status = "ACTIVE"): RunningTopology {
+  const { topology, conf = null } = savedCounts(["/words.txt", kind, database]);
+  const base = { name: "words", status } as StormBase;
+  const thrift = topologyToThrift(topology.description, "topology.ts");
+  return { id, base, topology: thrift, conf: toConf(conf), credentials: {}, sqliteFiles: [] };
+}
+
+describe("the components that keep something", () => {
+  for (const [kind, database, inMemory] of [
+    ["bolt", "memory", 1],
+    ["bolt", "sqlite:/a.db", 0],
+    ["memory", "", 1],
+    ["rows", "sqlite:/a.db", 0],
+    ["changelog", "redis://host", 0],
+  ] as const)
+    it(`are found in the word count "${kind} ${database}"`, () => {
+      const { topology, conf } = createRunning(kind, database);
+      const kept = listKeptComponents(topology, conf);
+      assert.deepEqual([kept.inMemory.length, kept.withPosition.length], [inMemory, 1]);
+    });
+});
+
+describe("a migration", () => {
+  it("loses a state in memory only without a savepoint", () => {
+    const count = (takesSavepoints: boolean, running: RunningTopology) =>
+      findMigrationLosses({ takesSavepoints }, [running]).length;
+    assert.equal(count(true, createRunning("bolt", "memory")), 0);
+    assert.equal(count(false, createRunning("bolt", "memory")), 1);
+    assert.equal(count(true, createRunning("memory", "", "INACTIVE")), 1);
+    assert.equal(count(false, createRunning("bolt", "sqlite:/a.db")), 0);
+  });
+});
+
+describe("requireConsent", () => {
+  const memory: Loss = { kind: "memory", topology: "words", components: ["count"] };
+  const hasHint = (pattern: RegExp) => (error: unknown) =>
+    error instanceof StormLabError && error.code === "SL-STATE-LOSS" && pattern.test(error.hint);
+
+  it("offers a savepoint, and names the option or a command that has it", () => {
+    const savepoint = /^storm-lab savepoint words --cluster c {3}.*add --accept-state-loss to the same command$/;
+    assert.throws(() => requireConsent("c", [memory], false), hasHint(savepoint));
+    assert.throws(
+      () => requireConsent("c", [memory], undefined),
+      hasHint(/storm-lab up --cluster c --accept-state-loss$/),
+    );
+  });
+
+  it("passes with the option, and for a topology that has only a position", () => {
+    requireConsent("c", [memory], true);
+    requireConsent(
+      "c",
+      [
+        { kind: "topology", topology: "words" },
+        { ...memory, kind: "position" },
+      ],
+      false,
+    );
+  });
+});
