@@ -72,8 +72,9 @@ function loadDeployedLayout(context: ProvisionContext, name: string): Promise<Cl
 /** Null: nimbus does not answer in time, or ZooKeeper does not. */
 async function fetchStateFacts(context: ProvisionContext, layout: ClusterLayout): Promise<StateFacts | null> {
   const { runtime, hosts } = context;
-  await hosts.enter(layout.spec).catch(() => false);
-  const asked = callAnyNimbus(runtime, layout, fetchTopologies);
+  // Making the plan has logged in to every host that answers, so no password is asked here.
+  const entered = hosts.enter(layout.spec).catch(() => false);
+  const asked = entered.then(() => callAnyNimbus(runtime, layout, fetchTopologies));
   const topologies = await withTimeout(runtime.timers, nimbusTimeoutMs, asked, () => null);
   if (topologies === null) return null;
   const files = await queryClusterTransactional(context, layout, listAllSqliteFiles);

@@ -109,15 +109,16 @@ async function takeDown(
   printResult(context, { v: 1, type: "down", name, keepData, stateFiles }, `${text}\n${kept}`);
 }
 
-/** If the cluster could not be asked, only the default files on this machine are known. The host of such a file is null. */
+/** If the cluster could not be asked, only the default files of a cluster on this machine are known. The host of such a file is null. */
 async function listKeptFiles(
   { runtime, home }: ProvisionContext,
-  { losses = [] }: Plan,
+  { losses = [], actions }: Plan,
 ): Promise<{ readonly path: string; readonly host: string | null }[]> {
   if (losses !== null)
     return losses.flatMap((loss) =>
       loss.kind === "file" && loss.outcome === "kept" ? [{ path: loss.path, host: loss.host }] : [],
     );
+  if (actions.some(({ kind }) => kind === "hosts")) return [];
   const names = await listFolderIfExists(runtime.fs, `${home}/state`);
   return names.filter((name) => name.endsWith(".db")).map((name) => ({ path: `${home}/state/${name}`, host: null }));
 }

@@ -1,0 +1,93 @@
+/** A simulated cluster with a real nimbus and ZooKeeper has a topology whose SQLite file lies on a host that is away. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type ClusterLayout, defaultSpec, resolveClusterLayout } from "../../../provision/index.ts";
+import { fetchMissingStates } from "../../../provision/operations/missing-states.ts";
+import { recordLostFiles } from "../../../provision/operations/plan-losses.ts";
+import type { Loss } from "../../../provision/plan/loss.ts";
+import { NimbusClient, uploadFile } from "../../../src/storm/client/index.ts";
+import { TransactionalZnodes } from "../../../src/storm/cluster-state/index.ts";
+import { getTransactionalSettings } from "../../../src/storm/conf/index.ts";
+import type { SubmitEvent } from "../../../src/storm/submit/index.ts";
+import { fetchEarlierFiles } from "../../../src/storm/submit/missing-state.ts";
+import { reportState } from "../../../src/storm/submit/state-notice.ts";
+import { getSqliteFilePath } from "../../../src/storm/topology/index.ts";
+import { readArchive, topologyToThrift, zipFiles } from "../../../src/storm/user-code/index.ts";
+import { getTiming, SimulatedCluster } from "../../../src/teaching/simulation/index.ts";
+import savedCounts from "../../kit/saved-counts/topology.ts";
+import { createContext } from "./migrate/fixtures.ts";
+
+const archive = new Uint8Array(await zipFiles(new Map([["resources/words.txt", Buffer.from("a b a")]])));
+// The first call loads a module, which virtual time does not wait for.
+await readArchive(archive);
+const { description } = savedCounts(["/words.txt", "bolt", "sqlite:/a.db"]).topology;
+const key = "/a.db";
+
+async function setUp() {
+  const cluster = new SimulatedCluster({ seed: 1, nodes: 1, nimbuses: 1, zooKeepers: 1, timing: getTiming(1) });
+  const { world } = cluster;
+  const context = createContext(world);
+  const { runtime } = context;
+  const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the operation ends" });
+  const conf = cluster.createConf("laptop");
+  for (const host of cluster.zooKeeper.hosts) cluster.zooKeeper.start(host);
+  for (const host of [...cluster.nimbusHosts, ...cluster.supervisorHosts]) cluster.start(host);
+  await world.until(() => cluster.leaders.length > 0, { what: "nimbus leads" });
+  const client = new NimbusClient({ runtime, conf });
+  const transactional = new TransactionalZnodes(runtime, getTransactionalSettings(conf));
+  await finish(transactional.set(`${getSqliteFilePath(key)}/host`, "gone"));
+  await finish(transactional.set(`${getSqliteFilePath(key)}/topology`, "words-7-1"));
+  const jsonConf = JSON.stringify({ "topology.state.provider": "sqlite", "storm-lab.topology.host": "gone" });
+  const uploadedJarLocation = await finish(uploadFile(client, archive));
+  const topology = topologyToThrift(description, "topology.js");
+  await finish(client.calls.submitTopology({ name: "words", uploadedJarLocation, topology, jsonConf }));
+
+  const clientYaml = "/storm.yaml";
+  const servers = {
+    "storm.zookeeper.servers": cluster.zooKeeper.hosts,
+    "storm.zookeeper.port": conf.get("storm.zookeeper.port"),
+  };
+  await finish(runtime.fs.writeFile(clientYaml, Buffer.from(JSON.stringify(servers))));
+  const containers = await finish(resolveClusterLayout(context, { ...defaultSpec, target: "containers" }));
+  const nodes = containers.nodes.map((node) => ({ ...node, address: cluster.nimbusHosts[0] ?? "" }));
+  const layout: ClusterLayout = { ...containers, nodes, clientYaml };
+  return { cluster, context, finish, client, transactional, layout };
+}
+
+describe("a state on a host that is away", () => {
+  it("is unreachable for status, and lost once a plan has deleted it", async () => {
+    const { cluster, context, finish, client, layout } = await setUp();
+    const summary = await finish(client.calls.getClusterInfo());
+    const [away] = await finish(fetchMissingStates(context, layout, summary));
+    assert.match(away?.text.en ?? "", /^words: its state in \/a\.db is unreachable while no supervisor runs on gone/);
+    const submit = "storm-lab submit TOPOLOGY.ts --name words --cluster classroom --replace";
+    const onHost = `-c storm-lab.topology.host=${cluster.supervisorHosts[0]}`;
+    assert.deepEqual(
+      away?.hints.map(({ en }) => en),
+      [`${submit} --fresh ${onHost}   begins anew`, `${submit} --from FILE ${onHost}   restores a savepoint`],
+    );
+
+    const deleted: Loss = { kind: "file", outcome: "deleted", topology: "words", key, path: key, host: "gone" };
+    await finish(recordLostFiles(context, layout, { summary: { en: "", zh: "" }, actions: [], losses: [deleted] }));
+    const [lost] = await finish(fetchMissingStates(context, layout, summary));
+    assert.equal(lost?.text.en, "words: its state is lost, because /a.db was deleted with gone");
+  });
+
+  it("is reported by a submit, which no longer says that the topology goes on", async () => {
+    const { context, finish, client, transactional } = await setUp();
+    const events: SubmitEvent[] = [];
+    const earlier = await finish(
+      fetchEarlierFiles({ runtime: context.runtime, client, transactional }, "words", description),
+    );
+    await finish(
+      reportState({ client, onEvent: (event) => events.push(event) }, "words", description, {
+        isFresh: false,
+        earlier,
+      }),
+    );
+    const [event] = events;
+    assert.ok(event?.type === "state");
+    const { resumed, maybeResumed, missing } = event.notice;
+    assert.deepEqual([resumed, maybeResumed, missing.map(({ file }) => file.host)], [[], [], ["gone"]]);
+  });
+});
