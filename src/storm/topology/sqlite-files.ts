@@ -92,7 +92,7 @@ export function describeMissingFile(name: string, file: SqliteFileRecord): Reado
       zh: `${name}：状态已丢失，因为 ${path} 已随 ${host} 一起删除`,
     };
   return {
-    en: `${name}: its state in ${path} is unreachable while no supervisor runs on ${host}. If that host is gone for good, the state is lost`,
+    en: `${name}: its state in ${path} is unreachable while no supervisor runs on ${host}. If that host never returns, the state is lost`,
     zh: `${name}：${host} 上没有 supervisor 在运行，所以无法访问 ${path} 里的状态。如果这台主机不会再回来，状态就丢失了`,
   };
 }

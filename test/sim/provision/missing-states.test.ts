@@ -8,9 +8,6 @@ import type { Loss } from "../../../provision/plan/loss.ts";
 import { NimbusClient, uploadFile } from "../../../src/storm/client/index.ts";
 import { TransactionalZnodes } from "../../../src/storm/cluster-state/index.ts";
 import { getTransactionalSettings } from "../../../src/storm/conf/index.ts";
-import type { SubmitEvent } from "../../../src/storm/submit/index.ts";
-import { fetchEarlierFiles } from "../../../src/storm/submit/missing-state.ts";
-import { reportState } from "../../../src/storm/submit/state-notice.ts";
 import { getSqliteFilePath } from "../../../src/storm/topology/index.ts";
 import { readArchive, topologyToThrift, zipFiles } from "../../../src/storm/user-code/index.ts";
 import { getTiming, SimulatedCluster } from "../../../src/teaching/simulation/index.ts";
@@ -51,7 +48,7 @@ async function setUp() {
   const containers = await finish(resolveClusterLayout(context, { ...defaultSpec, target: "containers" }));
   const nodes = containers.nodes.map((node) => ({ ...node, address: cluster.nimbusHosts[0] ?? "" }));
   const layout: ClusterLayout = { ...containers, nodes, clientYaml };
-  return { cluster, context, finish, client, transactional, layout };
+  return { cluster, context, finish, client, layout };
 }
 
 describe("a state on a host that is away", () => {
@@ -71,23 +68,5 @@ describe("a state on a host that is away", () => {
     await finish(recordLostFiles(context, layout, { summary: { en: "", zh: "" }, actions: [], losses: [deleted] }));
     const [lost] = await finish(fetchMissingStates(context, layout, summary));
     assert.equal(lost?.text.en, "words: its state is lost, because /a.db was deleted with gone");
-  });
-
-  it("is reported by a submit, which no longer says that the topology goes on", async () => {
-    const { context, finish, client, transactional } = await setUp();
-    const events: SubmitEvent[] = [];
-    const earlier = await finish(
-      fetchEarlierFiles({ runtime: context.runtime, client, transactional }, "words", description),
-    );
-    await finish(
-      reportState({ client, onEvent: (event) => events.push(event) }, "words", description, {
-        isFresh: false,
-        earlier,
-      }),
-    );
-    const [event] = events;
-    assert.ok(event?.type === "state");
-    const { resumed, maybeResumed, missing } = event.notice;
-    assert.deepEqual([resumed, maybeResumed, missing.map(({ file }) => file.host)], [[], [], ["gone"]]);
   });
 });

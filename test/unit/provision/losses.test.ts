@@ -4,14 +4,11 @@ import { describe, it } from "node:test";
 import { type ClusterSpec, defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
 import { type ClusterLayout, layoutCluster } from "../../../provision/cluster/layout.ts";
 import { listClusterParts } from "../../../provision/cluster/node-part.ts";
-import type { RunningTopology } from "../../../provision/migrate/running.ts";
-import { findMigrationLosses } from "../../../provision/migrate/states.ts";
 import type { Action } from "../../../provision/plan/actions.ts";
 import { describeLoss, type Loss, needsConsent, requireConsent } from "../../../provision/plan/loss.ts";
 import { findLosses, listKeptComponents, type StateFacts } from "../../../provision/plan/losses.ts";
 import { planDown, planUpgrade } from "../../../provision/plan/make-plan.ts";
 import { StormLabError } from "../../../src/platform/base/index.ts";
-import type { StormBase } from "../../../src/platform/wire/thrift/index.ts";
 import { toConf } from "../../../src/storm/topology/index.ts";
 import { topologyToThrift } from "../../../src/storm/user-code/index.ts";
 import savedCounts from "../../kit/saved-counts/topology.ts";
@@ -165,13 +162,6 @@ describe("a plan for one machine", () => {
   });
 });
 
-function createRunning(kind: string, database: string, status = "ACTIVE"): RunningTopology {
-  const { topology, conf = null } = savedCounts(["/words.txt", kind, database]);
-  const base = { name: "words", status } as StormBase;
-  const thrift = topologyToThrift(topology.description, "topology.ts");
-  return { id, base, topology: thrift, conf: toConf(conf), credentials: {}, sqliteFiles: [] };
-}
-
 describe("the components that keep something", () => {
   for (const [kind, database, inMemory] of [
     ["bolt", "memory", 1],
@@ -181,21 +171,10 @@ describe("the components that keep something", () => {
     ["changelog", "redis://host", 0],
   ] as const)
     it(`are found in the word count "${kind} ${database}"`, () => {
-      const { topology, conf } = createRunning(kind, database);
-      const kept = listKeptComponents(topology, conf);
+      const { topology, conf = null } = savedCounts(["/words.txt", kind, database]);
+      const kept = listKeptComponents(topologyToThrift(topology.description, "topology.ts"), toConf(conf));
       assert.deepEqual([kept.inMemory.length, kept.withPosition.length], [inMemory, 1]);
     });
-});
-
-describe("a migration", () => {
-  it("loses a state in memory only without a savepoint", () => {
-    const count = (takesSavepoints: boolean, running: RunningTopology) =>
-      findMigrationLosses({ takesSavepoints }, [running]).length;
-    assert.equal(count(true, createRunning("bolt", "memory")), 0);
-    assert.equal(count(false, createRunning("bolt", "memory")), 1);
-    assert.equal(count(true, createRunning("memory", "", "INACTIVE")), 1);
-    assert.equal(count(false, createRunning("bolt", "sqlite:/a.db")), 0);
-  });
 });
 
 describe("requireConsent", () => {

@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import type { RunningTopology } from "../../../../provision/migrate/running.ts";
+import { findMigrationLosses } from "../../../../provision/migrate/states.ts";
+import type { StormBase } from "../../../../src/platform/wire/thrift/index.ts";
+import { toConf } from "../../../../src/storm/topology/index.ts";
+import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
+import savedCounts from "../../../kit/saved-counts/topology.ts";
+
+function createRunning(kind: string, database: string, status = "ACTIVE"): RunningTopology {
+  const { topology, conf = null } = savedCounts(["/words.txt", kind, database]);
+  const base = { name: "words", status } as StormBase;
+  const thrift = topologyToThrift(topology.description, "topology.ts");
+  return { id: "words-1-1", base, topology: thrift, conf: toConf(conf), credentials: {}, sqliteFiles: [] };
+}
+
+describe("a migration", () => {
+  it("loses a state in memory only without a savepoint", () => {
+    const count = (takesSavepoints: boolean, running: RunningTopology) =>
+      findMigrationLosses({ takesSavepoints }, [running]).length;
+    assert.equal(count(true, createRunning("bolt", "memory")), 0);
+    assert.equal(count(false, createRunning("bolt", "memory")), 1);
+    assert.equal(count(true, createRunning("memory", "", "INACTIVE")), 1);
+    assert.equal(count(false, createRunning("bolt", "sqlite:/a.db")), 0);
+  });
+});
