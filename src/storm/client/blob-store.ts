@@ -40,6 +40,11 @@ export async function listBlobs(client: NimbusClient, named: readonly string[]):
   return blobs;
 }
 
+/** Everybody may read, write and remove the blob. Where nobody logs in, Storm turns every other list into this one. */
+export const openBlobMeta: SettableBlobMeta = {
+  acl: [{ type: "OTHER", access: blobAccess.READ | blobAccess.WRITE | blobAccess.ADMIN }],
+};
+
 /**
  * Creates a blob with `meta`, or replaces the content of an existing one if `meta` is null. Returns the number of bytes. If `content`
  * throws, the upload is cancelled and an existing blob stays as it was. Rejects with KeyAlreadyExistsException and KeyNotFoundException.
@@ -68,6 +73,11 @@ export async function writeBlob(
   // Apache's nimbus tells the other nimbuses of the new version only after this call.
   await calls.createStateInZookeeper({ key });
   return size;
+}
+
+/** Removes temporary blobs. A blob that is gone already is no error. Never rejects. */
+export async function discardBlobs({ calls }: Pick<NimbusClient, "calls">, keys: readonly string[]): Promise<void> {
+  for (const key of keys) await calls.deleteBlob({ key }).catch(() => undefined);
 }
 
 /** True: each nimbus keeps the blobs on its own disk, so their replication factor cannot be set. */

@@ -1,10 +1,10 @@
 /** Uploads a blob to nimbus, where it stays for later use. */
 import {
-  blobAccess,
   isApplicationError,
   KeyAlreadyExistsException,
   KeyNotFoundException,
 } from "../../platform/wire/thrift/index.ts";
+import { openBlobMeta } from "./blob-store.ts";
 import { chunkBytes, type UploadProgress } from "./file-upload.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
@@ -46,11 +46,8 @@ async function isBlobComplete(calls: NimbusCalls, key: string): Promise<boolean>
 
 /** Several clients may upload it at the same time: the content is the same, and is replaced as a whole. */
 async function beginUpload(calls: NimbusCalls, key: string): Promise<string> {
-  const { READ, WRITE, ADMIN } = blobAccess;
-  // Where nobody logs in, Storm turns every other list into this one.
-  const meta = { acl: [{ type: "OTHER" as const, access: READ | WRITE | ADMIN }] };
   try {
-    return await calls.beginCreateBlob({ key, meta });
+    return await calls.beginCreateBlob({ key, meta: openBlobMeta });
   } catch (error) {
     if (!KeyAlreadyExistsException.is(error)) throw error;
     return calls.beginUpdateBlob({ key });

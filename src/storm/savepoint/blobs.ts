@@ -1,6 +1,5 @@
 /** Moves the sections of a task through the cluster's blob store. */
-import { blobAccess } from "../../platform/wire/thrift/index.ts";
-import { downloadBlob, NimbusClient, writeBlob } from "../client/index.ts";
+import { discardBlobs, downloadBlob, NimbusClient, openBlobMeta, writeBlob } from "../client/index.ts";
 import { StormConf } from "../conf/index.ts";
 import type { SystemContext } from "../topology/index.ts";
 
@@ -13,8 +12,7 @@ export async function uploadSection(
   content: AsyncIterable<Uint8Array>,
 ): Promise<number> {
   await using client = new NimbusClient({ runtime, conf: new StormConf(conf) });
-  const acl = [{ type: "OTHER" as const, access: blobAccess.READ | blobAccess.WRITE | blobAccess.ADMIN }];
-  return await writeBlob(client, key, content, { acl });
+  return await writeBlob(client, key, content, openBlobMeta);
 }
 
 export async function* downloadSection({ runtime, conf }: Task, key: string): AsyncGenerator<Uint8Array> {
@@ -25,5 +23,5 @@ export async function* downloadSection({ runtime, conf }: Task, key: string): As
 /** A blob that is gone already is no error. Never rejects. */
 export async function deleteSections({ runtime, conf }: Task, keys: readonly string[]): Promise<void> {
   await using client = new NimbusClient({ runtime, conf: new StormConf(conf), retryTimes: 0 });
-  for (const key of keys) await client.calls.deleteBlob({ key }).catch(() => undefined);
+  await discardBlobs(client, keys);
 }

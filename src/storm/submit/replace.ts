@@ -86,7 +86,7 @@ export async function killForReplacement(context: SubmitContext<NameEvent>, name
 }
 
 /** Does nothing if the topology has ended meanwhile. */
-async function killWithoutWait({ calls }: Client, name: string): Promise<void> {
+export async function killWithoutWait({ calls }: Client, name: string): Promise<void> {
   await calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).catch(ignoreNotAlive);
 }
 

@@ -3,9 +3,8 @@
  * of its state. The components open only when it is activated, so the sources' positions can be written before.
  */
 import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
-import { blobAccess } from "../../../platform/wire/thrift/index.ts";
 import { pause } from "../../../runtime/index.ts";
-import { writeBlob } from "../../client/index.ts";
+import { discardBlobs, openBlobMeta, writeBlob } from "../../client/index.ts";
 import {
   getPendingPath,
   getRestorePath,
@@ -25,6 +24,7 @@ import {
   type TopologyDescription,
 } from "../../topology/index.ts";
 import { waitForAssignment } from "../assignment.ts";
+import { killWithoutWait } from "../replace.ts";
 import type { SavepointContext } from "./context.ts";
 import { interrupted, misfitError, notRestoredError } from "./errors.ts";
 
@@ -80,7 +80,7 @@ export async function abandonRestore(context: SavepointContext, name: string): P
   const restoreId = (JSON.parse(await client.calls.getTopologyConf({ id })) as Conf)[savepointKeys.restoreId];
   const text = typeof restoreId === "string" ? await transactional.get(getRestorePath(restoreId)) : null;
   if (!text || status === "ACTIVE" || status === "REBALANCING") return false;
-  if (status !== "KILLED") await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } });
+  if (status !== "KILLED") await killWithoutWait(client, name);
   await removePlan(context, String(restoreId), (JSON.parse(text) as RestorePlan).sections);
   return true;
 }
@@ -90,7 +90,10 @@ async function removePlan(
   id: string,
   sections: readonly StoredSection[],
 ): Promise<void> {
-  for (const { blobKey: key } of sections) await client.calls.deleteBlob({ key }).catch(() => undefined);
+  await discardBlobs(
+    client,
+    sections.map(({ blobKey }) => blobKey),
+  );
   await transactional.remove(getRestorePath(id));
 }
 
@@ -134,7 +137,7 @@ export class Restore {
       await this.#waitUntilLoaded();
     } catch (error) {
       // Without its plan, a task would begin with an empty state. So the plan stays if the topology does.
-      if (isSubmitted) await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } });
+      if (isSubmitted) await killWithoutWait(client, name);
       await removePlan(this.#context, this.#id, this.#sections).catch(() => undefined);
       if (!isSubmitted || isStormLabError(error, "SL-SAVEPOINT-RESTORE")) throw error;
       const reason = getErrorMessage(error);
@@ -159,12 +162,11 @@ export class Restore {
         onProgress({ step: "uploading", bytes, totalBytes });
       }
     }
-    const acl = [{ type: "OTHER" as const, access: blobAccess.READ | blobAccess.WRITE | blobAccess.ADMIN }];
     for (const [index, section] of file.sections.entries()) {
       if (section.kind === "positions") continue;
       const blobKey = toBlobKey(this.#id, index);
       this.#sections.push({ ...section, blobKey });
-      await writeBlob(client, blobKey, read(index), { acl });
+      await writeBlob(client, blobKey, read(index), openBlobMeta);
     }
   }
 

@@ -3,7 +3,7 @@ import { getErrorMessage } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { isJavaTopology, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { FsError } from "../../../runtime/index.ts";
-import { downloadBlob } from "../../client/index.ts";
+import { discardBlobs, downloadBlob } from "../../client/index.ts";
 import {
   type Section,
   type StoredSection,
@@ -13,6 +13,7 @@ import {
 } from "../../savepoint/index.ts";
 import { type Conf, stateKeys } from "../../topology/index.ts";
 import { topologyFromThrift } from "../../user-code/index.ts";
+import { killWithoutWait } from "../replace.ts";
 import type { SavepointContext } from "./context.ts";
 import { noRestError, nothingToSaveError, savepointFailedError, unwritableFileError } from "./errors.ts";
 import { Request } from "./request.ts";
@@ -92,7 +93,10 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
       ),
     };
   } finally {
-    for (const { blobKey: key } of stored) await context.client.calls.deleteBlob({ key }).catch(() => undefined);
+    await discardBlobs(
+      context.client,
+      stored.map(({ blobKey }) => blobKey),
+    );
     await request.release();
   }
 }
@@ -256,7 +260,7 @@ async function killAtRest(
     await context.runtime.fs.remove(path);
     throw error;
   }
-  await context.client.calls.killTopologyWithOpts({ name: running.name, options: { wait_secs: 0 } });
+  await killWithoutWait(context.client, running.name);
   await request.renew("stopped");
 }
 
