@@ -53,11 +53,7 @@ export interface StateSize {
   readonly componentId: string;
   readonly name: string | null;
   readonly keys: number;
-  readonly bytes: number;
 }
-
-/** An entry of a `Map` with a short text as its key takes about this much. */
-const defaultEntryBytes = 100;
 
 export class TaskContext implements SystemContext {
   readonly topologyId: string;
@@ -206,11 +202,8 @@ export class TaskContext implements SystemContext {
       if (value instanceof Map) return [{ name, countKeys: () => value.size }];
       return Array.isArray(value) ? [{ name, countKeys: () => value.length }] : [];
     });
-    return [...this.#states, ...published].map((state) => {
-      const keys = state.countKeys();
-      const bytes = state.estimateBytes?.() ?? keys * defaultEntryBytes;
-      return { componentId: this.thisComponentId, name: state.name, keys, bytes };
-    });
+    const componentId = this.thisComponentId;
+    return [...this.#states, ...published].map((state) => ({ componentId, name: state.name, keys: state.countKeys() }));
   }
 
   userMetrics(): UserMetrics {

@@ -17,6 +17,4 @@ export interface RegisteredState {
   readonly name: string | null;
   /** Returns the number of keys in memory. It is called several times a second near a limit, so it must not go over the keys. */
   countKeys(): number;
-  /** Returns the bytes in memory, inside and outside V8's heap, as cheaply. Default: 100 for each key, as in a `Map` of short texts. */
-  estimateBytes?(): number;
 }

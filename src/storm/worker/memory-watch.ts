@@ -181,9 +181,8 @@ function findLargestState(states: readonly StateSize[]): LargestState | null {
   const sums = new Map<string, StateSize>();
   for (const state of states) {
     const id = JSON.stringify([state.componentId, state.name]);
-    const { keys = 0, bytes = 0 } = sums.get(id) ?? {};
-    sums.set(id, { ...state, keys: keys + state.keys, bytes: bytes + state.bytes });
+    sums.set(id, { ...state, keys: (sums.get(id)?.keys ?? 0) + state.keys });
   }
-  const [largest] = [...sums.values()].filter(({ keys }) => keys > 0).sort((a, b) => b.bytes - a.bytes);
-  return largest === undefined ? null : { componentId: largest.componentId, name: largest.name, keys: largest.keys };
+  const [largest] = [...sums.values()].filter(({ keys }) => keys > 0).sort((a, b) => b.keys - a.keys);
+  return largest ?? null;
 }

@@ -38,11 +38,6 @@ export class KeyTable {
     this.seed = seed | 0;
   }
 
-  /** The memory that the table holds, in bytes. */
-  get byteLength(): number {
-    return this.#bytes.byteLength + this.#starts.byteLength + this.#slots.byteLength;
-  }
-
   /** Returns the key's number, or −1. */
   find(key: MapKey): number {
     return this.#lookUp(key, false);

@@ -4,8 +4,6 @@ import { KeyTable } from "./key-table.ts";
 
 /** So many keys without a value stay in a table, however small it is. */
 const removedKeysMin = 1024;
-/** An entry of a JavaScript array. */
-const slotBytes = 8;
 
 export class ValueTable<V> {
   /** The number of keys that have a value. */
@@ -16,11 +14,6 @@ export class ValueTable<V> {
   /** `seed`: see `KeyTable`. */
   constructor(seed: number) {
     this.keys = new KeyTable(seed);
-  }
-
-  /** The memory of the keys and of the list of values, in bytes. What an object holds is not counted. */
-  get byteLength(): number {
-    return this.keys.byteLength + slotBytes * this.#values.length;
   }
 
   /** Returns the value of a key's number. */

@@ -8,9 +8,9 @@ import { explainFullMap, watchMemory } from "../../../../src/storm/worker/memory
 
 const mb = 1024 * 1024;
 const states = [
-  { componentId: "a", name: "many", keys: 900, bytes: 900 },
-  { componentId: "b", name: "large", keys: 10, bytes: 500 },
-  { componentId: "b", name: "large", keys: 10, bytes: 500 },
+  { componentId: "a", name: "single", keys: 15 },
+  { componentId: "b", name: "large", keys: 10 },
+  { componentId: "b", name: "large", keys: 10 },
 ];
 
 /** Watches for 59 s. `live` returns the MB of objects and of buffers. There are always 500 MB of garbage, and a collection takes 1 s. */
@@ -55,7 +55,7 @@ describe("the watch on a worker's memory", () => {
     assert.ok(collections <= 7, `${collections} collections`);
   });
 
-  it("warns once, with the state that has the most bytes over its tasks", async () => {
+  it("warns once, with the state that has the most keys over its tasks", async () => {
     const { warnings, deaths } = await watch(200, () => [50, 120]);
     const state = { componentId: "b", name: "large", keys: 20 };
     assert.deepEqual(warnings, [{ limit: "conf", usedMb: 170, limitMb: 200, state }]);
