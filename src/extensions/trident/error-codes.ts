@@ -49,6 +49,15 @@ export const tridentErrorCodes: ErrorCodes = {
       hint: "使用 opaque state，或改正 spout 的 emitBatch。",
     },
   },
+  "SL-TRIDENT-OPEN-WINDOWS": {
+    meaning:
+      "A window has fewer tasks than before. The topology goes on, and its results lack the open windows of the removed tasks.",
+    hint: "Give it the earlier number of tasks again. The state still has these tuples.",
+    zh: {
+      meaning: "窗口的 task 比以前少了。topology 会继续运行，但结果里没有被去掉的 task 的未关闭窗口。",
+      hint: "请恢复原来的 task 数量。状态里仍然有这些 tuple。",
+    },
+  },
   "SL-TRIDENT-GAP": {
     meaning:
       "A state in a database lacks earlier batches of its stream. The topology goes on, and its results lack these tuples.",

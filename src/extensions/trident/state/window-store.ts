@@ -81,24 +81,29 @@ export class WindowStore {
     return windows;
   }
 
+  /**
+   * Returns the indexes of tasks that no longer exist, but have left tuples in open windows. `tasks`: how many there are now. Each task
+   * finds those whose keys it has.
+   */
+  async findRemovedTasks(tasks: number): Promise<readonly number[]> {
+    const removed: number[] = [];
+    for (let index = this.taskIndex + tasks; ; index += tasks) {
+      const [head] = await this.state.multiGet([toTaskKey(index, "head")]);
+      if (head === undefined || !("firstKept" in head)) return removed;
+      if (head.firstKept < head.end) removed.push(index);
+    }
+  }
+
   /** A head that an older storm-lab has begun stays under its key. */
   private async findHeadKey(): Promise<Values> {
     if (this.taskIndex === 0) return [];
     const oldKey = [this.taskIndex - oldKeyOffset];
     const [old] = await this.state.multiGet([oldKey]);
-    return old === undefined ? this.toOwnKey("head") : oldKey;
+    return old === undefined ? toTaskKey(this.taskIndex, "head") : oldKey;
   }
 
   private listPartKeys(first: number, end: number): Values[] {
-    return Array.from({ length: end - first }, (_, index) => this.toOwnKey(first + index));
-  }
-
-  /**
-   * Tasks may share a database, so each has its own keys. A state expects that a fields grouping would send them to this task. So a second
-   * value makes the key's hash the task's index. It has no sign, since a negative number has another hash than its 32 bits.
-   */
-  private toOwnKey(name: string | number): Values {
-    return [name, (this.taskIndex - javaHashCode([name, 0])) >>> 0];
+    return Array.from({ length: end - first }, (_, index) => toTaskKey(this.taskIndex, first + index));
   }
 
   /** Removes the parts for which `parts` has no value. Returns what the state has afterwards. */
@@ -112,6 +117,14 @@ export class WindowStore {
     const indexes = keys.map((_, index) => index);
     return this.state.multiUpdate(keys, indexes, (_stored, index) => parts[index]);
   }
+}
+
+/**
+ * Tasks may share a database, so each has its own keys. A state expects that a fields grouping would send them to the task. So a second
+ * value makes the key's hash the task's index. It has no sign, since a negative number has another hash than its 32 bits.
+ */
+function toTaskKey(taskIndex: number, name: string | number): Values {
+  return [name, (taskIndex - javaHashCode([name, 0])) >>> 0];
 }
 
 function advanceHead(

@@ -1,4 +1,5 @@
 /** Keeps a task's windows in a state, and aggregates each window that a batch completes. */
+import { StormLabError } from "../../../platform/base/index.ts";
 import type { Clock } from "../../../runtime/index.ts";
 import { toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import type { MapState } from "../state/state.ts";
@@ -15,6 +16,7 @@ export class WindowStep extends StateStep<object, MapState<WindowContents>> {
   private runner!: AggregationRunner;
   private clock!: Clock;
   private store!: WindowStore;
+  private hasCheckedTasks = false;
 
   /** `input`: the fields that the state keeps. The aggregation reads these. */
   constructor(node: StateNode, input: Selection, window: TridentWindow, aggregation: Aggregation) {
@@ -38,6 +40,7 @@ export class WindowStep extends StateStep<object, MapState<WindowContents>> {
     const { state, runner } = this;
     const nowMs = this.clock.nowMs();
     await state.beginCommit(batch.txid);
+    if (!this.hasCheckedTasks) await this.reportRemovedTasks();
     const windows = await this.store.addBatch(this.getRows(batch), nowMs, batch.isLast);
     const results = windows.flatMap((rows) =>
       runner.complete(rows.reduce<unknown>((result, row) => runner.add(result, row), runner.init(0))),
@@ -46,7 +49,34 @@ export class WindowStep extends StateStep<object, MapState<WindowContents>> {
     for (const values of results) this.step.next(batch, values);
   }
 
+  private async reportRemovedTasks(): Promise<void> {
+    const { context } = this.step;
+    const tasks = context.getComponentTasks(context.thisComponentId).length;
+    const last = (await this.store.findRemovedTasks(tasks)).at(-1);
+    this.hasCheckedTasks = true;
+    if (last !== undefined)
+      toSystemContext(context).reportError(openWindowsError(context.thisComponentId, tasks, last + 1));
+  }
+
   private getRows(batch: Batch): Values[] {
     return this.getBatchState<Values[]>(batch, () => []);
   }
+}
+
+function openWindowsError(componentId: string, tasks: number, earlierTasks: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-OPEN-WINDOWS",
+    what: {
+      en: `"${componentId}" has open windows that no task completes`,
+      zh: `"${componentId}" 有未关闭的窗口，没有 task 会完成它们`,
+    },
+    why: {
+      en: `a window stays with its task, and the number of tasks has fallen from at least ${earlierTasks} to ${tasks}`,
+      zh: `窗口属于它的 task，而 task 的数量从至少 ${earlierTasks} 个减少到了 ${tasks} 个`,
+    },
+    hint: {
+      en: "give it the earlier number of tasks again; the state still has these tuples",
+      zh: "请恢复原来的 task 数量；状态里仍然有这些 tuple",
+    },
+  });
 }

@@ -59,6 +59,28 @@ for (const Factory of [ChangelogMapStateFactory, DatabaseMapStateFactory]) {
   });
 }
 
+for (const Factory of [ChangelogMapStateFactory, DatabaseMapStateFactory]) {
+  it(`finds the open windows of removed tasks in a state of ${Factory.name}`, async () => {
+    const database = new MemoryStore();
+    const factory = new Factory<WindowContents>(address, "windows");
+    const found: (readonly number[])[] = [];
+    for (const [index, tasks] of [6, 2].entries()) {
+      const states: MapState<WindowContents>[] = [];
+      for (let task = 0; task < tasks; task++)
+        states.push(await factory.makeState({}, createContext(database, "node1", task, tasks)));
+      for (const [task, state] of states.entries()) {
+        await state.beginCommit(index + 1);
+        const store = new WindowStore(state, { length: 2, slide: 2 }, task);
+        found.push(await store.findRemovedTasks(tasks));
+        // The third task completes its window, and so leaves nothing.
+        await store.addBatch(task === 2 ? [[1], [2]] : [[1]], 0, false);
+        await state.commit(index + 1);
+      }
+    }
+    assert.deepEqual(found, [[], [], [], [], [], [], [4], [3, 5]]);
+  });
+}
+
 describe("windows in a changelog", () => {
   it("go on in their own tasks after the number of tasks has changed", async () => {
     const database = new MemoryStore();
