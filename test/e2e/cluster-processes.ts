@@ -63,15 +63,20 @@ export class ClusterHome implements AsyncDisposable {
     return startStormLab(args, { cwd: this.directory.path, env, ...(input === undefined ? {} : { input }) });
   }
 
+  /** Runs the command in another folder. */
+  startIn(folder: string, args: readonly string[]): RunningProcess {
+    return startStormLab(args, { cwd: folder, env: this.#env });
+  }
+
   /** Runs Node itself in the home folder. */
   startNode(args: readonly string[]): RunningProcess {
     return startProcess(process.execPath, args, { cwd: this.directory.path, env: this.#env });
   }
 
   /** `script` of util-linux provides the terminal, so its end closes that. */
-  startOnTerminal(args: readonly string[], input?: string): RunningProcess {
+  startOnTerminal(args: readonly string[], input?: string, variables: Record<string, string> = {}): RunningProcess {
     const command = [...getStormLabCommand(), ...args];
-    const env = { ...this.#env, TERM: "xterm-256color", CI: undefined };
+    const env = { ...this.#env, TERM: "xterm-256color", CI: undefined, ...variables };
     const argv = ["-qc", command.map((arg) => `'${arg}'`).join(" "), "/dev/null"];
     return startProcess("script", argv, { cwd: this.directory.path, env, ...(input === undefined ? {} : { input }) });
   }

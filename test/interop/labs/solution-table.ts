@@ -1,0 +1,77 @@
+/** Says how the results of the labs' solutions are compared. A program without an entry must publish the same as with `storm-lab local`. */
+
+export type Values = Readonly<Record<string, unknown>>;
+
+export interface Comparison {
+  readonly args?: readonly string[];
+  /** Leaves out what depends on chance or on time. */
+  readonly summarize?: (values: Values) => unknown;
+  /** The summary, if `storm-lab local` cannot give it, as for a topology that does not end by itself. */
+  readonly expected?: unknown;
+}
+
+type Counts = Readonly<Record<string, number>>;
+
+const sameAsLab1 = "it is the topology of lab 1";
+const inContract =
+  "it publishes nothing; function-case.ts of the engine contract expects the same answers of both engines";
+
+/** The programs that are not compared, and why. */
+export const uncompared: Readonly<Record<string, string>> = {
+  "04-parallelism/topology.ts": "it only counts tuples without an end, so its result is the time that it has run",
+  "04-parallelism/primes-topology.ts": "it keeps a core busy, and has no result",
+  "06-drpc/exclamation.ts": inContract,
+  "06-drpc/reach-topology.ts": inContract,
+  "08-daemons/topology.ts": sameAsLab1,
+  "13-real-thing/topology.ts": sameAsLab1,
+  "13-real-thing/exclamation.ts": inContract,
+  "17-scheduler/topology.ts":
+    "it is the starter of lab 3; the solution is a scheduler, which only storm-lab's nimbus loads",
+};
+
+const wordsOfTwoSentences = "a an apple away cow day doctor jumped keeps moon over the".split(" ");
+const furtherWords = "ago and dwarfs four score seven snow white years".split(" ");
+/** The text of lab 14 has so many lines and words. */
+const lines = 2000;
+const words = 8000;
+
+export const comparisons: Readonly<Record<string, Comparison>> = {
+  "01-five-minutes/topology.ts": { summarize: listWords, expected: [...wordsOfTwoSentences, ...furtherWords].sort() },
+  "02-word-count/topology.ts": { args: ["--input", "sample.txt"] },
+  "03-groupings/topology.ts": { summarize: mergeShuffledBaskets },
+  "05-acking/topology.ts": { summarize: (values) => ({ ...values, failed: Object.keys(values.failed ?? {}) }) },
+  "12-python/topology.ts": { summarize: listWords, expected: wordsOfTwoSentences },
+  "14-exactly-once/most.ts": { summarize: compareWithText, expected: { sent: lines, sign: -1 } },
+  "14-exactly-once/least.ts": { summarize: compareWithText, expected: { sent: lines, sign: 1 } },
+  "14-exactly-once/once.ts": { summarize: compareWithText, expected: { sent: lines, sign: 0 } },
+  "19-sink/topology.ts": {
+    expected: { acked: 400, counts: { storm: 80, counts: 80, every: 80, word: 80, once: 80 }, deaths: 2 },
+  },
+  // No later post moves the watermark, so the last windows close only in a local run.
+  "21-trending/topology.ts": {
+    expected: {
+      trending: { "10000 #kickoff": 5, "10000 #rain": 3, "20000 #goal": 6, "20000 #offside": 3, "30000 #offside": 4 },
+    },
+  },
+};
+
+/** The counts of an endless text grow with the time. */
+function listWords({ counts }: Values): string[] {
+  return Object.keys(counts ?? {}).sort();
+}
+
+/** How many words are lost or counted twice depends on the moment at which the worker dies. */
+function compareWithText({ sent, counted }: Values): unknown {
+  return { sent, sign: Math.sign(Number(counted) - words) };
+}
+
+/** A shuffle chooses its tasks by chance, so only the sum of their baskets is certain. */
+function mergeShuffledBaskets({ baskets }: Values): unknown {
+  const merged: Record<string, number> = {};
+  for (const [name, basket] of Object.entries((baskets ?? {}) as Record<string, Counts>)) {
+    const owner = name.replace(/^(shuffled|near|bin), task \d+$/, "$1");
+    for (const [kind, count] of Object.entries(basket))
+      merged[`${owner}: ${kind}`] = (merged[`${owner}: ${kind}`] ?? 0) + count;
+  }
+  return merged;
+}
