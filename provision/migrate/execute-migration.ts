@@ -5,6 +5,7 @@ import { pause } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import { abandonRestore, takeSavepoint } from "../../src/storm/submit/index.ts";
 import { getSoftware, getText, isSoftwareInstalled } from "../index.ts";
+import { mayUpgradeHosts } from "./host-upgrade.ts";
 import { explainNoRest, leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";
 import { listRequiredSoftware } from "./plan.ts";
@@ -20,18 +21,8 @@ export async function executeMigration(
   migration: Migration,
   running: readonly RunningTopology[] | null,
 ): Promise<void> {
-  const {
-    operations,
-    context,
-    layout,
-    from,
-    to,
-    formerFile,
-    clusterFile,
-    acceptsStateLoss: acceptStateLoss,
-  } = migration;
-  // The hosts may have an older version of the program, which does not know all requests.
-  if (operations.site.installsProgram && from !== to && from === layout.spec.engine)
+  const { operations, context, from, to, formerFile, clusterFile, acceptsStateLoss: acceptStateLoss } = migration;
+  if (mayUpgradeHosts(migration))
     await operations.converge(formerFile, { yes: true, skipIfUnchanged: true, acceptStateLoss });
   await withSteps(migration, async (step) => {
     // Missing programs are downloaded first, while nothing is lost yet.

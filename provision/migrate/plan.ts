@@ -16,11 +16,12 @@ import {
   type Loss,
   resolveSoftware,
 } from "../index.ts";
+import { fetchAllLosses } from "./host-upgrade.ts";
 import { findIncompatibility } from "./incompatibility.ts";
 import { cannotRunError } from "./migrate-errors.ts";
 import { type Migration, titles } from "./migration.ts";
 import type { RunningTopology } from "./running.ts";
-import { findMigrationLosses, usesSavepoint } from "./states.ts";
+import { usesSavepoint } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
 /** Returns Apache's programs that this machine needs after the migration. */
@@ -112,7 +113,7 @@ export async function describeMigration(
     action: getMigrateText("summary", { name, engine }),
     summary: getMigrateText(isHalfDone ? "goOnSummary" : "summary", { name, engine }),
     steps: lines,
-    losses: findMigrationLosses(migration, running),
+    losses: await fetchAllLosses(migration, running),
     drpcAddresses: layout.nodes
       .slice(0, layout.spec.drpc.count)
       .map(({ address }) => `${address}:${layout.ports.drpc}`),

@@ -1,0 +1,22 @@
+/** Hosts may have an older version of the program, which does not know all requests. A migration upgrades them before its savepoints. */
+import { converge, type Loss, listKeptComponents } from "../index.ts";
+import type { Migration } from "./migration.ts";
+import type { RunningTopology } from "./running.ts";
+import { findMigrationLosses } from "./states.ts";
+
+export function mayUpgradeHosts({ operations, from, to, layout }: Migration): boolean {
+  return operations.site.installsProgram && from !== to && from === layout.spec.engine;
+}
+
+/** Returns the losses of `findMigrationLosses`, and the states in memory that the upgrade empties before they are saved. */
+export async function fetchAllLosses(migration: Migration, running: readonly RunningTopology[]): Promise<Loss[]> {
+  const { context, name, formerFile, progress } = migration;
+  const losses = findMigrationLosses(migration, running);
+  const saved = running
+    .filter(({ topology, conf }) => listKeptComponents(topology, conf).inMemory.length > 0)
+    .map(({ base }) => base.name)
+    .filter((each) => !losses.some(({ topology }) => topology === each));
+  if (saved.length === 0 || !mayUpgradeHosts(migration)) return losses;
+  const { plan } = await converge(context, name, formerFile, { dryRun: true }, progress.up);
+  return [...losses, ...(plan.losses ?? []).filter((loss) => loss.kind === "memory" && saved.includes(loss.topology))];
+}
