@@ -67,7 +67,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await run("submit", ...args);
     await waitForStatus(new RegExp(`✗ stateful: it has no worker .*host is ${dataHost}, and no supervisor runs there`));
     await waitForStatus(
-      /✗ stateful: its state in \S+ is unreachable .*\n {2}storm-lab submit .* --replace --fresh -c /,
+      /✗ stateful: its state in \S+ is unreachable .*\n {2}storm-lab submit .* --replace --fresh --conf /,
     );
     await findHost(dataHost).powerOn();
     await run("up", "--yes");

@@ -58,8 +58,8 @@ export function requireStateHost(task: Task, path: string, dataHost: string): vo
 
 function getCopyHint(host: string | null, dataHost: string): Hint {
   return {
-    en: `use Redis for states on several hosts; or copy the data from ${dataHost}, and submit again with -c ${topologyHostKey}=${host}`,
-    zh: `多台主机上的状态请使用 Redis；或者从 ${dataHost} 复制数据，再加上 -c ${topologyHostKey}=${host} 重新提交`,
+    en: `use Redis for states on several hosts; or copy the data from ${dataHost}, and submit again with --conf ${topologyHostKey}=${host}`,
+    zh: `多台主机上的状态请使用 Redis；或者从 ${dataHost} 复制数据，再加上 --conf ${topologyHostKey}=${host} 重新提交`,
   };
 }
 

@@ -73,7 +73,8 @@ export function formatRecoveryOptions(
   supervisorHosts: readonly string[],
 ): Readonly<Record<"fresh" | "restore", string>> {
   const target = supervisorHosts.includes(host) ? host : (supervisorHosts.toSorted()[0] ?? "HOST");
-  const conf = `-c ${topologyHostKey}=${target}`;
+  // After the topology's file, `submit` takes only the long form of its options.
+  const conf = `--conf ${topologyHostKey}=${target}`;
   return { fresh: `--replace --fresh ${conf}`, restore: `--replace --from FILE ${conf}` };
 }
 

@@ -58,7 +58,7 @@ describe("a state on a host that is away", () => {
     const [away] = await finish(fetchMissingStates(context, layout, summary));
     assert.match(away?.text.en ?? "", /^words: its state in \/a\.db is unreachable while no supervisor runs on gone/);
     const submit = "storm-lab submit TOPOLOGY.ts --name words --cluster classroom --replace";
-    const onHost = `-c storm-lab.topology.host=${cluster.supervisorHosts[0]}`;
+    const onHost = `--conf storm-lab.topology.host=${cluster.supervisorHosts[0]}`;
     assert.deepEqual(
       away?.hints.map(({ en }) => en),
       [`${submit} --fresh ${onHost}   begins anew`, `${submit} --from FILE ${onHost}   restores a savepoint`],

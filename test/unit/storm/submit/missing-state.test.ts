@@ -53,10 +53,13 @@ describe("the state of a topology's last run", () => {
   });
 
   it("is given up by naming a host that has a supervisor", () => {
-    assert.equal(formatRecoveryOptions(file, ["node2"]).fresh, "--replace --fresh -c storm-lab.topology.host=node2");
+    assert.equal(
+      formatRecoveryOptions(file, ["node2"]).fresh,
+      "--replace --fresh --conf storm-lab.topology.host=node2",
+    );
     assert.equal(
       formatRecoveryOptions(file, ["node2", "node3"]).restore,
-      "--replace --from FILE -c storm-lab.topology.host=node3",
+      "--replace --from FILE --conf storm-lab.topology.host=node3",
     );
   });
 
