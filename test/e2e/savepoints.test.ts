@@ -1,6 +1,6 @@
 /** Moves word counts from one state to another with savepoints, on a cluster of real processes. STORM_LAB_KEYS sets the number of words. */
 import assert from "node:assert/strict";
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { copyFile, readdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
 import { timeouts } from "../kit/index.ts";
@@ -110,6 +110,34 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await text.assertCounted();
     await assertNoBlobsLeft(lab);
   });
+
+  for (const kind of ["bolt", "changelog"]) {
+    it(`goes on in a copy of its file, and reports a file with another text (${kind})`, async () => {
+      const createText = (file: string) => new CountedText(lab, `${kind}-${file}.txt`, 100);
+      const submit = ({ path }: CountedText, ...options: string[]) =>
+        lab.run(["submit", "--replace", ...options, savedCounts, path, kind, toAddress(`${kind}-copies.db`), "1"]);
+      const original = createText("original");
+      await original.addRound();
+      await submit(original, "--fresh");
+      await original.assertCounted();
+      await save(lab, `${kind}-original.savepoint`);
+
+      const copy = createText("copy");
+      await copyFile(original.path, copy.path);
+      copy.rounds = original.rounds;
+      await submit(copy, "--from", `${kind}-original.savepoint`);
+      // The position in the copy outlasts the topology, although no line of it was read.
+      await submit(copy);
+      await copy.addRound();
+      await save(lab, `${kind}-copy.savepoint`);
+      await copy.assertCounted();
+
+      // The text just before the position is the same.
+      await writeFile(original.path, (await readFile(original.path, "utf8")).replace("word0", "other"));
+      await submit(original, "--from", `${kind}-original.savepoint`);
+      await lab.runUntilMatch(["get-errors", name], /The savepoint has read \S+original\.txt \(690 B\), but no file/);
+    });
+  }
 
   it("is not written of a topology that does not come to rest", async () => {
     await writeFile(lab.directory.join("holds.mjs"), neverAcks);

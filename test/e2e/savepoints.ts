@@ -23,8 +23,9 @@ export class CountedText {
     this.#words = words;
   }
 
-  async addRound(): Promise<void> {
-    const listWords = (line: number) => Array.from({ length: 10 }, (_, index) => `word${10 * line + index}`);
+  /** `prefix`: the beginning of each word. */
+  async addRound(prefix = "word"): Promise<void> {
+    const listWords = (line: number) => Array.from({ length: 10 }, (_, index) => `${prefix}${10 * line + index}`);
     const lines = Array.from({ length: this.#words / 10 }, (_, line) => `${listWords(line).join(" ")}\n`);
     await appendFile(this.path, lines.join(""));
     this.rounds++;
@@ -46,7 +47,9 @@ export class CountedText {
 /** Returns the number of keys in the new savepoint. */
 export async function save(lab: ClusterHome, file: string, ...options: string[]): Promise<number> {
   const { sections } = JSON.parse(await lab.run(["savepoint", name, "--to", file, "--output", "json", ...options]));
-  const states = (sections as { kind: string; entries: number }[]).filter(({ kind }) => kind !== "positions");
+  const states = (sections as { kind: string; entries: number }[]).filter(
+    ({ kind }) => kind === "bolt" || kind === "trident",
+  );
   return states.reduce((sum, { entries }) => sum + entries, 0);
 }
 

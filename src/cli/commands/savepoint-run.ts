@@ -49,11 +49,11 @@ export async function runSavepoint(
 
 function describe(name: string, file: string, { sections, bytes }: TakenSavepoint, isKilled: boolean): Text[] {
   const size = `${Math.ceil(bytes / 1024).toLocaleString("en-US")} KB`;
-  const groups = Map.groupBy(sections, ({ component, name: state }) =>
-    state === undefined ? component : `${component} (${state})`,
+  const groups = Map.groupBy(sections, ({ component, kind, name: state }) =>
+    kind !== "trident" ? component : `${component} (${state})`,
   );
   const parts = [...groups].map(([title, own]): Text => {
-    const isPosition = own.every(({ kind }) => kind === "positions" || kind === "kafka");
+    const isPosition = own.every(({ kind }) => kind !== "bolt" && kind !== "trident");
     const keys = formatEntries(own.reduce((sum, { entries }) => sum + entries, 0));
     const content = isPosition ? { en: "its position", zh: "它的位置" } : keys;
     return { en: `  ${title}: ${content.en}`, zh: `  ${title}：${content.zh}` };

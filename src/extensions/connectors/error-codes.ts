@@ -10,6 +10,15 @@ export const connectorsErrorCodes: ErrorCodes = {
       hint: "如果一直没有，请检查路径：相对路径从提交 topology 的文件夹算起。",
     },
   },
+  "SL-FILES-UNMATCHED": {
+    meaning:
+      "A savepoint has a position in a file, but the restored spout finds no file with the same text up to there.",
+    hint: "Copy the file unchanged, and submit again with --replace and --from. Otherwise lines may count twice, or be missing.",
+    zh: {
+      meaning: "savepoint 里有某个文件的位置，但恢复后的 spout 找不到在这个位置之前内容相同的文件。",
+      hint: "请原样复制这个文件，再用 --replace 和 --from 重新提交。否则有些行可能被重复计算或遗漏。",
+    },
+  },
   "SL-KAFKA-AWAY": {
     meaning: "A KafkaSpout could not start: Kafka does not run, or cannot be reached.",
     hint: "Check that Kafka runs. Check its advertised.listeners, too: clients connect to these addresses.",

@@ -17,6 +17,30 @@ export function missingAdditionalKeyError(dataType: string): StormLabError {
   });
 }
 
+/** `files`: those of a savepoint, with the bytes that were read of each. */
+export function unmatchedFilesError(
+  pattern: string,
+  files: readonly { readonly path: string; readonly position: number }[],
+): StormLabError {
+  const shown = files.slice(0, 3).map(({ path, position }) => `${path} (${position} B)`);
+  const names = `${shown.join(", ")}${files.length > shown.length ? ", …" : ""}`;
+  return new StormLabError({
+    code: "SL-FILES-UNMATCHED",
+    what: {
+      en: `The savepoint has read ${names}, but no file of ${pattern} begins with that text. Lines may count twice, or be missing.`,
+      zh: `savepoint 已读过 ${names}，但 ${pattern} 中没有以这些内容开头的文件。有些行可能被重复计算或遗漏。`,
+    },
+    why: {
+      en: "The file was changed, removed, or not copied. The spout reads each file that it does not know from the beginning.",
+      zh: "文件被修改、删除，或没有复制过来。spout 会从头读取它不认识的每个文件。",
+    },
+    hint: {
+      en: "Copy the file unchanged, and submit again with --replace and --from. If it was read to its end and then removed, all is well.",
+      zh: "请原样复制这个文件，再用 --replace 和 --from 重新提交。如果它是读完之后才删除的，就没有问题。",
+    },
+  });
+}
+
 export function noFilesError(pattern: string): StormLabError {
   return new StormLabError({
     code: "SL-FILES-NONE",

@@ -17,6 +17,7 @@ import { FileTailer, type ReadLines } from "./files/file-tailer.ts";
 import { requireFilesHost } from "./files/files-host.ts";
 import type { Line } from "./files/lines.ts";
 import { MissingFiles } from "./files/missing-files.ts";
+import { restoreFiles, saveFiles } from "./files/saved-files.ts";
 import type { TailedFile } from "./files/tailed-file.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
@@ -88,9 +89,11 @@ export class FileSpout extends BaseRichSpout {
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
     this.backoff = new RetryBackoff(runtime.timers);
     const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
-    const ownPath = `${getFileOffsetsPath(context.topologyName)}/${thisComponentId}`;
-    const path = resolveStatePath(context, ownPath);
+    const isMine = (inode: string) => BigInt(inode) % tasks === BigInt(thisTaskIndex);
+    const path = resolveStatePath(context, `${getFileOffsetsPath(context.topologyName)}/${thisComponentId}`);
     const offsets = new FileOffsets(this.context.transactional, path, this.context.host);
+    const restored = this.context.savepoints.findRestored("files");
+    if (restored !== null) await offsets.replace(await restoreFiles(this.context, this.pattern, restored), isMine);
     const kept = await offsets.load();
     await requireFilesHost(this.context, kept);
     const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;
@@ -98,15 +101,18 @@ export class FileSpout extends BaseRichSpout {
       runtime,
       pattern: this.pattern,
       offsets,
-      isMine: (inode) => BigInt(inode) % tasks === BigInt(thisTaskIndex),
+      isMine,
       onFound: (count) => missing?.check(count),
     });
     this.context.addFailureCleanup(() => this.close());
     await this.files.begin(kept);
-    // Each task stores its offsets once a second. When all have, the first one saves them.
+    // Each task stores its offsets once a second. A savepoint waits for that.
     this.context.savepoints.add({
       isAtRest: () => this.files.isStored,
-      save: async () => (thisTaskIndex === 0 ? { kind: "positions", paths: [ownPath] } : null),
+      save: async () => {
+        const own = [...(await offsets.load())].filter(([inode]) => isMine(inode));
+        return { kind: "files", entries: saveFiles(runtime.fs, this.pattern, own) };
+      },
     });
   }
 

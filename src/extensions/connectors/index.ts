@@ -6,6 +6,7 @@ export { type FoundFile, findFiles, findRenamed, leftMs, openFound, quietMs } fr
 export { endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
 export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
+export { restoreFiles, saveFiles } from "./files/saved-files.ts";
 export type { IsolationLevel } from "./kafka/kafka-reader.ts";
 export { fetchKafkaLag, type KafkaLag } from "./kafka/offset-lag.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";

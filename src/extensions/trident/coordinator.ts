@@ -16,6 +16,7 @@ import {
 } from "../../storm/topology/index.ts";
 import { groupStreams } from "./group-streams.ts";
 import { type EmptyBatch, OpenWindows } from "./open-windows.ts";
+import { FileBatches, type FileRange } from "./spout/file-batches.ts";
 import type { BatchCoordinator, ITridentSpout, TransactionAttempt } from "./spout/spout.ts";
 
 export interface CoordinatedSource {
@@ -102,8 +103,11 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     );
     this.joinSavepoints();
     this.text = await this.context.transactional.get(this.path);
-    if (this.text === null) return;
-    const remembered = JSON.parse(this.text) as StoredProgress;
+    if (this.text !== null) this.loadProgress(JSON.parse(this.text) as StoredProgress);
+    await this.restoreFiles();
+  }
+
+  private loadProgress(remembered: StoredProgress): void {
     this.current = remembered.currtx;
     for (const [txid, attempt] of Object.entries(remembered.attempts)) this.attempts.set(Number(txid), attempt);
     for (const [txid, each] of Object.entries(remembered.metadata)) this.metadata.set(Number(txid), each);
@@ -160,6 +164,25 @@ export class MasterBatchCoordinator extends BaseRichSpout {
       countChanges: () => this.current,
       save: async () => ({ kind: "positions", paths: [this.ownPath, ...sourcePaths] }),
     });
+    for (const { streamId, coordinator } of this.sources) {
+      if (!(coordinator instanceof FileBatches)) continue;
+      const getPrevious = () =>
+        (this.metadata.get(this.current - 1)?.[streamId] ?? null) as readonly FileRange[] | null;
+      this.context.savepoints.add({
+        save: async () => ({ kind: "files", name: streamId, entries: coordinator.save(getPrevious()) }),
+      });
+    }
+  }
+
+  private async restoreFiles(): Promise<void> {
+    for (const { streamId, coordinator } of this.sources) {
+      if (!(coordinator instanceof FileBatches)) continue;
+      const restored = this.context.savepoints.findRestored("files", streamId);
+      if (restored === null) continue;
+      await coordinator.restore(restored);
+      for (const [txid, each] of this.metadata) this.metadata.set(txid, { ...each, [streamId]: null });
+      await this.saveProgress();
+    }
   }
 
   private get isOver(): boolean {

@@ -23,12 +23,12 @@ export interface SavepointRequest {
 
 /** A part of a savepoint, from one task. */
 export interface Section {
-  readonly kind: "bolt" | "trident" | "kafka" | "positions";
+  readonly kind: "bolt" | "trident" | "kafka" | "files" | "positions";
   readonly component: string;
   /** The index of the task, and the number of the component's tasks. */
   readonly taskIndex: number;
   readonly tasks: number;
-  /** Only for Trident: the state's name, and its last transaction. */
+  /** Only for Trident: the name of the state or the stream, and the state's last transaction. */
   readonly name?: string;
   readonly txid?: number;
   readonly entries: number;

@@ -53,7 +53,7 @@ export class TaskAgent implements TaskSavepoints {
     this.#parts.push(part);
   }
 
-  findRestored(kind: "bolt" | "trident" | "kafka", name?: string): RestoredContent | null {
+  findRestored(kind: "bolt" | "trident" | "kafka" | "files", name?: string): RestoredContent | null {
     return this.#restore?.find(kind, name) ?? null;
   }
 

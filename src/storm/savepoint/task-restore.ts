@@ -41,7 +41,8 @@ export class TaskRestore {
     if (all.length === 0) return null;
     for (const section of all) this.#unclaimed.delete(section);
     const tasks = this.#context.getComponentTasks(thisComponentId).length;
-    const isOwn = kind !== "kafka" && all.length === tasks && all.every((section) => section.tasks === tasks);
+    const isState = kind === "bolt" || kind === "trident";
+    const isOwn = isState && all.length === tasks && all.every((section) => section.tasks === tasks);
     const sections = isOwn ? all.filter(({ taskIndex }) => taskIndex === thisTaskIndex) : all;
     const txid = findMax(
       all.map((section) => section.txid ?? 0),

@@ -26,6 +26,7 @@ export async function saveSection(
     taskIndex: context.thisTaskIndex,
     tasks: context.getComponentTasks(context.thisComponentId).length,
     ...(content.kind === "trident" ? { name: content.name, txid: content.txid } : {}),
+    ...(content.kind === "files" && content.name !== undefined ? { name: content.name } : {}),
     entries,
     bytes,
     blobKey,

@@ -23,6 +23,8 @@ export type SavedContent =
   | { readonly kind: "trident"; readonly name: string; readonly txid: number; readonly entries: SavedEntries }
   /** The offsets of a Kafka group, by partition. */
   | { readonly kind: "kafka"; readonly entries: SavedEntries }
+  /** How far files are read, by inode. `name`: the id of a Trident stream. */
+  | { readonly kind: "files"; readonly name?: string; readonly entries: SavedEntries }
   /** The nodes of the `TransactionalState` at and below these paths, as `resolveStatePath` takes them. */
   | { readonly kind: "positions"; readonly paths: readonly string[] }
   /** A state of the user's own class, which the savepoint cannot hold. */
@@ -44,7 +46,7 @@ export interface SavepointPart {
 export interface RestoredContent {
   /** Only for Trident: the last transaction that the entries include. */
   readonly txid: number;
-  /** A stateful bolt gets its own entries. A Trident state and a Kafka spout get those of all tasks. */
+  /** A stateful bolt gets its own entries. A Trident state and a spout get those of all tasks. */
   readonly entries: SavedEntries;
   /** True: these are exactly the entries that the task with the same index has saved, among the same number of tasks. */
   readonly isOwn: boolean;
@@ -57,7 +59,7 @@ export interface TaskSavepoints {
   add(part: SavepointPart): void;
   /**
    * Returns what the task must load in place of its state, while it is opened or prepared. Null: the topology was not submitted with
-   * `--from`, the task has loaded it before, or the savepoint has nothing of this kind. `name`: that of a Trident state.
+   * `--from`, the task has loaded it before, or the savepoint has nothing of this kind. `name`: that of a Trident state or stream.
    */
-  findRestored(kind: "bolt" | "trident" | "kafka", name?: string): RestoredContent | null;
+  findRestored(kind: "bolt" | "trident" | "kafka" | "files", name?: string): RestoredContent | null;
 }

@@ -46,6 +46,12 @@ export class FileOffsets {
     this.kept.set(inode, offset);
   }
 
+  /** Replaces the stored offsets of the files that `isMine` chooses by inode. */
+  async replace(offsets: ReadonlyMap<string, Offset>, isMine: (inode: string) => boolean = () => true): Promise<void> {
+    for (const inode of await this.state.list(this.folder)) if (isMine(inode)) await this.forget(inode);
+    for (const [inode, offset] of offsets) if (isMine(inode)) await this.keep(inode, offset);
+  }
+
   async forget(inode: string): Promise<void> {
     this.kept.delete(inode);
     await this.state.remove(`${this.folder}/${inode}`);

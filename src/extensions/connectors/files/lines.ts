@@ -18,6 +18,8 @@ const carriageReturn = 13;
 
 /** The mark of a position covers this many bytes before it. Lines of logs contain their time, so the mark is unique. */
 const markBytes = 64;
+/** A fingerprint covers this many bytes at each end of the text, so that a large log does not hold a savepoint up. */
+const fingerprintBytes = 4 * 1024 * 1024;
 
 export interface ReadOptions {
   /** The most bytes to read, unless the next line is longer. Default 1 MiB. */
@@ -50,6 +52,14 @@ export async function markAt(file: FileHandle, position: number): Promise<string
   const from = Math.max(0, position - markBytes);
   const bytes = await readBytes(file, from, position - from);
   return createHash("sha256").update(bytes).digest("hex").slice(0, 16);
+}
+
+/** Returns a hash of the text before a position. It tells a copy of a file from another file that has the same mark. */
+export async function fingerprintAt(file: FileHandle, position: number): Promise<string> {
+  const headEnd = Math.min(position, fingerprintBytes);
+  const tailStart = Math.max(headEnd, position - fingerprintBytes);
+  const hash = createHash("sha256").update(await readBytes(file, 0, headEnd));
+  return hash.update(await readBytes(file, tailStart, position - tailStart)).digest("hex");
 }
 
 /** `bytes` begin at `at` in their file. */

@@ -1,6 +1,6 @@
 /** Decides which lines of which files belong to a batch. Each batch begins where the one before it ended. */
 import type { Runtime } from "../../../runtime/index.ts";
-import type { SystemContext } from "../../../storm/topology/index.ts";
+import type { RestoredContent, SavedEntries, SystemContext } from "../../../storm/topology/index.ts";
 import {
   endOfLines,
   type FileOffsets,
@@ -14,6 +14,8 @@ import {
   openFound,
   quietMs,
   requireFilesHost,
+  restoreFiles,
+  saveFiles,
 } from "../../connectors/index.ts";
 import type { BatchCoordinator } from "./spout.ts";
 
@@ -80,6 +82,16 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
     const ranges = this.#next;
     this.#next = [];
     return ranges;
+  }
+
+  /** Lists for a savepoint how far the files are read. `previous`: the last committed batch. */
+  async *save(previous: readonly FileRange[] | null): SavedEntries {
+    yield* saveFiles(this.#runtime.fs, this.#pattern, await this.#restorePositions(previous ?? []));
+  }
+
+  /** Takes the positions of a savepoint. The caller must forget its previous batch, whose files may have other inodes here. */
+  async restore(restored: RestoredContent): Promise<void> {
+    await this.#offsets.replace(await restoreFiles(this.#context, this.#pattern, restored));
   }
 
   /** Continues where the last coordinator stopped. */

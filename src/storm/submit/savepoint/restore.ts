@@ -18,7 +18,6 @@ import {
 import {
   type Conf,
   countTasks,
-  getFileOffsetsPath,
   resolveStatePath,
   savepointKeys,
   type TopologyDescription,
@@ -202,17 +201,13 @@ export class Restore {
   /** Returns the text of each node by its path in the new topology. An empty text stands for a node without one. */
   async #readPositions(submittedConf: Conf): Promise<ReadonlyMap<string, string>> {
     const { name, description } = this.#topology;
-    const oldFiles = `${getFileOffsetsPath(this.#file.topologyName)}/`;
     const nodes = new Map<string, string>();
     for (const [index, { kind, component }] of this.#file.sections.entries()) {
       if (kind !== "positions") continue;
       const conf = { ...submittedConf, ...description.components.find(({ id }) => id === component)?.conf };
       for await (const entries of parseEntries(this.#file.readSection(index))) {
         for (const [key, value] of entries) {
-          const saved = JSON.parse(key) as string;
-          const path = saved.startsWith(oldFiles)
-            ? `${getFileOffsetsPath(name)}/${saved.slice(oldFiles.length)}`
-            : saved;
+          const path = JSON.parse(key) as string;
           nodes.set(resolveStatePath({ conf, topologyName: name }, path), JSON.parse(value) as string);
         }
       }

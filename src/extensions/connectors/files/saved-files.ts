@@ -1,0 +1,124 @@
+/** Saves in a savepoint how far files were read, and finds these files again by their content, also as copies (docs/decisions/096). */
+import { basename } from "../../../platform/base/paths.ts";
+import { type FileHandle, type FileSystem, isLoopback } from "../../../runtime/index.ts";
+import {
+  type RestoredContent,
+  requireDataHost,
+  type SavedEntries,
+  type SystemContext,
+} from "../../../storm/topology/index.ts";
+import { unmatchedFilesError } from "../errors.ts";
+import type { Offset } from "./file-offsets.ts";
+import { type FoundFile, findFiles, findRenamed } from "./find-files.ts";
+import { fingerprintAt } from "./lines.ts";
+import { reopenFile } from "./reopen-file.ts";
+
+interface SavedFile extends Offset {
+  readonly inode: string;
+  /** Made by `fingerprintAt`. */
+  readonly fingerprint: string;
+  /** True: the file was renamed, so that the pattern no longer found it. */
+  readonly isLeft: boolean;
+  /** True: it had nothing after `position`. */
+  readonly isRead: boolean;
+}
+
+/** Files with the same content are told apart by these rules, in this order. */
+const preferences: readonly ((saved: SavedFile, found: FoundFile) => boolean)[] = [
+  (saved, found) => saved.inode === found.inode,
+  (saved, found) => saved.path === found.path,
+  (saved, found) => basename(saved.path) === basename(found.path),
+  () => true,
+];
+
+/** `offsets`: by inode. A file that is gone or was emptied needs no entry. */
+export async function* saveFiles(fs: FileSystem, pattern: string, offsets: Iterable<[string, Offset]>): SavedEntries {
+  const inodes = new Set((await findFiles(fs, pattern)).map(({ inode }) => inode));
+  for (const [inode, offset] of offsets) {
+    const { position } = offset;
+    if (position === 0) continue;
+    const saved = await readFile(fs, { ...offset, inode }, async (file): Promise<SavedFile> => {
+      const fingerprint = await fingerprintAt(file, position);
+      return { ...offset, inode, fingerprint, isLeft: !inodes.has(inode), isRead: (await file.size()) === position };
+    });
+    if (saved !== null) yield [[JSON.stringify(inode), JSON.stringify(saved)]];
+  }
+}
+
+/**
+ * Returns the offsets of the files that are here, by their inodes. The first task reports SL-FILES-UNMATCHED for the others. Throws
+ * SL-DATA-ELSEWHERE if another host has read the files, and none of them is here.
+ */
+export async function restoreFiles(
+  context: SystemContext,
+  pattern: string,
+  { entries }: RestoredContent,
+): Promise<Map<string, Offset>> {
+  const saved: SavedFile[] = [];
+  for await (const part of entries) for (const [, value] of part) saved.push(JSON.parse(value) as SavedFile);
+  const matches = await matchFiles(context.runtime.fs, pattern, saved);
+  const unmatched = saved.filter((file) => !matches.has(file) && !(file.isLeft && file.isRead));
+  const [first] = unmatched;
+  if (first?.host !== undefined && matches.size === 0 && canMoveTo(first.host, context.host))
+    requireDataHost(context, first.path, first.host);
+  if (first !== undefined && context.thisTaskIndex === 0) context.reportError(unmatchedFilesError(pattern, unmatched));
+  return new Map(Array.from(matches, ([{ position, mark }, { inode, path }]) => [inode, { path, position, mark }]));
+}
+
+/** A cluster on one machine shares no host with another cluster. */
+function canMoveTo(dataHost: string, host: string | null): boolean {
+  return host !== null && !isLoopback(host) && !isLoopback(dataHost) && dataHost !== host;
+}
+
+async function matchFiles(
+  fs: FileSystem,
+  pattern: string,
+  saved: readonly SavedFile[],
+): Promise<Map<SavedFile, FoundFile>> {
+  const matches = new Map<SavedFile, FoundFile>();
+  const free = new Set(await findFiles(fs, pattern));
+  // A short file may be the beginning of a long one.
+  const longestFirst = saved.toSorted((a, b) => b.position - a.position);
+  const listUnmatched = () => longestFirst.filter((file) => !matches.has(file));
+  for (const isPreferred of preferences) {
+    for (const file of listUnmatched()) {
+      for (const found of free) {
+        if (!isPreferred(file, found) || !(await hasContent(fs, found, file))) continue;
+        matches.set(file, found);
+        free.delete(found);
+        break;
+      }
+    }
+  }
+  // A rotated file is read to its end, although the pattern no longer finds it.
+  for (const file of listUnmatched()) {
+    const found = await findRenamed(fs, file.path, file.inode);
+    const isRotated = found !== undefined && (file.isLeft || found.path !== file.path);
+    if (isRotated && (await hasContent(fs, found, file))) matches.set(file, found);
+  }
+  return matches;
+}
+
+async function hasContent(
+  fs: FileSystem,
+  found: FoundFile,
+  { position, mark, fingerprint }: SavedFile,
+): Promise<boolean> {
+  if (found.size < position) return false;
+  return (await readFile(fs, { ...found, position, mark }, (file) => fingerprintAt(file, position))) === fingerprint;
+}
+
+/** Returns null where `reopenFile` does. */
+async function readFile<T>(
+  fs: FileSystem,
+  offset: Offset & { readonly inode: string },
+  read: (file: FileHandle) => Promise<T>,
+): Promise<T | null> {
+  const file = await reopenFile(fs, offset);
+  if (file === null) return null;
+  try {
+    return await read(file);
+  } finally {
+    await file.close();
+  }
+}
