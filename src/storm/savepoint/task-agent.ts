@@ -1,6 +1,6 @@
 /** Answers the requests for a savepoint in one task, and restores one when the task opens. protocol.ts describes the exchange. */
 import { getErrorMessage } from "../../platform/base/index.ts";
-import type { Timer } from "../../runtime/index.ts";
+import { type Timer, withTimeout } from "../../runtime/index.ts";
 import type { RestoredContent, SavepointPart, SystemContext, TaskSavepoints } from "../topology/index.ts";
 import {
   getReportsPath,
@@ -18,6 +18,8 @@ import { saveSection } from "./task-sections.ts";
 /** The pause between two looks at ZooKeeper: without a request, and with one. */
 const idlePollMs = 1000;
 const busyPollMs = 100;
+/** How long a task waits for ZooKeeper when its lease has run out. */
+const lastLookMs = 5000;
 
 /** The task's work on one request. */
 interface Session {
@@ -103,7 +105,7 @@ export class TaskAgent implements TaskSavepoints {
 
   async #poll(): Promise<void> {
     const { transactional, topologyId, runtime } = this.#context;
-    if (this.#session !== null && runtime.clock.monotonicMs() - this.#session.renewedAtMs > leaseMs) {
+    if (this.#session !== null && (await this.#hasExpired(this.#session))) {
       runtime.log.warn("The savepoint's command has ended without a word. The topology goes on.");
       await this.#endSession();
       return transactional.remove(getTopologyPath(topologyId));
@@ -117,6 +119,16 @@ export class TaskAgent implements TaskSavepoints {
     }
     if (this.#session !== null && this.#session.id !== request?.id) await this.#endSession();
     if (request !== null) await this.#answer(request, request.phase);
+  }
+
+  /** A worker that has stood still has missed the renewals, so the task looks once more. Without an answer, the lease has expired. */
+  async #hasExpired({ id, round, renewedAtMs }: Session): Promise<boolean> {
+    const { transactional, topologyId, runtime } = this.#context;
+    if (runtime.clock.monotonicMs() - renewedAtMs <= leaseMs) return false;
+    const reading = transactional.get(getRequestPath(topologyId)).catch(() => null);
+    const text = await withTimeout(runtime.timers, lastLookMs, reading, () => null);
+    const request = text ? (JSON.parse(text) as SavepointRequest) : null;
+    return request === null || (request.id === id && request.round === round);
   }
 
   async #answer({ id, round }: SavepointRequest, phase: "pausing" | "writing"): Promise<void> {
