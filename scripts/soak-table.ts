@@ -156,7 +156,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_KEYS: "1000000" },
   },
   savepoints: {
-    what: "savepoints of a million keys, from each kind of state into another",
+    what: "savepoints of a million keys, from each kind of state into another, with a progress line and in bounded memory",
     kind: "e2e",
     tests: "e2e/savepoints",
     measure: "1000000 keys",

@@ -17,6 +17,7 @@ const longFiles: readonly string[] = [
     "trident-kills",
     "many-keys",
     "savepoints",
+    "savepoints-memory",
     "simulate",
     "hostile-ports",
   ]),

@@ -1,0 +1,76 @@
+/** Writes and restores a savepoint on a terminal, and one of ten times as many keys. STORM_LAB_KEYS sets the larger number. */
+import assert from "node:assert/strict";
+import { readFile, rm, stat, writeFile } from "node:fs/promises";
+import { it } from "node:test";
+import { eventually, timeouts } from "../kit/index.ts";
+import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
+import { CountedText, name, save, savedCounts } from "./savepoints.ts";
+
+const keys = Number(process.env.STORM_LAB_KEYS ?? 3000);
+/** With such keys, a command that held a million of them would need twice the allowance. */
+const prefix = "k".repeat(120);
+/** V8 frees the buffers that a command has passed on only when many have gathered. */
+const allowanceMib = 56;
+const mib = 1024 * 1024;
+
+const peakRecorder = `import { appendFileSync } from "node:fs";
+process.on("exit", () => appendFileSync(new URL("peaks.txt", import.meta.url), process.resourceUsage().maxRSS + "\\n"));
+`;
+
+/** Returns each version of the line that the command redraws, and the most memory that the command has had. */
+async function measure(lab: ClusterHome, args: readonly string[]): Promise<{ lines: string[]; peakMib: number }> {
+  const peaks = lab.directory.join("peaks.txt");
+  await rm(peaks, { force: true });
+  const variables = { NODE_OPTIONS: `--import=${lab.directory.join("peak.mjs")}` };
+  await using terminal = lab.startOnTerminal(args, undefined, variables);
+  await terminal.exit(timeouts.job);
+  assert.doesNotMatch(terminal.stdout, /SL-[A-Z]/);
+  const peakKib = Math.max(...(await readFile(peaks, "utf8")).trim().split("\n").map(Number));
+  return { lines: terminal.stdout.split("\r\u001b[K"), peakMib: Math.round(peakKib / 1024) };
+}
+
+/** Checks that the step was shown. With many keys, its number must have moved. */
+function assertProgress(lines: readonly string[], step: RegExp, isLarge: boolean): void {
+  const shown = new Set(lines.filter((line) => step.test(line)));
+  assert.ok(shown.size > (isLarge ? 1 : 0), `${step} in ${[...new Set(lines)].join(" | ")}`);
+}
+
+async function saveAndRestore(lab: ClusterHome, count: number) {
+  const text = new CountedText(lab, `${count}.txt`, count);
+  await text.addRound(prefix);
+  const topology = [savedCounts, text.path, "memory"];
+  await lab.run(["submit", "--replace", "--fresh", ...topology]);
+  const hasAllKeys = async () => {
+    await rm(lab.directory.join("look.savepoint"), { force: true });
+    return (await save(lab, "look.savepoint")) === count || undefined;
+  };
+  await eventually(hasAllKeys, timeouts.job, `${count} keys`);
+
+  const file = `${count}.savepoint`;
+  const isLarge = count >= 1_000_000;
+  const written = await measure(lab, ["savepoint", name, "--to", file, "--kill"]);
+  assertProgress(written.lines, /^The tasks save their states… [\d,]+ keys?$/, isLarge);
+  assertProgress(written.lines, /^Writing the file… [\d.]+ \/ [\d.]+ MB$/, isLarge);
+  // Without its file, the spout cannot count the keys again.
+  await writeFile(text.path, "");
+  const restored = await measure(lab, ["submit", "--from", file, ...topology]);
+  assertProgress(restored.lines, /^Uploading the savepoint… [\d.]+ \/ [\d.]+ MB$/, isLarge);
+  assertProgress(restored.lines, /^The tasks load their states… [\d,]+ keys?$/, isLarge);
+  assert.ok(await hasAllKeys());
+  const fileMib = Math.round((await stat(lab.directory.join(file))).size / mib);
+  return { count, fileMib, writeMib: written.peakMib, restoreMib: restored.peakMib };
+}
+
+it("shows its progress, and needs little more memory for ten times the keys", { timeout: timeouts.test }, async (t) => {
+  await using lab = await createClusterHome();
+  await writeFile(lab.directory.join("peak.mjs"), peakRecorder);
+  await lab.up("--zookeeper", "1", "--supervisors", "1");
+  const small = await saveAndRestore(lab, keys / 10);
+  const large = await saveAndRestore(lab, keys);
+  for (const { count, fileMib, writeMib, restoreMib } of [small, large])
+    t.diagnostic(
+      `${count} keys, a file of ${fileMib} MiB: savepoint had ${writeMib} MiB, submit --from ${restoreMib} MiB`,
+    );
+  assert.ok(large.writeMib <= small.writeMib + allowanceMib, JSON.stringify({ small, large }));
+  assert.ok(large.restoreMib <= small.restoreMib + allowanceMib, JSON.stringify({ small, large }));
+});
