@@ -70,18 +70,31 @@ function requireFit({ sections }: SavepointFile, { description, conf }: Restored
 }
 
 /**
- * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that. False: the topology
- * has no such restore, or its tasks finish it by themselves.
+ * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that. The tasks of an
+ * active topology get the time to finish it. False: they have done so, or the topology has no such restore.
  */
 export async function abandonRestore(context: SavepointContext, name: string): Promise<boolean> {
   const { client, transactional } = context;
   const { id, status } = await client.calls.getTopologyInfoByName({ name });
   const restoreId = (JSON.parse(await client.calls.getTopologyConf({ id })) as Conf)[savepointKeys.restoreId];
   const text = typeof restoreId === "string" ? await transactional.get(getRestorePath(restoreId)) : null;
-  if (!text || status === "ACTIVE" || status === "REBALANCING") return false;
-  if (status !== "KILLED") await killWithoutWait(client, name);
-  await removePlan(context, String(restoreId), (JSON.parse(text) as RestorePlan).sections);
-  return true;
+  if (!text) return false;
+  const plan = JSON.parse(text) as RestorePlan;
+  const isActive = status === "ACTIVE" || status === "REBALANCING";
+  const isRestored = isActive && plan.isReady && (await hasLoaded(context, name, String(restoreId)));
+  if (!isRestored && status !== "KILLED") await killWithoutWait(client, name);
+  await removePlan(context, String(restoreId), plan.sections);
+  return !isRestored;
+}
+
+async function hasLoaded(context: SavepointContext, name: string, id: string): Promise<boolean> {
+  try {
+    await waitUntilLoaded(context, name, id);
+    return true;
+  } catch (error) {
+    if (isStormLabError(error, "SL-SAVEPOINT-RESTORE") && !context.signal.aborted) return false;
+    throw error;
+  }
 }
 
 async function removePlan(
@@ -133,7 +146,7 @@ export class Restore {
       await this.#writePositions(JSON.parse(await client.calls.getTopologyConf({ id })) as Conf);
       await this.#writePlan(true);
       await client.calls.activate({ name });
-      await this.#waitUntilLoaded();
+      await waitUntilLoaded(this.#context, name, this.#id);
     } catch (error) {
       // Without its plan, a task would begin with an empty state. So the plan stays if the topology does.
       if (isSubmitted) await killWithoutWait(client, name);
@@ -214,40 +227,41 @@ export class Restore {
     }
     return nodes;
   }
+}
 
-  async #waitUntilLoaded(): Promise<void> {
-    const { transactional, runtime, signal, onProgress } = this.#context;
-    const folder = getRestorePath(this.#id);
-    const entriesByTask = new Map<string, number>();
-    let seen = "";
-    let seenAtMs = 0;
-    for (
-      let pending = await transactional.list(folder);
-      pending.length > 0;
-      pending = await transactional.list(folder)
-    ) {
-      const texts = await Promise.all(pending.map((task) => transactional.get(`${folder}/${task}`)));
-      for (const [index, task] of pending.entries())
-        if (texts[index] !== null) entriesByTask.set(task, Number(texts[index]));
-      onProgress({ step: "loading", entries: [...entriesByTask.values()].reduce((sum, count) => sum + count, 0) });
-      if (texts.join() !== seen) seenAtMs = runtime.clock.monotonicMs();
-      seen = texts.join();
-      await this.#requireNoError(runtime.clock.monotonicMs() - seenAtMs > stalledMs, pending);
-      await pause(runtime.timers, pollMs, signal);
-      if (signal.aborted) throw notRestoredError(this.#topology.name, interrupted);
-    }
+/** Throws SL-SAVEPOINT-RESTORE. */
+async function waitUntilLoaded(context: SavepointContext, name: string, id: string): Promise<void> {
+  const { transactional, runtime, signal, onProgress } = context;
+  const folder = getRestorePath(id);
+  const entriesByTask = new Map<string, number>();
+  let seen = "";
+  let seenAtMs = 0;
+  for (let pending = await transactional.list(folder); pending.length > 0; pending = await transactional.list(folder)) {
+    const texts = await Promise.all(pending.map((task) => transactional.get(`${folder}/${task}`)));
+    for (const [index, task] of pending.entries())
+      if (texts[index] !== null) entriesByTask.set(task, Number(texts[index]));
+    onProgress({ step: "loading", entries: [...entriesByTask.values()].reduce((sum, count) => sum + count, 0) });
+    if (texts.join() !== seen) seenAtMs = runtime.clock.monotonicMs();
+    seen = texts.join();
+    await requireNoError(context, name, runtime.clock.monotonicMs() - seenAtMs > stalledMs, pending);
+    await pause(runtime.timers, pollMs, signal);
+    if (signal.aborted) throw notRestoredError(name, interrupted);
   }
+}
 
-  /** A worker may die once, as when its topology moves to its files. An error that comes again will not go away. */
-  async #requireNoError(isStalled: boolean, pending: readonly string[]): Promise<void> {
-    const { name } = this.#topology;
-    const { errors, sched_status: scheduling } = await this.#context.client.calls.getTopologyInfoByName({ name });
-    const lines = [...errors].flatMap(([component, list]) =>
-      list.map(({ error }) => `${component}: ${error.split("\n", 1)[0]}`),
-    );
-    const repeated = lines.find((line) => lines.filter((other) => other === line).length > 2);
-    if (repeated === undefined && !isStalled) return;
-    const reason = repeated ?? lines[0] ?? (scheduling || decodeURIComponent(pending.join(", ")));
-    throw notRestoredError(name, { en: `its tasks did not open: ${reason}`, zh: `它的 task 没有打开：${reason}` });
-  }
+/** A worker may die once, as when its topology moves to its files. An error that comes again will not go away. */
+async function requireNoError(
+  context: SavepointContext,
+  name: string,
+  isStalled: boolean,
+  pending: readonly string[],
+): Promise<void> {
+  const { errors, sched_status: scheduling } = await context.client.calls.getTopologyInfoByName({ name });
+  const lines = [...errors].flatMap(([component, list]) =>
+    list.map(({ error }) => `${component}: ${error.split("\n", 1)[0]}`),
+  );
+  const repeated = lines.find((line) => lines.filter((other) => other === line).length > 2);
+  if (repeated === undefined && !isStalled) return;
+  const reason = repeated ?? lines[0] ?? (scheduling || decodeURIComponent(pending.join(", ")));
+  throw notRestoredError(name, { en: `its tasks did not open: ${reason}`, zh: `它的 task 没有打开：${reason}` });
 }
