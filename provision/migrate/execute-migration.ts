@@ -8,18 +8,19 @@ import { getSoftware, getText, isSoftwareInstalled } from "../index.ts";
 import { mayUpgradeHosts } from "./host-upgrade.ts";
 import { explainNoRest, leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";
-import { listRequiredSoftware } from "./plan.ts";
+import { listRequiredSoftware, type UserClusterFile } from "./plan.ts";
 import { checkTupleFlow, storeAgain, submitAgain } from "./resubmit.ts";
 import { isPeoplesBlob, keepBlobs, keepTopology, type RunningTopology } from "./running.ts";
-import { getMigratedConf, toSavepointContext, usesSavepoint } from "./states.ts";
+import { toSavepointContext, usesSavepoint } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
 
 type StepRunner = (text: Text, work: () => Promise<unknown>) => Promise<void>;
 
-/** `running` is null if nimbus does not run. */
+/** `running` is null if nimbus does not run. `userFile` is written once the new engine runs. */
 export async function executeMigration(
   migration: Migration,
   running: readonly RunningTopology[] | null,
+  userFile: UserClusterFile | null = null,
 ): Promise<void> {
   const { operations, context, from, to, formerFile, clusterFile, acceptsStateLoss: acceptStateLoss } = migration;
   if (mayUpgradeHosts(migration))
@@ -29,12 +30,15 @@ export async function executeMigration(
     for (const software of listRequiredSoftware(migration, running ?? []))
       if (!(await isSoftwareInstalled(context.runtime, software)))
         await step(getText(software), () => getSoftware(context.runtime, software));
+    await migration.kept.open();
     if (from === to) return;
     if (running !== null) await saveAndKillTopologies(migration, running, step);
     await step(getMigrateText("daemons"), () => changeHands(migration));
   });
   await operations.converge(clusterFile, { yes: true, acceptStateLoss, isEmpty: from !== to });
+  if (userFile !== null) await context.runtime.fs.writeFile(userFile.path, Buffer.from(userFile.text));
   await withSteps(migration, (step) => restoreTopologies(migration, step));
+  await migration.kept.close();
 }
 
 async function withSteps({ progress: { up } }: Migration, work: (step: StepRunner) => Promise<void>): Promise<void> {
@@ -67,7 +71,7 @@ async function saveAndKillTopologies(
   if (complete.length === 0) return waitUntilGone(migration, state);
   const names = complete.map(({ base }) => base.name).join(", ");
   await step(getMigrateText("keep", { names }), async () => {
-    for (const one of complete) await keepTopology(kept, client, { ...one, conf: getMigratedConf(migration, one) });
+    for (const one of complete) await keepTopology(migration, client, one);
   });
   const saved = complete.filter((one) => usesSavepoint(migration, one));
   for (const {
@@ -129,9 +133,7 @@ async function restoreTopologies(migration: Migration, step: StepRunner): Promis
   const { client } = cluster;
   if ((await kept.listBlobs()).length > 0)
     await step(getMigrateText("submitBlobs"), () => storeAgain(migration, client));
-  const names = await kept.listTopologies();
-  for (const topology of names)
+  for (const topology of await kept.listTopologies())
     await step(getMigrateText("submit", { names: topology }), () => submitAgain(migration, cluster, topology));
-  await kept.close();
-  if (migration.to === "apache-storm") await checkTupleFlow(migration, client, names);
+  if (migration.to === "apache-storm") await checkTupleFlow(migration, client);
 }

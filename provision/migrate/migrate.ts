@@ -74,7 +74,7 @@ async function migrate(
   callbacks: MigrateCallbacks,
 ): Promise<MigrateResult> {
   const { context, from, to, layout, desiredLayout, kept, clusterFile } = migration;
-  const isOpen = from !== to || (await kept.listTopologies()).length + (await kept.listBlobs()).length > 0;
+  const isOpen = from !== to || (await kept.isOpen());
   if (!isOpen && layout.spec.zookeeper.engine === desiredLayout.spec.zookeeper.engine) return { outcome: "unchanged" };
   // Looks for problems on the new engine while the old one still runs.
   const fileName = clusterFile.source ?? "cluster.yaml";
@@ -93,11 +93,10 @@ async function migrate(
     return { outcome: "planned", plan: await describeMigration(migration, running ?? [], copy) };
   requireConsent(migration.name, findMigrationLosses(migration, running ?? []), migration.acceptsStateLoss);
   if (options.yes !== true) await callbacks.confirm(await describeMigration(migration, running ?? [], copy));
-  await executeMigration(migration, running).catch((error: unknown) => {
+  await executeMigration(migration, running, copy).catch((error: unknown) => {
     callbacks.up.onWarning(getMigrateText("broken", { to, from: to === "storm-lab" ? "apache-storm" : "storm-lab" }));
     throw error;
   });
-  if (copy !== null) await context.runtime.fs.writeFile(copy.path, Buffer.from(copy.text));
   return { outcome: "migrated" };
 }
 

@@ -13,11 +13,13 @@ export interface SavedTopology {
   readonly conf: Conf;
   readonly topology: StormTopology;
   readonly credentials?: Readonly<Record<string, string>>;
+  /** Its states in SQLite move into this database if the migration to this engine goes on. Absent: they stay. */
+  readonly stateMove?: { readonly engine: string; readonly database: string };
   /** The code archive, which Storm calls a jar. */
   readonly archive: Uint8Array<ArrayBuffer>;
 }
 
-type TopologyMetadata = Pick<SavedTopology, "status" | "conf" | "credentials">;
+type TopologyMetadata = Pick<SavedTopology, "status" | "conf" | "credentials" | "stateMove">;
 
 const thrift = gzipThrift(StormTopology);
 /** Topology names have no dot, so no two topologies share a file. */
@@ -32,6 +34,16 @@ export class MigrationStore {
   constructor(runtime: Runtime, clusterFolder: string) {
     this.#runtime = runtime;
     this.folder = `${clusterFolder}/migration`;
+  }
+
+  /** Makes the folder. It shows that a migration is unfinished, also when it holds nothing. */
+  open(): Promise<void> {
+    return this.#runtime.fs.makeDirectory(this.folder);
+  }
+
+  /** True: a migration has begun, and has not ended. */
+  async isOpen(): Promise<boolean> {
+    return (await this.#runtime.fs.stat(this.folder)) !== null;
   }
 
   /** Returns the sorted names. */
@@ -92,7 +104,7 @@ export class MigrationStore {
     return this.#remove("blobs", `${encodeURIComponent(key)}.blob`);
   }
 
-  /** Deletes the folder, once the cluster has everything again. */
+  /** Deletes the folder, when nothing is left to do. */
   async close(): Promise<void> {
     await this.#runtime.fs.remove(this.folder);
   }

@@ -106,7 +106,7 @@ export async function describeMigration(
     getMigrateText("start", { engine }),
     ...(all === "" ? [] : [getMigrateText("submit", { names: all })]),
   ];
-  const isHalfDone = from === to && all !== "";
+  const isHalfDone = from === to && (await kept.isOpen());
   const needsExecutable = ({ topology }: RunningTopology) =>
     !isJavaTopology(topology) && topologyFromThrift(topology).components.some(({ shell }) => shell === undefined);
   return {

@@ -17,7 +17,7 @@ import { confToJson, readArchive, topologyFromThrift, topologyToThrift } from ".
 import { createSite, getWorkerStormVersion } from "../index.ts";
 import type { ClusterConnection, Migration } from "./migration.ts";
 import type { SavedTopology } from "./migration-store.ts";
-import { toSavepointContext } from "./states.ts";
+import { getMigratedConf, toSavepointContext } from "./states.ts";
 
 /** Blobs come first, since topologies may refer to them. */
 export async function storeAgain({ kept }: Migration, client: NimbusClient): Promise<void> {
@@ -44,7 +44,8 @@ export async function submitAgain(migration: Migration, cluster: ClusterConnecti
     if (!isAbandoned && taken.status !== "KILLED") return kept.dropTopology(name);
     await requireFreeName(waiting, name);
   }
-  const topology = await kept.readTopology(name);
+  const saved = await kept.readTopology(name);
+  const topology = { ...saved, conf: getMigratedConf(migration, saved) };
   if (!hasSavepoint) await submitKept(migration, client, topology);
   else {
     await using file = await openSavepointFile(runtime.fs, kept.getSavepointPath(name));
@@ -68,13 +69,9 @@ async function submitKept(migration: Migration, client: NimbusClient, topology: 
   await client.calls.submitTopologyWithOpts({ name: topology.name, uploadedJarLocation, ...sent, options });
 }
 
-/** Waits until the active topologies work on Apache Storm, and reports each. Throws SL-TOPOLOGY-START. */
-export async function checkTupleFlow(
-  { progress, context }: Migration,
-  client: NimbusClient,
-  names: readonly string[],
-): Promise<void> {
-  for (const name of names) {
+/** Waits until the active topologies work on Apache Storm, also those of an earlier attempt, and reports each. Throws SL-TOPOLOGY-START. */
+export async function checkTupleFlow({ progress, context }: Migration, client: NimbusClient): Promise<void> {
+  for (const name of (await client.calls.getTopologySummaries()).map((each) => each.name).sort()) {
     const { status, executors } = await client.calls.getTopologyInfoByName({ name });
     if (status !== "ACTIVE") continue;
     const waiting = { runtime: context.runtime, client, signal: progress.up.signal };

@@ -11,7 +11,7 @@ import { type Conf, listSqliteFiles, type SqliteFile } from "../../src/storm/top
 import { confFromJson } from "../../src/storm/user-code/index.ts";
 import { applyCurrentParallelism, restoreSubmittedConf } from "./as-submitted.ts";
 import { topologyUnreadableError } from "./migrate-errors.ts";
-import type { ClusterConnection } from "./migration.ts";
+import type { ClusterConnection, Migration } from "./migration.ts";
 import type { MigrationStore } from "./migration-store.ts";
 
 export interface RunningTopology {
@@ -52,12 +52,14 @@ export async function fetchRunningTopologies({
 }
 
 export async function keepTopology(
-  kept: MigrationStore,
+  { kept, to, stateDatabase }: Migration,
   client: NimbusClient,
-  { id, base, topology, conf, credentials }: RunningTopology,
+  { id, base, topology, conf, credentials, sqliteFiles }: RunningTopology,
 ): Promise<void> {
   const archive = await readBlobContent(client, `${id}-stormjar.jar`);
-  await kept.keepTopology({ name: base.name, status: getSubmitStatus(base), conf, credentials, topology, archive });
+  const saved = { name: base.name, status: getSubmitStatus(base), conf, credentials, topology, archive };
+  if (stateDatabase === undefined || sqliteFiles.length === 0) return kept.keepTopology(saved);
+  await kept.keepTopology({ ...saved, stateMove: { engine: to, database: stateDatabase } });
 }
 
 /** After a rebalance, a topology returns to its earlier status. */

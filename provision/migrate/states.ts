@@ -6,6 +6,7 @@ import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import { createSite, type Loss, listKeptComponents } from "../index.ts";
 import { needsRedisError, needsSavepointError, sameStateNameError } from "./migrate-errors.ts";
 import type { ClusterConnection, Migration } from "./migration.ts";
+import type { SavedTopology } from "./migration-store.ts";
 import { getSubmitStatus, type RunningTopology } from "./running.ts";
 
 /** True: the topology moves with a savepoint. An inactive one does not, since a restore would activate it. */
@@ -27,11 +28,17 @@ export function findMigrationLosses(
   });
 }
 
-/** Returns the conf with which the topology is submitted again. Without a SQLite file, it is no longer bound to a host. */
-export function getMigratedConf({ stateDatabase }: Migration, { conf, sqliteFiles }: RunningTopology): Conf {
-  if (stateDatabase === undefined || sqliteFiles.length === 0) return conf;
+/**
+ * Returns the conf with which the topology is submitted again. Without a SQLite file, it is no longer bound to a host. A later attempt may
+ * name another database. One that goes back and names none returns to SQLite.
+ */
+export function getMigratedConf(
+  { stateDatabase, to }: Pick<Migration, "stateDatabase" | "to">,
+  { conf, stateMove }: Pick<SavedTopology, "conf" | "stateMove">,
+): Conf {
+  if (stateMove === undefined || (stateDatabase === undefined && stateMove.engine !== to)) return conf;
   const { [topologyHostKey]: _, ...rest } = conf;
-  return { ...rest, [stateKeys.database]: stateDatabase };
+  return { ...rest, [stateKeys.database]: stateDatabase ?? stateMove.database };
 }
 
 /** Throws SL-MIGRATE-STATE if a SQLite state would be left behind on its host, or could not move into the database of `--state`. */

@@ -138,6 +138,25 @@ describe("a migration", () => {
     await assertRestored();
   });
 
+  it("stays open until the user's own file names the new engine", async () => {
+    const { finish, migration, before, assertRestored } = await setUp();
+    const { fs } = migration.context.runtime;
+    const file = { path: "/own/cluster.yaml", text: "engine: storm-lab\n" };
+    await assert.rejects(finish(executeMigration(migration, before, file)), { code: "ENOENT" });
+    assert.equal(await finish(migration.kept.isOpen()), true);
+    await finish(fs.makeDirectory("/own"));
+    await finish(executeMigration({ ...migration, from: migration.to }, null, file));
+    assert.equal(Buffer.from(await finish(fs.readFile(file.path))).toString(), file.text);
+    await assertRestored();
+  });
+
+  it("stays open when the new engine fails to start, also if it has nothing to submit", async () => {
+    const { finish, migration } = await setUp();
+    const operations = { ...migration.operations, converge: () => Promise.reject(new Error("no Java")) };
+    await assert.rejects(finish(executeMigration({ ...migration, operations, from: migration.to }, null)), /no Java/);
+    assert.equal(await finish(migration.kept.isOpen()), true);
+  });
+
   it("does not delete a topology that it has not saved", async () => {
     const { finish, migration, before, readTopologies } = await setUp();
     await assert.rejects(finish(executeMigration(migration, null)), { code: "SL-MIGRATE-LEFT" });

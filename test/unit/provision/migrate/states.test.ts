@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { RunningTopology } from "../../../../provision/migrate/running.ts";
-import { findMigrationLosses } from "../../../../provision/migrate/states.ts";
+import { findMigrationLosses, getMigratedConf } from "../../../../provision/migrate/states.ts";
 import type { StormBase } from "../../../../src/platform/wire/thrift/index.ts";
 import { toConf } from "../../../../src/storm/topology/index.ts";
 import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
@@ -22,5 +22,16 @@ describe("a migration", () => {
     assert.equal(count(false, createRunning("bolt", "memory")), 1);
     assert.equal(count(true, createRunning("memory", "", "INACTIVE")), 1);
     assert.equal(count(false, createRunning("bolt", "sqlite:/a.db")), 0);
+  });
+
+  it("moves a state into the database that was named last, and leaves it in SQLite if it goes back", () => {
+    const conf = { "storm-lab.topology.host": "node2" };
+    const saved = { conf, stateMove: { engine: "apache-storm", database: "redis://typo" } };
+    const key = "storm-lab.state.database";
+    const to = "apache-storm";
+    assert.deepEqual(getMigratedConf({ to, stateDatabase: undefined }, saved), { [key]: "redis://typo" });
+    assert.deepEqual(getMigratedConf({ to, stateDatabase: "redis://node1" }, saved), { [key]: "redis://node1" });
+    assert.deepEqual(getMigratedConf({ to: "storm-lab", stateDatabase: undefined }, saved), conf);
+    assert.deepEqual(getMigratedConf({ to, stateDatabase: "redis://node1" }, { conf }), conf);
   });
 });
