@@ -43,7 +43,7 @@ export async function prepareForApacheStorm(
   { description, packed, conf, executable }: ApacheSubmissionOptions,
 ): Promise<ApacheSubmission> {
   const { onEvent } = context;
-  for (const { name, why } of findLimitedFeatures(packed.sources))
+  for (const { name, why } of findLimitedFeatures(packed.sources, conf))
     onEvent({ type: "featureLimited", feature: name, reason: why });
   const needsProgram = description.components.some(({ shell }) => shell === undefined);
   const key = needsProgram ? ((await uploadProgram(context, executable)) ?? (await uploadStartScript(context))) : null;

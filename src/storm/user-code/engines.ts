@@ -4,7 +4,14 @@
  */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { type ComponentSpec, type GroupingSpec, isProgram, type TopologyDescription } from "../topology/index.ts";
+import {
+  type ComponentSpec,
+  type Conf,
+  type GroupingSpec,
+  isProgram,
+  stateKeys,
+  type TopologyDescription,
+} from "../topology/index.ts";
 import { isFirstField } from "./thrift/grouping.ts";
 
 export type Feature = { readonly name: Text } & (
@@ -158,9 +165,14 @@ export function checkForApacheStorm({ components }: TopologyDescription): void {
   }
 }
 
-/** Returns the features in the author's sources that work only partly on Apache Storm, each once. */
-export function findLimitedFeatures(sources: readonly string[]): { readonly name: Text; readonly why: Text }[] {
+/** Returns the features in the author's sources that work only partly on Apache Storm, each once. `conf`: the topology's. */
+export function findLimitedFeatures(
+  sources: readonly string[],
+  conf: Conf = {},
+): { readonly name: Text; readonly why: Text }[] {
   return all.flatMap((feature) => {
+    // Another database takes the place of the SQLite file that the sources name.
+    if (feature === features.states && conf[stateKeys.database] != null) return [];
     if (feature.onApacheStorm !== "less" || feature.pattern === undefined) return [];
     const { pattern } = feature;
     return sources.some((source) => pattern.test(source)) ? [feature] : [];

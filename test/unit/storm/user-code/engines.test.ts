@@ -57,4 +57,10 @@ describe("a topology for Apache Storm", () => {
     const found = findLimitedFeatures([source, source]).map(({ name }) => name.en);
     assert.deepEqual(found, [features.resetTimeout.name.en, features.metrics.name.en]);
   });
+
+  it("gets no warning about SQLite once a Redis has taken its place", () => {
+    const sources = ['const conf = { "topology.state.provider": "sqlite" };'];
+    assert.deepEqual(findLimitedFeatures(sources), [features.states]);
+    assert.deepEqual(findLimitedFeatures(sources, { "storm-lab.state.database": "redis://node1:6379/0" }), []);
+  });
 });
