@@ -68,7 +68,7 @@ async function saveAndKillTopologies(
   for (const one of running)
     if (!(await kept.hasSavepoint(one.base.name)) || !(await abandonRestore(savepoints, one.base.name)))
       complete.push(one);
-  if (complete.length === 0) return waitUntilGone(migration, state);
+  if (complete.length === 0) return await waitUntilGone(migration, state);
   const names = complete.map(({ base }) => base.name).join(", ");
   await step(getMigrateText("keep", { names }), async () => {
     for (const one of complete) await keepTopology(migration, client, one);

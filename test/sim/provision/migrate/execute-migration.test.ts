@@ -138,6 +138,20 @@ describe("a migration", () => {
     await assertRestored();
   });
 
+  it("goes on when an earlier attempt has killed all topologies, and has died before they had ended", async () => {
+    const { finish, migration, before, readTopologies, assertRestored } = await setUp();
+    const interruption = new AbortController();
+    const { up } = migration.progress;
+    const onStep: typeof up.onStep = ({ text }) => void (text.en.startsWith("stop words") && interruption.abort());
+    const progress = { ...migration.progress, up: { ...up, onStep, signal: interruption.signal } };
+    await assert.rejects(finish(executeMigration({ ...migration, progress }, before)), {
+      code: "SL-MIGRATE-INTERRUPTED",
+    });
+    assert.deepEqual(await finish(readTopologies()), []);
+    await finish(executeMigration(migration, []));
+    await assertRestored();
+  });
+
   it("stays open until the user's own file names the new engine", async () => {
     const { finish, migration, before, assertRestored } = await setUp();
     const { fs } = migration.context.runtime;
