@@ -183,6 +183,13 @@ export const soaks: Readonly<Record<string, Soak>> = {
     measure: "seeds 1 to 3, pauses of 180 seconds",
     env: { STORM_LAB_SEEDS: "3", STORM_LAB_PAUSE_SECONDS: "180" },
   },
+  outgrow: {
+    what: "three word counts on three hosts move to Apache Storm and Redis, lose workers and a host there, and come back",
+    kind: "interop",
+    tests: "interop/engines/outgrow",
+    measure: "kill -9 at each step of both migrations",
+    env: { STORM_LAB_EVERY_STEP: "1" },
+  },
   "hosts-outages": {
     what: "a tracked word count on three hosts: a cable out, a host switched off and on, another version",
     kind: "hosts",

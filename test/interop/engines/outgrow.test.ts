@@ -1,0 +1,133 @@
+/**
+ * Three word counts on three hosts move to Apache Storm with a real Redis, lose workers and a host there, and come back. With
+ * STORM_LAB_EVERY_STEP=1, both migrations are interrupted at each step, and each topology loses a worker.
+ */
+import assert from "node:assert/strict";
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, describe, it } from "node:test";
+import type { ProcessRow } from "../../../provision/index.ts";
+import { exitCodes, must } from "../../../src/platform/base/index.ts";
+import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/control-machine.ts";
+import type { SshHosts } from "../../hosts/ssh-hosts.ts";
+import { eventually, findFreePort, timeouts, waitForOutput } from "../../kit/index.ts";
+import { readAccount } from "../../kit/recorded-word-count/account.ts";
+import { RedisServer } from "../databases/redis-server.ts";
+import { interopSkipped } from "../interop.ts";
+import { buildRecordedWordCountJar } from "../word-count-jar.ts";
+import { quickHosts, quickJava } from "./engine.ts";
+import { atEachStep, duringRestore, migrateWithInterruptions } from "./outgrow/interruptions.ts";
+import { names, WordCounts } from "./outgrow/word-counts.ts";
+
+const isFull = process.env.STORM_LAB_EVERY_STEP === "1";
+/** One host has slots for all workers. */
+const workers = 5;
+/** A killed worker must start again before nimbus moves its tasks, also on a slow machine. */
+const taskTimeout = `  nimbus.task.timeout.secs: ${Math.ceil(timeouts.process / 1000)}\n`;
+const plan = `pace: storm\nzookeeper: { servers: 1 }\nsupervisors: { slots: ${workers} }\n${quickJava}${taskTimeout}`;
+/** A migration with all its interruptions is several jobs. */
+const migration = { timeout: 2 * timeouts.test };
+
+let lab: SshHosts;
+let redis: RedisServer;
+let counts: WordCounts;
+
+const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.job);
+
+async function listProcesses(): Promise<ProcessRow[]> {
+  return JSON.parse(await run("ps", "-o", "json"));
+}
+
+async function listWorkers(): Promise<ProcessRow[]> {
+  return (await listProcesses()).filter(({ role, pid }) => role === "worker" && pid !== null);
+}
+
+async function startCluster(): Promise<void> {
+  lab = await startKnownHosts(quickHosts);
+  await writeClusterFile(lab, plan);
+  const folder = join(lab.localHome, "redis");
+  await mkdir(folder);
+  redis = new RedisServer(folder, await findFreePort());
+  await redis.start("--bind", lab.ownAddress, "--protected-mode", "no");
+  counts = new WordCounts(lab);
+  const [jar] = await Promise.all([buildRecordedWordCountJar(lab.localHome), run("up", "--yes")]);
+  await counts.countDuring("first", async () => {
+    for (const args of counts.listSubmits(jar)) await run(...args);
+  });
+}
+
+async function killWorkers(topologies: readonly string[]): Promise<void> {
+  const rows = await listWorkers();
+  for (const name of topologies) {
+    const { node, pid } = must(
+      rows.find(({ topology }) => topology?.startsWith(name)),
+      `a worker of ${name}`,
+    );
+    await run("ssh", node, `kill -9 ${pid}`);
+  }
+}
+
+/** The cluster and the user's own cluster.yaml must agree. */
+async function assertFinished(engine: string): Promise<void> {
+  assert.match(await run("migrate", engine, "--yes"), /nothing to do\n/);
+  assert.match(await run("up", "--yes"), /nothing to do\n/);
+  assert.doesNotMatch(await run("blobstore", "list"), /savepoint/);
+}
+
+describe("three word counts on three hosts", { skip: interopSkipped, timeout: 3 * migration.timeout }, () => {
+  before(startCluster);
+  after(async () => {
+    await redis?.[Symbol.asyncDispose]();
+    await lab?.[Symbol.asyncDispose]();
+  });
+
+  it("stay as they are if migrate gets no Redis for their states in SQLite", async () => {
+    const listPids = async () => (await listProcesses()).map(({ id, pid }) => `${id} ${pid}`);
+    const pids = await listPids();
+    await using command = startStormLab(lab, "migrate", "apache-storm", "--yes");
+    await command.assertExit(exitCodes.refused, timeouts.job);
+    assert.match(command.stderr, /(bolt, trident|trident, bolt) must move from SQLite to a Redis; nothing was changed/);
+    assert.deepEqual(await listPids(), pids);
+    assert.match(await run("up", "--yes"), /nothing to do\n/);
+  });
+
+  it("move to Apache Storm and into Redis through interruptions, with exact totals", migration, async (context) => {
+    counts.redis = `redis://${lab.ownAddress}:${redis.port}/0`;
+    const args = ["apache-storm", "--state", counts.redis];
+    await counts.countDuring("there", () => migrateWithInterruptions(lab, args, isFull ? atEachStep : [duringRestore]));
+    await assertFinished("apache-storm");
+    context.diagnostic(`on Apache Storm: ${counts.describe()}`);
+  });
+
+  it("lose no word with their workers there", async (context) => {
+    await counts.countDuringFault("kills", () => killWorkers(isFull ? Object.values(names) : [names.trident]));
+    context.diagnostic(`after kill -9: ${counts.describe()}`);
+  });
+
+  it("lose no word with a host there", async (context) => {
+    const rows = await listWorkers();
+    const listOn = (node: string) => rows.filter((row) => row.node === node).map(({ topology }) => topology);
+    const host = must(
+      lab.hosts.find(({ name }) => listOn(name).length > workers / 2),
+      "the host with most of the workers",
+    );
+    await counts.countDuringFault("outage", () => host.powerOff());
+    context.diagnostic(`without ${host.name} and its ${listOn(host.name).length} workers: ${counts.describe()}`);
+    await host.powerOn();
+    await run("up", "--yes");
+  });
+
+  it("come back to storm-lab, and count each new word once", migration, async (context) => {
+    await counts.countDuring("back", () => migrateWithInterruptions(lab, ["storm-lab"], isFull ? atEachStep : []));
+    await assertFinished("storm-lab");
+    context.diagnostic(`on storm-lab again: ${counts.describe()}`);
+  });
+
+  it("have acked each sentence in Java, after its words were counted", async (context) => {
+    await run("kill", names.java, "-w", "5");
+    const isGone = async () => !(await run("ps")).includes(names.java) || undefined;
+    await eventually(isGone, timeouts.cluster, "the end of the Java worker");
+    const { sentences, replays, surplus } = await readAccount(counts.records);
+    context.diagnostic(`Java: ${sentences} sentences acked; ${replays} replays counted ${surplus} words more`);
+  });
+});

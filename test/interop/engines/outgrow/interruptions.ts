@@ -1,0 +1,61 @@
+/** Ends `storm-lab migrate` with kill -9 at its steps. Each time the same command runs again, and gets further. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { startStormLab } from "../../../hosts/control-machine.ts";
+import type { SshHosts } from "../../../hosts/ssh-hosts.ts";
+import { eventually, timeouts, waitForOutput } from "../../../kit/index.ts";
+import { names } from "./word-counts.ts";
+
+export interface Interruption {
+  /** Matches the beginning of the step's text. */
+  readonly step: string;
+  /** The command is killed when the step has begun, and this has become true. Default: at once. */
+  readonly isDue?: (lab: SshHosts) => Promise<boolean> | boolean;
+}
+
+function hasSavepoint({ localHome }: SshHosts, name: string): boolean {
+  return existsSync(join(localHome, ".storm-lab/clusters/three/migration/topologies", `${name}.savepoint`));
+}
+
+async function isListed(lab: SshHosts, row: RegExp): Promise<boolean> {
+  return row.test(await waitForOutput(startStormLab(lab, "list"), timeouts.command));
+}
+
+/** The old engine has gone, and the new one has the topology, but has not restored its savepoint. */
+export const duringRestore: Interruption = {
+  step: `submit ${names.stateful} again`,
+  isDue: (lab) => isListed(lab, new RegExp(`^${names.stateful} `, "m")),
+};
+
+/** In the order of the plan. */
+export const atEachStep: readonly Interruption[] = [
+  { step: "keep " },
+  { step: `save the states and positions of ${names.stateful}`, isDue: (lab) => hasSavepoint(lab, names.stateful) },
+  { step: `save the states and positions of ${names.trident}` },
+  { step: `stop [^"]+: the spouts first` },
+  { step: "stop nimbus and the supervisors" },
+  { step: "node1: stop zookeeper1" },
+  { step: "wait until the ZooKeeper server serves" },
+  duringRestore,
+  { step: `submit ${names.java} again` },
+  {
+    step: `submit ${names.trident} again`,
+    isDue: (lab) => isListed(lab, new RegExp(`^${names.trident} +ACTIVE`, "m")),
+  },
+];
+
+/** Runs `migrate` with `args` once for each interruption, and then to its end. */
+export async function migrateWithInterruptions(
+  lab: SshHosts,
+  args: readonly string[],
+  interruptions: readonly Interruption[],
+): Promise<void> {
+  const start = () => startStormLab(lab, "migrate", ...args, "--yes", "--wait-time-secs", "10", "--output", "ndjson");
+  for (const { step, isDue = () => true } of interruptions) {
+    await using command = start();
+    await command.waitForLine(new RegExp(`^(?=.*"state":"begin").*"text":"${step}`), timeouts.job);
+    await eventually(async () => (await isDue(lab)) || undefined, timeouts.job, `the moment to interrupt "${step}"`);
+    await command.kill();
+  }
+  await waitForOutput(start(), timeouts.test);
+}
