@@ -13,7 +13,7 @@ export interface SavedTopology {
   readonly conf: Conf;
   readonly topology: StormTopology;
   readonly credentials?: Readonly<Record<string, string>>;
-  /** Its states in SQLite move into this database if the migration to this engine goes on. Absent: they stay. */
+  /** The states in SQLite move into this database if the migration to this engine goes on. Absent: they stay. */
   readonly stateMove?: { readonly engine: string; readonly database: string };
   /** The code archive, which Storm calls a jar. */
   readonly archive: Uint8Array<ArrayBuffer>;

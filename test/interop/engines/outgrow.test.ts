@@ -25,8 +25,6 @@ const workers = 5;
 /** A killed worker must start again before nimbus moves its tasks, also on a slow machine. */
 const taskTimeout = `  nimbus.task.timeout.secs: ${Math.ceil(timeouts.process / 1000)}\n`;
 const plan = `pace: storm\nzookeeper: { servers: 1 }\nsupervisors: { slots: ${workers} }\n${quickJava}${taskTimeout}`;
-/** A migration with all its interruptions is several jobs. */
-const migration = { timeout: 2 * timeouts.test };
 
 let lab: SshHosts;
 let redis: RedisServer;
@@ -74,7 +72,7 @@ async function assertFinished(engine: string): Promise<void> {
   assert.doesNotMatch(await run("blobstore", "list"), /savepoint/);
 }
 
-describe("three word counts on three hosts", { skip: interopSkipped, timeout: 3 * migration.timeout }, () => {
+describe("three word counts on three hosts", { skip: interopSkipped }, () => {
   before(startCluster);
   after(async () => {
     await redis?.[Symbol.asyncDispose]();
@@ -91,7 +89,7 @@ describe("three word counts on three hosts", { skip: interopSkipped, timeout: 3 
     assert.match(await run("up", "--yes"), /nothing to do\n/);
   });
 
-  it("move to Apache Storm and into Redis through interruptions, with exact totals", migration, async (context) => {
+  it("move to Apache Storm and into Redis through interruptions, with exact totals", async (context) => {
     counts.redis = `redis://${lab.ownAddress}:${redis.port}/0`;
     const args = ["apache-storm", "--state", counts.redis];
     await counts.countDuring("there", () => migrateWithInterruptions(lab, args, isFull ? atEachStep : [duringRestore]));
@@ -117,7 +115,7 @@ describe("three word counts on three hosts", { skip: interopSkipped, timeout: 3 
     await run("up", "--yes");
   });
 
-  it("come back to storm-lab, and count each new word once", migration, async (context) => {
+  it("come back to storm-lab, and count each new word once", async (context) => {
     await counts.countDuring("back", () => migrateWithInterruptions(lab, ["storm-lab"], isFull ? atEachStep : []));
     await assertFinished("storm-lab");
     context.diagnostic(`on storm-lab again: ${counts.describe()}`);

@@ -1,7 +1,8 @@
 /** Ends `storm-lab migrate` with kill -9 at its steps. Each time the same command runs again, and gets further. */
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { startStormLab } from "../../../hosts/control-machine.ts";
+import { runtime } from "../../../e2e/zookeeper-process.ts";
+import { hostsHome, startStormLab } from "../../../hosts/control-machine.ts";
 import type { SshHosts } from "../../../hosts/ssh-hosts.ts";
 import { eventually, timeouts, waitForOutput } from "../../../kit/index.ts";
 import { names } from "./word-counts.ts";
@@ -10,7 +11,7 @@ export interface Interruption {
   /** Matches the beginning of the step's text. */
   readonly step: string;
   /** The command is killed when the step has begun, and this has become true. Default: at once. */
-  readonly isDue?: (lab: SshHosts) => Promise<boolean> | boolean;
+  readonly isDue?: (lab: SshHosts, startedMs: number) => Promise<boolean> | boolean;
 }
 
 function hasSavepoint({ localHome }: SshHosts, name: string): boolean {
@@ -21,10 +22,17 @@ async function isListed(lab: SshHosts, row: RegExp): Promise<boolean> {
   return row.test(await waitForOutput(startStormLab(lab, "list"), timeouts.command));
 }
 
-/** The old engine has gone, and the new one has the topology, but has not restored its savepoint. */
+/** Reads nimbus' log, because a command is too slow to see the second for which a restored topology is inactive. */
+function isSubmitted({ hosts }: SshHosts, name: string, sinceMs: number): boolean {
+  const log = readFileSync(join(hosts[0]?.disk ?? "", hostsHome, "clusters/three/node1/logs/nimbus.log"), "utf8");
+  const ids = [...log.matchAll(new RegExp(`Activating ${name}: ${name}-\\d+-(\\d+)`, "g"))];
+  return ids.some(([, seconds]) => Number(seconds) * 1000 >= sinceMs);
+}
+
+/** The new engine has the topology, but the positions of its savepoint are not restored yet. */
 export const duringRestore: Interruption = {
   step: `submit ${names.stateful} again`,
-  isDue: (lab) => isListed(lab, new RegExp(`^${names.stateful} `, "m")),
+  isDue: (lab, startedMs) => isSubmitted(lab, names.stateful, startedMs),
 };
 
 /** In the order of the plan. */
@@ -52,9 +60,14 @@ export async function migrateWithInterruptions(
 ): Promise<void> {
   const start = () => startStormLab(lab, "migrate", ...args, "--yes", "--wait-time-secs", "10", "--output", "ndjson");
   for (const { step, isDue = () => true } of interruptions) {
+    const startedMs = runtime.clock.nowMs();
     await using command = start();
     await command.waitForLine(new RegExp(`^(?=.*"state":"begin").*"text":"${step}`), timeouts.job);
-    await eventually(async () => (await isDue(lab)) || undefined, timeouts.job, `the moment to interrupt "${step}"`);
+    await eventually(
+      async () => (await isDue(lab, startedMs)) || undefined,
+      timeouts.job,
+      `the moment to interrupt "${step}"`,
+    );
     await command.kill();
   }
   await waitForOutput(start(), timeouts.test);

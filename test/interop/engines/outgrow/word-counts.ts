@@ -67,8 +67,8 @@ export class WordCounts {
   /** Lets the text grow while `work` runs. Then waits until all is counted, and checks that no word is counted too often. */
   async countDuring(period: string, work: () => Promise<unknown>): Promise<void> {
     this.#period = period;
-    const timer = setInterval(() => this.#appendLine(), 1000 / linesPerSecond);
-    await work().finally(() => clearInterval(timer));
+    const timer = runtime.timers.every(1000 / linesPerSecond, () => this.#appendLine());
+    await work().finally(() => timer.cancel());
     await this.#assertCounted();
   }
 
