@@ -8,6 +8,8 @@ import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { assertNoBlobsLeft, CountedText, name, save, savedCounts } from "./savepoints.ts";
 
 const words = Number(process.env.STORM_LAB_KEYS ?? 3000);
+/** A stateful bolt counts a line twice if it times out, as among a million words on a busy machine. */
+const noReplays = ["-c", "topology.message.timeout.secs=600"];
 
 const neverAcks = `import { BaseRichBolt, FileSpout, TopologyBuilder } from "storm-lab";
 class Hold extends BaseRichBolt {
@@ -76,13 +78,13 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
   it("moves a stateful bolt's state and its FileSpout's offset, and a topology that it does not fit keeps running", async () => {
     const text = new CountedText(lab, "bolt.txt", words);
     await text.addRound();
-    await lab.run(["submit", "--replace", "--fresh", savedCounts, text.path, "bolt", toAddress("first.db")]);
+    await lab.run(["submit", "--replace", "--fresh", ...noReplays, savedCounts, text.path, "bolt", toAddress("first.db")]);
     await text.assertCounted();
     assert.equal(await save(lab, "bolt.savepoint"), words);
     await text.addRound();
     await text.assertCounted();
 
-    const second = [savedCounts, text.path, "bolt", toAddress("second.db")];
+    const second = [...noReplays, savedCounts, text.path, "bolt", toAddress("second.db")];
     const whole = await readFile(lab.directory.join("bolt.savepoint"));
     await writeFile(lab.directory.join("cut.savepoint"), whole.subarray(0, whole.length - 100));
     const before = await lab.run(["list", "--output", "json"]).then((json) => /saved-counts-\d+-\d+/.exec(json)?.[0]);
