@@ -49,6 +49,7 @@ export async function queryTransactional<T>(
   const state = new TransactionalZnodes(runtime, {
     ...getTransactionalSettings(conf),
     connectionTimeoutMs: queryTimeoutMs,
+    skipsSlowServers: true,
   });
   const answer = await withTimeout<T | null>(runtime.timers, queryTimeoutMs, query(state), () => null).catch(
     () => null,

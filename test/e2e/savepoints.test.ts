@@ -78,7 +78,16 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
   it("moves a stateful bolt's state and its FileSpout's offset, and a topology that it does not fit keeps running", async () => {
     const text = new CountedText(lab, "bolt.txt", words);
     await text.addRound();
-    await lab.run(["submit", "--replace", "--fresh", ...noReplays, savedCounts, text.path, "bolt", toAddress("first.db")]);
+    await lab.run([
+      "submit",
+      "--replace",
+      "--fresh",
+      ...noReplays,
+      savedCounts,
+      text.path,
+      "bolt",
+      toAddress("first.db"),
+    ]);
     await text.assertCounted();
     assert.equal(await save(lab, "bolt.savepoint"), words);
     await text.addRound();

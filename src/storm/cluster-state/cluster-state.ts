@@ -44,6 +44,8 @@ export interface ClusterStateOptions {
   readonly sessionTimeoutMs: number;
   /** How long a request waits for a connection: `storm.zookeeper.connection.timeout`. */
   readonly connectionTimeoutMs: number;
+  /** See `ZooKeeperClientOptions`. Default: false. */
+  readonly skipsSlowServers?: boolean;
   /** The owner of new nodes: others may read them, but not write. Empty: everybody may write. */
   readonly auth?: readonly AuthInfo[];
   /** True: an unreadable node is an error, SL-STATE-VALUE, for callers that keep what they read before. Default: it is left out. */

@@ -164,6 +164,8 @@ export interface ZooKeeperClientOptions {
   readonly acl?: readonly Acl[];
   /** How long a request waits for a connection before it fails with SL-ZK-UNREACHABLE. Default: the session timeout. */
   readonly connectionTimeoutMs?: number;
+  /** True: the first servers get only 700 ms to answer, as many as may be dead. It suits a command with few seconds. Default: false. */
+  readonly skipsSlowServers?: boolean;
   /** The most requests that wait to be sent; further ones fail with SL-ZK-QUEUE-FULL. Default 10,000. */
   readonly queueMax?: number;
 }

@@ -7,6 +7,9 @@ const minMs = 50;
  */
 const maxMs = 10_000;
 
+/** A server that is up answers much sooner. One whose host is off never does. */
+export const shortConnectTimeoutMs = 700;
+
 /** Returns a part of the session's timeout, so that every server can be tried. */
 export function connectTimeoutFor(sessionTimeoutMs: number, servers: number): number {
   return Math.min(maxMs, Math.max(minMs, sessionTimeoutMs / servers));

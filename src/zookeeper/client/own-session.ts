@@ -13,7 +13,7 @@ import {
 } from "../../platform/wire/zookeeper/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import { formatHost, type Host, HostRotation } from "./connect-string.ts";
-import { connectTimeoutFor } from "./connect-timeout.ts";
+import { connectTimeoutFor, shortConnectTimeoutMs } from "./connect-timeout.ts";
 import { Connection } from "./connection.ts";
 import type {
   AuthInfo,
@@ -38,6 +38,8 @@ class OwnSession implements ProtocolSession {
   readonly #rotation: HostRotation;
   readonly #auth: AuthInfo[];
   #timeoutMs: number;
+  /** So many further attempts get only `shortConnectTimeoutMs`. */
+  #shortAttempts: number;
   #sessionId = 0n;
   #password: Buffer = Buffer.alloc(passwordBytes);
   #lastZxid = 0;
@@ -59,6 +61,7 @@ class OwnSession implements ProtocolSession {
     this.#rotation = new HostRotation(options.hosts, runtime.random);
     this.#auth = [...options.auth];
     this.#timeoutMs = options.timeoutMs;
+    this.#shortAttempts = options.skipsSlowServers === true ? Math.floor((options.hosts.length - 1) / 2) : 0;
     this.#lifetime = new SessionLifetime(runtime.clock);
     this.#connectNext();
   }
@@ -97,7 +100,8 @@ class OwnSession implements ProtocolSession {
   }
 
   #connect(host: Host): void {
-    const connectTimeoutMs = connectTimeoutFor(this.#timeoutMs, this.#rotation.count);
+    const limitMs = this.#shortAttempts-- > 0 ? shortConnectTimeoutMs : Number.POSITIVE_INFINITY;
+    const connectTimeoutMs = Math.min(limitMs, connectTimeoutFor(this.#timeoutMs, this.#rotation.count));
     this.#connection = new Connection(
       this.#runtime,
       {

@@ -24,6 +24,8 @@ export interface SessionAdapter {
 }
 
 export interface SessionOptions {
+  /** See `ZooKeeperClientOptions`. Default: false. */
+  readonly skipsSlowServers?: boolean;
   readonly hosts: readonly Host[];
   /** The requested timeout. The servers limit it to 2 to 20 ticks. */
   readonly timeoutMs: number;

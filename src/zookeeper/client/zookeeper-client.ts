@@ -148,6 +148,7 @@ class SessionLoop {
     const options = {
       hosts: this.#hosts,
       timeoutMs: this.#options.sessionTimeoutMs ?? sessionTimeoutMsDefault,
+      skipsSlowServers: this.#options.skipsSlowServers === true,
       auth: this.#auth,
       getWatches: () => ({ paths: this.#table.paths(), sinceZxid: this.#lastZxid }),
     };

@@ -28,6 +28,9 @@ export function openSavepointContext(
   context: Omit<SavepointContext, "transactional">,
   conf: StormConf,
 ): SavepointContext & AsyncDisposable {
-  const transactional = new TransactionalZnodes(context.runtime, getTransactionalSettings(conf));
+  const transactional = new TransactionalZnodes(context.runtime, {
+    ...getTransactionalSettings(conf),
+    skipsSlowServers: true,
+  });
   return { ...context, transactional, [Symbol.asyncDispose]: () => transactional.close() };
 }
