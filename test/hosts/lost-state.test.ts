@@ -105,6 +105,7 @@ describe("a state that is about to be lost", { skip: hostsSkipped }, () => {
     await assertCountsMore("anew");
     await run(...findHint(doctor, "restored", "--from"));
     await assertCountsMore("restored");
-    assert.doesNotMatch(await readOutput("status"), /✗ (anew|restored)/);
+    // For ten minutes, `status` still shows the tasks' report that they have left a file behind.
+    assert.doesNotMatch(await readOutput("status"), /is unreachable|has no worker/);
   });
 });
