@@ -151,8 +151,12 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     for (const { coordinator } of this.sources) await coordinator.close?.();
   }
 
+  private get name(): string {
+    return this.given.map(({ streamId }) => streamId).join("+");
+  }
+
   private get ownPath(): string {
-    return `${this.given.map(({ streamId }) => streamId).join("+")}/coordinator`;
+    return `${this.name}/coordinator`;
   }
 
   /** The batches under way are committed while a savepoint waits. The sources keep their positions below the ids of their streams. */
@@ -162,7 +166,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
       keepsRunning: true,
       isAtRest: () => this.attempts.size === 0 && this.committed === null,
       countChanges: () => this.current,
-      save: async () => ({ kind: "positions", paths: [this.ownPath, ...sourcePaths] }),
+      save: async () => ({ kind: "positions", name: this.name, paths: [this.ownPath, ...sourcePaths] }),
     });
     for (const { streamId, coordinator } of this.sources) {
       if (!(coordinator instanceof FileBatches)) continue;

@@ -28,7 +28,7 @@ export interface Section {
   /** The index of the task, and the number of the component's tasks. */
   readonly taskIndex: number;
   readonly tasks: number;
-  /** Only for Trident: the name of the state or the stream, and the state's last transaction. */
+  /** Only for Trident: the name of the state or stream, and a state's last transaction. Merged streams have their names joined by `+`. */
   readonly name?: string;
   readonly txid?: number;
   readonly entries: number;

@@ -3,6 +3,10 @@
 export const savepointKeys = {
   /** In a component's conf: set if it writes Trident states. It lists the names of those that storm-lab keeps in a database. */
   states: "storm-lab.savepoint.states",
+  /** In a component's conf: the names of all Trident states that it writes. Absent if one is of the user's own class. */
+  stateNames: "storm-lab.savepoint.state.names",
+  /** In the conf of a Trident coordinator: the names of its streams. */
+  streams: "storm-lab.savepoint.streams",
   /** In the conf of a task that runs as a process: true if any component of its topology keeps something. */
   isEnabled: "storm-lab.savepoint.enabled",
   /** In a topology's conf: the id of the plan that its tasks restore. */
@@ -25,8 +29,8 @@ export type SavedContent =
   | { readonly kind: "kafka"; readonly entries: SavedEntries }
   /** How far files are read, by inode. `name`: the id of a Trident stream. */
   | { readonly kind: "files"; readonly name?: string; readonly entries: SavedEntries }
-  /** The nodes of the `TransactionalState` at and below these paths, as `resolveStatePath` takes them. */
-  | { readonly kind: "positions"; readonly paths: readonly string[] }
+  /** The nodes of the `TransactionalState` at and below these paths, as `resolveStatePath` takes them. `name`: only for Trident's streams. */
+  | { readonly kind: "positions"; readonly name?: string; readonly paths: readonly string[] }
   /** A state of the user's own class, which the savepoint cannot hold. */
   | { readonly kind: "foreign" };
 

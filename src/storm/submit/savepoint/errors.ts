@@ -67,19 +67,6 @@ export function savepointFailedError(name: string, why: Text): StormLabError {
   });
 }
 
-export function misfitError(why: Text, hint: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-SAVEPOINT-RESTORE",
-    what: {
-      en: "the savepoint does not fit this topology, so nothing was submitted",
-      zh: "savepoint 与这个 topology 不匹配，所以没有提交",
-    },
-    why,
-    hint,
-    exitCode: exitCodes.refused,
-  });
-}
-
 export function notRestoredError(name: string, why: Text): StormLabError {
   return new StormLabError({
     code: "SL-SAVEPOINT-RESTORE",

@@ -3,6 +3,7 @@
  * of its state. The components open only when it is activated, so the sources' positions can be written before.
  */
 import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
+import { AuthorizationException, NotAliveException } from "../../../platform/wire/thrift/index.ts";
 import { pause } from "../../../runtime/index.ts";
 import { discardBlobs, openBlobMeta, writeBlob } from "../../client/index.ts";
 import {
@@ -11,21 +12,18 @@ import {
   parseEntries,
   type RestorePlan,
   type SavepointFile,
+  type Section,
   type StoredSection,
-  takesPart,
   toBlobKey,
 } from "../../savepoint/index.ts";
-import {
-  type Conf,
-  countTasks,
-  resolveStatePath,
-  savepointKeys,
-  type TopologyDescription,
-} from "../../topology/index.ts";
+import { type Conf, countTasks, resolveStatePath, savepointKeys } from "../../topology/index.ts";
+import { topologyFromThrift } from "../../user-code/index.ts";
 import { waitForAssignment } from "../assignment.ts";
 import { killWithoutWait } from "../replace.ts";
 import type { SavepointContext } from "./context.ts";
-import { interrupted, misfitError, notRestoredError } from "./errors.ts";
+import { interrupted, notRestoredError } from "./errors.ts";
+import { fitSections, type RestoredTopology, requireOwnStreams } from "./fit.ts";
+import { canSave } from "./take-savepoint.ts";
 
 const pollMs = 250;
 /** The tasks may load nothing for so long. Their workers start meanwhile, perhaps twice. */
@@ -33,41 +31,6 @@ const stalledMs = 120_000;
 /** The workers of a replaced topology may still write its positions. They count as written when they have stayed so for this long. */
 const settleMs = 1000;
 const settleAttemptsMax = 30;
-
-export interface RestoredTopology {
-  readonly name: string;
-  readonly description: TopologyDescription;
-  /** The topology's own conf. */
-  readonly conf: Conf;
-}
-
-/** Throws SL-SAVEPOINT-RESTORE if a part of the savepoint has no place in the topology. */
-function requireFit({ sections }: SavepointFile, { description, conf }: RestoredTopology): void {
-  for (const { component: id, kind, tasks } of sections) {
-    const component = description.components.find((each) => each.id === id);
-    if (component === undefined || !takesPart(false, component.conf)) {
-      throw misfitError(
-        {
-          en: `it holds what "${id}" has kept, but the topology has no such component that keeps anything`,
-          zh: `它保存着 "${id}" 的内容，但这个 topology 没有这样一个保存内容的组件`,
-        },
-        {
-          en: "submit the topology that the savepoint was taken of, with the same ids",
-          zh: "请提交做 savepoint 时的那个 topology，并保持 id 不变",
-        },
-      );
-    }
-    const now = countTasks(component.parallelismHint, { ...conf, ...component.conf });
-    if (kind !== "bolt" || now === tasks) continue;
-    throw misfitError(
-      {
-        en: `"${id}" had ${tasks} tasks and has ${now} now, so keys would go to other tasks`,
-        zh: `"${id}" 原来有 ${tasks} 个 task，现在有 ${now} 个，key 会分到别的 task`,
-      },
-      { en: `give "${id}" ${tasks} tasks`, zh: `请给 "${id}" ${tasks} 个 task` },
-    );
-  }
-}
 
 /**
  * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that. The tasks of an
@@ -109,6 +72,24 @@ async function removePlan(
   await transactional.remove(getRestorePath(id));
 }
 
+/** Returns the other topologies that run and keep something. */
+async function fetchOthers({ client: { calls } }: SavepointContext, ownName: string): Promise<RestoredTopology[]> {
+  const others: RestoredTopology[] = [];
+  for (const { id, name, status } of (await calls.getClusterInfo()).topologies) {
+    if (name === ownName || status === "KILLED") continue;
+    try {
+      const topology = await calls.getUserTopology({ id });
+      if (!canSave(topology)) continue;
+      const conf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
+      others.push({ name, description: topologyFromThrift(topology), conf });
+    } catch (error) {
+      // It has ended meanwhile, or belongs to another user.
+      if (!NotAliveException.is(error) && !AuthorizationException.is(error)) throw error;
+    }
+  }
+  return others;
+}
+
 export class Restore {
   /** Add it to the topology's conf, and submit the topology inactive and fresh. */
   readonly conf: Conf;
@@ -116,11 +97,13 @@ export class Restore {
   readonly #file: SavepointFile;
   readonly #topology: RestoredTopology;
   readonly #id: string;
+  /** The sections of the file, with the ids that their components have now. */
+  readonly #fitted: readonly Section[];
   readonly #sections: StoredSection[] = [];
 
-  /** Throws like `requireFit`. */
+  /** Throws like `fitSections`. */
   constructor(context: SavepointContext, file: SavepointFile, topology: RestoredTopology) {
-    requireFit(file, topology);
+    this.#fitted = fitSections(file.sections, topology);
     this.#context = context;
     this.#file = file;
     this.#topology = topology;
@@ -136,6 +119,7 @@ export class Restore {
   async run(submit: () => Promise<void>): Promise<void> {
     const { client, transactional } = this.#context;
     const { name } = this.#topology;
+    requireOwnStreams(this.#topology, await fetchOthers(this.#context, name));
     let isSubmitted = false;
     try {
       await this.#upload();
@@ -174,7 +158,7 @@ export class Restore {
         onProgress({ step: "uploading", bytes, totalBytes });
       }
     }
-    for (const [index, section] of file.sections.entries()) {
+    for (const [index, section] of this.#fitted.entries()) {
       if (section.kind === "positions") continue;
       const blobKey = toBlobKey(this.#id, index);
       this.#sections.push({ ...section, blobKey });
@@ -215,7 +199,7 @@ export class Restore {
   async #readPositions(submittedConf: Conf): Promise<ReadonlyMap<string, string>> {
     const { name, description } = this.#topology;
     const nodes = new Map<string, string>();
-    for (const [index, { kind, component }] of this.#file.sections.entries()) {
+    for (const [index, { kind, component }] of this.#fitted.entries()) {
       if (kind !== "positions") continue;
       const conf = { ...submittedConf, ...description.components.find(({ id }) => id === component)?.conf };
       for await (const entries of parseEntries(this.#file.readSection(index))) {

@@ -1,0 +1,90 @@
+/** Finds the component that loads each section of a savepoint, before anything is changed. This code is pure. */
+import { type Section, takesPart } from "../../savepoint/index.ts";
+import {
+  type Conf,
+  countTasks,
+  resolveStatePath,
+  savepointKeys,
+  stateKeys,
+  type TopologyDescription,
+} from "../../topology/index.ts";
+import { missingComponentError, missingNameError, resizedBoltError, sharedStreamError } from "./misfit-errors.ts";
+
+export interface RestoredTopology {
+  readonly name: string;
+  readonly description: Pick<TopologyDescription, "components">;
+  /** The topology's own conf. */
+  readonly conf: Conf;
+}
+
+type Component = TopologyDescription["components"][number];
+
+/** The `stateKeys.kind` of the components that save each kind of section. A bolt of Trident has none. */
+const stateKindsBySection: Record<Section["kind"], readonly unknown[]> = {
+  bolt: ["keyed"],
+  kafka: ["kafka"],
+  files: ["position", "database"],
+  positions: ["position", "database"],
+  trident: [undefined],
+};
+
+/**
+ * Returns the sections in the same order, each with the id that its component has now. Trident numbers its components anew when an operation
+ * is added, so its states and streams are found by their names. Throws SL-SAVEPOINT-RESTORE if a section has no place in the topology.
+ */
+export function fitSections(sections: readonly Section[], { description, conf }: RestoredTopology): Section[] {
+  return sections.map((section) => {
+    const component = findComponent(section, sections, description.components);
+    const tasks = countTasks(component.parallelismHint, { ...conf, ...component.conf });
+    if (section.kind === "bolt" && tasks !== section.tasks) throw resizedBoltError(section, tasks);
+    return { ...section, component: component.id };
+  });
+}
+
+/** Throws SL-SAVEPOINT-RESTORE if the restore would overwrite the position of a stream of one of the `others`, which run. */
+export function requireOwnStreams(topology: RestoredTopology, others: readonly RestoredTopology[]): void {
+  // Without a database, a stream gets a new generation, which nobody shares.
+  const components = topology.description.components.filter(({ conf }) => conf[stateKeys.kind] === "database");
+  const paths = listStreamPaths({ ...topology, description: { components } });
+  for (const other of others) {
+    const shared = listStreamPaths(other).find((path) => paths.includes(path));
+    if (shared !== undefined) throw sharedStreamError(shared, other.name);
+  }
+}
+
+function findComponent(section: Section, sections: readonly Section[], components: readonly Component[]): Component {
+  const { component: id, kind, name } = section;
+  const candidates = components.filter(
+    ({ conf }) => takesPart(false, conf) && stateKindsBySection[kind].includes(conf[stateKeys.kind]),
+  );
+  const same = candidates.find((each) => each.id === id);
+  if (name === undefined) {
+    if (same === undefined) throw missingComponentError(id);
+    return same;
+  }
+  const named = candidates.filter((each) => listNames(each)?.includes(name));
+  if (same !== undefined && named.includes(same)) return same;
+  const isUnique = sections.every((each) => each.kind !== kind || each.name !== name || each.component === id);
+  const [only] = named;
+  if (only !== undefined && named.length === 1 && isUnique) return only;
+  // A factory of the user's own may make any state. Its task checks that when it opens.
+  if (same !== undefined && listNames(same) === null) return same;
+  throw named.length === 0
+    ? missingNameError(kind === "trident" ? "state" : "stream", name)
+    : missingComponentError(id);
+}
+
+/** Returns the names that the component's sections have. Null: they are not known. */
+function listNames({ conf }: Component): readonly string[] | null {
+  const streams = conf[savepointKeys.streams] as string[] | undefined;
+  if (streams !== undefined) return [streams.join("+")];
+  return (conf[savepointKeys.stateNames] ?? null) as string[] | null;
+}
+
+function listStreamPaths({ name, description, conf }: RestoredTopology): string[] {
+  return description.components.flatMap(({ conf: own }) =>
+    ((own[savepointKeys.streams] ?? []) as string[]).map((stream) =>
+      resolveStatePath({ conf: { ...conf, ...own }, topologyName: name }, stream),
+    ),
+  );
+}

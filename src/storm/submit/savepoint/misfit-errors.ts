@@ -1,0 +1,64 @@
+/** The errors of a `submit --from` that is refused before it changes anything. */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import type { Section } from "../../savepoint/index.ts";
+
+export function missingComponentError(id: string): StormLabError {
+  return misfitError(
+    {
+      en: `it holds what "${id}" has kept, but the topology has no such component that keeps the same kind of thing`,
+      zh: `它保存着 "${id}" 的内容，但这个 topology 没有这样一个保存同类内容的组件`,
+    },
+    {
+      en: "submit the topology that the savepoint was taken of, with the same ids",
+      zh: "请提交做 savepoint 时的那个 topology，并保持 id 不变",
+    },
+  );
+}
+
+export function missingNameError(kind: "state" | "stream", name: string): StormLabError {
+  const zhKind = kind === "state" ? "状态" : "stream";
+  return misfitError(
+    {
+      en: `it holds the Trident ${kind} "${name}", but the topology has no ${kind} of that name`,
+      zh: `它保存着 Trident ${zhKind} "${name}"，但这个 topology 没有同名的 ${zhKind}`,
+    },
+    { en: `give the ${kind} its earlier name`, zh: `请恢复这个 ${zhKind} 原来的名字` },
+  );
+}
+
+export function resizedBoltError({ component: id, tasks }: Section, now: number): StormLabError {
+  return misfitError(
+    {
+      en: `"${id}" had ${tasks} tasks and has ${now} now, so keys would go to other tasks`,
+      zh: `"${id}" 原来有 ${tasks} 个 task，现在有 ${now} 个，key 会分到别的 task`,
+    },
+    { en: `give "${id}" ${tasks} tasks`, zh: `请给 "${id}" ${tasks} 个 task` },
+  );
+}
+
+export function sharedStreamError(stream: string, other: string): StormLabError {
+  return misfitError(
+    {
+      en: `the topology ${other} runs with a stream "${stream}", too, and would lose its position`,
+      zh: `正在运行的 topology ${other} 也有名为 "${stream}" 的 stream，它会丢失读取位置`,
+    },
+    {
+      en: `kill ${other} first, or restore the savepoint on another cluster`,
+      zh: `请先终止 ${other}，或者在另一个集群上恢复 savepoint`,
+    },
+  );
+}
+
+function misfitError(why: Text, hint: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-SAVEPOINT-RESTORE",
+    what: {
+      en: "the savepoint does not fit this topology, so nothing was submitted",
+      zh: "savepoint 与这个 topology 不匹配，所以没有提交",
+    },
+    why,
+    hint,
+    exitCode: exitCodes.refused,
+  });
+}

@@ -1,0 +1,95 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { FileSpout } from "../../../../src/extensions/connectors/index.ts";
+import {
+  Count,
+  DatabaseMapStateFactory,
+  FileBatchSpout,
+  type MapState,
+  MemoryMapStateFactory,
+  type StateFactory,
+  TridentTopology,
+} from "../../../../src/extensions/trident/index.ts";
+import type { Section } from "../../../../src/storm/savepoint/index.ts";
+import { fitSections, type RestoredTopology, requireOwnStreams } from "../../../../src/storm/submit/savepoint/fit.ts";
+import { stateKeys, TopologyBuilder } from "../../../../src/storm/topology/index.ts";
+
+type Factory = StateFactory<MapState<number>>;
+
+const inMemory = (name: string): Factory => new MemoryMapStateFactory(name);
+const inDatabase = (name: string): Factory => new DatabaseMapStateFactory("sqlite:/words.db", name);
+
+/** The stream is counted into each of the states. */
+function countInto(streamName: string, ...factories: Factory[]): RestoredTopology {
+  const topology = new TridentTopology();
+  const stream = topology.newStream<"line" | "file">(streamName, new FileBatchSpout("/words.txt"));
+  for (const factory of factories) stream.groupBy(["line"]).persistentAggregate(factory, [], new Count(), ["count"]);
+  return { name: "words", description: topology.build().description, conf: {} };
+}
+
+const sizes = { taskIndex: 0, tasks: 1, entries: 1, bytes: 1 };
+const sections: readonly Section[] = [
+  { kind: "positions", component: "$mastercoord-bg0", name: "lines", ...sizes },
+  { kind: "trident", component: "b-1-count", name: "counts", txid: 1, ...sizes },
+];
+const listIds = (topology: RestoredTopology) => fitSections(sections, topology).map(({ component }) => component);
+const refusal = (why: RegExp) => ({ code: "SL-SAVEPOINT-RESTORE", why });
+
+describe("the sections of a savepoint", () => {
+  it("fit the same Trident topology with another kind of state", () => {
+    assert.deepEqual(fitSections(sections, countInto("lines", inDatabase("counts"))), sections);
+  });
+
+  it("follow a state's name to a component that Trident has numbered anew", () => {
+    const topology = countInto("lines", inMemory("added"), inMemory("counts"));
+    assert.deepEqual(listIds(topology), ["$mastercoord-bg0", "b-2-count"]);
+  });
+
+  it("do not fit a renamed stream, which would count its files again", () => {
+    assert.throws(() => listIds(countInto("other", inMemory("counts"))), refusal(/no stream of that name/));
+  });
+
+  it("do not fit a renamed state", () => {
+    for (const factory of [inMemory("other"), inDatabase("other")])
+      assert.throws(() => listIds(countInto("lines", factory)), refusal(/no state of that name/));
+  });
+
+  it("are not joined when two components have a state of the same name", () => {
+    const second: Section = { kind: "trident", component: "b-2-count", name: "counts", txid: 1, ...sizes };
+    const topology = countInto("lines", inMemory("counts"));
+    assert.throws(() => fitSections([...sections, second], topology), refusal(/"b-2-count"/));
+  });
+
+  it("are left to the task if a factory is the user's own", () => {
+    const own: Factory = { guarantee: "opaque", makeState: (conf, context) => inMemory("counts").makeState(conf, context) };
+    assert.deepEqual(listIds(countInto("lines", own)), ["$mastercoord-bg0", "b-1-count"]);
+  });
+
+  it("do not fit a component of the same id that keeps another kind of thing", () => {
+    const builder = new TopologyBuilder();
+    builder.setSpout("lines", new FileSpout("/words.txt"));
+    const topology = { name: "words", description: builder.createTopology().description, conf: {} };
+    const section = { component: "lines", ...sizes };
+    assert.equal(fitSections([{ kind: "positions", ...section }], topology).length, 1);
+    assert.throws(() => fitSections([{ kind: "kafka", ...section }], topology), refusal(/"lines"/));
+  });
+});
+
+describe("a restore beside other topologies", () => {
+  const restored = countInto("lines", inDatabase("counts"));
+  const toOther = (topology: RestoredTopology, conf = {}) => ({ ...topology, name: "other", conf });
+
+  it("is refused if it would overwrite the position of their stream", () => {
+    for (const factory of [inDatabase("theirs"), inMemory("theirs")]) {
+      const others = [toOther(countInto("lines", factory))];
+      assert.throws(() => requireOwnStreams(restored, others), refusal(/other runs with a stream "lines"/));
+    }
+  });
+
+  it("goes on if the stream has another name, or a generation of its own", () => {
+    const volatile = countInto("lines", inMemory("counts"));
+    requireOwnStreams(restored, [toOther(countInto("theirs", inDatabase("theirs")))]);
+    requireOwnStreams(restored, [toOther(volatile, { [stateKeys.generation]: 5 })]);
+    requireOwnStreams(volatile, [toOther(restored)]);
+  });
+});
