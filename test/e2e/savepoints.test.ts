@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { copyFile, readdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { exitCodes } from "../../src/platform/base/index.ts";
+import { toBlobKey } from "../../src/storm/savepoint/index.ts";
 import { timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { assertNoBlobsLeft, CountedText, name, save, savedCounts } from "./savepoints.ts";
@@ -149,6 +150,39 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       await lab.runUntilMatch(["get-errors", name], /The savepoint has read \S+original\.txt \(690 B\), but no file/);
     });
   }
+
+  it("leaves no topology that goes on with half of it, and no blobs", async () => {
+    const text = new CountedText(lab, "half.txt", 10);
+    const good = [savedCounts, text.path, "bolt", toAddress("half.db")];
+    await text.addRound();
+    await lab.run(["submit", "--replace", "--fresh", ...good]);
+    await text.assertCounted();
+    const leaveBlob = (kind: string) =>
+      lab.run(["blobstore", "create", toBlobKey(name, kind, "dead", 0), "-f", text.path]);
+    await leaveBlob("save");
+    await save(lab, "half.savepoint");
+    await assertNoBlobsLeft(lab);
+
+    // The text is no database, so the tasks do not open.
+    await writeFile(lab.directory.join("text.db"), "no database\n".repeat(100));
+    const bad = [savedCounts, text.path, "bolt", toAddress("text.db")];
+    assert.match(
+      await lab.run(["submit", "--replace", "--from", "half.savepoint", ...bad], exitCodes.refused),
+      /has not loaded its savepoint/,
+    );
+    assert.match(await lab.run(["submit", ...good], exitCodes.refused), /cannot go on where it stopped/);
+    await leaveBlob("restore");
+    await lab.run(["submit", "--from", "half.savepoint", ...good]);
+    await assertNoBlobsLeft(lab);
+    await lab.run(["submit", "--replace", ...good]);
+    await text.addRound();
+    await text.assertCounted();
+  });
+
+  it("says that the tasks of a topology that was never active are not open", async () => {
+    await lab.run(["submit", "--replace", "--inactive", savedCounts, lab.directory.join("none.txt"), "memory"]);
+    assert.match(await lab.run(["savepoint", name, "--timeout", "1"], exitCodes.refused), /storm-lab activate/);
+  });
 
   it("is not written of a topology that does not come to rest", async () => {
     await writeFile(lab.directory.join("holds.mjs"), neverAcks);

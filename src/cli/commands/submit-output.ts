@@ -40,6 +40,9 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "featureLimited":
       warn(context, translate("lessThere", { feature: event.feature[language], reason: event.reason[language] }));
       break;
+    case "notInSavepoint":
+      warn(context, translate("notInSavepoint", { components: escapeControls(event.components.join(", ")) }));
+      break;
     case "killed":
       printText(context, `${translate("killedOld", { name: escapeControls(event.name) })}\n`);
       break;

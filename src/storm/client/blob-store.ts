@@ -107,6 +107,10 @@ function formatAccessControl({ type, name = "", access }: AccessControl): string
   return `${type === "USER" ? "u" : "o"}:${name}:${letters.join("")}`;
 }
 
+export async function listBlobKeys(client: NimbusClient): Promise<string[]> {
+  return listKeys(await client.getPinnedCalls());
+}
+
 async function listKeys(calls: NimbusCalls): Promise<string[]> {
   const all: string[] = [];
   for (let page = await calls.listBlobs({ session: "" }); page.keys.length > 0; ) {

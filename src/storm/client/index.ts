@@ -1,6 +1,14 @@
 /** Calls the ports of a cluster, storm-lab's or Apache Storm's, with types. */
 export { type BlobDownload, downloadBlob } from "./blob-download.ts";
-export { discardBlobs, hasLocalBlobStore, listBlobs, openBlobMeta, parseAcl, writeBlob } from "./blob-store.ts";
+export {
+  discardBlobs,
+  hasLocalBlobStore,
+  listBlobKeys,
+  listBlobs,
+  openBlobMeta,
+  parseAcl,
+  writeBlob,
+} from "./blob-store.ts";
 export { keepBlob } from "./blob-upload.ts";
 export { benchmarkDRPC, type DRPCBenchmarkReport } from "./drpc-benchmark.ts";
 export {

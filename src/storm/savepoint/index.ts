@@ -6,6 +6,7 @@ export {
   getRequestPath,
   getRestorePath,
   getTopologyPath,
+  getUnfinishedPath,
   isSavepointBlob,
   parseEntries,
   type RestorePlan,
@@ -15,5 +16,6 @@ export {
   type TaskReport,
   takesPart,
   toBlobKey,
+  toBlobPrefix,
 } from "./protocol.ts";
 export { TaskAgent } from "./task-agent.ts";

@@ -86,6 +86,11 @@ export function getRestorePath(restoreId: string): string {
   return `__restores/${restoreId}`;
 }
 
+/** The node has the id of a restore of this topology that has begun, and has not loaded everything. */
+export function getUnfinishedPath(topologyName: string): string {
+  return `__unfinished-restores/${topologyName}`;
+}
+
 export function getPendingPath(restoreId: string, component: string, taskIndex: number): string {
   return `${getRestorePath(restoreId)}/${encodeURIComponent(component)}#${taskIndex}`;
 }
@@ -114,9 +119,14 @@ export async function* parseEntries(chunks: AsyncIterable<Uint8Array>): AsyncGen
 
 const blobPrefix = "storm-lab-savepoint-";
 
-/** `parts` tell this section from all others. */
-export function toBlobKey(...parts: readonly (string | number)[]): string {
-  return blobPrefix + parts.join("-");
+/** `parts` tell this section from all others: `save` or `restore`, the id of the request or plan, and numbers. */
+export function toBlobKey(topologyName: string, ...parts: readonly (string | number)[]): string {
+  return `${toBlobPrefix(topologyName, ...parts)}section`;
+}
+
+/** Returns the beginning of the keys whose first parts are these. A topology's name has no dot. */
+export function toBlobPrefix(topologyName: string, ...parts: readonly (string | number)[]): string {
+  return `${blobPrefix}${[topologyName, ...parts].join(".")}.`;
 }
 
 /** True: the blob holds a section on its way to or from a file. */

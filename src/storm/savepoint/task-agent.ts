@@ -161,7 +161,7 @@ export class TaskAgent implements TaskSavepoints {
         const content = (await part.save?.()) ?? null;
         if (content?.kind === "foreign") hasForeignState = true;
         if (content === null || content.kind === "foreign") continue;
-        const blobKey = toBlobKey(session.id, session.nonce, sections.length);
+        const blobKey = toBlobKey(this.#context.topologyName, "save", session.id, session.nonce, sections.length);
         session.blobKeys.push(blobKey);
         sections.push(await saveSection(this.#context, content, blobKey, onEntries));
       }

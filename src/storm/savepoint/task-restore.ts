@@ -1,7 +1,14 @@
 /** Gives a task its sections of the savepoint that its topology was submitted with. */
 import { exitCodes, findMax, StormLabError } from "../../platform/base/index.ts";
 import { type RestoredContent, type SavedEntries, type SystemContext, savepointKeys } from "../topology/index.ts";
-import { getPendingPath, getRestorePath, parseEntries, type RestorePlan, type StoredSection } from "./protocol.ts";
+import {
+  getPendingPath,
+  getRestorePath,
+  getUnfinishedPath,
+  parseEntries,
+  type RestorePlan,
+  type StoredSection,
+} from "./protocol.ts";
 
 /** A task tells how far it is at most so often. */
 const progressMs = 500;
@@ -58,6 +65,8 @@ export class TaskRestore {
     if (unclaimed !== undefined) throw unclaimedStateError(unclaimed);
     await transactional.remove(getPendingPath(this.#id, thisComponentId, thisTaskIndex));
     if ((await transactional.list(getRestorePath(this.#id))).length > 0) return;
+    const unfinished = getUnfinishedPath(this.#context.topologyName);
+    if ((await transactional.get(unfinished)) === this.#id) await transactional.remove(unfinished);
     const keys = this.#plan.sections.map(({ blobKey }) => blobKey);
     await (await import("./blobs.ts")).deleteSections(this.#context, keys);
     await transactional.remove(getRestorePath(this.#id));

@@ -58,6 +58,8 @@ export type SubmitEvent =
   | { readonly type: "programUnavailable" }
   /** Components of the submitted topology go on where an earlier one stopped. */
   | { readonly type: "state"; readonly name: string; readonly notice: StateNotice }
+  /** The savepoint has nothing for these components, though they keep something. */
+  | { readonly type: "notInSavepoint"; readonly components: readonly string[] }
   | { readonly type: "dryRun"; readonly topology: DryRun }
   | { readonly type: "waitingForTuples"; readonly name: string }
   | { readonly type: "tupleFlow"; readonly name: string; readonly flow: TupleFlow }

@@ -28,7 +28,7 @@ export interface MissingState {
 }
 
 /** A client may reach nimbus, but not ZooKeeper. */
-const zooKeeperTimeoutMs = 2000;
+export const zooKeeperTimeoutMs = 2000;
 
 /** Call it before the submit, since new tasks change the records. It finds nothing on one machine, or if ZooKeeper does not answer. */
 export async function fetchEarlierFiles(

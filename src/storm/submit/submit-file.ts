@@ -31,6 +31,11 @@ import { fetchEarlierFiles } from "./missing-state.ts";
 import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
 import type { SavepointContext } from "./savepoint/context.ts";
 import { Restore } from "./savepoint/restore.ts";
+import {
+  forgetUnfinishedRestore,
+  hasUnfinishedRestore,
+  unfinishedRestoreError,
+} from "./savepoint/unfinished-restore.ts";
 import { createFreshConf, reportState } from "./state-notice.ts";
 import { waitForTuples } from "./tuple-flow.ts";
 
@@ -127,6 +132,8 @@ async function submitTopology(
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
   const { from } = options;
   const restore = from === undefined ? null : new Restore(from.context, from.file, { name, description, conf });
+  const unsaved = restore?.unsavedComponents ?? [];
+  if (unsaved.length > 0) onEvent({ type: "notInSavepoint", components: unsaved });
   if (options.dryRun === true) {
     onEvent({ type: "dryRun", topology: { name, conf, description, codeBytes } });
     return { name, codeBytes, info: null, topology };
@@ -139,6 +146,8 @@ async function submitTopology(
   if (!replaces) await requireFreeName(context, name);
   const { executable } = options;
   const isFresh = options.fresh === true || restore !== null;
+  const isUnfinished = restore === null && (await hasUnfinishedRestore(context, name, description));
+  if (isUnfinished && !isFresh) throw unfinishedRestoreError(name);
   const sentConf = isFresh ? { ...conf, ...createFreshConf(context, isApache), ...restore?.conf } : conf;
   const sent = isApache
     ? await (await import("./apache.ts")).prepareForApacheStorm(context, {
@@ -163,6 +172,7 @@ async function submitTopology(
   };
   const earlier = restore === null ? await fetchEarlierFiles(context, name, description) : null;
   await (restore === null ? submit() : restore.run(submit));
+  if (isUnfinished) await forgetUnfinishedRestore(context, name);
   const info = options.wait === false ? null : await waitForAssignment(context, name);
   onEvent({ type: "submitted", topology: { name, codeBytes, info } });
   if (earlier !== null) await reportState(context, name, description, { isFresh, earlier });

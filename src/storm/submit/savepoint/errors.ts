@@ -57,6 +57,20 @@ export function noRestError(
   });
 }
 
+/** For an inactive topology. `silent`: the components with a task that has not answered. */
+export function unopenedTasksError(name: string, silent: readonly string[]): StormLabError {
+  return new StormLabError({
+    code: "SL-SAVEPOINT-NO-REST",
+    what: { en: `no savepoint of ${name} was written`, zh: `没有写出 ${name} 的 savepoint` },
+    why: {
+      en: `${silent.join(", ")} did not answer; a worker that starts in an inactive topology does not open its tasks`,
+      zh: `${silent.join("、")} 没有应答；在未激活的 topology 里启动的 worker 不会打开它的 task`,
+    },
+    hint: `storm-lab activate ${quoteTypedArg(name)}`,
+    exitCode: exitCodes.refused,
+  });
+}
+
 export function savepointFailedError(name: string, why: Text): StormLabError {
   return new StormLabError({
     code: "SL-SAVEPOINT-FAILED",

@@ -41,6 +41,13 @@ export function fitSections(sections: readonly Section[], { description, conf }:
   });
 }
 
+/** Returns the ids of the components that keep something, but have no section. `fitted`: what `fitSections` has returned. */
+export function listUnsavedComponents(fitted: readonly Section[], { description }: RestoredTopology): string[] {
+  return description.components
+    .filter(({ id, conf }) => takesPart(false, conf) && !fitted.some(({ component }) => component === id))
+    .map(({ id }) => id);
+}
+
 /** Throws SL-SAVEPOINT-RESTORE if the restore would overwrite the position of a stream of one of the `others`, which run. */
 export function requireOwnStreams(topology: RestoredTopology, others: readonly RestoredTopology[]): void {
   // Without a database, a stream gets a new generation, which nobody shares.

@@ -29,6 +29,10 @@ export class Request {
     this.#request = { id: Buffer.from(context.runtime.random.bytes(8)).toString("hex"), phase: "pausing", round: 0 };
   }
 
+  get id(): string {
+    return this.#request.id;
+  }
+
   /** The round of the last renewal. */
   get round(): number {
     return this.#request.round;

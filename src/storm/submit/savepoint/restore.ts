@@ -9,12 +9,14 @@ import { discardBlobs, openBlobMeta, writeBlob } from "../../client/index.ts";
 import {
   getPendingPath,
   getRestorePath,
+  getUnfinishedPath,
   parseEntries,
   type RestorePlan,
   type SavepointFile,
   type Section,
   type StoredSection,
   toBlobKey,
+  toBlobPrefix,
 } from "../../savepoint/index.ts";
 import { type Conf, countTasks, resolveStatePath, savepointKeys } from "../../topology/index.ts";
 import { topologyFromThrift } from "../../user-code/index.ts";
@@ -22,7 +24,8 @@ import { waitForAssignment } from "../assignment.ts";
 import { killWithoutWait } from "../replace.ts";
 import type { SavepointContext } from "./context.ts";
 import { interrupted, notRestoredError } from "./errors.ts";
-import { fitSections, type RestoredTopology, requireOwnStreams } from "./fit.ts";
+import { fitSections, listUnsavedComponents, type RestoredTopology, requireOwnStreams } from "./fit.ts";
+import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 import { canSave } from "./take-savepoint.ts";
 
 const pollMs = 250;
@@ -111,6 +114,11 @@ export class Restore {
     this.conf = { [savepointKeys.restoreId]: this.#id };
   }
 
+  /** The ids of the components that keep something, but get nothing from the savepoint. */
+  get unsavedComponents(): string[] {
+    return listUnsavedComponents(this.#fitted, this.#topology);
+  }
+
   /**
    * Uploads the states, calls `submit`, writes the positions, activates the topology, and waits until each task has loaded its state. After
    * an error, the new topology is killed, and nothing of the savepoint stays on the cluster. Throws SL-SAVEPOINT-RESTORE, and the errors of
@@ -120,10 +128,13 @@ export class Restore {
     const { client, transactional } = this.#context;
     const { name } = this.#topology;
     requireOwnStreams(this.#topology, await fetchOthers(this.#context, name));
+    const unfinished = getUnfinishedPath(name);
+    const earlierId = await transactional.get(unfinished);
     let isSubmitted = false;
     try {
       await this.#upload();
       await this.#writePlan(false);
+      await transactional.set(unfinished, this.#id);
       await submit();
       isSubmitted = true;
       const { id } = await waitForAssignment(this.#context, name);
@@ -135,12 +146,15 @@ export class Restore {
       // Without its plan, a task would begin with an empty state. So the plan stays if the topology does.
       if (isSubmitted) await killWithoutWait(client, name);
       await removePlan(this.#context, this.#id, this.#sections).catch(() => undefined);
+      if (!isSubmitted && earlierId === null) await transactional.remove(unfinished).catch(() => undefined);
       if (!isSubmitted || isStormLabError(error, "SL-SAVEPOINT-RESTORE")) throw error;
       const reason = getErrorMessage(error);
       throw notRestoredError(name, { en: reason, zh: reason });
     }
-    if ((await transactional.get(getRestorePath(this.#id))) !== null)
-      await removePlan(this.#context, this.#id, this.#sections);
+    await transactional.remove(unfinished);
+    await transactional.remove(getRestorePath(this.#id));
+    if (earlierId) await transactional.remove(getRestorePath(earlierId));
+    await discardLeftoverBlobs(client, toBlobPrefix(name));
   }
 
   async #upload(): Promise<void> {
@@ -160,7 +174,7 @@ export class Restore {
     }
     for (const [index, section] of this.#fitted.entries()) {
       if (section.kind === "positions") continue;
-      const blobKey = toBlobKey(this.#id, index);
+      const blobKey = toBlobKey(this.#topology.name, "restore", this.#id, index);
       this.#sections.push({ ...section, blobKey });
       await writeBlob(client, blobKey, read(index), openBlobMeta);
     }

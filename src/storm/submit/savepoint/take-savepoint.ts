@@ -3,19 +3,27 @@ import { getErrorMessage } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { isJavaTopology, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { FsError } from "../../../runtime/index.ts";
-import { discardBlobs, downloadBlob } from "../../client/index.ts";
+import { downloadBlob } from "../../client/index.ts";
 import {
   type Section,
   type StoredSection,
   type TaskReport,
   takesPart,
+  toBlobPrefix,
   writeSavepointFile,
 } from "../../savepoint/index.ts";
 import { type Conf, stateKeys } from "../../topology/index.ts";
 import { topologyFromThrift } from "../../user-code/index.ts";
 import { killWithoutWait } from "../replace.ts";
 import type { SavepointContext } from "./context.ts";
-import { noRestError, nothingToSaveError, savepointFailedError, unwritableFileError } from "./errors.ts";
+import {
+  noRestError,
+  nothingToSaveError,
+  savepointFailedError,
+  unopenedTasksError,
+  unwritableFileError,
+} from "./errors.ts";
+import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 import { Request } from "./request.ts";
 
 /** Nothing may change for so long before the topology counts as at rest. Tuples without a message id are under way meanwhile. */
@@ -52,6 +60,7 @@ interface Running {
   /** The component of each task that takes part. */
   readonly components: ReadonlyMap<number, string>;
   readonly timeoutSecs: number;
+  readonly isInactive: boolean;
 }
 
 type Reports = ReadonlyMap<number, TaskReport>;
@@ -74,12 +83,12 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
   await requireNewFile(context, options.path);
   const running = await fetchRunning(context, options);
   const request = new Request(context, running);
-  let stored: readonly StoredSection[] = [];
   try {
     await request.begin();
+    await discardLeftoverBlobs(context.client, toBlobPrefix(running.name, "save"));
     const atRest = await waitForRest(context, request, running);
     const reports = await waitForSections(context, request, running, atRest);
-    stored = [...reports].sort(([a], [b]) => a - b).flatMap(([, { sections = [] }]) => sections);
+    const stored = [...reports].sort(([a], [b]) => a - b).flatMap(([, { sections = [] }]) => sections);
     const sections = stored.map(({ blobKey: _, ...section }) => section);
     const bytes = await download(context, request, { ...options, sections, stored });
     if (options.kill === true) await killAtRest(context, request, running, atRest, options.path);
@@ -93,11 +102,9 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
       ),
     };
   } finally {
-    await discardBlobs(
-      context.client,
-      stored.map(({ blobKey }) => blobKey),
-    );
+    // The topology goes on first, since nimbus may be away.
     await request.release();
+    await discardLeftoverBlobs(context.client, toBlobPrefix(running.name, "save", request.id));
   }
 }
 
@@ -112,7 +119,7 @@ async function fetchRunning(
   { client: { calls } }: SavepointContext,
   { name, timeoutSecs }: SavepointOptions,
 ): Promise<Running> {
-  const { id, executors } = await calls.getTopologyInfoByName({ name });
+  const { id, executors, status } = await calls.getTopologyInfoByName({ name });
   const topology = await calls.getUserTopology({ id });
   if (!canSave(topology)) throw nothingToSaveError(name, isJavaTopology(topology));
   const parts = topologyFromThrift(topology).components.filter(({ id, conf }) =>
@@ -128,7 +135,7 @@ async function fetchRunning(
   if (silent.length > 0) throw noRestError(name, 0, silent, []);
   const conf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
   const defaultSecs = timeoutSecsMin + 2 * Number(conf["topology.message.timeout.secs"] ?? 30);
-  return { id, name, components, timeoutSecs: timeoutSecs ?? defaultSecs };
+  return { id, name, components, timeoutSecs: timeoutSecs ?? defaultSecs, isInactive: status === "INACTIVE" };
 }
 
 /** Returns reports that all tasks have given twice, the second time at least `restMs` after the first. */
@@ -156,6 +163,8 @@ async function waitForRest(context: SavepointContext, request: Request, running:
     context.onProgress({ step: "pausing", components: listComponents(running, changed) });
     if (clock.monotonicMs() < endMs) continue;
     const absent = Number.isFinite(dueRound) ? late : silent;
+    if (running.isInactive && silent.length > 0)
+      throw unopenedTasksError(running.name, listComponents(running, silent));
     throw noRestError(
       running.name,
       running.timeoutSecs,

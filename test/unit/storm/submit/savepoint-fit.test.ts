@@ -11,7 +11,12 @@ import {
   TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
 import type { Section } from "../../../../src/storm/savepoint/index.ts";
-import { fitSections, type RestoredTopology, requireOwnStreams } from "../../../../src/storm/submit/savepoint/fit.ts";
+import {
+  fitSections,
+  listUnsavedComponents,
+  type RestoredTopology,
+  requireOwnStreams,
+} from "../../../../src/storm/submit/savepoint/fit.ts";
 import { stateKeys, TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 
 type Factory = StateFactory<MapState<number>>;
@@ -43,6 +48,7 @@ describe("the sections of a savepoint", () => {
   it("follow a state's name to a component that Trident has numbered anew", () => {
     const topology = countInto("lines", inMemory("added"), inMemory("counts"));
     assert.deepEqual(listIds(topology), ["$mastercoord-bg0", "b-2-count"]);
+    assert.deepEqual(listUnsavedComponents(fitSections(sections, topology), topology), ["b-1-count"]);
   });
 
   it("do not fit a renamed stream, which would count its files again", () => {
@@ -61,7 +67,10 @@ describe("the sections of a savepoint", () => {
   });
 
   it("are left to the task if a factory is the user's own", () => {
-    const own: Factory = { guarantee: "opaque", makeState: (conf, context) => inMemory("counts").makeState(conf, context) };
+    const own: Factory = {
+      guarantee: "opaque",
+      makeState: (conf, context) => inMemory("counts").makeState(conf, context),
+    };
     assert.deepEqual(listIds(countInto("lines", own)), ["$mastercoord-bg0", "b-1-count"]);
   });
 
