@@ -151,6 +151,19 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     });
   }
 
+  it("holds the offset of a FileSpout that is the source of a Trident stream", async () => {
+    const text = new CountedText(lab, "file-spout.txt", 10);
+    const topology = [savedCounts, text.path, "file-spout"];
+    await text.addRound();
+    await lab.run(["submit", "--replace", "--fresh", ...topology]);
+    await text.assertCounted();
+    await save(lab, "file-spout.savepoint", "--kill");
+    // A spout that began anew would count three rounds in its first batch.
+    await text.addRound();
+    await lab.run(["submit", "--from", "file-spout.savepoint", ...topology]);
+    await text.assertCounted();
+  });
+
   it("leaves no topology that goes on with half of it, and no blobs", async () => {
     const text = new CountedText(lab, "half.txt", 10);
     const good = [savedCounts, text.path, "bolt", toAddress("half.db")];

@@ -1,6 +1,7 @@
 /**
  * Counts the words of a file. The arguments are the file, the kind of the state, its database, and the number of its tasks. The kinds are
  * `bolt` for a stateful bolt, and `memory`, `changelog` and `rows` for Trident. Each publishes its counts, except `rows`.
+ * `file-spout` is like `memory`, with a `FileSpout` as the source.
  */
 import {
   BaseBasicBolt,
@@ -38,7 +39,11 @@ export default function savedCounts([
 ]: readonly string[]): TopologyDefinition {
   const conf = { "topology.workers": 2, "topology.message.timeout.secs": 20 };
   if (kind !== "bolt") {
-    const topology = buildTrident(file, createFactory(kind, database), Number(tasks));
+    const topology = buildTrident(
+      kind === "file-spout" ? new FileSpout(file) : new FileBatchSpout(file),
+      createFactory(kind, database),
+      Number(tasks),
+    );
     return { name: "saved-counts", conf: { ...conf, "topology.trident.batch.emit.interval.millis": 50 }, topology };
   }
   const builder = new TopologyBuilder();
@@ -54,16 +59,20 @@ export default function savedCounts([
 }
 
 function createFactory(kind: string | undefined, database: string): StateFactory<MapState<number>> {
-  if (kind === "memory") return new MemoryMapStateFactory("counts");
+  if (kind === "memory" || kind === "file-spout") return new MemoryMapStateFactory("counts");
   return kind === "rows"
     ? new DatabaseMapStateFactory(database, "counts")
     : new ChangelogMapStateFactory(database, "counts");
 }
 
-function buildTrident(file: string, factory: StateFactory<MapState<number>>, tasks: number): StormTopology {
+function buildTrident(
+  spout: FileSpout | FileBatchSpout,
+  factory: StateFactory<MapState<number>>,
+  tasks: number,
+): StormTopology {
   const topology = new TridentTopology();
   topology
-    .newStream<"line" | "file">("lines", new FileBatchSpout(file))
+    .newStream<"line" | "file">("lines", spout)
     .flatMap((tuple) => splitWords(tuple.getString(0)).map((word) => [word]), ["word"])
     .groupBy(["word"])
     .persistentAggregate(factory, [], new Count(), ["count"])

@@ -19,15 +19,6 @@ export interface RestoredTopology {
 
 type Component = TopologyDescription["components"][number];
 
-/** The `stateKeys.kind` of the components that save each kind of section. A bolt of Trident has none. */
-const stateKindsBySection: Record<Section["kind"], readonly unknown[]> = {
-  bolt: ["keyed"],
-  kafka: ["kafka"],
-  files: ["position", "database"],
-  positions: ["position", "database"],
-  trident: [undefined],
-};
-
 /**
  * Returns the sections in the same order, each with the id that its component has now. Trident numbers its components anew when an operation
  * is added, so its states and streams are found by their names. Throws SL-SAVEPOINT-RESTORE if a section has no place in the topology.
@@ -61,9 +52,7 @@ export function requireOwnStreams(topology: RestoredTopology, others: readonly R
 
 function findComponent(section: Section, sections: readonly Section[], components: readonly Component[]): Component {
   const { component: id, kind, name } = section;
-  const candidates = components.filter(
-    ({ conf }) => takesPart(false, conf) && stateKindsBySection[kind].includes(conf[stateKeys.kind]),
-  );
+  const candidates = components.filter(({ conf }) => maySave(conf, section));
   const same = candidates.find((each) => each.id === id);
   if (name === undefined) {
     if (same === undefined) throw missingComponentError(id);
@@ -79,6 +68,21 @@ function findComponent(section: Section, sections: readonly Section[], component
   throw named.length === 0
     ? missingNameError(kind === "trident" ? "state" : "stream", name)
     : missingComponentError(id);
+}
+
+/** True: a component with this conf saves sections like this one. */
+function maySave(conf: Conf, { kind, name }: Section): boolean {
+  switch (kind) {
+    case "trident":
+      return savepointKeys.states in conf;
+    case "bolt":
+      return conf[stateKeys.kind] === "keyed";
+    case "kafka":
+      return conf[stateKeys.kind] === "kafka";
+    case "positions":
+      if (name !== undefined && savepointKeys.states in conf) return false;
+      return conf[stateKeys.kind] === "position" || conf[stateKeys.kind] === "database";
+  }
 }
 
 /** Returns the names that the component's sections have. Null: they are not known. */

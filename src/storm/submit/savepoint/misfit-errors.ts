@@ -17,13 +17,12 @@ export function missingComponentError(id: string): StormLabError {
 }
 
 export function missingNameError(kind: "state" | "stream", name: string): StormLabError {
-  const zhKind = kind === "state" ? "状态" : "stream";
   return misfitError(
     {
       en: `it holds the Trident ${kind} "${name}", but the topology has no ${kind} of that name`,
-      zh: `它保存着 Trident ${zhKind} "${name}"，但这个 topology 没有同名的 ${zhKind}`,
+      zh: `它保存着 Trident 的 ${kind} "${name}"，但这个 topology 没有同名的 ${kind}`,
     },
-    { en: `give the ${kind} its earlier name`, zh: `请恢复这个 ${zhKind} 原来的名字` },
+    { en: `give the ${kind} its earlier name`, zh: `请恢复这个 ${kind} 原来的名字` },
   );
 }
 
