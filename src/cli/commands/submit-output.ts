@@ -8,7 +8,7 @@ import type { ForeignAddon } from "../../storm/user-code/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { ConfInput } from "./storm-conf.ts";
 import { printDryRun } from "./submit-dry-run.ts";
-import { printStateNotice } from "./submit-state.ts";
+import { printStateNotice, warnOfUnsavedComponents } from "./submit-state.ts";
 import { getCommandTranslator, printText, warn } from "./texts.ts";
 
 const uploadBarColumns = 30;
@@ -41,7 +41,7 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       warn(context, translate("lessThere", { feature: event.feature[language], reason: event.reason[language] }));
       break;
     case "notInSavepoint":
-      warn(context, translate("notInSavepoint", { components: escapeControls(event.components.join(", ")) }));
+      warnOfUnsavedComponents(context, event.components);
       break;
     case "killed":
       printText(context, `${translate("killedOld", { name: escapeControls(event.name) })}\n`);

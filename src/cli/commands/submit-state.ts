@@ -44,6 +44,16 @@ export function printStateNotice(context: CommandContext, name: string, notice: 
   }
 }
 
+/** `ids`: the components that keep something, but get nothing from the savepoint. */
+export function warnOfUnsavedComponents(context: CommandContext, ids: readonly string[]): void {
+  const components = escapeControls(ids.join(", "));
+  const text: Text = {
+    en: `The savepoint has nothing for ${components}. What is kept there may not fit the restored states and positions.`,
+    zh: `savepoint 里没有 ${components} 的内容。那里保存的东西可能与恢复的状态和位置不一致。`,
+  };
+  warn(context, text[context.globals.language]);
+}
+
 function describeMissingState(
   name: string,
   { file, chosenHost, supervisorHosts }: StateNotice["missing"][number],

@@ -215,10 +215,6 @@ const texts = {
     zh: "请在一台 {nodeSystem} 机器上安装并提交这个项目，或改用不含原生代码的包。",
   },
   lessThere: { en: "on Apache Storm, {feature}: {reason}", zh: "在 Apache Storm 上，{feature}：{reason}" },
-  notInSavepoint: {
-    en: "the savepoint has nothing for {components}, so what they keep may not fit the restored states and positions",
-    zh: "savepoint 里没有 {components} 的内容，所以它们保存的东西可能与恢复的状态和位置不一致",
-  },
   programCarried: {
     en: "storm-lab itself is now in the cluster's blob store, as {key}: its workers run your components with it",
     zh: "storm-lab 自己已存入集群的 blob store，名为 {key}：那里的 worker 用它运行你的组件",

@@ -30,6 +30,7 @@ import { requireFreeName } from "./free-name.ts";
 import { fetchEarlierFiles } from "./missing-state.ts";
 import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
 import type { SavepointContext } from "./savepoint/context.ts";
+import type { RestoredTopology } from "./savepoint/fit.ts";
 import { Restore } from "./savepoint/restore.ts";
 import {
   forgetUnfinishedRestore,
@@ -130,10 +131,7 @@ async function submitTopology(
   validateJsonConf(conf, "the topology's conf");
   for (const text of description.warnings) onEvent({ type: "warning", text });
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
-  const { from } = options;
-  const restore = from === undefined ? null : new Restore(from.context, from.file, { name, description, conf });
-  const unsaved = restore?.unsavedComponents ?? [];
-  if (unsaved.length > 0) onEvent({ type: "notInSavepoint", components: unsaved });
+  const restore = createRestore(context, options, { name, description, conf });
   if (options.dryRun === true) {
     onEvent({ type: "dryRun", topology: { name, conf, description, codeBytes } });
     return { name, codeBytes, info: null, topology };
@@ -182,6 +180,19 @@ async function submitTopology(
     onEvent({ type: "tupleFlow", name, flow: await waitForTuples(context, name) });
   }
   return { name, codeBytes, info, topology };
+}
+
+/** Null: the submit has no savepoint. Throws SL-SAVEPOINT-RESTORE if the savepoint does not fit. */
+function createRestore(
+  { onEvent }: SubmitContext,
+  { from }: SubmitFileOptions,
+  topology: RestoredTopology,
+): Restore | null {
+  if (from === undefined) return null;
+  const restore = new Restore(from.context, from.file, topology);
+  const components = restore.unsavedComponents;
+  if (components.length > 0) onEvent({ type: "notInSavepoint", components });
+  return restore;
 }
 
 /** Leaves out Storm's keys that do not belong to a topology, since they only say where the cluster is. */

@@ -29,7 +29,7 @@ export type SavedContent =
   | { readonly kind: "kafka"; readonly entries: SavedEntries }
   /** How far files are read, by inode. `name`: the id of a Trident stream. */
   | { readonly kind: "files"; readonly name?: string; readonly entries: SavedEntries }
-  /** The nodes of the `TransactionalState` at and below these paths, as `resolveStatePath` takes them. `name`: only for Trident's streams. */
+  /** The nodes of the `TransactionalState` at and below these paths, as `resolveStatePath` takes them. `name`: only for Trident. */
   | { readonly kind: "positions"; readonly name?: string; readonly paths: readonly string[] }
   /** A state of the user's own class, which the savepoint cannot hold. */
   | { readonly kind: "foreign" };

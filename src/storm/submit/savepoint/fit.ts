@@ -20,8 +20,8 @@ export interface RestoredTopology {
 type Component = TopologyDescription["components"][number];
 
 /**
- * Returns the sections in the same order, each with the id that its component has now. Trident numbers its components anew when an operation
- * is added, so its states and streams are found by their names. Throws SL-SAVEPOINT-RESTORE if a section has no place in the topology.
+ * Returns the sections in the same order, each with the id that its component has now. Trident numbers its components anew when it
+ * changes, so its states and streams are found by their names. Throws SL-SAVEPOINT-RESTORE if a section has no place in the topology.
  */
 export function fitSections(sections: readonly Section[], { description, conf }: RestoredTopology): Section[] {
   return sections.map((section) => {
@@ -63,7 +63,7 @@ function findComponent(section: Section, sections: readonly Section[], component
   const isUnique = sections.every((each) => each.kind !== kind || each.name !== name || each.component === id);
   const [only] = named;
   if (only !== undefined && named.length === 1 && isUnique) return only;
-  // A factory of the user's own may make any state. Its task checks that when it opens.
+  // A factory of the user's own may make any state. The task checks that when it opens.
   if (same !== undefined && listNames(same) === null) return same;
   throw named.length === 0
     ? missingNameError(kind === "trident" ? "state" : "stream", name)
