@@ -58,13 +58,13 @@ function findComponent(section: Section, sections: readonly Section[], component
     if (same === undefined) throw missingComponentError(id);
     return same;
   }
-  const named = candidates.filter((each) => listNames(each)?.includes(name));
+  const named = candidates.filter((each) => listNames(each, kind)?.includes(name));
   if (same !== undefined && named.includes(same)) return same;
   const isUnique = sections.every((each) => each.kind !== kind || each.name !== name || each.component === id);
   const [only] = named;
   if (only !== undefined && named.length === 1 && isUnique) return only;
   // A factory of the user's own may make any state. The task checks that when it opens.
-  if (same !== undefined && listNames(same) === null) return same;
+  if (same !== undefined && listNames(same, kind) === null) return same;
   throw named.length === 0
     ? missingNameError(kind === "trident" ? "state" : "stream", name)
     : missingComponentError(id);
@@ -79,6 +79,7 @@ function maySave(conf: Conf, { kind, name }: Section): boolean {
       return conf[stateKeys.kind] === "keyed";
     case "kafka":
       return conf[stateKeys.kind] === "kafka";
+    case "files":
     case "positions":
       if (name !== undefined && savepointKeys.states in conf) return false;
       return conf[stateKeys.kind] === "position" || conf[stateKeys.kind] === "database";
@@ -86,9 +87,9 @@ function maySave(conf: Conf, { kind, name }: Section): boolean {
 }
 
 /** Returns the names that the component's sections have. Null: they are not known. */
-function listNames({ conf }: Component): readonly string[] | null {
+function listNames({ conf }: Component, kind: Section["kind"]): readonly string[] | null {
   const streams = conf[savepointKeys.streams] as string[] | undefined;
-  if (streams !== undefined) return [streams.join("+")];
+  if (streams !== undefined) return kind === "files" ? streams : [streams.join("+")];
   return (conf[savepointKeys.stateNames] ?? null) as string[] | null;
 }
 

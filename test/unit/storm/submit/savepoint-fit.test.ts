@@ -79,7 +79,7 @@ describe("the sections of a savepoint", () => {
     builder.setSpout("lines", new FileSpout("/words.txt"));
     const topology = { name: "words", description: builder.createTopology().description, conf: {} };
     const section = { component: "lines", ...sizes };
-    assert.equal(fitSections([{ kind: "positions", ...section }], topology).length, 1);
+    assert.equal(fitSections([{ kind: "files", ...section }], topology).length, 1);
     assert.throws(() => fitSections([{ kind: "kafka", ...section }], topology), refusal(/"lines"/));
   });
 });
