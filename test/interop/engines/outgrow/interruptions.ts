@@ -1,4 +1,5 @@
 /** Ends `storm-lab migrate` with kill -9 at its steps. Each time the same command runs again, and gets further. */
+import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { runtime } from "../../../e2e/zookeeper-process.ts";
@@ -11,28 +12,29 @@ export interface Interruption {
   /** Matches the beginning of the step's text. */
   readonly step: string;
   /** The command is killed when the step has begun, and this has become true. Default: at once. */
-  readonly isDue?: (lab: SshHosts, startedMs: number) => Promise<boolean> | boolean;
+  readonly isDue?: (lab: SshHosts, startedMs: number) => boolean;
 }
 
 function hasSavepoint({ localHome }: SshHosts, name: string): boolean {
   return existsSync(join(localHome, ".storm-lab/clusters/three/migration/topologies", `${name}.savepoint`));
 }
 
-async function isListed(lab: SshHosts, row: RegExp): Promise<boolean> {
-  return row.test(await waitForOutput(startStormLab(lab, "list"), timeouts.command));
+/**
+ * True: nimbus' log has a line that matches `pattern` for a topology that was submitted after `sinceMs`. The pattern's group is the time in
+ * the topology's id. A command would be too slow to see the short states of a restore.
+ */
+function isLogged({ hosts }: SshHosts, pattern: string, sinceMs: number): boolean {
+  const log = readFileSync(join(hosts[0]?.disk ?? "", hostsHome, "clusters/three/node1/logs/nimbus.log"), "utf8");
+  return [...log.matchAll(new RegExp(pattern, "gi"))].some(([, seconds]) => Number(seconds) * 1000 >= sinceMs);
 }
 
-/** Reads nimbus' log, because a command is too slow to see the second for which a restored topology is inactive. */
-function isSubmitted({ hosts }: SshHosts, name: string, sinceMs: number): boolean {
-  const log = readFileSync(join(hosts[0]?.disk ?? "", hostsHome, "clusters/three/node1/logs/nimbus.log"), "utf8");
-  const ids = [...log.matchAll(new RegExp(`Activating ${name}: ${name}-\\d+-(\\d+)`, "g"))];
-  return ids.some(([, seconds]) => Number(seconds) * 1000 >= sinceMs);
-}
+const submitted = `Activating ${names.stateful}: ${names.stateful}-\\d+-(\\d+)`;
+const activated = `TRANSITION: ${names.trident}-\\d+-(\\d+) .*\\bactivate`;
 
 /** The new engine has the topology, but the positions of its savepoint are not restored yet. */
 export const duringRestore: Interruption = {
   step: `submit ${names.stateful} again`,
-  isDue: (lab, startedMs) => isSubmitted(lab, names.stateful, startedMs),
+  isDue: (lab, startedMs) => isLogged(lab, submitted, startedMs),
 };
 
 /** In the order of the plan. */
@@ -48,7 +50,7 @@ export const atEachStep: readonly Interruption[] = [
   { step: `submit ${names.java} again` },
   {
     step: `submit ${names.trident} again`,
-    isDue: (lab) => isListed(lab, new RegExp(`^${names.trident} +ACTIVE`, "m")),
+    isDue: (lab, startedMs) => isLogged(lab, activated, startedMs),
   },
 ];
 
@@ -63,12 +65,9 @@ export async function migrateWithInterruptions(
     const startedMs = runtime.clock.nowMs();
     await using command = start();
     await command.waitForLine(new RegExp(`^(?=.*"state":"begin").*"text":"${step}`), timeouts.job);
-    await eventually(
-      async () => (await isDue(lab, startedMs)) || undefined,
-      timeouts.job,
-      `the moment to interrupt "${step}"`,
-    );
+    await eventually(() => isDue(lab, startedMs) || undefined, timeouts.job, `the moment to interrupt "${step}"`);
     await command.kill();
+    assert.equal((await command.ended).signal, "SIGKILL", `migrate had ended before it was killed at "${step}"`);
   }
   await waitForOutput(start(), timeouts.test);
 }
