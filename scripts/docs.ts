@@ -13,10 +13,14 @@ import { renderCommandsPage } from "./commands-page.ts";
 import { renderDashboardPage } from "./dashboard-page.ts";
 import { renderDifferencesPage } from "./differences-page.ts";
 import { renderEnginesPage } from "./engines-page.ts";
-import { renderErrorsPage } from "./errors-page.ts";
+import { renderErrorCodeType, renderErrorsPage } from "./errors-page.ts";
 import { renderStormYamlPage } from "./storm-yaml-page.ts";
 
 const docs = join(dirname(fileURLToPath(import.meta.url)), "..", "docs");
+writeFileSync(
+  join(docs, "..", "src", "platform", "base", "error-code.ts"),
+  renderErrorCodeType(getErrorExplanations("en")),
+);
 writeFileSync(join(docs, "dashboard.md"), renderDashboardPage());
 writeFileSync(join(docs, "engines.md"), renderEnginesPage(features));
 writeFileSync(join(docs, "storm-yaml.md"), renderStormYamlPage(knownKeys));

@@ -30,15 +30,27 @@ const exitMeanings: Catalogue<keyof typeof exitCodes> = {
   },
 };
 
+const jsonExample = `\`\`\`json
+{"error":{"code":"SL-USAGE","message":"…","why":"…","hints":[{"text":"…","commands":["storm-lab help"]}],"retriable":false,"trace":[]}}
+\`\`\``;
+
 const texts = {
   title: { en: "Errors", zh: "错误" },
   about: {
     en: `Made by \`npm run docs\` from the codes in the sources; [中文](errors.zh.md). \`storm-lab explain CODE\` prints the same.
 
-An error is three lines: what happened, why, and what to try. \`--verbose\` adds where.`,
+An error is three lines: what happened, why, and what to try. \`--verbose\` adds where.
+
+With \`--output json\` or \`ndjson\`, an error is one line on standard error. Its texts follow \`--lang\`, and may change. Use its code and its commands.
+
+${jsonExample}`,
     zh: `由 \`npm run docs\` 从源码里的错误码生成；[English](errors.md)。\`storm-lab explain 错误码 --lang zh\` 打印同样的内容。
 
-错误信息说明发生了什么、原因和办法。\`--verbose\` 还会显示出错的位置。`,
+错误信息说明发生了什么、原因和办法。\`--verbose\` 还会显示出错的位置。
+
+使用 \`--output json\` 或 \`ndjson\` 时，错误是标准错误输出上的一行。其中的文字跟随 \`--lang\`，以后可能改动。请使用错误码和命令。
+
+${jsonExample}`,
   },
   codes: { en: "Codes", zh: "错误码" },
   exitCodes: { en: "Exit codes", zh: "退出码" },
@@ -70,4 +82,15 @@ ${Object.entries(exitCodes)
 
 function renderSection([code, { meaning, hint }]: [string, Explanation], t: Translate<keyof typeof texts>): string {
   return `### ${code}\n\n${meaning}\n\n*${t("try")}* ${hint}\n`;
+}
+
+/** Returns src/platform/base/error-code.ts. The modules own their codes, and the lowest one may import none of them. */
+export function renderErrorCodeType(explanations: Readonly<Record<string, unknown>>): string {
+  const members = Object.keys(explanations).map((code) => `  | "${code}"`);
+  return `/** Made by \`npm run docs\` from each module's error-codes.ts. */
+
+/** The code of an error. docs/errors.md explains each. */
+export type ErrorCode =
+${members.join("\n")};
+`;
 }

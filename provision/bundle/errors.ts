@@ -1,5 +1,5 @@
 /** The errors of `storm-lab bundle`. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 
 export function bundleDamagedError(file: string, why: string): StormLabError {
@@ -36,7 +36,7 @@ export function bundleIncompleteError(name: string): StormLabError {
       en: "packages were removed or left out, or this checkout was not built",
       zh: "有包被删除或跳过，或这份源码还没有构建",
     },
-    hint: { en: "npm ci   then: npm run build", zh: "npm ci   然后运行：npm run build" },
+    hint: suggest({ en: "{0}   then: npm run build", zh: "{0}   然后运行：npm run build" }, "npm ci"),
     exitCode: exitCodes.preflight,
   });
 }

@@ -1,5 +1,5 @@
 /** Reads cluster.yaml. Every mistake is reported with its line. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Language, Text } from "../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { parseYaml } from "../../src/storm/conf/index.ts";
@@ -52,10 +52,13 @@ function invalidFileError(what: Text): StormLabError {
       en: "a cluster file must be YAML, with known keys and with values that fit them",
       zh: "集群文件必须是 YAML，键必须是已知的，值必须符合要求",
     },
-    hint: {
-      en: "edit the file as the message above says; storm-lab init --yes --print   shows a file with every key explained",
-      zh: "按上面的说明修改文件；storm-lab init --yes --print   打印一份带注释的文件",
-    },
+    hint: suggest(
+      {
+        en: "edit the file as the message above says; {0}   shows a file with every key explained",
+        zh: "按上面的说明修改文件；{0}   打印一份带注释的文件",
+      },
+      "storm-lab init --yes --print",
+    ),
     exitCode: exitCodes.usage,
   });
 }
@@ -85,10 +88,13 @@ function missingFileError(file: string, exists: boolean): StormLabError {
           en: "give the path of the file itself, such as a cluster.yaml",
           zh: "写出文件本身的路径，例如某个 cluster.yaml",
         }
-      : {
-          en: "storm-lab init   writes one; without --file, up makes a cluster of the default size",
-          zh: "storm-lab init   会写一份；不加 --file 时 up 会创建默认规模的集群",
-        },
+      : suggest(
+          {
+            en: "{0}   writes one; without --file, up makes a cluster of the default size",
+            zh: "{0}   会写一份；不加 --file 时 up 会创建默认规模的集群",
+          },
+          "storm-lab init",
+        ),
     exitCode: exitCodes.usage,
   });
 }

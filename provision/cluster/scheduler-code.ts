@@ -1,6 +1,6 @@
 /** Reads the scheduler that cluster.yaml names. Each nimbus gets a copy, wherever it runs. */
 
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
@@ -39,9 +39,9 @@ export async function withScheduler(
 }
 
 function schedulerCodeError(what: Text, why: Text, step: Text): StormLabError {
-  const hint = {
-    en: `${step.en}, or go back to Storm's scheduler: storm-lab up --scheduler default`,
-    zh: `${step.zh}，或换回 Storm 的调度器：storm-lab up --scheduler default`,
-  };
+  const hint = suggest(
+    { en: `${step.en}, or go back to Storm's scheduler: {0}`, zh: `${step.zh}，或换回 Storm 的调度器：{0}` },
+    "storm-lab up --scheduler default",
+  );
   return new StormLabError({ code: "SL-CLUSTER-SCHEDULER", what, why, hint, exitCode: exitCodes.usage });
 }

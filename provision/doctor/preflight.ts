@@ -111,10 +111,10 @@ async function preflightError(finding: Finding, others: number, file: string): P
   const [more, moreZh] =
     others === 0 ? ["", ""] : [`; ${others} more: ${seeAll}`, `；还有 ${others} 个问题：${seeAll}`];
   return new StormLabError({
-    code: en.code,
+    code: finding.code,
     what: toText("what"),
     why: toText("why"),
-    hint: { en: `${fix}${more}`, zh: `${fixZh}${moreZh}` },
+    hint: { en: `${fix}${more}`, zh: `${fixZh}${moreZh}`, commands: others === 0 ? [] : [seeAll] },
     exitCode: exitCodes.preflight,
   });
 }

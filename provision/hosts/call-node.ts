@@ -1,5 +1,12 @@
 /** Calls `storm-lab node` on a host. */
-import { exitCodes, fromErrorData, readJson, StormLabError, writeJson } from "../../src/platform/base/index.ts";
+import {
+  exitCodes,
+  fromErrorData,
+  readJson,
+  StormLabError,
+  suggest,
+  writeJson,
+} from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";
@@ -80,7 +87,7 @@ function noResponseError(host: Host, code: number | null, stderr: string): Storm
       en: "storm-lab is missing there, has another version, or cannot run on that machine",
       zh: "那里没有这个程序、版本不同，或者它不能在那台机器上运行",
     },
-    hint: { en: "storm-lab up   installs the right version there", zh: "storm-lab up   会在那里安装正确的版本" },
+    hint: suggest({ en: "{0}   installs the right version there", zh: "{0}   会在那里安装正确的版本" }, "storm-lab up"),
     exitCode: exitCodes.preflight,
   });
 }

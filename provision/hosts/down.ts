@@ -3,7 +3,7 @@
  * later.
  */
 
-import { exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, isStormLabError, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -118,10 +118,14 @@ function partsLeftError({ spec, folder }: ClusterLayout, left: ReadonlyMap<Clust
       zh: `无法清理 ${names}：集群 ${spec.name} 在那里的部分还在 ${folder}`,
     },
     why: problem === undefined ? "" : `${problem.message}: ${problem.why}`,
-    hint: {
-      en: `when the host is back: ${again}; if it never comes back: ${again} --forget`,
-      zh: `等它恢复后再运行 ${again}；如果它不会再回来：${again} --forget`,
-    },
+    hint: suggest(
+      {
+        en: "when the host is back: {0}; if it never comes back: {1}",
+        zh: "等它恢复后再运行 {0}；如果它不会再回来：{1}",
+      },
+      again,
+      `${again} --forget`,
+    ),
     exitCode: exitCodes.partlyDone,
   });
 }

@@ -1,5 +1,5 @@
 /** The storm-lab executable, for machines that have nothing else of storm-lab. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { computeChecksum } from "../machine/local-file.ts";
 import { runTool } from "../machine/tool.ts";
@@ -87,10 +87,13 @@ function notSingleFileError(path: string | null): StormLabError {
             en: "it was installed with npm, or runs from its sources. Hosts need a single file",
             zh: "它是用 npm 安装的，或直接从源码运行；主机需要单文件版",
           },
-    hint: {
-      en: "npm run build:binary   in the sources makes dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
-      zh: "在源码中运行 npm run build:binary 会生成 dist/storm-lab；直接运行它，或用 STORM_LAB_EXECUTABLE 指明",
-    },
+    hint: suggest(
+      {
+        en: "{0}   in the sources makes dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
+        zh: "在源码中运行 {0} 会生成 dist/storm-lab；直接运行它，或用 STORM_LAB_EXECUTABLE 指明",
+      },
+      "npm run build:binary",
+    ),
     exitCode: exitCodes.preflight,
   });
 }

@@ -3,7 +3,7 @@
  * tells it from a later process with the same id. So a signal only ever goes to the process that has written the file.
  */
 
-import { exitCodes, formatKillCommand, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, formatKillCommand, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
 import { pause, type Runtime, readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 
@@ -34,10 +34,10 @@ function daemonRunningError(path: string, pid: number): StormLabError {
       en: "a daemon can run only once, and needs its own pid file",
       zh: "一个守护进程只启动一次，并有自己的 pid 文件",
     },
-    hint: {
-      en: `end it with   ${formatKillCommand(pid)}   or name another --pid-file`,
-      zh: `${formatKillCommand(pid)}   结束它；或者换一个 --pid-file`,
-    },
+    hint: suggest(
+      { en: "end it with   {0}   or name another --pid-file", zh: "{0}   结束它；或者换一个 --pid-file" },
+      formatKillCommand(pid),
+    ),
     exitCode: exitCodes.conflict,
   });
 }

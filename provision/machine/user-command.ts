@@ -4,7 +4,14 @@
  * folder of the user that is on the PATH already.
  */
 
-import { exitCodes, formatBatchFile, quoteShellArg, StormLabError, shellKind } from "../../src/platform/base/index.ts";
+import {
+  exitCodes,
+  formatBatchFile,
+  quoteShellArg,
+  StormLabError,
+  shellKind,
+  suggest,
+} from "../../src/platform/base/index.ts";
 import { dirname, join, resolve } from "../../src/platform/base/paths.ts";
 import { type FileSystem, listPathFolders } from "../../src/runtime/index.ts";
 
@@ -167,8 +174,8 @@ function takenError(file: string): StormLabError {
     what: { en: `${file} exists already`, zh: `${file} 已经存在` },
     why: { en: "storm-lab replaces only a file that it has written itself", zh: "storm-lab 只替换它自己写的文件" },
     hint: isBatchFile
-      ? { en: "rename that file; then: storm-lab path add", zh: "给那个文件改名，再运行：storm-lab path add" }
-      : `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)} && storm-lab path add`,
+      ? suggest({ en: "rename that file; then: {0}", zh: "给那个文件改名，再运行：{0}" }, "storm-lab path add")
+      : suggest("{0} && {1}", `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)}`, "storm-lab path add"),
     exitCode: exitCodes.conflict,
   });
 }
@@ -178,10 +185,13 @@ function noFolderError(folder: string): StormLabError {
     code: "SL-PATH-FILE",
     what: { en: `${folder} is not on your PATH`, zh: `${folder} 不在你的 PATH 里` },
     why: { en: "storm-lab does not change the settings of Windows", zh: "storm-lab 不修改 Windows 的设置" },
-    hint: {
-      en: 'search the start menu for "environment variables", and add that folder to Path; then, in a new terminal: storm-lab path add',
-      zh: "在开始菜单里搜索“环境变量”，把该文件夹加入 Path；然后在新的终端里运行：storm-lab path add",
-    },
+    hint: suggest(
+      {
+        en: 'search the start menu for "environment variables", and add that folder to Path; then, in a new terminal: {0}',
+        zh: "在开始菜单里搜索“环境变量”，把该文件夹加入 Path；然后在新的终端里运行：{0}",
+      },
+      "storm-lab path add",
+    ),
     exitCode: exitCodes.preflight,
   });
 }

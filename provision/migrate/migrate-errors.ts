@@ -1,5 +1,12 @@
 /** The errors that prevent a migration. */
-import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
+import {
+  exitCodes,
+  isStormLabError,
+  quoteTypedArg,
+  StormLabError,
+  suggest,
+  suggestCommand,
+} from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { RunningTopology } from "./running.ts";
 
@@ -12,10 +19,10 @@ export function cannotRunError(title: string, names: readonly string[], reasons:
       zh: `${title} 无法运行 ${names.join(", ")}；没有做任何改动`,
     },
     why: reasons,
-    hint: {
-      en: `change them and submit them again, or kill them: storm-lab kill ${names.map(quoteTypedArg).join(" ")}`,
-      zh: `修改后重新提交，或终止它们：storm-lab kill ${names.map(quoteTypedArg).join(" ")}`,
-    },
+    hint: suggest(
+      { en: "change them and submit them again, or kill them: {0}", zh: "修改后重新提交，或终止它们：{0}" },
+      `storm-lab kill ${names.map(quoteTypedArg).join(" ")}`,
+    ),
     exitCode: exitCodes.unsupported,
   });
 }
@@ -32,7 +39,7 @@ export function leftoversError(things: readonly string[]): StormLabError {
       en: "nimbus does not run, or somebody has submitted something at this moment",
       zh: "nimbus 没有在运行，或刚刚有人提交了新的内容",
     },
-    hint: { en: "storm-lab start   then the same command again", zh: "storm-lab start   然后再运行同一条命令" },
+    hint: suggest({ en: "{0}   then the same command again", zh: "{0}   然后再运行同一条命令" }, "storm-lab start"),
     exitCode: exitCodes.conflict,
   });
 }
@@ -48,7 +55,7 @@ export function topologyUnreadableError(id: string): StormLabError {
       en: "somebody wrote its znode by hand, or a newer Storm did",
       zh: "它的 znode 是手工写的，或是更新的 Storm 写的",
     },
-    hint: "storm-lab doctor",
+    hint: suggestCommand("storm-lab doctor"),
     exitCode: exitCodes.conflict,
   });
 }
@@ -61,10 +68,10 @@ export function stillRunningError(ids: readonly string[]): StormLabError {
       en: "nimbus should remove a killed topology after its wait time; it hangs, or no longer leads",
       zh: "nimbus 应在等待时间后移除 topology；它没有这样做，或已不是 leader",
     },
-    hint: {
-      en: "storm-lab logs nimbus   then the same command again",
-      zh: "storm-lab logs nimbus   然后再运行同一条命令",
-    },
+    hint: suggest(
+      { en: "{0}   then the same command again", zh: "{0}   然后再运行同一条命令" },
+      "storm-lab logs nimbus",
+    ),
     exitCode: exitCodes.deadline,
   });
 }
@@ -96,7 +103,7 @@ export function needsRedisError(engine: string, topologies: readonly RunningTopo
       en: `a task may start on any host, but its state lies on one (${files})`,
       zh: `task 可能在任何主机上启动，而它的状态只在一台上（${files}）`,
     },
-    hint: { en: `name a Redis that all hosts reach: ${command}`, zh: `请指定所有主机都能访问的 Redis：${command}` },
+    hint: suggest({ en: "name a Redis that all hosts reach: {0}", zh: "请指定所有主机都能访问的 Redis：{0}" }, command),
     exitCode: exitCodes.refused,
   });
 }

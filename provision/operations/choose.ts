@@ -1,5 +1,5 @@
 /** Finds the processes and the node that a person means. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import type { ProcessRow } from "../site/site.ts";
@@ -15,7 +15,7 @@ export function chooseProcesses(rows: readonly ProcessRow[], selector: string | 
   throw unknownNameError(
     { en: `the cluster has no process, node or role ${selector}`, zh: `集群里没有叫 ${selector} 的进程、节点或角色` },
     { en: `it has: ${names.join(", ")}`, zh: `它有：${names.join(", ")}` },
-    { en: "storm-lab ps   shows the names of all processes", zh: "storm-lab ps   列出所有进程的名字" },
+    suggest({ en: "{0}   shows the names of all processes", zh: "{0}   列出所有进程的名字" }, "storm-lab ps"),
   );
 }
 
@@ -27,7 +27,10 @@ export function requireNode({ nodes }: Pick<ClusterLayout, "nodes">, name: strin
   throw unknownNameError(
     { en: `the cluster has no node ${name}`, zh: `集群没有节点 ${name}` },
     { en: `its nodes are ${names}`, zh: `它的节点是 ${names}` },
-    { en: "storm-lab ps   shows which daemon is on which node", zh: "storm-lab ps   显示哪个守护进程在哪个节点上" },
+    suggest(
+      { en: "{0}   shows which daemon is on which node", zh: "{0}   显示哪个守护进程在哪个节点上" },
+      "storm-lab ps",
+    ),
   );
 }
 

@@ -2,7 +2,7 @@
  * Causes and ends faults in a cluster. Signals kill and stop processes. Network faults between nodes act inside the processes themselves,
  * and firewalls of hosts can also cut programs that do not belong to the cluster.
  */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { NetworkFault } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readNetworkFaults } from "../processes/fault-file.ts";
@@ -51,10 +51,13 @@ function requireFaultSupport({ software }: ClusterLayout, { hasFirewalls }: Site
       en: "these faults work inside storm-lab's own daemons. Apache's can only be partitioned, and only on separate hosts",
       zh: "storm-lab 只能切断或减慢自己守护进程的连接；对其他程序只能用主机之间的防火墙（partition，target: ssh）",
     },
-    hint: {
-      en: "storm-lab fault pause node2   freezes a node: the others get no answer from it, as in a partition",
-      zh: "storm-lab fault pause node2   冻结一个节点：其他节点得不到它的应答，就像网络被切断",
-    },
+    hint: suggest(
+      {
+        en: "{0}   freezes a node: the others get no answer from it, as in a partition",
+        zh: "{0}   冻结一个节点：其他节点得不到它的应答，就像网络被切断",
+      },
+      "storm-lab fault pause node2",
+    ),
     exitCode: exitCodes.unsupported,
   });
 }

@@ -1,5 +1,5 @@
 /** Finds a free block of ports, for a cluster that must not disturb others. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { portsInBlock } from "../cluster/cluster-spec.ts";
 import { probePort } from "../machine/launch-daemon.ts";
@@ -26,10 +26,14 @@ export async function findFreePortBlock(runtime: Runtime): Promise<number> {
       zh: `试了 ${triesMax} 次，没有找到连续 ${portsInBlock} 个空闲端口`,
     },
     why: { en: `most ports from ${lowest} to ${highest} are taken`, zh: `${lowest} 到 ${highest} 的端口大多被占用` },
-    hint: {
-      en: "remove other clusters (storm-lab clusters   lists them), or name the first port of a block: storm-lab up --ports 40000",
-      zh: "结束其他集群（storm-lab clusters），或自己指定一段：storm-lab up --ports 40000",
-    },
+    hint: suggest(
+      {
+        en: "remove other clusters ({0}   lists them), or name the first port of a block: {1}",
+        zh: "结束其他集群（{0}），或自己指定一段：{1}",
+      },
+      "storm-lab clusters",
+      "storm-lab up --ports 40000",
+    ),
     exitCode: exitCodes.preflight,
   });
 }

@@ -1,6 +1,6 @@
 /** Writes the cluster.yaml of `storm-lab init`, and the folder of the cluster that it describes. */
 
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { FsError } from "../../src/runtime/index.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
@@ -84,10 +84,14 @@ function fileExistsError(file: string): StormLabError {
     code: "SL-CLUSTER-FILE-EXISTS",
     what: { en: `${file} is there already`, zh: `${file} 已经存在` },
     why: { en: "init overwrites nothing", zh: "init 不会覆盖任何文件" },
-    hint: {
-      en: "storm-lab up   uses it, storm-lab init --edit   changes it; or name another file with --file",
-      zh: "storm-lab up   使用它，storm-lab init --edit   修改它；或用 --file 换一个文件",
-    },
+    hint: suggest(
+      {
+        en: "{0}   uses it, {1}   changes it; or name another file with --file",
+        zh: "{0}   使用它，{1}   修改它；或用 --file 换一个文件",
+      },
+      "storm-lab up",
+      "storm-lab init --edit",
+    ),
     exitCode: exitCodes.conflict,
   });
 }

@@ -1,4 +1,5 @@
 /** Finds the logs of a cluster: of every daemon, and of every worker that has ever run on its nodes. */
+import { suggest } from "../../src/platform/base/index.ts";
 import { listFolderIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -49,10 +50,14 @@ export async function logSources(
   throw unknownNameError(
     { en: `the cluster has no log of ${selector}`, zh: `集群里没有叫 ${selector} 的日志` },
     { en: `it has logs of ${names}`, zh: `现有的日志：${names}` },
-    {
-      en: "storm-lab list   shows the topologies, storm-lab ps   the processes; without a name you get all logs",
-      zh: "storm-lab list   列出 topology，storm-lab ps   列出进程；不写名字就显示所有日志",
-    },
+    suggest(
+      {
+        en: "{0}   shows the topologies, {1}   the processes; without a name you get all logs",
+        zh: "{0}   列出 topology，{1}   列出进程；不写名字就显示所有日志",
+      },
+      "storm-lab list",
+      "storm-lab ps",
+    ),
   );
 }
 

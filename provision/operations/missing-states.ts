@@ -1,5 +1,5 @@
 /** Tells `status` which topologies wait for a host that has their state, and how they go on without it. */
-import { escapeControls, quoteTypedArg } from "../../src/platform/base/index.ts";
+import { escapeControls, type Hint, quoteTypedArg, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterSummary } from "../../src/platform/wire/thrift/index.ts";
 import {
@@ -18,7 +18,7 @@ import { queryClusterTransactional } from "./stored-state.ts";
 
 interface MissingState {
   readonly text: Text;
-  readonly hints: readonly Text[];
+  readonly hints: readonly Hint[];
 }
 
 /** Asks only if a topology has no worker, on a cluster of several machines. */
@@ -40,10 +40,13 @@ export async function fetchMissingStates(
     for (const file of findAwaitedFiles(files, { id, name, host }, hosts)) {
       const { fresh, restore } = formatRecoveryOptions(file, hosts);
       const hints = [
-        { en: `${submit} ${fresh}   begins anew`, zh: `${submit} ${fresh}   从头开始` },
-        { en: `${submit} ${restore}   restores a savepoint`, zh: `${submit} ${restore}   恢复一个 savepoint` },
+        suggest({ en: "{0}   begins anew", zh: "{0}   从头开始" }, escapeControls(`${submit} ${fresh}`)),
+        suggest(
+          { en: "{0}   restores a savepoint", zh: "{0}   恢复一个 savepoint" },
+          escapeControls(`${submit} ${restore}`),
+        ),
       ];
-      found.push({ text: escapeText(describeMissingFile(name, file)), hints: hints.map(escapeText) });
+      found.push({ text: escapeText(describeMissingFile(name, file)), hints });
     }
   }
   return found;

@@ -3,7 +3,7 @@
  * it would be empty.
  */
 
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { readLocalJavaFacts } from "../apache/java.ts";
 import { getSoftwareKind, parseStormMajorFromName, resolveSoftware } from "../apache/software.ts";
@@ -46,10 +46,15 @@ async function refuseOlderStorm(
       zh: `集群 ${spec.name} 运行的是 Apache Storm 3，up 不会把它退回 Storm 2`,
     },
     { en: "Storm 2 cannot read what Storm 3 has stored", zh: "Storm 2 读不了 Storm 3 存的数据" },
-    {
-      en: "storm-lab migrate storm-lab   then change apache: in cluster.yaml, and: storm-lab up   then: storm-lab migrate apache-storm",
-      zh: "storm-lab migrate storm-lab   然后修改 cluster.yaml 的 apache:，再运行：storm-lab up   最后运行：storm-lab migrate apache-storm",
-    },
+    suggest(
+      {
+        en: "{0}   then change apache: in cluster.yaml, and: {1}   then: {2}",
+        zh: "{0}   然后修改 cluster.yaml 的 apache:，再运行：{1}   最后运行：{2}",
+      },
+      "storm-lab migrate storm-lab",
+      "storm-lab up",
+      "storm-lab migrate apache-storm",
+    ),
   );
 }
 
@@ -104,10 +109,10 @@ function engineChangedError({ name, engine }: ClusterSpec, before: Deployment): 
       zh: `集群 ${name} 由 ${before.engine} 运行，up 不会把它变成 ${engine} 的集群`,
     },
     { en: "its nodes hold data that only that engine can read", zh: "它的节点上有只有那个引擎能读的状态" },
-    {
-      en: `storm-lab migrate ${engine}   changes it, and keeps its topologies`,
-      zh: `storm-lab migrate ${engine}   会把它的 topology 一起带过去`,
-    },
+    suggest(
+      { en: "{0}   changes it, and keeps its topologies", zh: "{0}   会把它的 topology 一起带过去" },
+      `storm-lab migrate ${engine}`,
+    ),
   );
 }
 

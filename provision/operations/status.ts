@@ -1,5 +1,5 @@
 /** Describes the state of a cluster: a sentence for each part, and the topologies. It asks the cluster itself. */
-import { escapeControls, getErrorHeadline } from "../../src/platform/base/index.ts";
+import { escapeControls, getErrorHeadline, type Hint } from "../../src/platform/base/index.ts";
 import { type Language, type Text, translateScheduling } from "../../src/platform/i18n/index.ts";
 import {
   type Bottleneck,
@@ -39,7 +39,7 @@ export interface StatusPart {
   readonly well: boolean;
   readonly text: Text;
   /** Commands that help, each with its use. Default: none. */
-  readonly hints?: readonly Text[];
+  readonly hints?: readonly Hint[];
 }
 
 export interface TopologyStatus {

@@ -69,7 +69,7 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
   if (isAccepted === true || refused.length === 0) return;
   const texts = refused.map(describeLoss);
   const names = [...new Set(refused.flatMap(({ topology }) => topology ?? []))];
-  const savepoints = names.map((name) => `storm-lab savepoint ${quoteTypedArg(name)} --cluster ${cluster}`).join("   ");
+  const savepoints = names.map((name) => `storm-lab savepoint ${quoteTypedArg(name)} --cluster ${cluster}`);
   const up = `storm-lab up --cluster ${cluster} --accept-state-loss`;
   const accept =
     isAccepted === undefined
@@ -86,8 +86,9 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
       zh: "只有 --yes 不表示同意丢失运行中的 topology 的状态",
     },
     hint: {
-      en: `${savepoints}   saves the state in a file; ${accept.en}`,
-      zh: `${savepoints}   把状态保存到文件里；${accept.zh}`,
+      en: `${savepoints.join("   ")}   saves the state in a file; ${accept.en}`,
+      zh: `${savepoints.join("   ")}   把状态保存到文件里；${accept.zh}`,
+      commands: isAccepted === undefined ? [...savepoints, up] : savepoints,
     },
     exitCode: exitCodes.usage,
   });

@@ -1,6 +1,6 @@
 /** Says why a daemon cannot start: a port is taken, or the daemon has ended. */
 
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { NetError, Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
@@ -54,10 +54,13 @@ export async function daemonExitedError(
       zh: `${id} 启动时退出了（${signal ?? `退出码 ${code}`}）：${what || "它什么都没有打印"}`,
     },
     why,
-    hint: {
-      en: `${hint ?? "correct what it names"}; storm-lab up --retain   tries again, and keeps the logs if it fails`,
-      zh: `${hint ?? "解决它指出的问题"}；storm-lab up --retain   会再试一次，失败时保留日志`,
-    },
+    hint: suggest(
+      {
+        en: `${hint ?? "correct what it names"}; {0}   tries again, and keeps the logs if it fails`,
+        zh: `${hint ?? "解决它指出的问题"}；{0}   会再试一次，失败时保留日志`,
+      },
+      "storm-lab up --retain",
+    ),
     exitCode: exitCodes.preflight,
   });
 }
@@ -84,10 +87,10 @@ function portBusyError(
       en: "another cluster, Apache Storm, ZooKeeper or another program listens there",
       zh: "那里有另一个集群、Apache Storm、ZooKeeper 或别的程序在监听",
     },
-    hint: {
-      en: "storm-lab up --ports free   chooses other ports; or end that program",
-      zh: "storm-lab up --ports free   改用别的端口；或结束那个程序",
-    },
+    hint: suggest(
+      { en: "{0}   chooses other ports; or end that program", zh: "{0}   改用别的端口；或结束那个程序" },
+      "storm-lab up --ports free",
+    ),
     exitCode: exitCodes.conflict,
     cause,
   });

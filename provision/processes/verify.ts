@@ -1,5 +1,5 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { pause, type Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
@@ -94,11 +94,15 @@ function startTimeoutError(
       zh: "进程都在运行，但互相找不到或不接受对方",
     },
     hint: isUnchanged
-      ? { en: `${doctor}   finds the cause`, zh: `${doctor}   查找原因` }
-      : {
-          en: "storm-lab up --retain   keeps everything after a failure; then storm-lab doctor   finds the cause",
-          zh: "storm-lab up --retain   失败后保留现场；再用 storm-lab doctor   查找原因",
-        },
+      ? suggest({ en: "{0}   finds the cause", zh: "{0}   查找原因" }, doctor)
+      : suggest(
+          {
+            en: "{0}   keeps everything after a failure; then {1}   finds the cause",
+            zh: "{0}   失败后保留现场；再用 {1}   查找原因",
+          },
+          "storm-lab up --retain",
+          "storm-lab doctor",
+        ),
     exitCode: exitCodes.deadline,
   });
 }

@@ -1,6 +1,6 @@
 /** All clusters of this machine are in one folder. Each has a folder in it, and stores nothing outside. */
 
-import { exitCodes, readJson, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, readJson, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { platform, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
@@ -124,7 +124,7 @@ async function noClusterError(context: ProvisionContext, name: string | null): P
     },
     hint:
       names.length === 0
-        ? { en: "storm-lab up   makes one", zh: "storm-lab up   会创建一个" }
+        ? suggest({ en: "{0}   makes one", zh: "{0}   会创建一个" }, "storm-lab up")
         : { en: `name one of these, such as --cluster ${names[0]}`, zh: `指定其中一个，例如 --cluster ${names[0]}` },
     exitCode: exitCodes.noCluster,
   });

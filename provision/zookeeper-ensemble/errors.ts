@@ -1,5 +1,5 @@
 /** The errors of an ensemble that runs by itself, outside of a cluster. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest, suggestCommand } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
 import { connectString, type EnsembleLayout, type EnsembleServer } from "./layout.ts";
@@ -19,10 +19,13 @@ export function requireSame(found: EnsembleLayout, expected: EnsembleLayout): vo
       en: "its servers, ports or both differ from what was asked for, and it may hold data",
       zh: "它的服务器数或端口与要求的不同，而且里面可能有数据",
     },
-    hint: {
-      en: `storm-lab zookeeper ensemble start --dir ${quoteTypedArg(found.dir)}   starts that one; or choose another folder with --dir`,
-      zh: `storm-lab zookeeper ensemble start --dir ${quoteTypedArg(found.dir)}   会启动它；或用 --dir 换一个文件夹`,
-    },
+    hint: suggest(
+      {
+        en: "{0}   starts that one; or choose another folder with --dir",
+        zh: "{0}   会启动它；或用 --dir 换一个文件夹",
+      },
+      `storm-lab zookeeper ensemble start --dir ${quoteTypedArg(found.dir)}`,
+    ),
     exitCode: exitCodes.conflict,
   });
 }
@@ -41,11 +44,8 @@ export function noEnsembleError(dir: string, id?: number): StormLabError {
     },
     hint:
       id === undefined
-        ? {
-            en: `storm-lab zookeeper ensemble --dir ${there}   makes one`,
-            zh: `storm-lab zookeeper ensemble --dir ${there}   会创建一个`,
-          }
-        : `storm-lab zookeeper ensemble status --dir ${there}`,
+        ? suggest({ en: "{0}   makes one", zh: "{0}   会创建一个" }, `storm-lab zookeeper ensemble --dir ${there}`)
+        : suggestCommand(`storm-lab zookeeper ensemble status --dir ${there}`),
     exitCode: exitCodes.noCluster,
   });
 }

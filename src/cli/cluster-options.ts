@@ -8,29 +8,28 @@ const addressOptions = ["cluster", "config", "conf", "server", "file"];
 const clusterFileCommands: ReadonlySet<string> = new Set(["init", "up", "status", "down"]);
 /** These keys of `--conf` do so, too. Others are a topology's. */
 const addressKeys = /^(nimbus|drpc|storm\.zookeeper)\./;
-/** A command ends at three spaces, behind which its use is told, or with its sentence. */
-const command = /storm-lab( [a-z][\w-]*)( [a-z][\w-]*)?(?:(?! {3}|[;，；：]|storm-lab).)*/g;
 
-/** `options` are those of the command that was typed. A command in the text that has such options already stays as it is. */
+/** Returns the command line with the address options in `options` that its command takes. One that has such options already stays. */
 export function withClusterOptions(
-  text: string,
+  commandLine: string,
   options: ParsedInput["options"],
   table: readonly CommandSpec[],
 ): string {
-  const given = addressOptions.flatMap((name) =>
+  const words = commandLine.split(" ");
+  const [program, first, second] = words;
+  if (program !== "storm-lab" || addressOptions.some((name) => words.includes(`--${name}`))) return commandLine;
+  const command = table.find(({ name }) => name === first);
+  const subcommand = command?.subcommands?.find(({ name }) => name === second);
+  const taken = addressOptions.filter((name) =>
+    (subcommand ?? command)?.options?.some(({ flags }) => flags.includes(`--${name} `)),
+  );
+  const added = taken.flatMap((name) =>
     [options[name] ?? []]
       .flat()
       .filter((value) => typeof value === "string" && value !== "" && (name !== "conf" || addressKeys.test(value)))
-      .map((value) => ({ flag: `--${name} `, optionText: ` --${name} ${quoteTypedArg(String(value))}` })),
+      .map((value) => `--${name} ${quoteTypedArg(String(value))}`),
   );
-  return text.replaceAll(command, (all, first: string, second = "") => {
-    if (addressOptions.some((name) => all.includes(`--${name} `))) return all;
-    const above = table.find(({ name }) => ` ${name}` === first);
-    const below = above?.subcommands?.find(({ name }) => ` ${name}` === second);
-    const taken = given.filter(({ flag }) => (below ?? above)?.options?.some(({ flags }) => flags.includes(flag)));
-    const end = `storm-lab${first}${below === undefined ? "" : second}`.length;
-    return `${all.slice(0, end)}${taken.map(({ optionText }) => optionText).join("")}${all.slice(end)}`;
-  });
+  return words.toSpliced(subcommand === undefined ? 2 : 3, 0, ...added).join(" ");
 }
 
 /** Returns the options of a typed command as hints need them. Paths are absolute, since a hint may be typed later in another folder. */

@@ -124,8 +124,8 @@ export interface CommandContext {
   claimErrors(claim: ErrorClaim): void;
   /** For the same commands: `claim` is called when such code ends the process. Null takes it back. */
   claimExit(claim: ExitClaim | null): void;
-  /** Adds to each command in `text` the options that lead to the cluster of this command, or to `cluster`. Null: to the only one. */
-  formatHint(text: string, cluster?: string | null): string;
+  /** Adds to a command line the options that lead to the cluster of this command, or to `cluster`. Null: to the only one. */
+  formatCommand(commandLine: string, cluster?: string | null): string;
   /** Opens the real runtime of this process. It may be called only once. `name` is the process's name in logs, such as `nimbus`. */
   openRuntime(options: Omit<RealRuntimeOptions, "self">): Runtime;
 }

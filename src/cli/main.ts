@@ -11,7 +11,7 @@ import { version } from "./commands/version.ts";
 import { installCrashHandler } from "./crash-handler.ts";
 import { type Interruption, interruptedExitCode, watchForInterruption } from "./interruption.ts";
 import { parseCommandLine, parseGlobalsForError } from "./program.ts";
-import { getExitCode, loadExplanations, renderError } from "./render-error.ts";
+import { formatErrorJson, getExitCode, loadExplanations, renderError } from "./render-error.ts";
 import { findMisplacedShortOptions } from "./reorder-args.ts";
 import { getShellCommand } from "./shell.ts";
 import { openTerminal } from "./terminal.ts";
@@ -50,7 +50,7 @@ async function runOnce({ signal }: Interruption): Promise<number> {
       interrupted: signal,
       claimErrors,
       claimExit,
-      formatHint,
+      formatCommand,
       openRuntime,
     };
     // With `--`, the user has said which words are for the topology.
@@ -68,23 +68,24 @@ async function runOnce({ signal }: Interruption): Promise<number> {
 
 function showError(error: unknown): number {
   // `npm start` tells how to get the command only when it has succeeded.
-  const format = (text: string) =>
-    process.env.npm_command === "start" ? withShellCommand(formatHint(text)) : formatHint(text);
-  stderr.write(renderError(error, errorGlobals, stderr, format));
+  const format = (command: string) =>
+    process.env.npm_command === "start" ? withShellCommand(formatCommand(command)) : formatCommand(command);
+  const isText = errorGlobals.output === "text";
+  stderr.write(
+    isText ? renderError(error, errorGlobals, stderr, format) : formatErrorJson(error, errorGlobals, format),
+  );
   return getExitCode(error);
 }
 
-function formatHint(text: string, cluster?: string | null): string {
+function formatCommand(commandLine: string, cluster?: string | null): string {
   const options = cluster === undefined ? given : { cluster: cluster ?? given.cluster };
-  const commands = withClusterOptions(text, options, commandTable);
-  return process.env.npm_command === "exec" ? withShellCommand(commands) : commands;
+  const command = withClusterOptions(commandLine, options, commandTable);
+  return process.env.npm_command === "exec" ? withShellCommand(command) : command;
 }
 
 /** A user who starts storm-lab through npm may have no command of that name. Everybody else has just typed one, or an alias. */
-function withShellCommand(text: string): string {
-  const names = ["help", ...commandTable.map(({ name }) => name)].join("|");
-  const command = getShellCommand();
-  return text.replaceAll(new RegExp(`(?<![\\w/.-])storm-lab(?= (${names})\\b)`, "g"), () => command);
+function withShellCommand(commandLine: string): string {
+  return commandLine.replace(/^storm-lab(?= )/, () => getShellCommand());
 }
 
 /** Tells a person once what Ctrl-C does. A process that storm-lab has started leaves this to the one in the foreground. */

@@ -81,12 +81,24 @@ export async function parseCommandLine(
 export function parseGlobalsForError(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,
-): Pick<GlobalOptions, "ascii" | "verbose" | "language"> {
+): Pick<GlobalOptions, "ascii" | "verbose" | "language" | "output"> {
   return {
+    output: parseOutputOption(argv, env),
     language: parseLanguageOption(argv, env),
     ascii: argv.includes("--ascii") || isOn(env.STORM_LAB_ASCII),
     verbose: argv.includes("--verbose") || argv.includes("-v") || isOn(env.STORM_LAB_VERBOSE),
   };
+}
+
+/** A mistake in the other words is JSON, too. The words behind `--` belong to another program. */
+function parseOutputOption(argv: readonly string[], env: NodeJS.ProcessEnv): OutputFormat {
+  const own = argv.includes("--") ? argv.slice(0, argv.indexOf("--")) : argv;
+  const named = own.flatMap((word, index) => {
+    if (word === "-o" || word === "--output") return [own[index + 1]];
+    return /^(?:--output=|-o)(json|ndjson|text)$/.exec(word)?.[1] ?? [];
+  });
+  const format = named.at(-1) ?? env.STORM_LAB_OUTPUT;
+  return format === "json" || format === "ndjson" ? format : "text";
 }
 
 /** Finds `--lang` before the words are read, since help and errors need it too. */

@@ -1,15 +1,21 @@
-/** Prints an error for people: three lines (what, why, what to try), and a stack only if it was asked for. */
+/** Prints an error for people in three lines (what, why, what to try), and for programs as JSON. A stack comes only if it was asked for. */
 import {
+  type ErrorJson,
   type ErrorParts,
   type Explanation,
   escapeControls,
-  exitCodes,
   getErrorMessage,
   isStormLabError,
+  rewriteCommands,
+  StormLabError,
+  toHint,
 } from "../platform/base/index.ts";
 import { type Catalogue, createTranslator, type Language, localize } from "../platform/i18n/index.ts";
 import { toShortageError } from "../runtime/index.ts";
 import type { GlobalOptions, Terminal } from "./command.ts";
+
+/** Makes a command line of a hint work as it is printed. */
+type FormatCommand = (commandLine: string) => string;
 
 /** What each error code means, in Chinese. Null: errors are told in English, or nobody has loaded it. */
 let explanations: Readonly<Record<string, Explanation>> | null = null;
@@ -23,15 +29,15 @@ export function renderError(
   error: unknown,
   globals: Pick<GlobalOptions, "ascii" | "verbose" | "language">,
   terminal: Terminal,
-  hinted: (hint: string) => string = (hint) => hint,
+  formatCommand: FormatCommand = (command) => command,
 ): string {
   const mark = terminal.style("red", globals.ascii ? "x" : "✗");
   const t = createTranslator(texts, globals.language);
-  const { code, what, why, hint, original } = localizeError(error, globals.language);
+  const { code, what, why, hint, original } = localizeError(error, globals.language, formatCommand);
   const sections = [
     ["why", why],
-    ["try", hinted(hint)],
-    ...(original === null ? [] : [["original", hinted(original)] as const]),
+    ["try", hint],
+    ...(original === null ? [] : [["original", original] as const]),
   ] as const;
   const lines = [
     `${mark} ${terminal.style("bold", escapeControls(code))} ${toSingleLine(what)}`,
@@ -41,9 +47,28 @@ export function renderError(
   return `${[...lines, ...trace, ...(globals.verbose ? collectStacks(error) : [])].join("\n")}\n`;
 }
 
+/** Returns one line of JSON, with an `ErrorJson` under the key `error`. */
+export function formatErrorJson(
+  error: unknown,
+  { language, verbose }: Pick<GlobalOptions, "verbose" | "language">,
+  formatCommand: FormatCommand,
+): string {
+  const known = toKnownError(error);
+  const hint = rewriteCommands(toHint(known.messages.hint), formatCommand);
+  const json: ErrorJson = {
+    code: known.code,
+    message: localize(language, known.messages.what),
+    why: localize(language, known.messages.why),
+    hints: [{ text: hint[language], commands: hint.commands }],
+    retriable: known.retriable,
+    trace: [...known.trace, ...(verbose ? collectStacks(error).slice(1) : [])],
+  };
+  return `${JSON.stringify({ error: json })}\n`;
+}
+
 /** Returns the exit code for a process that ends with this error. */
 export function getExitCode(error: unknown): number {
-  return (isStormLabError(error) ? error : toShortageError(error))?.exitCode ?? exitCodes.bug;
+  return toKnownError(error).exitCode;
 }
 
 const texts = {
@@ -57,27 +82,26 @@ interface LocalizedError extends Readonly<Record<"code" | "what" | "why" | "hint
   readonly original: string | null;
 }
 
-function localizeError(error: unknown, language: Language): LocalizedError {
-  const known = isStormLabError(error) ? error : toShortageError(error);
-  const { code, what, why, hint } = known === null ? describeBug(error) : { code: known.code, ...known.messages };
-  const toReaderLanguage = (message: ErrorParts["what"]): string => localize(language, message);
-  const explained = language === "zh" && typeof what === "string" ? explanations?.[code] : undefined;
-  if (explained === undefined)
-    return {
-      code,
-      what: toReaderLanguage(what),
-      why: toReaderLanguage(why),
-      hint: toReaderLanguage(hint),
-      original: null,
-    };
-  const original = [toReaderLanguage(why), toReaderLanguage(hint)].join(
-    /[.!?]$/.test(toReaderLanguage(why)) ? " " : "; ",
-  );
-  return { code, what: toReaderLanguage(what), why: explained.meaning, hint: explained.hint, original };
+function localizeError(error: unknown, language: Language, formatCommand: FormatCommand): LocalizedError {
+  const { code, messages } = toKnownError(error);
+  const ownHint = toHint(messages.hint);
+  const what = localize(language, messages.what);
+  const why = localize(language, messages.why);
+  const hint = rewriteCommands(ownHint, formatCommand)[language];
+  const explained = language === "zh" && typeof messages.what === "string" ? explanations?.[code] : undefined;
+  if (explained === undefined) return { code, what, why, hint, original: null };
+  const original = [why, hint].join(/[.!?]$/.test(why) ? " " : "; ");
+  // The general text often names the same commands.
+  const general = rewriteCommands({ ...ownHint, zh: explained.hint }, formatCommand).zh;
+  return { code, what, why: explained.meaning, hint: general, original };
+}
+
+function toKnownError(error: unknown): StormLabError {
+  return isStormLabError(error) ? error : (toShortageError(error) ?? new StormLabError(describeBug(error)));
 }
 
 /** An unexpected error. */
-function describeBug(error: unknown): Pick<ErrorParts, "code" | "what" | "why" | "hint"> {
+function describeBug(error: unknown): ErrorParts {
   const message = getErrorMessage(error);
   return {
     code: "SL-BUG",

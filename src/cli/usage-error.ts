@@ -1,5 +1,5 @@
 /** Turns commander's messages about a wrong command line into errors in both languages, with a hint. */
-import { exitCodes, StormLabError } from "../platform/base/index.ts";
+import { exitCodes, type Hint, StormLabError, suggest, suggestCommand } from "../platform/base/index.ts";
 
 /** Commander's sentences, and the same in Chinese. */
 const commanderMessages: readonly (readonly [RegExp, string])[] = [
@@ -40,7 +40,6 @@ export function usageError(message: string, commanderCode: string, names: readon
     : /Did you mean (?:one of )?(.*?)[,?]/.exec(guess)?.[1];
   const program = ["storm-lab", ...names].join(" ");
   const help = names.length === 0 ? "storm-lab help" : `${program} --help`;
-  const suggestion = nearest === undefined ? null : nearest.startsWith("-") ? nearest : `${program} ${nearest}`;
   return new StormLabError({
     code: commanderCode === "commander.invalidArgument" ? "SL-COMMAND-VALUE" : "SL-USAGE",
     what: isHelp
@@ -50,9 +49,16 @@ export function usageError(message: string, commanderCode: string, names: readon
       en: "an argument of the command is misspelt, missing or not needed",
       zh: "命令里有词写错了、漏掉了，或是多余的",
     },
-    hint: suggestion === null ? help : { en: `${suggestion}   or   ${help}`, zh: `${suggestion}   或   ${help}` },
+    hint: suggestNearest(program, nearest, help),
     exitCode: exitCodes.usage,
   });
+}
+
+/** `nearest`: the subcommand or the option that was probably meant. */
+function suggestNearest(program: string, nearest: string | undefined, help: string): Hint {
+  if (nearest === undefined) return suggestCommand(help);
+  if (nearest.startsWith("-")) return suggest({ en: `${nearest}   or   {0}`, zh: `${nearest}   或   {0}` }, help);
+  return suggest({ en: "{0}   or   {1}", zh: "{0}   或   {1}" }, `${program} ${nearest}`, help);
 }
 
 function translateToChinese(sentence: string): string {

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type Host, openSshHost, type SshHostOptions } from "../../provision/index.ts";
-import { isStormLabError, must } from "../../src/platform/base/index.ts";
+import { type ErrorCode, isStormLabError, must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { timeouts, withDeadline } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -31,7 +31,7 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
       ...more,
     });
 
-  async function expectFailure(code: string, work: Promise<unknown>): Promise<string> {
+  async function expectFailure(code: ErrorCode, work: Promise<unknown>): Promise<string> {
     const error: unknown = await withDeadline(work, timeouts.response, code).then(
       () => "nothing",
       (thrown: unknown) => thrown,

@@ -4,7 +4,7 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, st
 import { join } from "node:path";
 import { after, afterEach, before, beforeEach, describe, it } from "node:test";
 import { openSshHost, type SshHostOptions, setUpKeys } from "../../provision/index.ts";
-import { isStormLabError, must } from "../../src/platform/base/index.ts";
+import { type ErrorCode, isStormLabError, must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { startProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -39,7 +39,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     ...more,
   });
   const open = (more?: Partial<SshHostOptions>) => openSshHost(buildOptions(more));
-  const expectRefusal = async (code: string, more?: Partial<SshHostOptions>) => {
+  const expectRefusal = async (code: ErrorCode, more?: Partial<SshHostOptions>) => {
     const error: unknown = await open(more).then(
       (host) => host[Symbol.asyncDispose](),
       (thrown: unknown) => thrown,

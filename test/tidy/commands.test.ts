@@ -11,6 +11,7 @@ import {
 } from "../../src/cli/index.ts";
 import { languages } from "../../src/platform/i18n/index.ts";
 import { codeFiles } from "./repository.ts";
+import { walk } from "./rule.ts";
 
 interface CommandEntry {
   readonly path: string;
@@ -28,6 +29,10 @@ const silent: Terminal = {
   rows: 40,
 };
 const commands = commandTable.flatMap((spec) => flattenCommands(spec, ""));
+// The texts of error codes are general sentences, and have a test of their own.
+const hintFiles = codeFiles.filter(
+  ({ path, text }) => /^(src|provision|labs)\/(?!.*error-codes)/.test(path) && /hint|suggest/.test(text),
+);
 
 describe("the command table", () => {
   it("has a one-line summary of each command, argument and option, in each language", () => {
@@ -59,12 +64,18 @@ describe("the command table", () => {
   });
 
   it("accepts each command in an error's hint, exactly as printed", async () => {
-    // The next test reads the texts of error codes, which are sentences.
-    const lines = codeFiles
-      .filter(({ path, text }) => /^(src|provision|labs)\/(?!.*error-codes)/.test(path) && text.includes("hint:"))
-      .flatMap(({ path, tree }) => findHints(tree).flatMap((hint) => findCommands(hint, inHint, path)));
+    const lines = hintFiles.flatMap(({ path, tree }) =>
+      findSuggested(tree).flatMap((line) => findCommands(line, /^storm-lab (.*)/g, path)),
+    );
     assert.deepEqual(await findRejected(lines), []);
     assert.ok(lines.length > 100);
+  });
+
+  it("has no command in the sentence of a hint: suggest takes it as data", () => {
+    const inSentences = hintFiles.flatMap(({ path, tree }) =>
+      findHints(tree).flatMap((hint) => findCommands(hint, inSentence, path)),
+    );
+    assert.deepEqual(inSentences, []);
   });
 
   it("accepts each command in the hint of an error code or of a doctor's finding, in each language", async () => {
@@ -99,10 +110,7 @@ describe("the command table", () => {
   }
 });
 
-/** A command ends at three spaces, or with its sentence. */
-const inHint = /storm-lab ((?:(?! {3}|[;,)，；：、。）]|\.$).)*)/g;
-
-/** In running text a command also ends at a backtick, a colon, a full stop or a Chinese word. */
+/** In running text a command ends at three spaces, a comma, a backtick, a colon, a full stop or a Chinese word. */
 const inSentence = /storm-lab ((?:(?! {3}|[;,)`，；：、。（）\p{Script=Han}]|[.:]( |$)).)*)/gu;
 
 interface Hinted {
@@ -127,21 +135,36 @@ async function findRejected(lines: readonly Hinted[]): Promise<string[]> {
   return refused;
 }
 
-/** Returns each text of each `hint`. A `1` stands for every value in it, since it is both a name and a number. */
-function findHints(node: ts.Node): string[] {
-  if (!ts.isPropertyAssignment(node) || node.name.getText() !== "hint") {
-    const found: string[] = [];
-    ts.forEachChild(node, (child) => void found.push(...findHints(child)));
-    return found;
-  }
+/** Returns the sentences of each `hint`. */
+function findHints(tree: ts.Node): string[] {
   const texts: string[] = [];
-  const collect = (part: ts.Node): void => {
-    if (ts.isStringLiteralLike(part)) texts.push(part.text);
-    else if (ts.isTemplateExpression(part))
-      texts.push(part.head.text + part.templateSpans.map(({ literal }) => `1${literal.text}`).join(""));
-    else ts.forEachChild(part, collect);
-  };
-  collect(node.initializer);
+  walk(tree, (node) => {
+    if (!ts.isPropertyAssignment(node) || node.name.getText() !== "hint") return;
+    const suggested = findSuggested(node);
+    texts.push(...listTexts(node.initializer).filter((text) => !suggested.includes(text)));
+  });
+  return texts;
+}
+
+/** Returns the command lines that `suggest` and `suggestCommand` get. */
+function findSuggested(tree: ts.Node): string[] {
+  const lines: string[] = [];
+  walk(tree, (node) => {
+    if (!ts.isCallExpression(node)) return;
+    const name = node.expression.getText();
+    if (name === "suggestCommand") lines.push(...node.arguments.flatMap(listTexts));
+    if (name === "suggest") lines.push(...node.arguments.slice(1).flatMap(listTexts));
+  });
+  return lines;
+}
+
+/** A `1` stands for every value in a text, since it is both a name and a number. */
+function listTexts(node: ts.Node): string[] {
+  if (ts.isStringLiteralLike(node)) return [node.text];
+  if (ts.isTemplateExpression(node))
+    return [node.head.text + node.templateSpans.map(({ literal }) => `1${literal.text}`).join("")];
+  const texts: string[] = [];
+  ts.forEachChild(node, (child) => void texts.push(...listTexts(child)));
   return texts;
 }
 

@@ -7,7 +7,7 @@ import { renderCommandsPage } from "../../scripts/commands-page.ts";
 import { renderDashboardPage } from "../../scripts/dashboard-page.ts";
 import { renderDifferencesPage } from "../../scripts/differences-page.ts";
 import { renderEnginesPage } from "../../scripts/engines-page.ts";
-import { renderErrorsPage } from "../../scripts/errors-page.ts";
+import { renderErrorCodeType, renderErrorsPage } from "../../scripts/errors-page.ts";
 import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
 import { soaks } from "../../scripts/soak-table.ts";
 import { renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
@@ -106,6 +106,10 @@ describe("error codes and generated documents", () => {
   it("match the sources in docs/errors.md and errors.zh.md (npm run docs)", () => {
     assert.equal(read("docs/errors.md"), renderErrorsPage(getErrorExplanations("en"), "en"));
     assert.equal(read("docs/errors.zh.md"), renderErrorsPage(getErrorExplanations("zh"), "zh"));
+  });
+
+  it("are the members of the type ErrorCode (npm run docs)", () => {
+    assert.equal(read("src/platform/base/error-code.ts"), renderErrorCodeType(allErrorCodes));
   });
 });
 

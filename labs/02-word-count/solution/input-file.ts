@@ -86,6 +86,6 @@ function pipe(path: string): StormLabError {
 }
 
 /** Exit code 2 means that the command got an argument that it cannot use. */
-function refusal(code: string, what: string, why: string, hint: string, cause?: unknown): StormLabError {
+function refusal(code: StormLabError["code"], what: string, why: string, hint: string, cause?: unknown): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: 2, cause });
 }

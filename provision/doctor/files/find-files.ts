@@ -1,5 +1,5 @@
 /** Finds each zoo.cfg and storm.yaml in the files and folders that the user names. */
-import { exitCodes, StormLabError } from "../../../src/platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 
 export interface NamedFiles {
@@ -68,7 +68,10 @@ function noFileError(path: string, kind: string | null): StormLabError {
     code: "SL-DOCTOR-NO-FILE",
     what: kind === "directory" ? `${path} has no zoo.cfg and no storm.yaml` : `${path} is not a zoo.cfg or storm.yaml`,
     why: kind === null ? "there is no such file" : "the doctor reads only these two kinds of files",
-    hint: "give the path of such a file or of its folder; storm-lab doctor   alone checks this machine and its clusters",
+    hint: suggest(
+      "give the path of such a file or of its folder; {0}   alone checks this machine and its clusters",
+      "storm-lab doctor",
+    ),
     exitCode: exitCodes.usage,
   });
 }

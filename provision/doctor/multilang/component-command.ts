@@ -1,6 +1,12 @@
 /** Finds the command that runs a component's file, as a ShellBolt or ShellSpout would name it. */
 
-import { exitCodes, pythonProgram, quoteTypedArg, StormLabError } from "../../../src/platform/base/index.ts";
+import {
+  exitCodes,
+  pythonProgram,
+  quoteTypedArg,
+  StormLabError,
+  suggestCommand,
+} from "../../../src/platform/base/index.ts";
 import { basename, dirname, extname, resolve } from "../../../src/platform/base/paths.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import type { ComponentToExamine } from "./examiner.ts";
@@ -73,7 +79,9 @@ function noProgramError(file: string, isFolder: boolean): StormLabError {
           en: "its file extension is unknown, and it does not begin with a line such as #!/usr/bin/env python3",
           zh: "无法识别文件的扩展名，第一行也不是 #!/usr/bin/env python3 这样的写法",
         },
-    hint: `storm-lab doctor multilang ${quoteTypedArg(file)} ${quoteTypedArg("--")} ${pythonProgram}${isFolder ? " SCRIPT" : ""}`,
+    hint: suggestCommand(
+      `storm-lab doctor multilang ${quoteTypedArg(file)} ${quoteTypedArg("--")} ${pythonProgram}${isFolder ? " SCRIPT" : ""}`,
+    ),
     exitCode: exitCodes.usage,
   });
 }

@@ -1,5 +1,5 @@
 /** The errors of nodes in containers. */
-import { exitCodes, getErrorMessage, StormLabError } from "../../../src/platform/base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, suggest } from "../../../src/platform/base/index.ts";
 
 export function noEngineError(tried: readonly { readonly address: string; readonly error: unknown }[]): StormLabError {
   const reasons = tried.map(
@@ -57,10 +57,10 @@ export function portTakenError(node: string, answer: string, cause: unknown): St
       en: "another program on this machine, or another cluster, listens there",
       zh: "这台机器上的另一个程序或另一个集群占用了它",
     },
-    hint: {
-      en: "storm-lab up --ports free   chooses other ports; or end that program",
-      zh: "storm-lab up --ports free   改用别的端口；或结束那个程序",
-    },
+    hint: suggest(
+      { en: "{0}   chooses other ports; or end that program", zh: "{0}   改用别的端口；或结束那个程序" },
+      "storm-lab up --ports free",
+    ),
     exitCode: exitCodes.conflict,
     cause,
   });
@@ -74,10 +74,11 @@ export function containerLostError(node: string, cause?: unknown): StormLabError
       en: "somebody stopped or removed it, or the container engine has ended",
       zh: "它被停止或删除了，或者容器引擎已结束",
     },
-    hint: {
-      en: "docker ps --all   shows it; storm-lab up   starts it again",
-      zh: "docker ps --all   会列出它；storm-lab up   会重新启动它",
-    },
+    hint: suggest(
+      { en: "{0}   shows it; {1}   starts it again", zh: "{0}   会列出它；{1}   会重新启动它" },
+      "docker ps --all",
+      "storm-lab up",
+    ),
     exitCode: exitCodes.access,
     retriable: true,
     cause,

@@ -1,5 +1,5 @@
 /** The errors of reaching a host and working on it. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../../src/platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { NetError } from "../../../src/runtime/index.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
@@ -249,10 +249,13 @@ export function writeRefusedError(name: string, path: string, reason: string): S
     });
   return fileRefusedError(name, path, {
     why: { en: `the host says: ${reason}`, zh: `主机报错：${reason}` },
-    hint: {
-      en: "on that host, df -h   shows whether the disk is full; then run the command again",
-      zh: "在那台主机上用 df -h   看磁盘是否已满，然后再运行这条命令",
-    },
+    hint: suggest(
+      {
+        en: "on that host, {0}   shows whether the disk is full; then run the command again",
+        zh: "在那台主机上用 {0}   看磁盘是否已满，然后再运行这条命令",
+      },
+      "df -h",
+    ),
   });
 }
 

@@ -1,4 +1,5 @@
 /** `storm-lab check FILE` finds out which guarantee a topology really has. */
+import { suggestCommand } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { captureOutput } from "../user-code-output.ts";
@@ -138,7 +139,7 @@ export const checkWorkerCommand = defineCommand({
     ]);
     const runtime = context.openRuntime({ name: "check-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
     const parent = runtime.processes.parentChannel();
-    if (parent === null) throw startedManuallyError("check", "storm-lab check TOPOLOGY.ts");
+    if (parent === null) throw startedManuallyError("check", suggestCommand("storm-lab check TOPOLOGY.ts"));
     await runCheckProcess(runtime, parent, {
       capturePrints: (onLine) =>
         captureOutput(process, (stream, line) => (stream === "stdout" ? onLine(line) : undefined)),

@@ -1,6 +1,6 @@
 /** `storm-lab component FILE#ID` is what Storm starts for each task of a topology that storm-lab has packed. */
 
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { badOptionError } from "./option-values.ts";
 
@@ -64,10 +64,10 @@ function startedManuallyError(file: string): StormLabError {
       en: "standard input is a terminal; Storm's ShellSpout and ShellBolt start this command, and send it requests",
       zh: "标准输入是终端；这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动和控制",
     },
-    hint: {
-      en: `to run the whole topology: storm-lab local ${quoteTypedArg(file)}`,
-      zh: `运行整个 topology：storm-lab local ${quoteTypedArg(file)}`,
-    },
+    hint: suggest(
+      { en: "to run the whole topology: {0}", zh: "运行整个 topology：{0}" },
+      `storm-lab local ${quoteTypedArg(file)}`,
+    ),
     exitCode: exitCodes.usage,
   });
 }

@@ -1,6 +1,6 @@
 /** `storm-lab localconfvalue KEY` does the same as Storm's command. */
 
-import { exitCodes, findNearest, StormLabError, writeJson } from "../../platform/base/index.ts";
+import { exitCodes, findNearest, StormLabError, suggestCommand, writeJson } from "../../platform/base/index.ts";
 import type { CommandContext } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
@@ -52,7 +52,7 @@ export function unknownKeyError(
   return new StormLabError({
     code: "SL-CONF-KEY",
     ...messages,
-    hint: guess === null ? "docs/storm-yaml.md lists the keys" : `storm-lab ${command} ${guess}`,
+    hint: guess === null ? "docs/storm-yaml.md lists the keys" : suggestCommand(`storm-lab ${command} ${guess}`),
     exitCode: exitCodes.usage,
   });
 }

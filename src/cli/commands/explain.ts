@@ -1,6 +1,6 @@
 /** `storm-lab explain CODE` prints the long text of an error code. Without a code it lists them all. */
 
-import { type Explanation, exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { type Explanation, exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { CommandContext } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { printResult } from "./texts.ts";
@@ -49,7 +49,7 @@ function explainCode(context: CommandContext, entries: Explanations, query: stri
         en: "it is misspelt; a code looks like SL-PORT-BUSY",
         zh: "可能写错了；错误码形如 SL-PORT-BUSY",
       },
-      hint: { en: "storm-lab explain   lists them all", zh: "storm-lab explain   会列出全部" },
+      hint: suggest({ en: "{0}   lists them all", zh: "{0}   会列出全部" }, "storm-lab explain"),
       exitCode: exitCodes.usage,
     });
   }

@@ -1,5 +1,6 @@
 /** `storm-lab local FILE` runs a topology to its end, without a cluster. */
 
+import { suggest } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
 import { fluxOptions } from "./flux-options.ts";
@@ -108,10 +109,13 @@ export const localWorkerCommand = defineCommand({
     const runtime = context.openRuntime({ name: "local-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
     const parent = runtime.processes.parentChannel();
     if (parent === null)
-      throw startedManuallyError("local", {
-        en: "to run a topology in several workers: storm-lab local TOPOLOGY.ts --workers 2",
-        zh: "用多个 worker 运行 topology：storm-lab local TOPOLOGY.ts --workers 2",
-      });
+      throw startedManuallyError(
+        "local",
+        suggest(
+          { en: "to run a topology in several workers: {0}", zh: "用多个 worker 运行 topology：{0}" },
+          "storm-lab local TOPOLOGY.ts --workers 2",
+        ),
+      );
     // Ctrl-C reaches the whole process group, but the parent decides when its workers stop.
     await runWorkerProcess({
       runtime,

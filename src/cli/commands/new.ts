@@ -62,7 +62,7 @@ async function writeLab(context: CommandContext, folder: string, template: strin
   printResult(
     context,
     { folder, id },
-    `${message}\n\n  ${context.formatHint(`storm-lab lab verify ${quoteTypedArg(folder)}`)}\n`,
+    `${message}\n\n  ${context.formatCommand(`storm-lab lab verify ${quoteTypedArg(folder)}`)}\n`,
   );
 }
 
@@ -94,5 +94,9 @@ async function writeProject(context: CommandContext, name: string, language: "ja
   }
   const first = language === "java" ? "storm-lab local ." : "storm-lab local topology.ts";
   const message = getCommandTranslator(context)("wroteProject", { folder: name });
-  printResult(context, { folder: name }, `${message}\n\n  ${formatCdCommand(name)}\n  ${context.formatHint(first)}\n`);
+  printResult(
+    context,
+    { folder: name },
+    `${message}\n\n  ${formatCdCommand(name)}\n  ${context.formatCommand(first)}\n`,
+  );
 }

@@ -1,6 +1,6 @@
 /** Runs `storm-lab results`: it prints the results once, or again at each change. */
 
-import { escapeControls, exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { escapeControls, exitCodes, quoteTypedArg, StormLabError, suggestCommand } from "../../platform/base/index.ts";
 import { displayWidth, truncateLine, wrapText } from "../../platform/i18n/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
@@ -49,7 +49,7 @@ function watchAllError(name: string): StormLabError {
       en: "the workers would copy all their entries again and again",
       zh: "那样 worker 会一遍又一遍地复制所有条目",
     },
-    hint: `storm-lab results ${quoteTypedArg(name)} --all`,
+    hint: suggestCommand(`storm-lab results ${quoteTypedArg(name)} --all`),
     exitCode: exitCodes.usage,
   });
 }
@@ -136,7 +136,7 @@ function renderResults(
     ...(stdout.interactive ? { columns: stdout.columns } : {}),
     rowsMax,
     linesMax,
-    formatHint: (text) => context.formatHint(text),
+    formatCommand: (command) => context.formatCommand(command),
   });
 }
 

@@ -53,7 +53,7 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       warnAboutAddons(context, event.addons);
       break;
     case "waitingForName":
-      context.stderr.write(`${context.formatHint(translate("awaitsEnd", { name: quoteTypedArg(event.name) }))}\n`);
+      context.stderr.write(`${describeWaitForName(context, event.name)}\n`);
       break;
     case "uploadProgress":
       drawUploadBar(context, event.sentBytes, event.totalBytes);
@@ -70,7 +70,7 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "waitingForTuples":
       printText(
         context,
-        `${context.formatHint(createTranslator(flowTexts, language)("awaitsTuples", { name: escapeControls(event.name) }))}\n`,
+        `${createTranslator(flowTexts, language)("awaitsTuples", { name: escapeControls(event.name) })}\n`,
       );
       break;
     case "tupleFlow":
@@ -134,10 +134,17 @@ function groupByWorker(
 export function printNextCommands(context: CommandContext, topology: string, { config }: ConfInput["options"]): void {
   // `status` looks at a cluster that `up` made.
   const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteTypedArg(topology)} -w 0`];
-  const commands = suggestions.map((suggestion) => `storm-lab ${suggestion}`).join("   ");
-  printText(context, `\n${getCommandTranslator(context)("next")}  ${context.formatHint(commands)}\n`);
-  const hint = getCommandTranslator(context)("resultsHint", { name: quoteTypedArg(topology) });
-  printText(context, `${context.formatHint(hint)}\n`);
+  const commands = suggestions.map((suggestion) => context.formatCommand(`storm-lab ${suggestion}`));
+  const t = getCommandTranslator(context);
+  printText(context, `\n${t("next")}  ${commands.join("   ")}\n`);
+  const command = context.formatCommand(`storm-lab results ${quoteTypedArg(topology)} --watch`);
+  printText(context, `${t("resultsHint", { command })}\n`);
+}
+
+function describeWaitForName(context: CommandContext, topology: string): string {
+  const name = quoteTypedArg(topology);
+  const command = context.formatCommand(`storm-lab kill ${name} -w 0`);
+  return getCommandTranslator(context)("awaitsEnd", { name, command });
 }
 
 export function renderBar({ globals }: CommandContext, done: number, total: number): string {

@@ -164,8 +164,8 @@ const texts = {
   },
   killedOld: { en: "Killed the old {name}.", zh: "已终止旧的 {name}。" },
   awaitsEnd: {
-    en: "waiting until the old {name} has ended; storm-lab kill {name} -w 0   ends it at once",
-    zh: "正在等待旧的 {name} 结束；storm-lab kill {name} -w 0   让它立即结束",
+    en: "waiting until the old {name} has ended; {command}   ends it at once",
+    zh: "正在等待旧的 {name} 结束；{command}   让它立即结束",
   },
   noComponentErrors: { en: "No component of {name} has reported an error.", zh: "{name} 的组件都没有报告错误。" },
   stormSize: { en: "(150 MB, once for all clusters here)", zh: "（150 MB，本机的所有集群共用）" },
@@ -367,8 +367,8 @@ const texts = {
 
   // results
   resultsHint: {
-    en: "storm-lab results {name} --watch   shows what it publishes and prints",
-    zh: "storm-lab results {name} --watch   显示它发布和打印的内容",
+    en: "{command}   shows what it publishes and prints",
+    zh: "{command}   显示它发布和打印的内容",
   },
   resultsWatched: { en: "{id}   Ctrl-C ends the watch", zh: "{id}   按 Ctrl-C 结束" },
   resultsAwaited: {

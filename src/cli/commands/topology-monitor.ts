@@ -1,6 +1,6 @@
 /** `storm-lab monitor NAME` prints how much a component emits, line by line, in the format of Storm's Monitor. */
 
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { ExecutorStats, ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
@@ -113,10 +113,10 @@ function unknownComponentError(name: string, component: string): StormLabError {
     code: "SL-MONITOR-COMPONENT",
     what: { en: `component: ${component} not found`, zh: `没有组件 ${component}` },
     why: { en: `no executor of ${name} runs it`, zh: `${name} 没有运行它的 executor` },
-    hint: {
-      en: `storm-lab monitor ${quoteTypedArg(name)}   lists the components`,
-      zh: `storm-lab monitor ${quoteTypedArg(name)}   列出它的组件`,
-    },
+    hint: suggest(
+      { en: "{0}   lists the components", zh: "{0}   列出它的组件" },
+      `storm-lab monitor ${quoteTypedArg(name)}`,
+    ),
     exitCode: exitCodes.usage,
   });
 }

@@ -4,6 +4,8 @@
  */
 import { inspect } from "node:util";
 import type { Text } from "../i18n/index.ts";
+import type { ErrorCode } from "./error-code.ts";
+import type { Hint } from "./hint.ts";
 
 /** Exit codes of the command line; the meaning of each is documented in docs/errors.md. */
 export const exitCodes = {
@@ -26,13 +28,13 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
 export interface ErrorParts {
   /** Stable, `SL-` followed by capitals and dashes; registered in `error-codes.ts` of the module that throws it. */
-  readonly code: string;
+  readonly code: ErrorCode;
   /** One sentence: what went wrong, with the offending value in it. In every language where students meet it. */
   readonly what: string | Text;
   /** One sentence: the usual cause. */
   readonly why: string | Text;
-  /** One sentence or command: the way out. A command alone needs no translation. */
-  readonly hint: string | Text;
+  /** One sentence or command: the way out. `suggest` makes one that has commands. */
+  readonly hint: string | Text | Hint;
   /** Default: `exitCodes.bug`. */
   readonly exitCode?: ExitCode;
   /** Whether the same call may succeed later without a change by the caller. Default: false. */
@@ -57,7 +59,7 @@ export class StormLabError extends Error {
   /** The same for all errors of storm-lab. Use `code` to tell them apart. */
   override readonly name = "StormLabError";
   /** The stable code, such as `SL-CONF-VALUE`. docs/errors.md explains each. */
-  readonly code: string;
+  readonly code: ErrorCode;
   /** The usual cause, in English. */
   readonly why: string;
   /** What to try, in English. */
@@ -93,7 +95,7 @@ export interface ErrorData extends Omit<ErrorParts, "cause"> {
   readonly cause?: { readonly message: string; readonly stack: string };
 }
 
-export function isStormLabError(error: unknown, code?: string): error is StormLabError {
+export function isStormLabError(error: unknown, code?: ErrorCode): error is StormLabError {
   return (
     error instanceof Error &&
     error.name === "StormLabError" &&

@@ -1,7 +1,9 @@
 /** This module holds what every other room needs. Nothing here knows Storm. */
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
 export { formatCsv } from "./csv.ts";
+export type { ErrorCode } from "./error-code.ts";
 export { getErrorHeadline } from "./error-headline.ts";
+export { type ErrorJson, findErrorJson } from "./error-json.ts";
 export {
   type ErrorCodes,
   type ErrorData,
@@ -19,6 +21,7 @@ export {
 export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "./escape-text.ts";
 export { isRecord, readJson, readPythonJson, writeJson, writePythonJson } from "./exact-json.ts";
 export { FrameDecoder } from "./frame-decoder.ts";
+export { type Hint, rewriteCommands, suggest, suggestCommand, toHint } from "./hint.ts";
 export { splitLines } from "./lines.ts";
 export { findMax, findMin, pushAll } from "./lists.ts";
 export { LongMap } from "./long-map.ts";

@@ -1,6 +1,6 @@
 /** The sentences about a refused connection: one for the client, and one for the cluster's log. This code is pure. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type ServiceName, serviceNames } from "./allow-list.ts";
 
@@ -48,10 +48,13 @@ export function notAllowedError(where: string, refusal: Refusal): StormLabError 
       en: `the cluster ${cluster} accepts only its own hosts and the addresses on its allow list`,
       zh: `集群 ${cluster} 只接受它自己的主机和允许列表里的地址`,
     },
-    hint: {
-      en: `check that you mean this cluster. To let you in, its owner types: ${command}`,
-      zh: `先确认你要连的是这个集群。要让你连接，请它的所有者输入：${command}`,
-    },
+    hint: suggest(
+      {
+        en: "check that you mean this cluster. To let you in, its owner types: {0}",
+        zh: "先确认你要连的是这个集群。要让你连接，请它的所有者输入：{0}",
+      },
+      command,
+    ),
     exitCode: exitCodes.access,
   });
 }

@@ -3,7 +3,7 @@
  * process code. After a turn of a process, every promise settles before anything else happens.
  */
 
-import { StormLabError } from "../../platform/base/index.ts";
+import { type ErrorParts, StormLabError } from "../../platform/base/index.ts";
 import { repeatSettled } from "../real/settle.ts";
 import { EventHeap, type SimulatedEvent } from "./event-heap.ts";
 
@@ -92,14 +92,14 @@ export class Scheduler {
   }
 }
 
-const alreadyRunning = {
+const alreadyRunning: ErrorParts = {
   code: "SL-SIM-RUNNING",
   what: "The simulated world is already running.",
   why: "run, until or finish was called before an earlier call had ended.",
   hint: "Await each call before the next one.",
 };
 
-function runawayError(timeUs: number) {
+function runawayError(timeUs: number): ErrorParts {
   return {
     code: "SL-SIM-RUNAWAY",
     what: `More than ${eventsAtOneTime} events happened at ${timeUs / 1000} ms of virtual time.`,

@@ -3,7 +3,7 @@
  * the byte. Time passes only while a test runs the world.
  */
 
-import { StormLabError } from "../../platform/base/index.ts";
+import { type ErrorParts, StormLabError } from "../../platform/base/index.ts";
 import type { LogLine } from "../log.ts";
 import { hashText } from "../random.ts";
 import type { LogLevel } from "../runtime.ts";
@@ -288,7 +288,7 @@ export class SimulatedWorld {
   }
 }
 
-function hostIsDownError(name: string) {
+function hostIsDownError(name: string): ErrorParts {
   return {
     code: "SL-SIM-HOST",
     what: `The simulated host ${name} is off.`,
@@ -297,7 +297,7 @@ function hostIsDownError(name: string) {
   };
 }
 
-function noSuchProgramError(name: string) {
+function noSuchProgramError(name: string): ErrorParts {
   return {
     code: "SL-SIM-PROGRAM",
     what: `The simulated world knows no program ${name}.`,
@@ -306,7 +306,7 @@ function noSuchProgramError(name: string) {
   };
 }
 
-function missedDeadlineError(what: string, nowMs: number, seed: number) {
+function missedDeadlineError(what: string, nowMs: number, seed: number): ErrorParts {
   return {
     code: "SL-SIM-DEADLINE",
     what: `At ${nowMs.toFixed(3)} ms of virtual time this had not happened: ${what} (seed ${seed}).`,

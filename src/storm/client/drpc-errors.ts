@@ -1,5 +1,5 @@
 /** Says for each DRPC server why it did not answer. */
-import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, suggest } from "../../platform/base/index.ts";
 import { DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
 
 export interface ServerFailure {
@@ -15,7 +15,12 @@ export function noDRPCServerError(functionName: string, failures: readonly Serve
     code: "SL-DRPC-NO-SERVER",
     what: `no DRPC server answers the call of "${functionName}" (${[...reasons.keys()].join(", ")})`,
     why: [...reasons.values()].join("; "),
-    hint: "storm-lab start   starts a stopped one; storm-lab scale drpc=1   adds one; storm-lab drpc --standalone   needs no cluster",
+    hint: suggest(
+      "{0}   starts a stopped one; {1}   adds one; {2}   needs no cluster",
+      "storm-lab start",
+      "storm-lab scale drpc=1",
+      "storm-lab drpc --standalone",
+    ),
     exitCode: exitCodes.noCluster,
     retriable: true,
     cause: failures.at(-1)?.error,
@@ -48,7 +53,10 @@ export function drpcTimeoutError(functionName: string, timeoutMs: number, cause:
     code: "SL-DRPC-DEADLINE",
     what: `the call of "${functionName}" was not answered within ${timeoutMs} ms`,
     why: "no topology answers this function, or it needs more time",
-    hint: "check the function's name; storm-lab list   shows whether its topology runs; if so, raise --timeout or timeoutMs",
+    hint: suggest(
+      "check the function's name; {0}   shows whether its topology runs; if so, raise --timeout or timeoutMs",
+      "storm-lab list",
+    ),
     exitCode: exitCodes.deadline,
     cause,
   });

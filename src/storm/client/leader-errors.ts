@@ -1,5 +1,5 @@
 /** Explains why no leader was found, for the person who has to repair it. */
-import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, getErrorMessage, isStormLabError, StormLabError, suggest } from "../../platform/base/index.ts";
 
 export interface SeedFailure {
   /** The seed as `host:port`. */
@@ -58,10 +58,14 @@ function buildHint(failures: readonly SeedFailure[], lost: string | null): Bilin
       en: "on that nimbus, set storm.local.hostname to a name by which this machine can reach it",
       zh: "在那个 nimbus 上把 storm.local.hostname 设为从这里能连到它的名字",
     };
-  return {
-    en: "storm-lab up   makes a cluster; storm-lab start   starts a stopped one; --cluster NAME or --config FILE names another",
-    zh: "storm-lab up   创建集群；storm-lab start   启动已停止的集群；--cluster 名字 或 --config 文件 指定另一个集群",
-  };
+  return suggest(
+    {
+      en: "{0}   makes a cluster; {1}   starts a stopped one; --cluster NAME or --config FILE names another",
+      zh: "{0}   创建集群；{1}   启动已停止的集群；--cluster 名字 或 --config 文件 指定另一个集群",
+    },
+    "storm-lab up",
+    "storm-lab start",
+  );
 }
 
 function describeFailure({ seed, leader, error }: SeedFailure): BilingualText {

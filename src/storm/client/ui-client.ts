@@ -2,7 +2,14 @@
  * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that resume after the daemon was away. Use it like `await
  * ui.get("cluster/summary")`.
  */
-import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import {
+  exitCodes,
+  getErrorMessage,
+  isStormLabError,
+  StormLabError,
+  suggest,
+  suggestCommand,
+} from "../../platform/base/index.ts";
 import type { HttpResponseHead } from "../../platform/wire/http/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
@@ -208,7 +215,7 @@ function uiUnreachableError(url: string, reason: string, cause?: unknown): Storm
     code: "SL-UI-AWAY",
     what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
     why: "it does not run, is busy, or another program uses its port",
-    hint: "storm-lab status   shows whether it runs; storm-lab start ui1   starts it",
+    hint: suggest("{0}   shows whether it runs; {1}   starts it", "storm-lab status", "storm-lab start ui1"),
     exitCode: exitCodes.noCluster,
     retriable: true,
     cause,
@@ -226,7 +233,10 @@ function requestRefusedError(target: string, status: number, text: string): Stor
     code: "SL-UI-REFUSED",
     what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
     why: parseErrorMessage(text) ?? "it gives no reason",
-    hint: status === 401 || status === 403 ? 'read the section "Who may ask" in docs/ui.md' : "storm-lab status",
+    hint:
+      status === 401 || status === 403
+        ? 'read the section "Who may ask" in docs/ui.md'
+        : suggestCommand("storm-lab status"),
     exitCode: exitCodes.refused,
     retriable: status >= 500,
   });
@@ -259,7 +269,7 @@ function notHttpError(url: string): StormLabError {
     code: "SL-UI-AWAY",
     what: `${url} is not an address of a ui daemon`,
     why: "the address must begin with http:",
-    hint: "storm-lab open --print   shows the right address",
+    hint: suggest("{0}   shows the right address", "storm-lab open --print"),
     exitCode: exitCodes.usage,
   });
 }

@@ -129,7 +129,7 @@ async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: strin
     try {
       if (await writeOwn(session, znodes, path, data)) return;
     } catch (error) {
-      const passing = ["SL-ZK-CONNECTION-LOSS", "SL-ZK-SESSION-EXPIRED", "SL-ZK-NO-NODE", "SL-ZK-NODE-EXISTS"];
+      const passing = ["SL-ZK-CONNECTION-LOSS", "SL-ZK-SESSION-EXPIRED", "SL-ZK-NO-NODE", "SL-ZK-NODE-EXISTS"] as const;
       if (!passing.some((code) => isStormLabError(error, code))) throw error;
     }
   }

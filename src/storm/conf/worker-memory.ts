@@ -125,7 +125,7 @@ function describeLimit(limit: MemoryProblem["limit"]) {
 }
 
 function explain(problem: Omit<MemoryProblem, "usedMb">, topologyName: string | null) {
-  return { why: describeState(problem.state), hint: suggest(problem, topologyName), exitCode: exitCodes.refused };
+  return { why: describeState(problem.state), hint: chooseHint(problem, topologyName), exitCode: exitCodes.refused };
 }
 
 function describeState(state: LargestState | null) {
@@ -143,7 +143,7 @@ function describeState(state: LargestState | null) {
   };
 }
 
-function suggest({ limit, limitMb }: Omit<MemoryProblem, "usedMb">, topologyName: string | null) {
+function chooseHint({ limit, limitMb }: Omit<MemoryProblem, "usedMb">, topologyName: string | null) {
   if (limit === "machine")
     return {
       en: "keep fewer keys, keep them in a database, or spread them over more machines",
@@ -156,5 +156,6 @@ function suggest({ limit, limitMb }: Omit<MemoryProblem, "usedMb">, topologyName
   return {
     en: `keep fewer keys, use more workers, or allow more memory: ${command ?? `run it with ${options}`}`,
     zh: `少保存一些 key，使用更多 worker，或允许使用更多内存：${command ?? `运行时加上 ${options}`}`,
+    commands: command === null ? [] : [command],
   };
 }

@@ -1,6 +1,14 @@
 /** The errors of a jar and of the program in it. */
 
-import { exitCodes, findNearest, formatUnsetCommand, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import {
+  exitCodes,
+  findNearest,
+  formatUnsetCommand,
+  quoteTypedArg,
+  StormLabError,
+  suggest,
+  suggestCommand,
+} from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 
 export type JarCommand = "submit" | "local" | "check";
@@ -40,7 +48,7 @@ function classNotFoundError(
       en: "a jar has many classes; the one that submits the topology must stand after the jar, before its arguments",
       zh: "jar 里有很多类；负责提交 topology 的那个类要写在 jar 之后、它的参数之前",
     },
-    hint: formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args),
+    hint: suggestCommand(formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args)),
     exitCode: exitCodes.usage,
   });
 }
@@ -63,7 +71,7 @@ export function wrongClassError(
             en: `jar tf ${quoteTypedArg(jar)} lists what is in it`,
             zh: `jar tf ${quoteTypedArg(jar)} 会列出其中的内容`,
           }
-        : formatCommand(command, [jar, meant], args),
+        : suggestCommand(formatCommand(command, [jar, meant], args)),
     exitCode: exitCodes.usage,
   });
 }
@@ -78,10 +86,13 @@ export function submissionBrokenError(callBytesMax: number): StormLabError {
       en: `the topology is probably too large: its spouts, bolts and conf may take ${limit}`,
       zh: `topology 很可能太大：它的 spout、bolt 和配置最多只能占 ${limit}`,
     },
-    hint: {
-      en: "load large data in open or prepare, not in a constructor; storm-lab logs nimbus   shows the size",
-      zh: "在 open 或 prepare 里加载大的数据，不要在构造函数里；storm-lab logs nimbus   会显示大小",
-    },
+    hint: suggest(
+      {
+        en: "load large data in open or prepare, not in a constructor; {0}   shows the size",
+        zh: "在 open 或 prepare 里加载大的数据，不要在构造函数里；{0}   会显示大小",
+      },
+      "storm-lab logs nimbus",
+    ),
     exitCode: exitCodes.refused,
   });
 }
@@ -93,10 +104,13 @@ export function noJavaOnNodesError(versions: string, isInContainers: boolean): S
     what: { en: "no node of this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },
     why: { en: `they need Java 17 or later (${versions})`, zh: `需要 Java 17 或更新的版本（${versions}）` },
     hint: isInContainers
-      ? {
-          en: "install Java on this machine, such as the package openjdk-17-jre-headless; then run storm-lab up",
-          zh: "在本机安装 Java，例如软件包 openjdk-17-jre-headless，再运行 storm-lab up",
-        }
+      ? suggest(
+          {
+            en: "install Java on this machine, such as the package openjdk-17-jre-headless; then run {0}",
+            zh: "在本机安装 Java，例如软件包 openjdk-17-jre-headless，再运行 {0}",
+          },
+          "storm-lab up",
+        )
       : {
           en: "install Java on a node, such as the package openjdk-17-jre-headless; the cluster notices it within a minute",
           zh: "在节点上安装 Java，例如软件包 openjdk-17-jre-headless；集群一分钟内就会发现",
@@ -128,10 +142,13 @@ export function stormTooOldError(
       en: `STORM_HOME or --storm-home names ${home}, but storm-lab needs Storm 2 or later`,
       zh: `STORM_HOME 或 --storm-home 指向 ${home}，而 storm-lab 需要 Storm 2 或更新的版本`,
     },
-    hint: {
-      en: `${unset}   and leave out --storm-home; then storm-lab gets the right Storm itself`,
-      zh: `${unset}   并去掉 --storm-home；storm-lab 会自己获取合适的 Storm`,
-    },
+    hint: suggest(
+      {
+        en: "{0}   and leave out --storm-home; then storm-lab gets the right Storm itself",
+        zh: "{0}   并去掉 --storm-home；storm-lab 会自己获取合适的 Storm",
+      },
+      unset,
+    ),
     exitCode: exitCodes.preflight,
   });
 }

@@ -1,6 +1,6 @@
 /** Explains why the program in a jar has failed, from the exception that Java has printed. This code is pure. */
 
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { formatCommand, type JarCommand } from "./jar-errors.ts";
@@ -151,10 +151,13 @@ function adviseKill(name: string): Advice {
   const kill = `storm-lab kill ${quoteTypedArg(name)} -w 0`;
   return {
     why: { en: `a topology named ${name} runs on this cluster`, zh: `这个集群上已有名为 ${name} 的 topology` },
-    hint: {
-      en: `${kill}   ends it; or add --replace to the same command`,
-      zh: `${kill}   会终止它；也可以在同一条命令后加上 --replace`,
-    },
+    hint: suggest(
+      {
+        en: "{0}   ends it; or add --replace to the same command",
+        zh: "{0}   会终止它；也可以在同一条命令后加上 --replace",
+      },
+      kill,
+    ),
   };
 }
 
@@ -177,7 +180,7 @@ function adviseLocal({ jar, mainClass, args }: ProgramRun): Advice {
       en: "the program makes its own LocalCluster; only a StormSubmitter submits to a cluster",
       zh: "程序自己创建了 LocalCluster；只有 StormSubmitter 才会提交到集群",
     },
-    hint: args.length === 0 ? addName : formatCommand("local", [jar, mainClass], args),
+    hint: args.length === 0 ? addName : suggestCommand(formatCommand("local", [jar, mainClass], args)),
   };
 }
 

@@ -6,6 +6,7 @@ import {
   getErrorMessage,
   quoteTypedArg,
   StormLabError,
+  suggest,
   truncateText,
 } from "../../platform/base/index.ts";
 import { isAbsolute, join } from "../../platform/base/paths.ts";
@@ -93,6 +94,7 @@ export function processTimeoutError(
     hint: {
       en: `make it answer sooner, or give it more time: ${command ?? `put ${entry} into the topology's conf`}`,
       zh: `让它更快地应答，或给它更多时间：${command ?? `在 topology 的配置里写上 ${entry}`}`,
+      commands: command === null ? [] : [command],
     },
     exitCode: exitCodes.refused,
   });
@@ -126,10 +128,13 @@ export function invalidOutputError(name: ProcessName, text: string, reason: stri
       en: `it may write only messages of the protocol to standard output (${reason})`,
       zh: `它的标准输出只能用于协议（${reason}）`,
     },
-    hint: {
-      en: `print to standard error, or log; try in the topology's folder: storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
-      zh: `打印到标准错误，或用协议写日志；在 topology 的文件夹里试试：storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
-    },
+    hint: suggest(
+      {
+        en: "print to standard error, or log; try in the topology's folder: {0}",
+        zh: "打印到标准错误，或用协议写日志；在 topology 的文件夹里试试：{0}",
+      },
+      `storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
+    ),
     exitCode: exitCodes.refused,
   });
 }
@@ -145,10 +150,10 @@ export function noHandshakeError(name: ProcessName, got: string): StormLabError 
       en: 'a component must answer the first message with {"pid": …}',
       zh: '组件收到第一条消息后，必须先回答 {"pid": …}',
     },
-    hint: {
-      en: `in the folder of the topology's file: storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
-      zh: `在 topology 文件所在的文件夹里：storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
-    },
+    hint: suggest(
+      { en: "in the folder of the topology's file: {0}", zh: "在 topology 文件所在的文件夹里：{0}" },
+      `storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
+    ),
     exitCode: exitCodes.refused,
   });
 }

@@ -1,5 +1,5 @@
 /** Holds calls back until nimbus has started: before that, it would answer from data that it has not read yet. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Handlers } from "../../platform/rpc/index.ts";
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
@@ -48,7 +48,11 @@ function notReadyError(timeoutMs: number): StormLabError {
     code: "SL-NIMBUS-NOT-READY",
     what: `nimbus has been starting for more than ${timeoutMs} ms and cannot answer yet`,
     why: "it waits for ZooKeeper, which keeps all its data",
-    hint: "storm-lab status   shows whether a majority of the ZooKeeper servers runs; storm-lab logs nimbus   shows more",
+    hint: suggest(
+      "{0}   shows whether a majority of the ZooKeeper servers runs; {1}   shows more",
+      "storm-lab status",
+      "storm-lab logs nimbus",
+    ),
     exitCode: exitCodes.noCluster,
     retriable: true,
   });

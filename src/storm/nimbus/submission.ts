@@ -166,7 +166,8 @@ export class Submissions {
       // A topology that may have been created keeps its code.
       if (known) throw error;
       await this.#discard(id, term);
-      const isLeadLost = ["SL-STATE-NOT-LEADER", "SL-ZK-SESSION-EXPIRED"].some((code) => isStormLabError(error, code));
+      const isLeadLost =
+        isStormLabError(error, "SL-STATE-NOT-LEADER") || isStormLabError(error, "SL-ZK-SESSION-EXPIRED");
       throw isLeadLost ? new LeadLostError(getErrorMessage(error)) : error;
     } finally {
       this.#ids.delete(id);

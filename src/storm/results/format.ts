@@ -1,5 +1,5 @@
 /** Turns results into lines for a terminal. The lines hold no control characters. This code is pure. */
-import { escapeControls, findMax } from "../../platform/base/index.ts";
+import { escapeControls, findMax, rewriteCommands, toHint } from "../../platform/base/index.ts";
 import { createTranslator, displayWidth, type Language, padEnd, truncateLine } from "../../platform/i18n/index.ts";
 import type { UiResults, UiResultTable } from "../client/index.ts";
 import { tabulate } from "./tables.ts";
@@ -18,8 +18,8 @@ export interface FormatResultsOptions {
   readonly rowsMax?: number | undefined;
   /** The most lines of each task. Default: all that are kept, which is 10. */
   readonly linesMax?: number;
-  /** Rewrites the commands in a note, so that they work as they are printed. Default: they stay. */
-  readonly formatHint?: (text: string) => string;
+  /** Rewrites a command line in a note, so that it works as it is printed. Default: it stays. */
+  readonly formatCommand?: (commandLine: string) => string;
 }
 
 const defaultRowsMax = 8;
@@ -35,10 +35,10 @@ export function formatResults(results: TopologyResults, options: FormatResultsOp
 
 /** Like `formatResults`, for what the ui daemon answers. `rowsMax` has no effect here. */
 export function formatResultsView({ tables, printed, notes }: UiResults, options: FormatResultsOptions): string[] {
-  const { language, linesMax, formatHint = (text) => text } = options;
+  const { language, linesMax, formatCommand = (command) => command } = options;
   const t = createTranslator(texts, language);
   const blocks = [
-    ...notes.map((note) => formatHint(note[language]).split("\n").map(escapeControls)),
+    ...notes.map((note) => rewriteCommands(toHint(note), formatCommand)[language].split("\n").map(escapeControls)),
     ...tables.map((table) => formatResultTable(table, options)),
     ...printed.map(({ task, lines }) => [
       task === null ? t("printedOutside") : t("printedBy", { task: escapeControls(task) }),

@@ -12,44 +12,44 @@ export const texts = {
     zh: "{names} 很大，所以每个 task 只发送最大的或最前面的条目。如果多个 task 有同一个 key，它的数字可能偏小。",
   },
   listAll: {
-    en: "storm-lab results {name} --all   lists every entry",
-    zh: "storm-lab results {name} --all   列出所有条目",
+    en: "{command}   lists every entry",
+    zh: "{command}   列出所有条目",
   },
   error: {
-    en: "{component} has reported an error: {error}\nstorm-lab get-errors {name}   shows all of it",
-    zh: "{component} 报告了错误：{error}\nstorm-lab get-errors {name}   显示完整内容",
+    en: "{component} has reported an error: {error}\n{command}   shows all of it",
+    zh: "{component} 报告了错误：{error}\n{command}   显示完整内容",
   },
   silent: {
-    en: "No answer from the worker at {workers}. You see the values that it has saved last.\nstorm-lab logs {name}   shows its log",
-    zh: "{workers} 上的 worker 没有应答。显示的是它最后保存的值。\nstorm-lab logs {name}   显示它的日志",
+    en: "No answer from the worker at {workers}. You see the values that it has saved last.\n{command}   shows its log",
+    zh: "{workers} 上的 worker 没有应答。显示的是它最后保存的值。\n{command}   显示它的日志",
   },
   unreachable: {
-    en: "The results of {workers} are missing: no answer from the supervisor there.\nstorm-lab status   shows what runs",
-    zh: "缺少 {workers} 的结果：那里的 supervisor 没有应答。\nstorm-lab status   显示哪些进程在运行",
+    en: "The results of {workers} are missing: no answer from the supervisor there.\n{command}   shows what runs",
+    zh: "缺少 {workers} 的结果：那里的 supervisor 没有应答。\n{command}   显示哪些进程在运行",
   },
   apacheElsewhere: {
     en:
       "The results of {workers} cannot be shown. Apache Storm does not pass results on, and the files of its workers are on another " +
-      "machine.\nstorm-lab logs {name}   shows what the tasks print",
+      "machine.\n{command}   shows what the tasks print",
     zh:
       "无法显示 {workers} 的结果。Apache Storm 不转发结果，而它的 worker 的文件在另一台机器上。\n" +
-      "storm-lab logs {name}   显示各个 task 打印的内容",
+      "{command}   显示各个 task 打印的内容",
   },
   someStarting: {
     en: "The results of {workers} are missing: the worker there is starting.",
     zh: "缺少 {workers} 的结果：那里的 worker 正在启动。",
   },
   noWorkers: {
-    en: "No results yet: the topology has no worker. {scheduling}\nstorm-lab status   shows the free slots",
-    zh: "还没有结果：这个 topology 没有 worker。{scheduling}\nstorm-lab status   显示空闲的 slot",
+    en: "No results yet: the topology has no worker. {scheduling}\n{command}   shows the free slots",
+    zh: "还没有结果：这个 topology 没有 worker。{scheduling}\n{command}   显示空闲的 slot",
   },
   inactive: {
-    en: "No results yet: the topology is not active.\nstorm-lab activate {name}   starts its spouts",
-    zh: "还没有结果：这个 topology 没有激活。\nstorm-lab activate {name}   启动它的 spout",
+    en: "No results yet: the topology is not active.\n{command}   starts its spouts",
+    zh: "还没有结果：这个 topology 没有激活。\n{command}   启动它的 spout",
   },
   starting: {
-    en: "No results yet: the workers are starting.\nstorm-lab results {name} --watch   shows the results when they come",
-    zh: "还没有结果：worker 正在启动。\nstorm-lab results {name} --watch   在有结果时立即显示",
+    en: "No results yet: the workers are starting.\n{command}   shows the results when they come",
+    zh: "还没有结果：worker 正在启动。\n{command}   在有结果时立即显示",
   },
   nothing: {
     en:
@@ -60,16 +60,32 @@ export const texts = {
   nothingOnApache: {
     en:
       "No results yet: no task has published a value or printed a line. A worker of Apache Storm needs some seconds to start.\n" +
-      "storm-lab logs {name}   shows how far it is",
-    zh: "还没有结果：没有 task 发布过值，也没有打印过内容。Apache Storm 的 worker 启动需要几秒钟。\nstorm-lab logs {name}   显示它的进度",
+      "{command}   shows how far it is",
+    zh: "还没有结果：没有 task 发布过值，也没有打印过内容。Apache Storm 的 worker 启动需要几秒钟。\n{command}   显示它的进度",
   },
   nothingInJava: {
     en:
       "No results yet: no task has printed a line. A Java worker needs some seconds to start.\n" +
       "Print in execute: cleanup runs only when the topology ends.\n" +
-      "storm-lab logs {name}   shows what the program logs, and the lines of setDebug(true)",
+      "{command}   shows what the program logs, and the lines of setDebug(true)",
     zh:
       "还没有结果：没有 task 打印过内容。Java worker 启动需要几秒钟。\n请在 execute 里打印：cleanup 只在 topology 结束时才运行。\n" +
-      "storm-lab logs {name}   显示程序写的日志，以及 setDebug(true) 的输出",
+      "{command}   显示程序写的日志，以及 setDebug(true) 的输出",
   },
 } as const;
+
+/** Returns the `{command}` of each note that has one. `name`: the quoted name of the topology. */
+export function listNoteCommands(name: string): Partial<Record<keyof typeof texts, string>> {
+  return {
+    listAll: `storm-lab results ${name} --all`,
+    error: `storm-lab get-errors ${name}`,
+    silent: `storm-lab logs ${name}`,
+    unreachable: "storm-lab status",
+    apacheElsewhere: `storm-lab logs ${name}`,
+    noWorkers: "storm-lab status",
+    inactive: `storm-lab activate ${name}`,
+    starting: `storm-lab results ${name} --watch`,
+    nothingOnApache: `storm-lab logs ${name}`,
+    nothingInJava: `storm-lab logs ${name}`,
+  };
+}

@@ -1,16 +1,15 @@
 /** Prepares results for people: tables of a limited size, and notes that say what is missing and why. This code is pure. */
 import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
-import {
-  createTranslator,
-  type Language,
-  type Text,
-  type Translate,
-  translateScheduling,
-} from "../../platform/i18n/index.ts";
+import { createTranslator, type Language, translateScheduling } from "../../platform/i18n/index.ts";
 import type { UiResults } from "../client/index.ts";
 import { tabulate } from "./tables.ts";
-import { texts } from "./texts.ts";
+import { listNoteCommands, texts } from "./texts.ts";
 import type { TaskOutput, TopologyResults, WorkerState } from "./types.ts";
+
+interface Note {
+  readonly text: string;
+  readonly commands: string[];
+}
 
 const errorCharactersMax = 200;
 /** These lines of a stack belong to an npm package, to Java or to Storm. */
@@ -26,7 +25,11 @@ export function buildResultsView(results: TopologyResults, rowsMax: number): UiR
       task: formatTask(output),
       lines: output.lines.map(({ text }) => text),
     })),
-    notes: listNotes(results, "en").map((en, index): Text => ({ en, zh: zh[index] ?? en })),
+    notes: listNotes(results, "en").map(({ text, commands }, index) => ({
+      en: text,
+      zh: zh[index]?.text ?? text,
+      commands,
+    })),
   };
 }
 
@@ -36,10 +39,14 @@ function formatTask({ component, tasks }: TaskOutput): string | null {
   return `${component}[${tasks[0] === tasks[1] ? tasks[0] : tasks.join("-")}]`;
 }
 
-function listNotes(results: TopologyResults, language: Language): string[] {
+function listNotes(results: TopologyResults, language: Language): Note[] {
   const translate = createTranslator(texts, language);
-  const t: Translate<keyof typeof texts> = (key, values) =>
-    translate(key, { name: quoteTypedArg(results.name), ...values });
+  const commands = listNoteCommands(quoteTypedArg(results.name));
+  const t = (key: keyof typeof texts, values: Readonly<Record<string, string>> = {}): Note => {
+    const command = commands[key];
+    if (command === undefined) return { text: translate(key, values), commands: [] };
+    return { text: translate(key, { ...values, command }), commands: [command] };
+  };
   const noteWorkers = (key: keyof typeof texts, wanted: WorkerState) => {
     const found = results.workers.filter(({ state }) => state === wanted).map(({ host, port }) => `${host}:${port}`);
     return found.length === 0 ? [] : [t(key, { workers: found.join(", ") })];
@@ -47,12 +54,13 @@ function listNotes(results: TopologyResults, language: Language): string[] {
   const isEmpty = Object.keys(results.values).length === 0 && results.printed.length === 0;
   const reason = isEmpty ? explainEmpty(results) : null;
   const cut = Object.keys(results.omitted);
+  const listAll = t("listAll");
   return [
     ...(reason === null ? [] : [t(reason, { scheduling: translateScheduling(results.scheduling, language) })]),
     ...(isEmpty ? [] : noteWorkers("someStarting", "starting")),
     ...noteWorkers("silent", "silent"),
     ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),
-    ...(cut.length === 0 ? [] : [`${t("cut", { names: cut.join(", ") })}\n${t("listAll")}`]),
+    ...(cut.length === 0 ? [] : [{ ...listAll, text: `${t("cut", { names: cut.join(", ") }).text}\n${listAll.text}` }]),
     ...results.errors.map(({ component, error }) => t("error", { component, error: summarizeError(error) })),
   ];
 }

@@ -1,5 +1,5 @@
 /** Waits until a new topology on Apache Storm shows that it works. Nimbus gives out slots whether the processes can start or not. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggestCommand } from "../../platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { isSystemId } from "../topology/index.ts";
@@ -64,7 +64,7 @@ function checkStarted({ name, errors }: TopologyInfo): void {
       .filter((line) => !line.startsWith("\t"))
       .join("\n")
       .trim(),
-    hint: `storm-lab get-errors ${quoteTypedArg(name)}`,
+    hint: suggestCommand(`storm-lab get-errors ${quoteTypedArg(name)}`),
     exitCode: exitCodes.refused,
   });
 }

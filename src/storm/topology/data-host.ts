@@ -1,5 +1,12 @@
 /** Keeps a task on the host whose disk has its data: a SQLite file, or the files that it reads (docs/decisions/069). */
-import { type ErrorData, exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import {
+  type ErrorData,
+  exitCodes,
+  isStormLabError,
+  quoteTypedArg,
+  StormLabError,
+  suggestCommand,
+} from "../../platform/base/index.ts";
 import { isLoopback } from "../../runtime/index.ts";
 import type { SystemContext } from "./system-context.ts";
 
@@ -28,7 +35,7 @@ export function requireDataHost(task: Task, path: string, dataHost: string): voi
     if (task.defersTaskIds) throw dataElsewhereError(host, path, dataHost, getCopyHint(host, dataHost));
     const conf = JSON.stringify({ [topologyHostKey]: dataHost });
     const command = `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -t ${quoteTypedArg(conf)}`;
-    throw dataElsewhereError(host, path, dataHost, command);
+    throw dataElsewhereError(host, path, dataHost, suggestCommand(command));
   }
   reportError(
     new StormLabError({

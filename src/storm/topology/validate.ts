@@ -1,6 +1,6 @@
 /** Checks a topology before anything runs. Source: Storm's topology validation and Concepts. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { type ErrorCode, exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { AnyComponent } from "./components.ts";
 import { type Conf, Config, isComponentKey, mergeConf, toConf, validateConf } from "./config.ts";
 import { findCycles } from "./cycles.ts";
@@ -260,6 +260,6 @@ function badStreamError(what: string, hint = "correct declareOutputFields"): Sto
   return usageError("SL-STREAM-DECLARED", what, "a stream is declared once, with distinct field names", hint);
 }
 
-function usageError(code: string, what: string, why: string, hint: string): StormLabError {
+function usageError(code: ErrorCode, what: string, why: string, hint: string): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: exitCodes.usage });
 }

@@ -1,12 +1,15 @@
 /** These are the problems that an endpoint reports. */
-import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, suggest } from "../../platform/base/index.ts";
 
 export function foreignFrameError(sender: number): StormLabError {
   return new StormLabError({
     code: "SL-TRANSPORT-FOREIGN",
     what: `Worker ${sender} of another topology sends tuples to this worker; they are refused.`,
     why: "That topology used this port before, and its workers do not know the new assignment yet.",
-    hint: "Wait a minute. If it goes on, two clusters may share a port. This lists them: storm-lab clusters",
+    hint: suggest(
+      "Wait a minute. If it goes on, two clusters may share a port. This lists them: {0}",
+      "storm-lab clusters",
+    ),
   });
 }
 
@@ -15,7 +18,10 @@ export function brokenLinkError(peer: number, address: string, cause: unknown): 
     code: "SL-TRANSPORT-LINK",
     what: `The link to worker ${peer} at ${address} cannot send: ${getErrorMessage(cause)}.`,
     why: "The address is wrong, or the messaging library has failed.",
-    hint: "If this repeats, kill the workers; their supervisors start them again: storm-lab fault kill worker",
+    hint: suggest(
+      "If this repeats, kill the workers; their supervisors start them again: {0}",
+      "storm-lab fault kill worker",
+    ),
     cause,
   });
 }

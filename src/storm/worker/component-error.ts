@@ -90,14 +90,16 @@ function describeFailure(
 function userCodeError(scope: UserCodeScope, thrown: unknown, describe: DescribeError): StormLabError {
   const where = describeScope(scope);
   const trace = listUserFrames(thrown);
+  const details = scope !== "module" && scope.taskIds.length === 1 ? { taskId: String(scope.taskIds[0]) } : {};
   // Errors of storm-lab that the author's call caused, such as a wrong emit, already say what and why.
   if (isStormLabError(thrown)) {
-    const { code, why, hint, exitCode } = thrown;
-    return new StormLabError({ code, what: `${where}: ${thrown.message}`, why, hint, exitCode, trace, cause: thrown });
+    const { code, why, messages, exitCode } = thrown;
+    const what = `${where}: ${thrown.message}`;
+    return new StormLabError({ code, what, why, hint: messages.hint, exitCode, trace, details, cause: thrown });
   }
   const kind = thrown instanceof Error ? thrown.name : typeof thrown;
   const parts = describe(where, kind, getErrorMessage(thrown), trace);
-  return new StormLabError({ ...parts, exitCode: exitCodes.refused, trace, cause: thrown });
+  return new StormLabError({ ...parts, exitCode: exitCodes.refused, trace, details, cause: thrown });
 }
 
 export function describeScope(scope: UserCodeScope): string {

@@ -1,6 +1,6 @@
 /** A lab that a class hands out. It travels in pieces, and its digest shows that they are what the student has agreed to. */
 import { createHash } from "node:crypto";
-import { exitCodes, isRecord, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, isRecord, StormLabError, suggestCommand } from "../../platform/base/index.ts";
 import { parseCount, shortenText } from "./shared-event.ts";
 
 export interface ServedLab {
@@ -66,7 +66,7 @@ export async function downloadOffer(
       en: "your teacher has changed it meanwhile, or somebody else has",
       zh: "老师在此期间改了它，或者有别人改了它",
     },
-    hint: "storm-lab class fetch",
+    hint: suggestCommand("storm-lab class fetch"),
     exitCode: exitCodes.refused,
   });
 }

@@ -3,7 +3,7 @@
  * student's own file, so nothing is lost when nobody answers.
  */
 import { createHash } from "node:crypto";
-import { exitCodes, isRecord, pushAll, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, isRecord, pushAll, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
 import { FsError, type RequestLink, type Runtime } from "../../runtime/index.ts";
 import { LineFile } from "../lab-engine/index.ts";
 import { generateId } from "./class-store.ts";
@@ -347,14 +347,14 @@ function refusedError(why: RefusalReason, name: string): StormLabError {
         zh: `换个名字再加入：加上 --name ${quoteTypedArg(`${name}2`)}`,
       },
       full: { en: "ask your teacher to remove a row from the board", zh: "请老师从看板上移除一条记录" },
-      address: {
-        en: "ask your teacher to start the class again with   storm-lab class serve --per-address 120",
-        zh: "请老师重新运行   storm-lab class serve --per-address 120",
-      },
-      unknown: {
-        en: "join again with the code on the teacher's screen: storm-lab class join CODE",
-        zh: "用老师屏幕上的口令重新加入：storm-lab class join 口令",
-      },
+      address: suggest(
+        { en: "ask your teacher to start the class again with   {0}", zh: "请老师重新运行   {0}" },
+        "storm-lab class serve --per-address 120",
+      ),
+      unknown: suggest(
+        { en: "join again with the code on the teacher's screen: {0}", zh: "用老师屏幕上的口令重新加入：{0}" },
+        "storm-lab class join CODE",
+      ),
       unreadable: { en: "install the version that your teacher has", zh: "安装和老师相同的版本" },
     }[why],
     exitCode: exitCodes.refused,

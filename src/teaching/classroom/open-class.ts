@@ -1,5 +1,5 @@
 /** Opens the class that this machine serves or has joined, and reads the labs for its board. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type Lab, readLabTexts } from "../lab-engine/index.ts";
@@ -20,10 +20,10 @@ export async function openJoinedClass(files: MemberContext): Promise<ClassMember
   if (member !== null) return member;
   throw noClassError(
     { en: "you are in no class", zh: "你没有加入课堂" },
-    {
-      en: "join with the code on the teacher's screen: storm-lab class join CODE",
-      zh: "用老师屏幕上的口令加入：storm-lab class join 口令",
-    },
+    suggest(
+      { en: "join with the code on the teacher's screen: {0}", zh: "用老师屏幕上的口令加入：{0}" },
+      "storm-lab class join CODE",
+    ),
   );
 }
 

@@ -1,6 +1,6 @@
 /** Serves a class to its students. What they have sent is kept, even after a crash. */
 import type { NetworkInterfaceInfo } from "node:os";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
 import { basename, dirname, join } from "../../platform/base/paths.ts";
 import { isLoopback, listFolderIfExists, NetError, pause, type ReplyLink, type Runtime } from "../../runtime/index.ts";
 import { listReachableAddresses } from "./addresses.ts";
@@ -140,10 +140,13 @@ function isServed({ facts: { port, server } }: ClassStore): StormLabError {
       zh: `class serve 已经在运行：进程 ${pid}，端口 ${port}`,
     },
     why: { en: "a machine serves one class at a time", zh: "一台机器同时只能开放一个课堂" },
-    hint: {
-      en: "storm-lab class board   shows that class; Ctrl-C in its terminal ends it, and keeps it",
-      zh: "storm-lab class board   查看那个课堂；在它的终端按 Ctrl-C 结束，内容会保留",
-    },
+    hint: suggest(
+      {
+        en: "{0}   shows that class; Ctrl-C in its terminal ends it, and keeps it",
+        zh: "{0}   查看那个课堂；在它的终端按 Ctrl-C 结束，内容会保留",
+      },
+      "storm-lab class board",
+    ),
     exitCode: exitCodes.conflict,
   });
 }
@@ -155,8 +158,8 @@ function listenError(host: string, port: number, cause: NetError): StormLabError
     what: isBusy ? `port ${port} is taken` : `this machine cannot listen at ${host}:${port} (${cause.code})`,
     why: isBusy ? "another program listens there" : "the address is not one of this machine, or the port needs root",
     hint: isBusy
-      ? `storm-lab class serve --port ${port === 65_535 ? port - 1 : port + 1}`
-      : "storm-lab class serve   finds an address and a port itself",
+      ? suggestCommand(`storm-lab class serve --port ${port === 65_535 ? port - 1 : port + 1}`)
+      : suggest("{0}   finds an address and a port itself", "storm-lab class serve"),
     exitCode: exitCodes.conflict,
     cause,
   });

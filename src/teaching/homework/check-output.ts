@@ -1,6 +1,6 @@
 /** Reads what `storm-lab check --output json` has printed. The student's code has run in that process, so nothing is trusted. */
 import * as z from "zod";
-import { escapeControls, type StormLabError, truncateText } from "../../platform/base/index.ts";
+import { escapeControls, findErrorJson, type StormLabError, truncateText } from "../../platform/base/index.ts";
 import { localize, type Text } from "../../platform/i18n/index.ts";
 import type { Run } from "../checker/index.ts";
 import type { CheckReport, Finding } from "../topology-check/index.ts";
@@ -18,7 +18,7 @@ export interface JudgedReport extends Pick<CheckReport, "notes"> {
 export interface Failure {
   readonly kind: "files" | "error" | ExceededLimit;
   readonly sentence: Text;
-  /** The last lines of standard error. */
+  /** The whole error, or the last lines of standard error. */
   readonly output: readonly string[];
 }
 
@@ -74,14 +74,15 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
   if (limit !== null) return { kind: limit, sentence: describeLimit(limit, limits), output: [] };
   const report = parseReport(stdout);
   if (report !== null) return report;
-  const at = stderr.findLastIndex((each) => /^\S+ SL-[A-Z-]+ /.test(each));
-  const output = stderr.slice(Math.max(0, at)).map(shorten);
-  const [what, why] = at < 0 ? [] : [output[0]?.replace(/^\S+ /, ""), output[1]?.trim().replace(/^\S+ +/, "")];
-  const sentence =
-    what === undefined
-      ? { en: "The check ended without a report.", zh: "检查结束了，但没有给出报告。" }
-      : { en: `${what}: ${why}`, zh: `${what}：${why}` };
-  return { kind: "error", sentence, output };
+  const error = findErrorJson(stderr);
+  if (error === null) {
+    const sentence = { en: "The check ended without a report.", zh: "检查结束了，但没有给出报告。" };
+    return { kind: "error", sentence, output: stderr.map(shorten) };
+  }
+  const what = shorten(`${error.code} ${error.message}`);
+  const why = shorten(error.why);
+  const rest = [...error.hints.map((hint) => hint.text), ...error.trace].map(shorten);
+  return { kind: "error", sentence: { en: `${what}: ${why}`, zh: `${what}：${why}` }, output: [what, why, ...rest] };
 }
 
 /** Returns what happened and why, as one line. */

@@ -1,6 +1,6 @@
 /** Reads a lab that needs no code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/class.md describes them. */
 import * as z from "zod";
-import { exitCodes, findNearest, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, findNearest, StormLabError, suggest } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
@@ -126,10 +126,13 @@ export function definitionError(path: string, why: Text): StormLabError {
     code: "SL-LAB-DEFINITION",
     what: { en: `the lab cannot be used because of ${path}`, zh: `无法使用这个实验，问题在 ${path}` },
     why,
-    hint: {
-      en: "correct it; this writes a working lab to compare with: storm-lab new lab example",
-      zh: "请改正；这条命令会生成一个可以对照的实验：storm-lab new lab example",
-    },
+    hint: suggest(
+      {
+        en: "correct it; this writes a working lab to compare with: {0}",
+        zh: "请改正；这条命令会生成一个可以对照的实验：{0}",
+      },
+      "storm-lab new lab example",
+    ),
     exitCode: exitCodes.usage,
   });
 }

@@ -1,5 +1,5 @@
 /** Runs `storm-lab check` on a copy of a student's files, and gets the right results from the lab's solution. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
 import { join, toSlashes } from "../../platform/base/paths.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
@@ -123,10 +123,10 @@ export function solutionError({ folder }: Homework, input: string, why: Text): S
     code: "SL-GRADE-SOLUTION",
     what: { en: `the lab's own solution fails on ${input}`, zh: `实验自己的答案在 ${input} 上没有通过` },
     why,
-    hint: {
-      en: `correct the solution, the input or lab.yaml; then: storm-lab lab verify ${quoteTypedArg(folder)}`,
-      zh: `改正答案、输入或 lab.yaml，然后运行：storm-lab lab verify ${quoteTypedArg(folder)}`,
-    },
+    hint: suggest(
+      { en: "correct the solution, the input or lab.yaml; then: {0}", zh: "改正答案、输入或 lab.yaml，然后运行：{0}" },
+      `storm-lab lab verify ${quoteTypedArg(folder)}`,
+    ),
     exitCode: exitCodes.labNotMet,
   });
 }

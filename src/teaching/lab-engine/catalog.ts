@@ -1,5 +1,5 @@
 /** Finds a lab in the list of all labs. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggestCommand } from "../../platform/base/index.ts";
 import type { Lab } from "./lab.ts";
 
 /** The programming language of a lab's code. */
@@ -16,7 +16,7 @@ export function findLab(labs: readonly Lab[], key: string): Lab {
       en: `the labs are: ${labs.map(({ number, id }) => `${number} ${id}`).join(", ")}`,
       zh: `有这些实验：${labs.map(({ number, id }) => `${number} ${id}`).join(", ")}`,
     },
-    hint: "storm-lab lab list",
+    hint: suggestCommand("storm-lab lab list"),
     exitCode: exitCodes.usage,
   });
 }
@@ -29,7 +29,7 @@ export function findJavaLab(labs: readonly Lab[], lab: Lab): Lab {
     code: "SL-LAB-UNKNOWN",
     what: { en: `there is no lab ${lab.number} in Java`, zh: `实验 ${lab.number} 没有 Java 版` },
     why: { en: `the labs in Java are: ${numbers.join(", ")}`, zh: `有 Java 版的实验：${numbers.join("、")}` },
-    hint: `storm-lab lab start ${lab.number}`,
+    hint: suggestCommand(`storm-lab lab start ${lab.number}`),
     exitCode: exitCodes.usage,
   });
 }

@@ -8,7 +8,13 @@ import {
   type ProvisionContext,
   readWorkerResults,
 } from "../../../provision/index.ts";
-import { exitCodes, getErrorHeadline, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import {
+  exitCodes,
+  getErrorHeadline,
+  isStormLabError,
+  StormLabError,
+  suggestCommand,
+} from "../../platform/base/index.ts";
 import {
   DRPCClient,
   type DRPCCounts,
@@ -186,7 +192,7 @@ function noUiError(name: string): StormLabError {
     code: "SL-LAB-NEEDS",
     what: `the cluster ${name} has no UI`,
     why: "the lab's checks need the UI to see what happens on the cluster",
-    hint: `storm-lab scale ui=1 --cluster ${name}`,
+    hint: suggestCommand(`storm-lab scale ui=1 --cluster ${name}`),
     exitCode: exitCodes.preflight,
   });
 }

@@ -1,7 +1,14 @@
 /** Reads a lab's texts, and writes its files into the student's folder. */
 
 import { createHash } from "node:crypto";
-import { exitCodes, findMax, quoteTypedArg, StormLabError, shellKind } from "../../platform/base/index.ts";
+import {
+  exitCodes,
+  findMax,
+  quoteTypedArg,
+  StormLabError,
+  shellKind,
+  suggestCommand,
+} from "../../platform/base/index.ts";
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { type Language, languages } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -158,7 +165,9 @@ export async function requireEmpty({ fs }: Runtime, folder: string, { number, in
       en: "a new or finished lab begins at its first step, and needs an empty folder for its files",
       zh: "新的实验和已完成的实验都从第一步开始，需要一个空文件夹来放文件",
     },
-    hint: `storm-lab lab start ${number}${language === undefined ? "" : ` --in ${language}`} --folder ${quoteTypedArg(`${folder}-again`)}`,
+    hint: suggestCommand(
+      `storm-lab lab start ${number}${language === undefined ? "" : ` --in ${language}`} --folder ${quoteTypedArg(`${folder}-again`)}`,
+    ),
     exitCode: exitCodes.conflict,
   });
 }

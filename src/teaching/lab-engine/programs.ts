@@ -7,6 +7,7 @@ import {
   quoteTypedArg,
   StormLabError,
   shellKind,
+  suggest,
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isOnPath, platform, type Runtime, systemFeatures } from "../../runtime/index.ts";
@@ -55,10 +56,10 @@ function posixOnlyError(number: number, why: Text): StormLabError {
     code: "SL-LAB-NEEDS",
     what: { en: `lab ${number} does not work on Windows`, zh: `实验 ${number} 不能在 Windows 上做` },
     why,
-    hint: {
-      en: "do this lab in WSL 2, or choose another one: storm-lab lab list",
-      zh: "在 WSL 2 里做这个实验，或者换一个实验：storm-lab lab list",
-    },
+    hint: suggest(
+      { en: "do this lab in WSL 2, or choose another one: {0}", zh: "在 WSL 2 里做这个实验，或者换一个实验：{0}" },
+      "storm-lab lab list",
+    ),
     exitCode: exitCodes.preflight,
   });
 }

@@ -1,7 +1,7 @@
 /** Starts a lab, or resumes it: it checks the machine, has the cluster prepared, and writes the starter files. */
 
 import { type ProvisionContext, requireProgram } from "../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { ClusterLab } from "./lab.ts";
@@ -79,7 +79,11 @@ function clusterTooSmallError(
       `lab ${number} needs ${needs.supervisors} supervisors and ${needs.freeSlots} free slots, ` +
       `but the cluster ${name} has ${supervisors} and ${slots}`,
     why: "other topologies have the slots, or supervisors are down",
-    hint: `storm-lab scale supervisor=+1 --cluster ${name}   makes room; or: storm-lab lab start ${number} --cluster another`,
+    hint: suggest(
+      "{0}   makes room; or: {1}",
+      `storm-lab scale supervisor=+1 --cluster ${name}`,
+      `storm-lab lab start ${number} --cluster another`,
+    ),
     exitCode: exitCodes.preflight,
   });
 }

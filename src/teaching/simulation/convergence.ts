@@ -15,14 +15,23 @@ export function findDivergence(cluster: SimulatedCluster, observer: Observer, st
   if (away !== 0) return `${away} supervisors are not in ZooKeeper`;
   for (const [id, { status }] of tracker.topologies)
     if (status === "KILLED" || status === "REBALANCING") return `${id} is ${status}`;
-  return findStateMismatch(observer, student) ?? findUnassigned(observer) ?? findWorkerMismatch(cluster, observer);
+  return (
+    findNameTwice(observer) ??
+    findBrokenAnswer(observer, student) ??
+    findUnassigned(observer) ??
+    findWorkerMismatch(cluster, observer)
+  );
+}
+
+function findNameTwice({ tracker }: Observer): string | null {
+  const names = [...tracker.topologies.values()].map(({ name }) => name);
+  const twice = names.find((name, index) => names.indexOf(name) !== index);
+  return twice === undefined ? null : `there are two topologies called ${twice}`;
 }
 
 /** Finds a topology whose state contradicts nimbus's last answer. */
-function findStateMismatch({ tracker }: Observer, { confirmedStates }: Student): string | null {
+export function findBrokenAnswer({ tracker }: Observer, { confirmedStates }: Student): string | null {
   const names = [...tracker.topologies.values()].map(({ name }) => name);
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined) return `there are two topologies called ${twice}`;
   for (const [name, what] of confirmedStates) {
     if (what === "alive" && !names.includes(name)) return `${name} was submitted, nimbus said so, and is not there`;
     if (what === "killed" && names.includes(name)) return `${name} was killed, nimbus said so, and is there`;

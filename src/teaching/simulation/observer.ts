@@ -3,7 +3,7 @@
  * happen.
  */
 import type { Assignment, StormBase } from "../../platform/wire/thrift/index.ts";
-import type { EventBody, SlotAddress } from "./events.ts";
+import type { Check, EventBody, SlotAddress } from "./events.ts";
 import type { FaultInjector } from "./fault-injector.ts";
 import type { SimulatedCluster, WorkerProcess } from "./simulated-cluster.ts";
 import { listSlots, StateTracker } from "./state-tracker.ts";
@@ -23,6 +23,7 @@ interface WorkerEventBatch {
 export class Observer {
   readonly tracker: StateTracker;
   readonly violations = new Set<string>();
+  readonly failedChecks = new Set<Check["check"]>();
   /** Acked sentences since the last `forgetAcks`, by topology. */
   readonly acked = new Map<string, number>();
   ackedInAll = 0;
@@ -52,7 +53,7 @@ export class Observer {
       onSupervisorLost: (host) => report(host, { event: "supervisor-lost" }),
       onTopology: (id, before, after) => this.#onTopology(id, before, after),
       onAssignment: (id, before, after) => this.#onAssignment(id, before, after),
-      onViolation: (what) => this.reportViolation(what),
+      onViolation: (what, check) => this.reportViolation(what, check),
     });
     cluster.listener = {
       onWorkerStarted: (worker) => this.#reportWorker("workers-started", worker),
@@ -68,7 +69,9 @@ export class Observer {
     this.#report("cluster", { event: "supervisors-joined", count: this.#joined });
   }
 
-  reportViolation(what: string): void {
+  /** `check`: the one that fails for it. Default: only the whole run does. */
+  reportViolation(what: string, check?: Check["check"]): void {
+    if (check !== undefined) this.failedChecks.add(check);
     if (this.violations.has(what)) return;
     this.violations.add(what);
     this.#report("cluster", { event: "violation", what });
@@ -118,7 +121,7 @@ export class Observer {
     const { world, zooKeeper } = this.#cluster;
     if (leaders.length < 2) this.#oneLeadsMs = world.nowMs;
     else if (world.nowMs - this.#oneLeadsMs > zooKeeper.followerTimeoutMs + pollIntervalMs)
-      this.reportViolation(`${leaders.join(" and ")} lead at once`);
+      this.reportViolation(`${leaders.join(" and ")} lead at once`, "one-writer");
   }
 
   #checkWorkers(): void {
@@ -127,7 +130,8 @@ export class Observer {
     for (const { host, port, topologyId } of workers) {
       const slot = `${host}:${port}`;
       const other = owners.get(slot);
-      if (other !== undefined) this.reportViolation(`two workers run on ${slot}, of ${other} and of ${topologyId}`);
+      if (other !== undefined)
+        this.reportViolation(`two workers run on ${slot}, of ${other} and of ${topologyId}`, "one-owner-a-slot");
       owners.set(slot, topologyId);
       const removedMs = this.#removedMs.get(topologyId);
       if (removedMs === undefined) continue;
@@ -135,6 +139,7 @@ export class Observer {
       if (sinceMs > timing.goneMsMax)
         this.reportViolation(
           `a worker on ${slot} runs ${topologyId}, which was killed ${Math.round(sinceMs / 1000)} s ago`,
+          "killed-is-killed",
         );
     }
   }

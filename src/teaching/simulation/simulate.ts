@@ -7,7 +7,7 @@ import { type LogLine, SeededRandom } from "../../runtime/index.ts";
 import type { SimulatedProcess } from "../../runtime/simulated/index.ts";
 import type { Action } from "./actions.ts";
 import { getTiming, nimbuses, slotPorts, zooKeepers } from "./cluster-conf.ts";
-import { findDivergence } from "./convergence.ts";
+import { findBrokenAnswer, findDivergence } from "./convergence.ts";
 import type { Check, EventBody, FaultKind, SimulationEvent, SimulationReport } from "./events.ts";
 import { FaultInjector } from "./fault-injector.ts";
 import { planFaults } from "./faults.ts";
@@ -59,7 +59,6 @@ export class Simulation {
   readonly #student: Student;
   #convergedMs = Number.POSITIVE_INFINITY;
   #left: readonly string[] = [];
-  #wants: string | null = null;
 
   constructor(options: SimulateOptions) {
     const { nodes, seed, topologies, log } = options;
@@ -182,7 +181,8 @@ export class Simulation {
     await this.#runUntil(isOver, "the cluster comes right", Math.max(0, endMs - world.nowMs), true);
     const within = `${timing.convergeMsMax / 1000} s without faults`;
     if (last !== null || rightMs - ceasedMs > timing.convergeMsMax) {
-      this.#wants = last;
+      if (last !== null && last === findBrokenAnswer(this.observer, this.#student))
+        this.observer.failedChecks.add("as-told");
       this.observer.reportViolation(`after ${within}: ${last ?? "it had only just come right"}`);
       return;
     }
@@ -198,22 +198,21 @@ export class Simulation {
   }
 
   #buildChecks(): Check[] {
-    const { tracker, violations, ackedInAll } = this.observer;
-    const hasNone = (pattern: RegExp) => ![...violations].some((what) => pattern.test(what));
+    const { tracker, failedChecks, ackedInAll } = this.observer;
     const converged = Number.isFinite(this.#convergedMs);
     const { writes, leaders, transactions, assignmentWrites: assignments, removed } = tracker;
     const { convergeMsMax: withinMs } = this.cluster.timing;
     const tookMs = converged ? Math.round(this.#convergedMs) : withinMs;
     return [
       { check: "converged", holds: converged, tookMs, withinMs },
-      { check: "one-owner-a-slot", holds: hasNone(/is given to|two workers run/), assignments },
-      { check: "killed-is-killed", holds: hasNone(/which was killed|and is no more/), topologies: removed.size },
+      { check: "one-owner-a-slot", holds: !failedChecks.has("one-owner-a-slot"), assignments },
+      { check: "killed-is-killed", holds: !failedChecks.has("killed-is-killed"), topologies: removed.size },
       { check: "nothing-left", holds: this.#left.length === 0 && converged, topologies: removed.size },
       {
-        ...{ check: "one-writer", holds: hasNone(/does not lead|lead at once|not seen/), writes },
+        ...{ check: "one-writer", holds: !failedChecks.has("one-writer"), writes },
         ...{ leaders: leaders.size, transactions },
       },
-      { check: "as-told", holds: !/nimbus said so/.test(this.#wants ?? ""), answers: this.#student.responseCount },
+      { check: "as-told", holds: !failedChecks.has("as-told"), answers: this.#student.responseCount },
       { check: "tuples", holds: converged && (ackedInAll > 0 || assignments === 0), acked: ackedInAll },
     ];
   }

@@ -2,9 +2,11 @@
  * The ledger reads every transaction that the ensemble commits, in order, and knows the resulting topologies, assignments, supervisors and
  * candidates for leadership. So it sees each state that a daemon could have read, and who wrote it.
  */
+
 import { Assignment, gzipThrift, StormBase, SupervisorInfo } from "../../platform/wire/thrift/index.ts";
 import type { Proposal, SessionId, Txn, Zxid } from "../../platform/wire/zookeeper/index.ts";
 import type { RunningServer } from "../../zookeeper/index.ts";
+import type { Check } from "./events.ts";
 
 export interface StateListener {
   onSupervisorJoined(host: string): void;
@@ -12,7 +14,8 @@ export interface StateListener {
   /** `before` is null for a new topology, `after` for a removed one. */
   onTopology(id: string, before: StormBase | null, after: StormBase | null): void;
   onAssignment(id: string, before: Assignment | null, after: Assignment | null): void;
-  onViolation(what: string): void;
+  /** `check`: the one that fails for it. */
+  onViolation(what: string, check: Check["check"]): void;
 }
 
 /** The default of storm.zookeeper.root. */
@@ -59,7 +62,7 @@ export class StateTracker {
     const { zxid, clientId } = proposal.header;
     const isNext = zxid === this.#lastZxid + 1 || zxid % zxidsPerEpoch === 1;
     if (!isNext && this.#lastZxid > 0)
-      this.#listener.onViolation(`transactions before ${zxid.toString(16)} were not seen`);
+      this.#listener.onViolation(`transactions before ${zxid.toString(16)} were not seen`, "one-writer");
     this.#lastZxid = zxid;
     this.transactions++;
     const before = new Map<string, Assignment | null>();
@@ -116,7 +119,7 @@ export class StateTracker {
         else this.assignments.set(name, gzipThrift(Assignment).decode(data));
         this.assignmentWrites++;
         if (data !== null && !this.topologies.has(name))
-          this.#listener.onViolation(`${name} is assigned and is no more`);
+          this.#listener.onViolation(`${name} is assigned and is no more`, "killed-is-killed");
     }
   }
 
@@ -126,7 +129,7 @@ export class StateTracker {
     const getSequence = (node: string) => Number(/(\d{10})$/.exec(node)?.[1] ?? Number.POSITIVE_INFINITY);
     const [first] = [...this.#line].sort(([a], [b]) => getSequence(a) - getSequence(b));
     if (first !== undefined && first[1] === session) this.leaders.add(session);
-    else this.#listener.onViolation(`${path} was written by a nimbus that does not lead`);
+    else this.#listener.onViolation(`${path} was written by a nimbus that does not lead`, "one-writer");
   }
 
   #updateSupervisor(id: string, data: Buffer | null): void {
@@ -157,7 +160,8 @@ export class StateTracker {
     for (const [id, assignment] of this.assignments) {
       for (const slot of listSlots(assignment)) {
         const other = owners.get(slot);
-        if (other !== undefined) this.#listener.onViolation(`${slot} is given to ${other} and to ${id}`);
+        if (other !== undefined)
+          this.#listener.onViolation(`${slot} is given to ${other} and to ${id}`, "one-owner-a-slot");
         owners.set(slot, id);
       }
     }

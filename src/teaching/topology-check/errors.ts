@@ -1,5 +1,5 @@
 /** The errors of a check. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Child } from "../../runtime/index.ts";
 
 /** `status`: null if the process still runs, but does not answer. */
@@ -19,10 +19,7 @@ export function workerEndedError(status: Awaited<Child["exited"]> | null, lastLi
       en: "the topology's code waits for ever, calls process.exit, or takes too much memory",
       zh: "topology 的代码一直在等待、调用了 process.exit，或者占用了太多内存",
     },
-    hint: {
-      en: "see its output with: storm-lab local FILE",
-      zh: "查看它的输出：storm-lab local FILE",
-    },
+    hint: suggest({ en: "see its output with: {0}", zh: "查看它的输出：{0}" }, "storm-lab local FILE"),
     exitCode: exitCodes.refused,
   });
 }

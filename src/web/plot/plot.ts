@@ -1,5 +1,5 @@
 /** Fetches the curves of a topology from the ui daemon, and renders them. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggestCommand } from "../../platform/base/index.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import type { UiClient, UiCurves } from "../../storm/client/index.ts";
 import { buildFigure, renderSvg } from "./figure.ts";
@@ -43,7 +43,7 @@ function noCurvesError(name: string): StormLabError {
       en: "no topology of that name has reported numbers in the last hour, or since the ui daemon started",
       zh: "最近一小时内（或 UI 守护进程启动以来）没有这个名字的 topology 报告过数字",
     },
-    hint: "storm-lab list",
+    hint: suggestCommand("storm-lab list"),
     exitCode: exitCodes.refused,
   });
 }

@@ -1,5 +1,5 @@
 /** Calls functions for people who try them out. The first call opens the connections. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { DRPCClient, listDrpcServers } from "../../storm/client/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
@@ -32,7 +32,7 @@ function busyError(): StormLabError {
     code: "SL-UI-BUSY",
     what: `${waitingMax} DRPC calls from the UI are still waiting for their answers`,
     why: "the UI is there to try functions out, not to call them by the thousand",
-    hint: "wait until they end, or call the DRPC server itself: storm-lab drpc call FUNCTION ARGUMENT",
+    hint: suggest("wait until they end, or call the DRPC server itself: {0}", "storm-lab drpc call FUNCTION ARGUMENT"),
     exitCode: exitCodes.conflict,
   });
 }

@@ -1,5 +1,5 @@
 /** Operations on several znodes, like `ls -R` and `deleteall` of ZooKeeper's own command line. They are not atomic. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { ZooKeeperClient } from "./client.ts";
 
 /** The maximum number of nodes that `ls -R` and `delete -r` visit. */
@@ -55,7 +55,7 @@ export function noNodeError(path: string): StormLabError {
     code: "SL-ZK-NO-NODE",
     what: `there is no node ${path}`,
     why: "nobody has created it, or it was deleted",
-    hint: "storm-lab zk ls / -R   lists all nodes",
+    hint: suggest("{0}   lists all nodes", "storm-lab zk ls / -R"),
     exitCode: exitCodes.refused,
   });
 }

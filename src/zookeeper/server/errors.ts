@@ -1,14 +1,16 @@
 /** The errors of a server that cannot go on: at its start, in its configuration, or on its disk. */
 import {
+  type ErrorCode,
   type ExitCode,
   exitCodes,
   getErrorMessage,
+  type Hint,
   listPortsCommand,
   StormLabError,
 } from "../../platform/base/index.ts";
 import { FsError, NetError, toShortageError } from "../../runtime/index.ts";
 
-export function configError(code: string, what: string, why: string, hint: string): StormLabError {
+export function configError(code: ErrorCode, what: string, why: string, hint: string | Hint): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: exitCodes.preflight });
 }
 

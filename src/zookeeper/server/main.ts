@@ -2,7 +2,13 @@
  * Runs one server from its configuration to its end: database, client port, role, purge, admin port. The quorum's code is loaded only when
  * zoo.cfg describes an ensemble.
  */
-import { formatCopyCommand, getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import {
+  formatCopyCommand,
+  getErrorMessage,
+  isStormLabError,
+  suggest,
+  suggestCommand,
+} from "../../platform/base/index.ts";
 import { servePages } from "../../platform/http/index.ts";
 import { createMetricsPage } from "../../platform/metrics/index.ts";
 import { type Runtime, systemFeatures } from "../../runtime/index.ts";
@@ -70,8 +76,11 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
       ? "the folder has only zoo_sample.cfg, but ZooKeeper reads zoo.cfg. So no server starts, and clients are refused"
       : "the server needs a configuration file",
     hasSample
-      ? formatCopyCommand(sample, path)
-      : "name yours with --config; or: storm-lab zookeeper ensemble --servers 1   writes one and starts the server",
+      ? suggestCommand(formatCopyCommand(sample, path))
+      : suggest(
+          "name yours with --config; or: {0}   writes one and starts the server",
+          "storm-lab zookeeper ensemble --servers 1",
+        ),
   );
 }
 

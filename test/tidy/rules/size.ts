@@ -11,6 +11,7 @@ export const sizeRules: readonly Rule[] = [
   {
     name: `has at most ${fileLines} lines besides doc comments`,
     check: (file) => {
+      if (file.text.startsWith("/** Made by `npm run docs`")) return [];
       const lines = file.text.trimEnd().split("\n").length - countDocCommentLines(file);
       return lines <= fileLines ? [] : [`${lines} lines`];
     },

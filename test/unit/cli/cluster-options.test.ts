@@ -8,22 +8,20 @@ import { isWindows } from "../../../src/platform/base/index.ts";
 
 describe("a command in a hint", () => {
   for (const [options, hint, expected] of [
-    [{}, "storm-lab list   shows them", "storm-lab list   shows them"],
-    [
-      { cluster: "two", workers: "2" },
-      "storm-lab zk ls /   or storm-lab up",
-      "storm-lab zk ls --cluster two /   or storm-lab up --cluster two",
-    ],
+    [{}, "storm-lab list", "storm-lab list"],
+    [{ cluster: "two", workers: "2" }, "storm-lab zk ls /", "storm-lab zk ls --cluster two /"],
     [
       { config: "my storm.yaml" },
-      "storm-lab list; storm-lab status",
-      `storm-lab list --config ${isWindows ? '"my storm.yaml"' : "'my storm.yaml'"}; storm-lab status`,
+      "storm-lab list",
+      `storm-lab list --config ${isWindows ? '"my storm.yaml"' : "'my storm.yaml'"}`,
     ],
     [
       { conf: ["topology.workers=2", "nimbus.thrift.port=7"] },
       "storm-lab list",
       "storm-lab list --conf nimbus.thrift.port=7",
     ],
+    [{ config: "storm.yaml" }, "storm-lab status", "storm-lab status"],
+    [{ cluster: "two" }, "docker ps", "docker ps"],
     [{ cluster: "two" }, "storm-lab start nimbus1 --cluster one", "storm-lab start nimbus1 --cluster one"],
   ] as const) {
     it(`with the options ${JSON.stringify(options)} becomes ${expected}`, () => {
@@ -37,7 +35,10 @@ describe("a command in a hint", () => {
   ] as const) {
     it(`of ${name} names only the files of the cluster, by paths that work in any folder`, () => {
       const given = resolveHintOptions(name, options, (path) => `/project/${path}`);
-      assert.equal(withClusterOptions("storm-lab down   storm-lab list", given, commandTable), expected);
+      const commands = ["storm-lab down", "storm-lab list"].map((each) =>
+        withClusterOptions(each, given, commandTable),
+      );
+      assert.equal(commands.join("   "), expected);
     });
   }
 });

@@ -4,7 +4,7 @@ import { describe, it } from "node:test";
 import type { CommandSpec } from "../../../src/cli/command.ts";
 import { parseCommandLine, parseGlobalsForError } from "../../../src/cli/program.ts";
 import { findMisplacedShortOptions } from "../../../src/cli/reorder-args.ts";
-import { isStormLabError, StormLabError } from "../../../src/platform/base/index.ts";
+import { type ErrorCode, isStormLabError, StormLabError } from "../../../src/platform/base/index.ts";
 import { displayWidth } from "../../../src/platform/i18n/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
@@ -206,7 +206,7 @@ describe("help", () => {
 });
 
 describe("a usage error", () => {
-  const cases: [words: string[], what: RegExp, hint: RegExp, code?: string][] = [
+  const cases: [words: string[], what: RegExp, hint: RegExp, code?: ErrorCode][] = [
     [["locl"], /unknown command 'locl'/, /^storm-lab local /],
     [["jar", "app.jar", "Main"], /unknown command 'jar'/, /^storm-lab submit APP\.jar CLASS /],
     [["local"], /missing required argument 'file'/, /^storm-lab local --help$/],

@@ -1,12 +1,14 @@
 /** Checks that every error has three lines: what, why, and what to try. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { getExitCode, loadExplanations, renderError } from "../../../src/cli/render-error.ts";
+import { formatErrorJson, getExitCode, loadExplanations, renderError } from "../../../src/cli/render-error.ts";
 import {
   AssertionFailure,
   exitCodes,
+  findErrorJson,
   fromErrorData,
   StormLabError,
+  suggest,
   toErrorData,
 } from "../../../src/platform/base/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
@@ -40,7 +42,7 @@ describe("a rendered error", () => {
 
   it("is in the user's language when it has both translations", () => {
     const both = new StormLabError({
-      code: "SL-X",
+      code: "SL-USAGE",
       what: { en: "port 1 is taken", zh: "端口 1 被占用" },
       why: { en: "a", zh: "甲" },
       hint: "storm-lab ps",
@@ -50,7 +52,7 @@ describe("a rendered error", () => {
     for (const error of [both, crossed])
       assert.equal(
         renderError(error, { ...quiet, language: "zh" }, createRecordedTerminal()),
-        "✗ SL-X 端口 1 被占用\n  原因  甲\n  办法  storm-lab ps\n",
+        "✗ SL-USAGE 端口 1 被占用\n  原因  甲\n  办法  storm-lab ps\n",
       );
   });
 
@@ -75,8 +77,8 @@ describe("a rendered error", () => {
   });
 
   it("stays three lines when a message has several", () => {
-    const wordy = new StormLabError({ code: "SL-X", what: "a\n  b", why: "c\nd", hint: "e" });
-    assert.equal(renderError(wordy, quiet, createRecordedTerminal()), "✗ SL-X a · b\n  why  c · d\n  try  e\n");
+    const wordy = new StormLabError({ code: "SL-USAGE", what: "a\n  b", why: "c\nd", hint: "e" });
+    assert.equal(renderError(wordy, quiet, createRecordedTerminal()), "✗ SL-USAGE a · b\n  why  c · d\n  try  e\n");
   });
 
   it("shows stacks, causes too, only when verbose", () => {
@@ -99,5 +101,42 @@ describe("a rendered error", () => {
       );
       assert.equal(getExitCode(thrown), 1);
     }
+  });
+});
+
+describe("an error as JSON", () => {
+  const hint = suggest({ en: "{0}, or {1}; upgrade later", zh: "{0} 或 {1}" }, "storm-lab up", "storm-lab up --retain");
+  const error = new StormLabError({ code: "SL-PORT-BUSY", what: "a }} b", why: { en: "c", zh: "丙" }, hint });
+  const line = formatErrorJson(error, quiet, (command) => `${command} --cluster two`);
+  const expected = {
+    code: "SL-PORT-BUSY",
+    message: "a }} b",
+    why: "c",
+    hints: [
+      {
+        text: "storm-lab up --cluster two, or storm-lab up --retain --cluster two; upgrade later",
+        commands: ["storm-lab up --cluster two", "storm-lab up --retain --cluster two"],
+      },
+    ],
+    retriable: false,
+    trace: [],
+  };
+
+  it("is one line, whose commands are those of its text", () => {
+    assert.equal(line, `${JSON.stringify({ error: expected })}\n`);
+  });
+
+  it("is found among other lines, wherever it was cut", () => {
+    for (let cut = 10; cut < line.length - 1; cut++)
+      assert.deepEqual(findErrorJson(["a log line", line.slice(0, cut), line.slice(cut, -1), "later"]), expected);
+  });
+
+  it("is not what user code has printed in a similar form", () => {
+    for (const other of ['{"error":{"code":1}}', '{"error":"no"}', "✗ SL-USAGE no"])
+      assert.equal(findErrorJson([other]), null);
+  });
+
+  it("calls any other error a bug", () => {
+    assert.equal(findErrorJson([formatErrorJson(new Error("x"), quiet, String).trim()])?.code, "SL-BUG");
   });
 });

@@ -1,6 +1,6 @@
 /** `storm-lab class broadcast` sends the teacher's messages without the board. */
 
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import { type BoardLab, findBusiestLab, type NewNote } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
@@ -53,7 +53,7 @@ function emptyBroadcastError(): StormLabError {
     code: "SL-USAGE",
     what: { en: "class broadcast has nothing to send", zh: "没有要发送的内容" },
     why: { en: "a note, --unlock or --fault is needed", zh: "需要一条消息，或 --unlock，或 --fault" },
-    hint: 'storm-lab class broadcast "Break until ten"',
+    hint: suggestCommand('storm-lab class broadcast "Break until ten"'),
     exitCode: exitCodes.usage,
   });
 }

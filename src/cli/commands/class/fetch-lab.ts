@@ -1,6 +1,6 @@
 /** `storm-lab class fetch` gets the lab that the teacher hands out, if the student agrees. `class join` asks the same. */
 
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { type ClassMember, formatFingerprint, type LabOffer } from "../../../teaching/classroom/index.ts";
 import { unpackHandout } from "../../../teaching/homework/index.ts";
@@ -55,7 +55,7 @@ function noLabError(): StormLabError {
     code: "SL-CLASS-LAB",
     what: { en: "the class hands out no lab", zh: "课堂没有分发实验" },
     why: { en: "your teacher runs class serve without --lab", zh: "老师运行 class serve 时没有加 --lab" },
-    hint: "storm-lab lab list",
+    hint: suggestCommand("storm-lab lab list"),
     exitCode: exitCodes.usage,
   });
 }

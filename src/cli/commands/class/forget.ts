@@ -1,5 +1,6 @@
 /** `storm-lab class forget` deletes the class that this machine has served, and all earlier ones. */
 
+import { suggest } from "../../../platform/base/index.ts";
 import { forgetClasses } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
@@ -21,10 +22,12 @@ export async function runForget(
       throw needsYesError(folders.map((folder) => ({ en: `delete ${folder}`, zh: `删除 ${folder}` })));
     stdout.write(`${folders.join("\n")}\n`);
     if (!(await confirm(context, t("askForget"))))
-      throw notConfirmedError({
-        en: "storm-lab class export --to class.csv   saves the results first",
-        zh: "storm-lab class export --to class.csv   可以先保存结果",
-      });
+      throw notConfirmedError(
+        suggest(
+          { en: "{0}   saves the results first", zh: "{0}   可以先保存结果" },
+          "storm-lab class export --to class.csv",
+        ),
+      );
   });
   printResult(
     context,

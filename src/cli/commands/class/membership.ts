@@ -1,6 +1,6 @@
 /** `storm-lab class join|leave|data` is how a student joins a class, leaves it, and sees the shared data. */
 
-import { quoteTypedArg } from "../../../platform/base/index.ts";
+import { quoteTypedArg, suggestCommand } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { ClassMember, parseClassAddress } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -28,7 +28,7 @@ export async function runJoin(
   const asks = canRunWizard(context) && input.options.name === undefined;
   const usual = known?.name ?? generateName(runtime, t);
   const name = asks ? await promptLine(context, t("askName"), usual) : (input.options.name ?? usual);
-  if (name === null) throw notConfirmedError(`storm-lab class join ${quoteTypedArg(input.args.code)}`);
+  if (name === null) throw notConfirmedError(suggestCommand(`storm-lab class join ${quoteTypedArg(input.args.code)}`));
   const takesFaults = input.options.faults || (asks && (await confirm(context, t("askFaults"))));
   await using member = await ClassMember.join(createMemberContext(runtime), { meeting, name, takesFaults });
   await member.sync(syncMs);

@@ -15,7 +15,7 @@ import {
   readAllowList,
   toInternalLayout,
 } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
@@ -106,7 +106,7 @@ function noSourceError(): StormLabError {
       en: "--service and --remove need a host name, an address or a range",
       zh: "--service 和 --remove 需要主机名、地址或网段",
     },
-    hint: "storm-lab allow --help",
+    hint: suggestCommand("storm-lab allow --help"),
     exitCode: exitCodes.usage,
   });
 }

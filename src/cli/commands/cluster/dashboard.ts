@@ -1,7 +1,7 @@
 /** `storm-lab dashboard` shows the cluster in this terminal. Without a terminal it prints the status line by line. */
 
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
-import { buildShellArgv, exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { buildShellArgv, exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
 import { pause } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -125,7 +125,7 @@ function unsupportedFormatError(format: string): StormLabError {
     code: "SL-USAGE",
     what: `the dashboard has no ${format} form`,
     why: "it is a full-screen view for a person at a terminal",
-    hint: "storm-lab status -o json   or   the event stream at /api/v1/events (docs/ui.md)",
+    hint: suggest("{0}   or   the event stream at /api/v1/events (docs/ui.md)", "storm-lab status -o json"),
     exitCode: exitCodes.usage,
   });
 }

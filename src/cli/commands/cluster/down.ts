@@ -1,7 +1,7 @@
 /** `storm-lab down` removes a cluster with everything that belongs to it. */
 
 import type { DownOptions, Plan, ProvisionContext } from "../../../../provision/index.ts";
-import { escapeControls } from "../../../platform/base/index.ts";
+import { escapeControls, suggest } from "../../../platform/base/index.ts";
 import { localize } from "../../../platform/i18n/index.ts";
 import { listFolderIfExists } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -128,8 +128,10 @@ async function confirmRemoval(context: CommandContext, plan: Plan, name: string)
     throw needsYesError([{ en: `remove the cluster ${name} with its data`, zh: `删除集群 ${name} 和它的数据` }]);
   (await import("./steps.ts")).showPlan(context, plan);
   if (await confirm(context, getCommandTranslator(context)("remove"))) return;
-  throw notConfirmedError({
-    en: "storm-lab down --keep-data   ends the processes and keeps the data",
-    zh: "storm-lab down --keep-data   只结束进程，保留数据",
-  });
+  throw notConfirmedError(
+    suggest(
+      { en: "{0}   ends the processes and keeps the data", zh: "{0}   只结束进程，保留数据" },
+      "storm-lab down --keep-data",
+    ),
+  );
 }

@@ -142,7 +142,7 @@ function createSubcommand<const Arg extends ArgumentSpec = never>(
         site: provision.createSite(provisionContext, layout),
       };
       const { text, undo: undoCommand } = await action(faultContext, input.args);
-      const undo = undoCommand === null ? null : context.formatHint(undoCommand);
+      const undo = undoCommand === null ? null : context.formatCommand(undoCommand);
       const undoLine = undo === null ? "" : `${getCommandTranslator(context)("undo")}  ${undo}\n`;
       printResult(context, { text, undo }, `${text}\n${undoLine}`);
     },

@@ -1,5 +1,5 @@
 /** The errors for options and files that `storm-lab init` cannot use. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
 
 export function cannotEditError(file: string): StormLabError {
   return new StormLabError({
@@ -9,10 +9,10 @@ export function cannotEditError(file: string): StormLabError {
       en: "it uses YAML anchors (& and *), so one change would affect several lines",
       zh: "有些行共用同一个值（YAML 的 & 和 *）：改一处会改变或丢失另一处",
     },
-    hint: {
-      en: `change it in an editor, then   storm-lab up --file ${quoteTypedArg(file)}`,
-      zh: `用编辑器修改它，然后   storm-lab up --file ${quoteTypedArg(file)}`,
-    },
+    hint: suggest(
+      { en: "change it in an editor, then   {0}", zh: "用编辑器修改它，然后   {0}" },
+      `storm-lab up --file ${quoteTypedArg(file)}`,
+    ),
     exitCode: exitCodes.unsupported,
   });
 }
@@ -22,10 +22,10 @@ export function nameTakenError(name: string): StormLabError {
     code: "SL-CLUSTER-EXISTS",
     what: { en: `there is a cluster ${name} already`, zh: `已经有名为 ${name} 的集群` },
     why: { en: "two clusters cannot have the same name", zh: "两个集群不能同名" },
-    hint: {
-      en: `take another --name; storm-lab up --cluster ${name}   uses the one that is there`,
-      zh: `用 --name 换一个名字；storm-lab up --cluster ${name}   使用已有的那个`,
-    },
+    hint: suggest(
+      { en: "take another --name; {0}   uses the one that is there", zh: "用 --name 换一个名字；{0}   使用已有的那个" },
+      `storm-lab up --cluster ${name}`,
+    ),
     exitCode: exitCodes.conflict,
   });
 }

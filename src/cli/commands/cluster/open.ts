@@ -1,7 +1,7 @@
 /** `storm-lab open` shows the cluster's page in a browser, or prints its address where there is no browser. */
 
 import type { ClusterLayout } from "../../../../provision/index.ts";
-import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import { loopbackAddress, platform, type Runtime, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
@@ -83,7 +83,7 @@ function noUiError(name: string): StormLabError {
     code: "SL-CLUSTER-TARGET",
     what: { en: `the cluster ${name} has no UI`, zh: `集群 ${name} 没有 UI` },
     why: { en: "its cluster.yaml says ui: {count: 0}", zh: "它的 cluster.yaml 里写着 ui: {count: 0}" },
-    hint: "storm-lab scale ui=1",
+    hint: suggestCommand("storm-lab scale ui=1"),
     exitCode: exitCodes.usage,
   });
 }

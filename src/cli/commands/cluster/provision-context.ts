@@ -169,15 +169,15 @@ export async function resolveLayout(
   );
 }
 
-/** Adds the cluster's name to each command in `text`, unless it is the only cluster. */
-export async function formatClusterHint(
+/** Adds the cluster's name to the command line, unless it is the only cluster. */
+export async function formatClusterCommand(
   context: CommandContext,
   provisionContext: ProvisionContext,
   cluster: string,
-  text: string,
+  commandLine: string,
 ): Promise<string> {
   const { listClusterNames } = await import("../../../../provision/index.ts");
-  return context.formatHint(text, (await listClusterNames(provisionContext)).length > 1 ? cluster : null);
+  return context.formatCommand(commandLine, (await listClusterNames(provisionContext)).length > 1 ? cluster : null);
 }
 
 /** Returns the name that the option or the environment gives. Null: neither does. */

@@ -18,7 +18,7 @@ import {
   readWorkerResults,
   withClusterLock,
 } from "../../../../provision/index.ts";
-import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import { getPackageFolder } from "../../../runtime/index.ts";
@@ -47,7 +47,7 @@ import { printSubmitEvent } from "../submit-output.ts";
 import { getCommandTranslator, printText } from "../texts.ts";
 import { removeCluster } from "./down.ts";
 import { finish } from "./init-run.ts";
-import { formatClusterHint, openProvisionContext } from "./provision-context.ts";
+import { formatClusterCommand, openProvisionContext } from "./provision-context.ts";
 import type { quickstartCommand } from "./quickstart.ts";
 import { createUpCallbacks, printUpResult } from "./up-output.ts";
 import { canRunWizard, promptForCluster } from "./wizard.ts";
@@ -252,7 +252,7 @@ async function nextCommands(
     down: t("lookDown"),
   };
   const rows = Object.entries(commands).map(async ([command, use]) => [
-    `  ${await formatClusterHint(context, provisionContext, name, `storm-lab ${command}`)} `,
+    `  ${await formatClusterCommand(context, provisionContext, name, `storm-lab ${command}`)} `,
     use,
   ]);
   const suggestions = formatLeftTable(await Promise.all(rows));
@@ -267,10 +267,11 @@ function notWatchableError(file: string): StormLabError {
       en: "quickstart shows the results of one topology until its spouts are exhausted",
       zh: "quickstart 显示一个 topology 的结果，直到它的 spout 没有更多数据",
     },
-    hint: {
-      en: `storm-lab up   then   storm-lab submit ${quoteTypedArg(file)}`,
-      zh: `先 storm-lab up   再 storm-lab submit ${quoteTypedArg(file)}`,
-    },
+    hint: suggest(
+      { en: "{0}   then   {1}", zh: "先 {0}   再 {1}" },
+      "storm-lab up",
+      `storm-lab submit ${quoteTypedArg(file)}`,
+    ),
     exitCode: exitCodes.usage,
   });
 }
@@ -286,10 +287,11 @@ function noSlotsError(topology: string, cluster: string): StormLabError {
       en: "other topologies use all slots, and quickstart does not kill them",
       zh: "其他 topology 占满了 slot，quickstart 不会终止它们",
     },
-    hint: {
-      en: `storm-lab list --cluster ${cluster}   shows them;   storm-lab scale supervisor=+1 --cluster ${cluster}   makes room`,
-      zh: `storm-lab list --cluster ${cluster}   查看它们；storm-lab scale supervisor=+1 --cluster ${cluster}   增加 slot`,
-    },
+    hint: suggest(
+      { en: "{0}   shows them;   {1}   makes room", zh: "{0}   查看它们；{1}   增加 slot" },
+      `storm-lab list --cluster ${cluster}`,
+      `storm-lab scale supervisor=+1 --cluster ${cluster}`,
+    ),
     exitCode: exitCodes.conflict,
   });
 }
@@ -305,10 +307,13 @@ function timeoutError(topology: string, { folder }: ClusterLayout): StormLabErro
       en: "its workers do not start, or its spouts never say that they are exhausted",
       zh: "它的 worker 没有启动，或它的 spout 一直没有报告数据已发完",
     },
-    hint: {
-      en: `read the logs under ${folder}/node*/logs (storm-lab quickstart --keep leaves them)`,
-      zh: `查看 ${folder}/node*/logs 下的日志（storm-lab quickstart --keep 会保留它们）`,
-    },
+    hint: suggest(
+      {
+        en: `read the logs under ${folder}/node*/logs ({0} leaves them)`,
+        zh: `查看 ${folder}/node*/logs 下的日志（{0} 会保留它们）`,
+      },
+      "storm-lab quickstart --keep",
+    ),
     exitCode: exitCodes.deadline,
   });
 }

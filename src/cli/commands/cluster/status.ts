@@ -1,7 +1,7 @@
 /** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
 
 import type { ClusterStatus } from "../../../../provision/index.ts";
-import { escapeControls, exitCodes, quoteTypedArg } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes, quoteTypedArg, rewriteCommands } from "../../../platform/base/index.ts";
 import { formatTable } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
@@ -44,7 +44,7 @@ async function run(context: CommandContext, input: CommandInput<typeof statusCom
 }
 
 function toPartJson({ well, text, hints }: ClusterStatus["parts"][number]): object {
-  return { well, text: text.en, hints: hints?.map(({ en }) => en) };
+  return { well, text: text.en, hints: hints?.map(({ en, commands }) => ({ text: en, commands })) };
 }
 
 async function show(context: CommandContext, status: ClusterStatus): Promise<void> {
@@ -54,7 +54,7 @@ async function show(context: CommandContext, status: ClusterStatus): Promise<voi
   stdout.write(`${t("cluster", { name: status.name })}\n`);
   for (const { well, text, hints = [] } of status.parts) {
     stdout.write(`${renderStatusMark(context, well)} ${text[globals.language]}\n`);
-    for (const hint of hints) stdout.write(`  ${context.formatHint(hint[globals.language])}\n`);
+    for (const hint of hints) stdout.write(`  ${rewriteCommands(hint, context.formatCommand)[globals.language]}\n`);
   }
   if (status.topologies.length === 0) return;
   const cells = status.topologies.map(({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling }) => [
@@ -77,10 +77,8 @@ async function show(context: CommandContext, status: ClusterStatus): Promise<voi
   for (const topology of status.topologies) showThreads(context, topology);
   for (const { name, errors } of status.topologies) {
     const quotedName = quoteTypedArg(name);
-    if (errors.length > 0)
-      stdout.write(
-        `${context.formatHint(`storm-lab get-errors ${quotedName}   storm-lab logs ${quotedName} --level error`)}\n`,
-      );
+    const commands = [`storm-lab get-errors ${quotedName}`, `storm-lab logs ${quotedName} --level error`];
+    if (errors.length > 0) stdout.write(`${commands.map((command) => context.formatCommand(command)).join("   ")}\n`);
   }
 }
 
@@ -103,7 +101,7 @@ function showThreads(context: CommandContext, { name, threads, heldBack }: Clust
     const values = { component: escapeControls(component) };
     lines.push(
       `! ${t(command === null ? "needsTasks" : "heldBack", values)}`,
-      ...(command === null ? [] : [`  ${context.formatHint(escapeControls(command))}`]),
+      ...(command === null ? [] : [`  ${context.formatCommand(escapeControls(command))}`]),
     );
   }
   context.stdout.write(`\n${lines.map((line) => `${line.trimEnd()}\n`).join("")}`);

@@ -19,7 +19,7 @@ import { getCommandTranslator, printResult, printText, warn } from "../texts.ts"
 import { getAccessTranslator } from "./access-texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
 import { formatLosses } from "./loss-output.ts";
-import { formatClusterHint } from "./provision-context.ts";
+import { formatClusterCommand } from "./provision-context.ts";
 import { StepPrinter, showPlan } from "./steps.ts";
 
 /** The callbacks can serve several runs, one after the other. */
@@ -89,7 +89,8 @@ export async function nextCommands(
   name: string,
 ): Promise<string> {
   const commands = ["storm-lab submit TOPOLOGY.ts", "storm-lab list", "storm-lab ps", "storm-lab down"];
-  return `\n${getCommandTranslator(context)("next")}  ${await formatClusterHint(context, provisionContext, name, commands.join("   "))}\n`;
+  const lines = await Promise.all(commands.map((each) => formatClusterCommand(context, provisionContext, name, each)));
+  return `\n${getCommandTranslator(context)("next")}  ${lines.join("   ")}\n`;
 }
 
 /** Tells the person who pressed Ctrl-C what was done, and how to continue. */

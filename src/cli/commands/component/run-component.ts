@@ -6,6 +6,7 @@ import {
   isStormLabError,
   quoteTypedArg,
   StormLabError,
+  suggest,
 } from "../../../platform/base/index.ts";
 import type { Handshake } from "../../../platform/wire/multilang/index.ts";
 import { type Runtime, waitForAbort } from "../../../runtime/index.ts";
@@ -136,10 +137,10 @@ function noParentProcessError(file: string): StormLabError {
       en: "Storm's ShellSpout and ShellBolt start this command, and send it requests over standard input",
       zh: "这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动，并从标准输入接收指令",
     },
-    hint: {
-      en: `to run the whole topology: storm-lab local ${quoteTypedArg(file)}`,
-      zh: `运行整个 topology：storm-lab local ${quoteTypedArg(file)}`,
-    },
+    hint: suggest(
+      { en: "to run the whole topology: {0}", zh: "运行整个 topology：{0}" },
+      `storm-lab local ${quoteTypedArg(file)}`,
+    ),
     exitCode: exitCodes.usage,
   });
 }

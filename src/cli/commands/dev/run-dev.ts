@@ -84,7 +84,7 @@ async function killTopologies(context: CommandContext, { runtime, conf }: Client
       printNote(context, t("killed", { name: escapeControls(name) }));
   } catch (error) {
     const reason = timeout.signal.aborted ? t("noAnswer", { seconds: killMs / 1000 }) : getErrorMessage(error);
-    warn(context, context.formatHint(t("notKilled", { reason })));
+    warn(context, t("notKilled", { reason, command: context.formatCommand("storm-lab list") }));
   } finally {
     timer.cancel();
   }

@@ -17,8 +17,8 @@ const texts = {
   killed: { en: "Killed {name}.", zh: "已终止 {name}。" },
   noAnswer: { en: "nimbus has not answered within {seconds} s", zh: "nimbus 在 {seconds} 秒内没有应答" },
   notKilled: {
-    en: "The topology may still run: {reason}. storm-lab list   shows it",
-    zh: "topology 可能还在运行：{reason}。用 storm-lab list   查看",
+    en: "The topology may still run: {reason}. {command}   shows it",
+    zh: "topology 可能还在运行：{reason}。用 {command}   查看",
   },
 } satisfies Catalogue<string>;
 

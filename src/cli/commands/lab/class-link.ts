@@ -4,7 +4,7 @@
  */
 
 import { runTool } from "../../../../provision/index.ts";
-import { isStormLabError, pushAll } from "../../../platform/base/index.ts";
+import { findErrorJson, isStormLabError, pushAll } from "../../../platform/base/index.ts";
 import { pause } from "../../../runtime/index.ts";
 import {
   type ClassFault,
@@ -125,7 +125,14 @@ async function injectFault(labContext: LabContext, fault: ClassFault): Promise<s
   const cluster = await openCluster(labContext, getCurrentSession(labContext).lab).catch(() => null);
   if (cluster === null) return t("faultNowhere", { command });
   const args = [...commandArgs, "--cluster", cluster.name];
-  const ran = await runTool(runtime, "storm-lab", [...args, "--lang", labContext.context.globals.language]);
-  const reason = /SL-[A-Z-]+ .*/.exec(ran?.output ?? "")?.[0] ?? `exit code ${ran?.code}`;
+  const ran = await runTool(runtime, "storm-lab", [
+    ...args,
+    "--output",
+    "json",
+    "--lang",
+    labContext.context.globals.language,
+  ]);
+  const error = findErrorJson(ran?.output.split("\n") ?? []);
+  const reason = error === null ? `exit code ${ran?.code}` : `${error.code} ${error.message}`;
   return t(ran?.code === 0 ? "faultBrought" : "faultFailed", { command, reason });
 }

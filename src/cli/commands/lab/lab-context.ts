@@ -1,7 +1,13 @@
 /** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
 
 import { listClusterNames, loadCluster, type ProvisionContext, requireProgram } from "../../../../provision/index.ts";
-import { exitCodes, formatCdCommand, formatSetCommand, StormLabError } from "../../../platform/base/index.ts";
+import {
+  exitCodes,
+  formatCdCommand,
+  formatSetCommand,
+  StormLabError,
+  suggestCommand,
+} from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
 import { createTranslator, type Translate } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -78,7 +84,7 @@ export function getCurrentSession(labContext: LabContext): LabSession {
     code: "SL-LAB-NONE",
     what: { en: "no lab is under way", zh: "没有正在进行的实验" },
     why: { en: "none was started here yet", zh: "这里还没有开始过实验" },
-    hint: "storm-lab lab start 1",
+    hint: suggestCommand("storm-lab lab start 1"),
     exitCode: exitCodes.usage,
   });
 }

@@ -1,6 +1,6 @@
 /** `storm-lab lab list|reset|undo|solution|report` shows where a student is, and offers ways back. */
 
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import {
   buildLabReport,
@@ -184,7 +184,7 @@ function noSolutionError(): StormLabError {
     code: "SL-LAB-SOLUTION",
     what: { en: "this lab comes without a solution", zh: "这个实验不附带答案" },
     why: { en: "your teacher has kept it", zh: "答案在老师那里" },
-    hint: "storm-lab lab hint",
+    hint: suggestCommand("storm-lab lab hint"),
     exitCode: exitCodes.usage,
   });
 }
@@ -197,10 +197,11 @@ function tooEarlyError(): StormLabError {
       en: "you learn more if you try first; each step has three hints",
       zh: "先试一试，答案才更有用；可以看三条提示",
     },
-    hint: {
-      en: "storm-lab lab hint   or   storm-lab lab solution --anyway",
-      zh: "storm-lab lab hint   或   storm-lab lab solution --anyway",
-    },
+    hint: suggest(
+      { en: "{0}   or   {1}", zh: "{0}   或   {1}" },
+      "storm-lab lab hint",
+      "storm-lab lab solution --anyway",
+    ),
     exitCode: exitCodes.usage,
   });
 }
@@ -210,7 +211,7 @@ function notStartedError(number: number): StormLabError {
     code: "SL-LAB-NONE",
     what: { en: `lab ${number} was not started here`, zh: `这里没有开始过实验 ${number}` },
     why: { en: "a report shows your work in a lab", zh: "实验报告记录的是你做过的实验" },
-    hint: `storm-lab lab start ${number}`,
+    hint: suggestCommand(`storm-lab lab start ${number}`),
     exitCode: exitCodes.usage,
   });
 }

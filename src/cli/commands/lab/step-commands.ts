@@ -1,6 +1,6 @@
 /** `storm-lab lab show|check|next|predict|hint` leads through a lab, one command at a time. */
 
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { basename, join } from "../../../platform/base/paths.ts";
 import { type Evidence, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
 import { getCommandTranslator, warn } from "../texts.ts";
@@ -156,7 +156,9 @@ function invalidAnswerError(answer: string, { step }: LabSession): StormLabError
         ? "only some steps of a lab ask for one"
         : "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
     hint:
-      choices === "" ? "storm-lab lab show" : `storm-lab lab predict ${step.choices?.[0]}   or another of ${choices}`,
+      choices === ""
+        ? suggestCommand("storm-lab lab show")
+        : suggest(`{0}   or another of ${choices}`, `storm-lab lab predict ${step.choices?.[0]}`),
     exitCode: exitCodes.usage,
   });
 }

@@ -1,6 +1,6 @@
 /** `storm-lab simulate --step failure` goes through the failing run of the student's lab, and shows what the processes hold. */
 
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import { localize, type Text, wrapText } from "../../../platform/i18n/index.ts";
 import { readTextIfExists, waitForAbort } from "../../../runtime/index.ts";
 import { diagramColumns, type Run, renderDiagram, runFile, toAsciiDiagram } from "../../../teaching/checker/index.ts";
@@ -68,7 +68,7 @@ function noSavedRunError(path: string): StormLabError {
       en: "a lab writes this file when your code fails one of its checks",
       zh: "你的代码没有通过某项检查时，实验才会写出这个文件",
     },
-    hint: "storm-lab lab check",
+    hint: suggestCommand("storm-lab lab check"),
     exitCode: exitCodes.usage,
   });
 }

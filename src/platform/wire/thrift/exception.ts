@@ -5,7 +5,7 @@
  *   throw NotAliveException.error({ msg: "wc is not alive" });
  *   if (NotAliveException.is(error)) …error.value.msg
  */
-import { type ErrorParts, isStormLabError, StormLabError } from "../../base/index.ts";
+import { type ErrorCode, type ErrorParts, isStormLabError, StormLabError } from "../../base/index.ts";
 import { type Fields, StructType, type StructValue } from "./struct.ts";
 
 /** What the error says besides the exception's own message. */
@@ -24,7 +24,7 @@ export function exception<const F extends Fields>(
 }
 
 export class ExceptionType<V extends Message> extends StructType<V> {
-  readonly code: string;
+  readonly code: ErrorCode;
   readonly #messages: ExceptionMessages;
 
   constructor(name: string, fields: Fields, messages: ExceptionMessages) {

@@ -1,7 +1,7 @@
 /** The errors of a build from Java sources. This code is pure. */
 
 import { describeMavenFailure, type ToolRun } from "../../../../provision/index.ts";
-import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
 import { basename, relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { CompileError } from "./javac.ts";
@@ -65,10 +65,14 @@ export function otherLanguageError({ command, path }: ProgramName, language: "Sc
       en: `storm-lab compiles only Java, but it runs a jar in any language`,
       zh: "storm-lab 只编译 Java，但可以运行任何语言的 jar",
     },
-    hint: {
-      en: `${build}   in that folder builds a jar with the library of ${language}, below target\n${run}   runs it`,
-      zh: `${build}   在那个文件夹里运行，会在 target 下生成带有 ${language} 库的 jar\n${run}   运行这个 jar`,
-    },
+    hint: suggest(
+      {
+        en: `{0}   in that folder builds a jar with the library of ${language}, below target\n{1}   runs it`,
+        zh: `{0}   在那个文件夹里运行，会在 target 下生成带有 ${language} 库的 jar\n{1}   运行这个 jar`,
+      },
+      build,
+      run,
+    ),
     exitCode: exitCodes.usage,
   });
 }
@@ -134,7 +138,7 @@ export function mavenBuildError(folder: string, run: ToolRun | null, firstError:
             en: "install Maven, such as the package maven; a plugin of this pom generates code",
             zh: "安装 Maven，例如软件包 maven；这个 pom 里有插件要生成代码",
           }
-        : { en: `${command}   shows all of Maven's messages`, zh: `${command}   会显示 Maven 的全部输出` },
+        : suggest({ en: "{0}   shows all of Maven's messages", zh: "{0}   会显示 Maven 的全部输出" }, command),
     exitCode: run === null ? exitCodes.preflight : exitCodes.usage,
   });
 }

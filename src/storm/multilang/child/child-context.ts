@@ -2,7 +2,7 @@
  * The `TopologyContext` of a component in its own process. It knows what Storm tells such a process, and throws a clear error for
  * everything else.
  */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
 import type { HandshakeContext } from "../../../platform/wire/multilang/index.ts";
 import { TaskContext, type TaskSystem, type TopologyPlan, type WorkerIdentity } from "../../executor/index.ts";
 import { type Fields, type GroupingSpec, MemoryTransactionalState } from "../../topology/index.ts";
@@ -89,7 +89,10 @@ export function notInHandshakeError(what: string): StormLabError {
     code: "SL-CHILD-UNTOLD",
     what,
     why: "it runs as a separate process, and Storm's multilang protocol does not give such processes this information",
-    hint: "do without it here, or run the topology on storm-lab, where the component gets it: storm-lab submit FILE",
+    hint: suggest(
+      "do without it here, or run the topology on storm-lab, where the component gets it: {0}",
+      "storm-lab submit FILE",
+    ),
     exitCode: exitCodes.refused,
   });
 }

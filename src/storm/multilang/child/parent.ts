@@ -1,5 +1,5 @@
 /** Talks to the worker that has started this process, in messages over standard input and output. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
 import {
   type ChildMessage,
   type Handshake,
@@ -172,7 +172,7 @@ function protocolError(what: string): StormLabError {
     code: "SL-CHILD-TALK",
     what,
     why: "standard input must have messages of Storm's multilang protocol: JSON, then a line with the word end",
-    hint: "let Storm's ShellBolt or ShellSpout start it; to run a topology: storm-lab local FILE",
+    hint: suggest("let Storm's ShellBolt or ShellSpout start it; to run a topology: {0}", "storm-lab local FILE"),
     exitCode: exitCodes.usage,
   });
 }

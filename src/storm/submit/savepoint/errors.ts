@@ -1,5 +1,5 @@
 /** The errors of the savepoint command, and of `submit --from`. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 
 export function nothingToSaveError(name: string, isJava: boolean): StormLabError {
@@ -52,7 +52,7 @@ export function noRestError(
       zh: `${name} 在 ${seconds} 秒内没有静止下来，没有写 savepoint，它会继续运行`,
     },
     why: silent.length > 0 ? noAnswer : noRest,
-    hint: `storm-lab get-errors ${quoteTypedArg(name)}`,
+    hint: suggestCommand(`storm-lab get-errors ${quoteTypedArg(name)}`),
     exitCode: exitCodes.refused,
   });
 }

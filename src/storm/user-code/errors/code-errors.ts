@@ -1,5 +1,5 @@
 /** The errors of this module, in words. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
 import { codeBytesMax, codeFilesMax } from "../archive/code-limits.ts";
 
 export function foreignComponentError(id: string, whatItIs: string): StormLabError {
@@ -15,7 +15,10 @@ function foreignTopologyError(what: string): StormLabError {
     code: "SL-TOPOLOGY-FOREIGN",
     what,
     why: "only a Java worker can read it, and this topology runs without Java workers",
-    hint: "write this part in TypeScript, or submit the whole topology as a jar: storm-lab submit APP.jar CLASS",
+    hint: suggest(
+      "write this part in TypeScript, or submit the whole topology as a jar: {0}",
+      "storm-lab submit APP.jar CLASS",
+    ),
     exitCode: exitCodes.refused,
   });
 }

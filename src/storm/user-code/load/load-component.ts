@@ -1,6 +1,6 @@
 /** Loads one component of a topology, for a process of its own. */
 
-import { exitCodes, findNearest, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, findNearest, quoteTypedArg, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { AnyComponent, ComponentSpec } from "../../topology/index.ts";
@@ -46,7 +46,7 @@ function unknownComponentError(file: string, id: string, components: readonly Co
       zh: `${file} 的 topology 里没有组件 "${id}"`,
     },
     why: { en: `it has: ${ids.join(", ")}`, zh: `它有：${ids.join("、")}` },
-    hint: `storm-lab component ${quoteTypedArg(`${file}#${near}`)}`,
+    hint: suggestCommand(`storm-lab component ${quoteTypedArg(`${file}#${near}`)}`),
     exitCode: exitCodes.usage,
   });
 }

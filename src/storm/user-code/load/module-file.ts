@@ -2,6 +2,7 @@
 import { stripTypeScriptTypes } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
+  type ErrorCode,
   type ErrorParts,
   exitCodes,
   formatPermissionsCommand,
@@ -9,6 +10,7 @@ import {
   isStormLabError,
   quoteTypedArg,
   StormLabError,
+  suggest,
 } from "../../../platform/base/index.ts";
 import { extname } from "../../../platform/base/paths.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
@@ -60,10 +62,11 @@ export async function checkModuleFile(runtime: Runtime, path: string): Promise<v
 function otherLanguageError(path: string, language: string): StormLabError {
   const hint =
     language === "Java"
-      ? {
-          en: `storm-lab local ${quoteTypedArg(path)}   compiles and runs it; storm-lab submit takes it, too`,
-          zh: `storm-lab local ${quoteTypedArg(path)}   会编译并运行它；storm-lab submit 也接受它`,
-        }
+      ? suggest(
+          { en: "{0}   compiles and runs it; {1} takes it, too", zh: "{0}   会编译并运行它；{1} 也接受它" },
+          `storm-lab local ${quoteTypedArg(path)}`,
+          `storm-lab submit ${quoteTypedArg(path)}`,
+        )
       : {
           en: "write the topology in TypeScript or YAML; its components may be programs in Python (docs/multilang.md)",
           zh: "用 TypeScript 或 YAML 写 topology；组件可以是 Python 程序（docs/multilang.md）",
@@ -237,6 +240,6 @@ function parseError(location: string, error: Error): StormLabError {
 
 type Message = ErrorParts["what"];
 
-function usageError(code: string, what: Message, why: Message, hint: Message): StormLabError {
+function usageError(code: ErrorCode, what: Message, why: Message, hint: Message): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: exitCodes.usage });
 }

@@ -2,7 +2,7 @@
  * Imports a topology's module. It either exports a function that makes the topology, or it is a program that submits it, like Storm's own
  * drivers. A YAML file counts as a function.
  */
-import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
@@ -150,10 +150,13 @@ function ranItselfError(path: string): StormLabError {
       en: "with these arguments it does not call StormSubmitter.submitTopology",
       zh: "用这些参数时，它不会调用 StormSubmitter.submitTopology",
     },
-    hint: {
-      en: `give it the arguments that make it submit; to run it here: storm-lab local ${quoteTypedArg(path)}`,
-      zh: `加上让它提交的参数；要在这里运行：storm-lab local ${quoteTypedArg(path)}`,
-    },
+    hint: suggest(
+      {
+        en: "give it the arguments that make it submit; to run it here: {0}",
+        zh: "加上让它提交的参数；要在这里运行：{0}",
+      },
+      `storm-lab local ${quoteTypedArg(path)}`,
+    ),
     exitCode: exitCodes.usage,
   });
 }

@@ -2,7 +2,7 @@
  * A program that was started by itself, with `node driver.ts`, submits through `storm-lab submit`. That command runs the program once more,
  * packs the code that it loads, and stops it at the same submission.
  */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
 import { createRealRuntime, getSelfCommand } from "../../../runtime/index.ts";
 
 /** Tells `storm-lab submit` which of the program's submissions to make; the earlier ones are done. */
@@ -30,7 +30,7 @@ function notInFileError(name: string): StormLabError {
     code: "SL-PROGRAM-ALONE",
     what: `"${name}" is not submitted: the program is not in a file`,
     why: "its code must be packed for the workers, which load it again",
-    hint: "write it into a file: node driver.ts, or storm-lab submit driver.ts",
+    hint: suggest("write it into a file: node driver.ts, or {0}", "storm-lab submit driver.ts"),
     exitCode: exitCodes.usage,
   });
 }
@@ -41,7 +41,10 @@ function submitFailedError(name: string, file: string, code: number | null): Sto
     what: `"${name}" is not submitted`,
     why:
       code === null ? `a signal ended storm-lab submit ${file}` : `storm-lab submit ${file} failed; its error is above`,
-    hint: `correct what the message names; to run without a cluster: storm-lab local ${quoteTypedArg(file)}`,
+    hint: suggest(
+      "correct what the message names; to run without a cluster: {0}",
+      `storm-lab local ${quoteTypedArg(file)}`,
+    ),
     exitCode: exitCodes.refused,
   });
 }

@@ -6,7 +6,7 @@ const threadsKey = "storm-lab.worker.threads";
 
 export function threadEndedError(componentIds: readonly string[], end: ThreadEnd, heapMbMax: number): StormLabError {
   const who = formatIds(componentIds);
-  const common = { code: "SL-THREAD-ENDED", exitCode: exitCodes.refused };
+  const common = { code: "SL-THREAD-ENDED", exitCode: exitCodes.refused } as const;
   if (end.isOutOfMemory)
     return new StormLabError({
       ...common,

@@ -146,7 +146,7 @@ export class RunDriver {
         const hasChangedInput = this.#hasReplayed || scenario.omissions.length > 0;
         if (this.#faults.length === scenario.faults.length && !hasChangedInput) this.#firstError ??= error;
         const tasks = scenarioPlan.tasks.filter((task) => task.worker === worker);
-        const task = tasks.find(({ id }) => error.message.includes(`(task ${id})`)) ?? tasks[0];
+        const task = tasks.find(({ id }) => String(id) === error.details.taskId) ?? tasks[0];
         if (task !== undefined) monitor.add({ kind: "error", task: task.id, text: error.message });
         this.#errors++;
         doom([worker]);

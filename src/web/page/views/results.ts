@@ -17,17 +17,21 @@ export function ResultsView({ t, id }: { readonly t: Translate; readonly id: str
     { class: "results" },
     renderHeading(t("results")),
     value === null || failure !== null ? h("p", { class: "note" }, failure ?? t("asking")) : null,
-    value?.notes.map((note) => renderNote(note[t.language])),
+    value?.notes.map((note) => renderNote(note[t.language], note.commands?.[0])),
     renderCards(value?.tables.map((table) => renderResult(t, table)) ?? []),
     renderCards(value?.printed.map((output) => renderPrinted(t, output)) ?? []),
   );
 }
 
 /** Commands and the names of methods are code. */
-function renderNote(text: string): View {
-  const parts = text.split(
-    /(storm-lab .+?(?= {3})|context\.publish\(.*?\)|console\.log|\b(?:prepare|execute|cleanup)\b)/,
-  );
+function renderNote(text: string, command: string | undefined): View {
+  const splitAtNames = (part: string) =>
+    part.split(/(context\.publish\(.*?\)|console\.log|\b(?:prepare|execute|cleanup)\b)/);
+  const at = command === undefined ? -1 : text.lastIndexOf(command);
+  const parts =
+    command === undefined || at < 0
+      ? splitAtNames(text)
+      : [...splitAtNames(text.slice(0, at)), command, ...splitAtNames(text.slice(at + command.length))];
   return h(
     "p",
     { class: "note" },

@@ -1,7 +1,7 @@
 /** Tests the client of the ui daemon: answers, refusals, silence, and a stream that continues after the daemon was away. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { isStormLabError } from "../../../../src/platform/base/index.ts";
+import { type ErrorCode, isStormLabError } from "../../../../src/platform/base/index.ts";
 import {
   type HttpHandler,
   type HttpResponse,
@@ -53,7 +53,7 @@ class Harness {
     return this.world.finish(promise, { what: "an answer" });
   }
 
-  assertRejects(promise: Promise<unknown>, code: string, why: RegExp): Promise<void> {
+  assertRejects(promise: Promise<unknown>, code: ErrorCode, why: RegExp): Promise<void> {
     return this.finish(
       assert.rejects(promise, (error) => isStormLabError(error, code) && why.test(`${error.message} ${error.why}`)),
     );

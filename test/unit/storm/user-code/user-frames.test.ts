@@ -34,7 +34,7 @@ describe("the stack frames of user code", () => {
 });
 
 describe("an error is attributed to", () => {
-  const createError = () => new StormLabError({ code: "SL-X", what: "w", why: "y", hint: "h" });
+  const createError = () => new StormLabError({ code: "SL-USAGE", what: "w", why: "y", hint: "h" });
   const cases: ReadonlyArray<readonly [what: string, error: unknown, by: ReturnType<typeof findErrorOrigin>]> = [
     ["the author, whose line is uppermost", withStack([...nodes, userFrame, ours]), "author"],
     ["the author, who calls a package", withStack([packaged, userFrame, ours]), "author"],

@@ -1,5 +1,5 @@
 /** The exceptions that Storm's services declare. Each carries a message; the one of DRPC also says what kind of failure it was. */
-import { exitCodes } from "../../../base/index.ts";
+import { exitCodes, suggest } from "../../../base/index.ts";
 import { exception } from "../exception.ts";
 import { optional, required } from "../struct.ts";
 import { enumeration, string, type TypeOf } from "../types.ts";
@@ -16,7 +16,7 @@ export const AlreadyAliveException = exception("AlreadyAliveException", message,
 export const NotAliveException = exception("NotAliveException", message, {
   code: "SL-STORM-NOT-ALIVE",
   why: "It was killed, or never submitted to this cluster.",
-  hint: "storm-lab list   shows the names of the topologies",
+  hint: suggest("{0}   shows the names of the topologies", "storm-lab list"),
   exitCode: exitCodes.refused,
 });
 
@@ -37,7 +37,7 @@ export const InvalidTopologyException = exception("InvalidTopologyException", me
 export const KeyNotFoundException = exception("KeyNotFoundException", message, {
   code: "SL-STORM-KEY-NOT-FOUND",
   why: "The blob store has no such key.",
-  hint: "storm-lab blobstore list   shows the keys",
+  hint: suggest("{0}   shows the keys", "storm-lab blobstore list"),
   exitCode: exitCodes.refused,
 });
 
@@ -69,7 +69,11 @@ export const DRPCExecutionException = exception(
   {
     code: "SL-STORM-DRPC-EXECUTION",
     why: "The topology failed the call, or did not answer in time.",
-    hint: "storm-lab list   shows whether the function's topology runs; storm-lab logs --level error   shows what it threw",
+    hint: suggest(
+      "{0}   shows whether the function's topology runs; {1}   shows what it threw",
+      "storm-lab list",
+      "storm-lab logs --level error",
+    ),
     exitCode: exitCodes.refused,
   },
 );

@@ -1,0 +1,41 @@
+/** A hint says what to try, and has its commands as data. So no program has to find them in the sentence. This code is pure. */
+import type { Language, Text } from "../i18n/index.ts";
+
+export interface Hint extends Text {
+  /** The command lines that the text contains, as a person types them. */
+  readonly commands: readonly string[];
+}
+
+/**
+ * Returns a hint whose text has `commands` in the places of `{0}`, `{1}` and so on. A string stands for the text in every language.
+ *
+ * @example
+ * suggest({ en: "{0}   shows the names", zh: "{0}   列出名字" }, "storm-lab ps");
+ */
+export function suggest(text: string | Text, ...commands: readonly string[]): Hint {
+  const { en, zh } = toHint(text);
+  const fill = (template: string) =>
+    template.replaceAll(/\{(\d)\}/g, (match, index) => commands[Number(index)] ?? match);
+  return { en: fill(en), zh: fill(zh), commands };
+}
+
+/** Returns a hint that is only this command line. */
+export function suggestCommand(command: string): Hint {
+  return suggest("{0}", command);
+}
+
+/** A text that is no hint yet has no commands. */
+export function toHint(text: string | Text | Hint): Hint {
+  return typeof text === "string" ? { en: text, zh: text, commands: [] } : { commands: [], ...text };
+}
+
+/** Returns the hint after `rewrite` has changed each of its commands, also in the text. */
+export function rewriteCommands(hint: Hint, rewrite: (command: string) => string): Hint {
+  if (hint.commands.length === 0) return hint;
+  // One command may be the beginning of another.
+  const longestFirst = hint.commands.toSorted((a, b) => b.length - a.length);
+  const escaped = longestFirst.map((command) => command.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
+  const pattern = new RegExp(`(?:${escaped.join("|")})(?![\\w-])`, "g");
+  const rewriteText = (language: Language) => hint[language].replaceAll(pattern, (command) => rewrite(command));
+  return { en: rewriteText("en"), zh: rewriteText("zh"), commands: hint.commands.map((command) => rewrite(command)) };
+}
