@@ -87,6 +87,22 @@ export const provisionErrorCodes: ErrorCodes = {
     hint: "Wait until it has ended. A command that was killed leaves no lock behind: the next one takes it over.",
     zh: { meaning: "另一个命令正在修改这个集群。", hint: "等它结束。被杀掉的命令不会留下锁：下一个命令会接管。" },
   },
+  "SL-CLUSTER-OTHER": {
+    meaning: "The nimbus at this address belongs to another cluster. The command has changed nothing there.",
+    hint: "Start your own cluster on other ports: `storm-lab up --ports free`.",
+    zh: {
+      meaning: "这个地址上的 nimbus 属于另一个集群。命令没有改动那里的任何东西。",
+      hint: "在别的端口上启动你自己的集群：storm-lab up --ports free。",
+    },
+  },
+  "SL-CLUSTER-ELSEWHERE": {
+    meaning: "Two computers share the cluster's folder, and the cluster runs on the other one.",
+    hint: "Use the cluster on that computer. For a cluster on this one, set STORM_LAB_HOME to a folder of its own.",
+    zh: {
+      meaning: "两台电脑共用这个集群的文件夹，而集群运行在另一台上。",
+      hint: "请在那台电脑上使用这个集群。要在本机创建集群，请把 STORM_LAB_HOME 设为单独的文件夹。",
+    },
+  },
   "SL-CLUSTER-FOLDER": {
     meaning: "The folder of a cluster cannot be written: permissions, a full disk, or a file in its place.",
     hint: "Choose another folder with STORM_LAB_HOME, or correct what the error names.",

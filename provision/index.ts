@@ -115,6 +115,7 @@ export { findFreePortBlock } from "./operations/free-ports.ts";
 export { readForEditing, requireCreatable, saveAndStartCluster, saveCluster } from "./operations/init.ts";
 export { withClusterLock } from "./operations/lock.ts";
 export { logSources } from "./operations/log-sources.ts";
+export { findOtherNimbus, otherClusterError, unnamedClusterError } from "./operations/other-cluster.ts";
 export { type NamedEntry, readLogs } from "./operations/read-logs.ts";
 export { readDeployedEngine } from "./operations/refuse-move.ts";
 export { readWorkerResults } from "./operations/results.ts";
@@ -133,6 +134,7 @@ export { describeLoss, type Loss, needsConsent, requireConsent } from "./plan/lo
 export { listKeptComponents } from "./plan/losses.ts";
 export { callAnyNimbus } from "./processes/call-nimbus.ts";
 export { readNetworkFaults } from "./processes/fault-file.ts";
+export { findOtherComputer } from "./processes/other-computer.ts";
 export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";
 export { findStalePidFiles, removeStalePidFile } from "./processes/stale-pid-files.ts";
 export type { Host, Hosts, RunOptions, RunResult, UserTerminal } from "./site/host.ts";

@@ -9,7 +9,15 @@ const furtherKinds = ["binary", "interop", "hosts", "windows", "web", "tui"];
 const longFiles: readonly string[] = [
   ...toTestPaths("e2e", ["labs", "install", "cluster-commands", "quickstart", "local-processes", "cluster-kills"]),
   ...toTestPaths("e2e", ["homework", "check-corpus", "check-mutants", "check-processes", "topologies-page"]),
-  ...toTestPaths("e2e", ["class-plays", "hosts-cluster", "cluster-upgrade", "doctor", "hangs", "drpc-labs"]),
+  ...toTestPaths("e2e", [
+    "class-plays",
+    "cluster-identity",
+    "hosts-cluster",
+    "cluster-upgrade",
+    "doctor",
+    "hangs",
+    "drpc-labs",
+  ]),
   ...toTestPaths("e2e", [
     "local-bad-input",
     "bundle",

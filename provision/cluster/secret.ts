@@ -2,6 +2,7 @@
  * A cluster's daemons and clients authenticate to ZooKeeper with Storm's own keys and a password that the cluster makes. Each storm.yaml
  * contains it. The servers know its digest, and let its owner change every node.
  */
+import { createHash } from "node:crypto";
 import type { Random } from "../../src/runtime/index.ts";
 import { computeDigestId } from "../../src/zookeeper/index.ts";
 import type { ClusterLayout } from "./layout.ts";
@@ -37,6 +38,12 @@ function buildApacheWorkerAuthConf(secret: string): Readonly<Record<string, stri
 }
 
 const secretBytes = 16;
+const idCharacters = 16;
+
+/** The id is public. It follows from the secret, so every machine that adopts the cluster gets the same one. */
+export function computeClusterId(secret: string): string {
+  return createHash("sha256").update(`cluster id ${secret}`).digest("hex").slice(0, idCharacters);
+}
 
 export function buildAuthConf({ spec, secret }: ClusterLayout): Readonly<Record<string, string>> {
   if (secret === null) return {};

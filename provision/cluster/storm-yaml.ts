@@ -2,10 +2,11 @@
 
 import { writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
+import { clusterIdKey } from "../../src/platform/rpc/index.ts";
 import { classroomTimeouts, findSchedulerFile, javaStartSecs, shortBlacklist } from "../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, getWorkerMetricsOffset, type Node, toInternalLayout } from "./layout.ts";
-import { buildAuthConf } from "./secret.ts";
+import { buildAuthConf, computeClusterId } from "./secret.ts";
 
 /** Returns the text for the daemons of a node. */
 export function buildNodeStormYaml(layout: ClusterLayout, node: Node): string {
@@ -13,6 +14,7 @@ export function buildNodeStormYaml(layout: ClusterLayout, node: Node): string {
     `# ${node.name} of the cluster ${layout.spec.name}. These are Storm's keys. All others have Storm's defaults.`,
     formatZooKeeperSection(layout),
     formatAuthSection(layout),
+    formatIdSection(layout),
     formatSeedsSection(layout),
     formatSection("The name of this node for other nodes, and the address where it listens.", {
       "storm.local.hostname": node.address,
@@ -43,6 +45,7 @@ export function buildClientStormYaml(layout: ClusterLayout): string {
     `# For clients of the cluster ${layout.spec.name}: storm-lab list --config ${layout.clientYaml}`,
     formatZooKeeperSection(layout),
     formatAuthSection(layout),
+    formatIdSection(layout),
     formatSeedsSection(layout),
     formatSection("The port of nimbus.", { "nimbus.thrift.port": layout.ports.nimbus }),
     formatHostNamesSection(layout),
@@ -72,6 +75,13 @@ function formatAuthSection(layout: ClusterLayout): string {
     "With this password anybody can change Storm's data in ZooKeeper: keep it secret.",
     buildAuthConf(layout),
   );
+}
+
+function formatIdSection({ secret }: ClusterLayout): string {
+  if (secret === null) return "";
+  return formatSection("Commands check this id, so they never reach another cluster that has the same ports.", {
+    [clusterIdKey]: computeClusterId(secret),
+  });
 }
 
 /** Returns the root for a cluster that uses a foreign ZooKeeper. */

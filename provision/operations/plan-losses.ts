@@ -1,4 +1,5 @@
 /** Asks a cluster what it keeps, and adds to a plan what the plan would lose. A cluster that does not answer costs a few seconds. */
+
 import type { Calls } from "../../src/platform/rpc/index.ts";
 import type { Nimbus, TopologySummary } from "../../src/platform/wire/thrift/index.ts";
 import { withTimeout } from "../../src/runtime/index.ts";
@@ -10,6 +11,7 @@ import { listDestructiveSteps, listSteps, type Plan } from "../plan/actions.ts";
 import { findLosses, listKeptComponents, type StateFacts, type TopologyStates } from "../plan/losses.ts";
 import { callAnyNimbus } from "../processes/call-nimbus.ts";
 import { loadCluster, type ProvisionContext, resolveClusterLayout } from "../site/provision-context.ts";
+import { findOtherNimbus } from "./other-cluster.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
 
 type NimbusCalls = Calls<typeof Nimbus.methods>;
@@ -74,7 +76,10 @@ async function fetchStateFacts(context: ProvisionContext, layout: ClusterLayout)
   const { runtime, hosts } = context;
   // Making the plan has logged in to every host that answers, so no password is asked here.
   const entered = hosts.enter(layout.spec).catch(() => false);
-  const asked = entered.then(() => callAnyNimbus(runtime, layout, fetchTopologies));
+  const asked = entered.then(async () => {
+    const isOwn = (await findOtherNimbus(context, layout)) === null;
+    return isOwn ? callAnyNimbus(runtime, layout, fetchTopologies) : null;
+  });
   const topologies = await withTimeout(runtime.timers, nimbusTimeoutMs, asked, () => null);
   if (topologies === null) return null;
   const files = await queryClusterTransactional(context, layout, listAllSqliteFiles);

@@ -1,4 +1,5 @@
 /** Describes the state of a cluster: a sentence for each part, and the topologies. It asks the cluster itself. */
+
 import { escapeControls, getErrorHeadline, type Hint } from "../../src/platform/base/index.ts";
 import { type Language, type Text, translateScheduling } from "../../src/platform/i18n/index.ts";
 import {
@@ -26,6 +27,7 @@ import type { ProcessRow } from "../site/site.ts";
 import { fetchServerRole } from "../zookeeper-ensemble/servers.ts";
 import { createSite } from "./create-site.ts";
 import { fetchMissingStates } from "./missing-states.ts";
+import { describeOtherCluster, findOtherNimbus, suggestFreePorts } from "./other-cluster.ts";
 
 export interface ClusterStatus {
   readonly name: string;
@@ -90,9 +92,17 @@ export async function fetchClusterStatus(context: ProvisionContext, layout: Clus
       checkZooKeeper(context, layout),
       checkDrpc(context, layout),
       checkUi(context, layout),
+      findOtherNimbus(context, layout),
     ]);
   };
-  const [rows, [summary, zookeeper, drpc, ui]] = await Promise.all([createSite(context, layout).list(), askDaemons()]);
+  const [rows, [summary, zookeeper, drpc, ui, otherNimbus]] = await Promise.all([
+    createSite(context, layout).list(),
+    askDaemons(),
+  ]);
+  if (otherNimbus !== null) {
+    const taken = { well: false, text: describeOtherCluster(otherNimbus), hints: [suggestFreePorts(layout.spec.name)] };
+    return { name: layout.spec.name, well: false, parts: [checkProcesses(rows), taken], topologies: [] };
+  }
   const topologies = await Promise.all(
     (summary?.topologies ?? []).map((each) => fetchTopologyStatus(context, layout, each, rows)),
   );

@@ -18,6 +18,7 @@ import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";
 import { listProcesses } from "./list-processes.ts";
 import { observe, observeProcesses } from "./observe.ts";
+import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
 import { requireFreePorts, requireNewPorts } from "./start-errors.ts";
 import { verifyCluster } from "./verify.ts";
 
@@ -40,6 +41,7 @@ export class LocalSite implements Site {
 
   async planUp(clusterFile: string, upgrade = false): Promise<PreparedUp> {
     const [layout, { runtime, program }] = [this.#layout, this.#context];
+    await refuseOtherComputer(this.#context, layout);
     const files = buildClusterFiles(layout, clusterFile, program);
     const folders = listClusterFolders(layout);
     const observed = await observe(runtime, layout, files, folders);
@@ -63,11 +65,14 @@ export class LocalSite implements Site {
     await requireFreePorts(this.#context, fresh, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
     const checkpoint = createCheckpoint(interrupted);
+    let recording: Promise<void> | undefined;
     await applyPlan(runtime, plan, {
       onStep,
       checkpoint,
       retain,
       start: async (daemon) => {
+        recording ??= recordComputer(this.#context, layout);
+        await recording;
         const one = await launchDaemon(runtime, daemon);
         started.push(one);
         return one;
@@ -84,6 +89,7 @@ export class LocalSite implements Site {
 
   async planDown(keepData: boolean): Promise<Plan> {
     const { spec, folder } = this.#layout;
+    await refuseOtherComputer(this.#context, this.#layout);
     return planDown(spec.name, folder, await observeProcesses(this.#context.runtime, folder), keepData);
   }
 
@@ -98,14 +104,17 @@ export class LocalSite implements Site {
     if (plan.actions.some(({ kind }) => kind === "remove")) await updateFirewall(runtime, this.#layout, true);
     await applyPlan(runtime, plan, { onStep, checkpoint });
     await endLateWorkers();
+    await releaseComputer(this.#context, this.#layout);
   }
 
-  list(): Promise<ProcessRow[]> {
+  /** Throws SL-CLUSTER-ELSEWHERE. */
+  async list(): Promise<ProcessRow[]> {
+    await refuseOtherComputer(this.#context, this.#layout);
     return listProcesses(this.#context.runtime, this.#layout);
   }
 
   listPortHolders(): Promise<ProcessRow[]> {
-    return this.list();
+    return listProcesses(this.#context.runtime, this.#layout);
   }
 
   requireNewPorts(desired: ClusterLayout): Promise<void> {
@@ -122,6 +131,7 @@ export class LocalSite implements Site {
     const selectedIds = new Set(rows.flatMap(({ id, state }) => (state === "stopped" ? [id] : [])));
     const daemons = this.#layout.daemons.filter(({ id }) => selectedIds.has(id));
     await requireFreePorts(this.#context, daemons, (await observeProcesses(runtime, this.#layout.folder)).workers);
+    await recordComputer(this.#context, this.#layout);
     return (await Promise.all(daemons.map((daemon) => launchDaemon(runtime, daemon)))).map(({ id }) => id);
   }
 
@@ -132,6 +142,7 @@ export class LocalSite implements Site {
       await Promise.all(processes.map((process) => endProcess(this.#context.runtime, process)));
       stopped.push(...processes.map(({ id }) => id));
     }
+    await releaseComputer(this.#context, this.#layout);
     return stopped;
   }
 

@@ -15,6 +15,8 @@ export interface ProvisionContext {
   readonly runtime: Runtime;
   /** The folder that contains `clusters/NAME/`. */
   readonly home: string;
+  /** The name of this computer. */
+  readonly hostName: string;
   /** The command that starts storm-lab, for scripts. */
   readonly program: readonly string[];
   /** The storm-lab executable, for hosts that have nothing of storm-lab. Null: there is none. */

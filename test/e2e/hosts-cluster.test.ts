@@ -37,6 +37,7 @@ async function createThreeHosts() {
     program: ["storm-lab"],
     executable: program,
     hosts: new HostPool({ ...access, ...nobody }, (_spec, number) => (hosts[number - 1] as LocalHost).open()),
+    hostName: "pc1",
     portHolder: () => Promise.resolve(null),
   };
   const home = hosts[0]?.home ?? "";

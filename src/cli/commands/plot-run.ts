@@ -20,7 +20,7 @@ export async function runPlot(context: CommandContext, input: CommandInput<typeo
 
   const provisionContext = openProvisionContext(context, "plot");
   const layout = await resolveLayout(provisionContext, input);
-  const url = await findUiUrl(layout);
+  const url = await findUiUrl(provisionContext, layout);
   await provisionContext.hosts.enter(layout.spec);
   const curves = await fetchCurves(new UiClient({ runtime: provisionContext.runtime, url }), name, minutes * 60_000);
   if (context.globals.output === "text") {

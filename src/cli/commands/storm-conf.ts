@@ -8,7 +8,7 @@ import type { CheckedConf, ReadConf, StormConf } from "../../storm/conf/index.ts
 import type { CommandContext, OptionSpec } from "../command.ts";
 import type { OptionValues } from "../define-command.ts";
 import { createProvisionContext, resolveCluster, resolveClusterName } from "./cluster/provision-context.ts";
-import { warn } from "./texts.ts";
+import { getCommandTranslator, warn } from "./texts.ts";
 
 const fileOption = {
   flags: "--config <file>",
@@ -120,7 +120,7 @@ export interface ClientContext {
   readonly ifOwn: OwnEngineProblems;
 }
 
-/** Opens what commands need to talk to a cluster's daemons. `name` is the process's name in logs. */
+/** Opens what commands need to talk to a cluster's daemons. `name` is the process's name in logs. Throws SL-CLUSTER-OTHER. */
 export function openClient(context: CommandContext, input: ConfInput, name: string): Promise<ClientContext> {
   return openClientFrom(context, parseConfSource(input), name);
 }
@@ -131,6 +131,29 @@ export async function openClientFrom(
   source: ConfSource,
   name: string,
 ): Promise<ClientContext> {
+  const client = await connectClient(context, source, name);
+  const isAddressGiven = source.overrides?.some((arg) => hostAndPortKeys.test(arg)) === true;
+  if (source.dryRun !== true && !isAddressGiven) await checkClusterId(context, client);
+  return client;
+}
+
+/** Throws SL-CLUSTER-OTHER. A nimbus that was started by hand is at Storm's default address, and is used with a warning. */
+async function checkClusterId(context: CommandContext, { runtime, conf, file }: ClientContext): Promise<void> {
+  const { clusterIdKey, fetchClusterId } = await import("../../platform/rpc/index.ts");
+  const id = conf.get(clusterIdKey);
+  if (file !== null && id === null) return;
+  const nimbus = await fetchClusterId(runtime, conf.getStrings("nimbus.seeds"), conf.getNumber("nimbus.thrift.port"));
+  if (nimbus === null) return;
+  const { address } = nimbus;
+  if (nimbus.clusterId === id) {
+    if (file === null) warn(context, getCommandTranslator(context)("defaultNimbus", { address }));
+    return;
+  }
+  const { otherClusterError, unnamedClusterError } = await import("../../../provision/index.ts");
+  throw file === null ? unnamedClusterError(address) : otherClusterError(address, findClusterByFile(file));
+}
+
+async function connectClient(context: CommandContext, source: ConfSource, name: string): Promise<ClientContext> {
   const runtime = context.openRuntime({ name, level: "error" });
   const { conf, file, ...ifOwn } = await readConfFile(context, runtime, source, "client");
   const own = file === null ? null : findClusterByFile(file);
@@ -224,6 +247,8 @@ function conflictingOptionsError(cluster: string, config: string): StormLabError
 }
 
 const addressKeys = /^(nimbus\.seeds|drpc\.servers|storm\.zookeeper\.servers)=/;
+/** With one of these, the user has said where the daemon is. */
+const hostAndPortKeys = /^(nimbus\.(seeds|thrift\.port)|drpc\.(servers|port)|storm\.zookeeper\.(servers|port))=/;
 
 function getClientYamlPath(cluster: string): string {
   return join(getLabHome(), "clusters", cluster, "conf", "storm.yaml");

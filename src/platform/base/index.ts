@@ -43,6 +43,7 @@ export {
   formatKillCommand,
   formatMoveCommand,
   formatPermissionsCommand,
+  formatRemoveCommand,
   formatScriptCommand,
   formatSetCommand,
   formatTypedCommand,

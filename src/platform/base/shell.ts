@@ -53,6 +53,10 @@ export function formatMoveCommand(from: string, to: string): string {
   return `${isWindows ? "move" : "mv"} ${quoteTypedPath(from)} ${quoteTypedPath(to)}`;
 }
 
+export function formatRemoveCommand(file: string): string {
+  return `${isWindows ? "del" : "rm"} ${quoteTypedPath(file)}`;
+}
+
 /** Returns the command that writes one word into a file. In the PowerShell that comes with Windows, `>` would write UTF-16. */
 export function formatWriteCommand(word: string, file: string): string {
   if (!isWindows) return `echo ${word} > ${quoteShellArg(file)}`;

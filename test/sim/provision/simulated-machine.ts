@@ -48,6 +48,7 @@ export class SimulatedMachine {
       program: ["storm-lab"],
       executable: null,
       hosts,
+      hostName: "pc1",
       portHolder: findPortHolder,
     };
   }

@@ -26,6 +26,7 @@ describe("removing a cluster", () => {
       program: ["storm-lab"],
       executable: null,
       hosts,
+      hostName: "pc1",
       portHolder: findPortHolder,
     };
     const worker = "/labs/clusters/c/node2/storm-local/workers/w";

@@ -46,7 +46,7 @@ async function run(context: CommandContext, input: CommandInput<typeof dashboard
   const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input);
   if (!canUseFullScreen(context)) return runPlainDashboard(context, provisionContext, layout);
-  const url = await findUiUrl(layout);
+  const url = await findUiUrl(provisionContext, layout);
   // Questions of a login must come first, since the dashboard would overwrite them.
   await provisionContext.hosts.enter(layout.spec);
   const [{ runDashboard }, { commandTable }, { createClassReader }] = await Promise.all([

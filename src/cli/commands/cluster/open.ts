@@ -1,6 +1,6 @@
 /** `storm-lab open` shows the cluster's page in a browser, or prints its address where there is no browser. */
 
-import type { ClusterLayout } from "../../../../provision/index.ts";
+import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
 import { exitCodes, getErrorMessage, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import { loopbackAddress, platform, type Runtime, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -27,7 +27,7 @@ export const openCommand = defineCommand({
 async function run(context: CommandContext, input: CommandInput<typeof openCommand>): Promise<void> {
   const provisionContext = openProvisionContext(context, "open", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input);
-  const url = `${await findUiUrl(layout)}/`;
+  const url = `${await findUiUrl(provisionContext, layout)}/`;
   const t = getAccessTranslator(context);
   const { print } = input.options;
   const show = async (address: string): Promise<void> => {
@@ -71,9 +71,13 @@ async function openBrowser(runtime: Runtime, url: string): Promise<string | null
   }
 }
 
-/** Returns the URL of the cluster's first UI. Throws SL-CLUSTER-TARGET. */
-export async function findUiUrl(layout: ClusterLayout): Promise<string> {
-  const [url] = (await import("../../../../provision/index.ts")).listUiUrls(layout);
+/** Returns the URL of the cluster's first UI. Throws SL-CLUSTER-TARGET and SL-CLUSTER-OTHER. */
+export async function findUiUrl(context: ProvisionContext, layout: ClusterLayout): Promise<string> {
+  const { findOtherNimbus, getTraits, listUiUrls, otherClusterError } = await import("../../../../provision/index.ts");
+  // Hosts may be reached only after a login, which checks them by their keys.
+  const other = getTraits(layout.spec).usesHostList ? null : await findOtherNimbus(context, layout);
+  if (other !== null) throw otherClusterError(other, layout.spec.name);
+  const [url] = listUiUrls(layout);
   if (url === undefined) throw noUiError(layout.spec.name);
   return url;
 }

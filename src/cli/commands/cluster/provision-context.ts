@@ -1,6 +1,7 @@
 /** Finds the cluster that a command means, and its folder. */
 
 import { existsSync } from "node:fs";
+import { hostname } from "node:os";
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import {
@@ -116,6 +117,7 @@ export function createProvisionContext(
   return {
     runtime: { ...own, net },
     home: getLabHome(),
+    hostName: hostname(),
     program: getSelfCommand(),
     executable: file,
     hosts,

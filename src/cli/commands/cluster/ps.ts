@@ -1,5 +1,6 @@
 /** `storm-lab ps` and `storm-lab clusters` list what runs on this machine. */
 
+import { escapeControls } from "../../../platform/base/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { formatTextTable, getCommandTranslator, printResult } from "../texts.ts";
@@ -48,18 +49,30 @@ async function runPs(context: CommandContext, input: ClusterInput): Promise<void
 
 async function runClusters(context: CommandContext): Promise<void> {
   const t = getCommandTranslator(context);
-  const { listClusterNames, loadCluster, createSite } = await import("../../../../provision/index.ts");
+  const { listClusterNames, loadCluster, createSite, findOtherComputer } = await import(
+    "../../../../provision/index.ts"
+  );
   const provisionContext = openProvisionContext(context, "clusters", { isReadOnly: true });
   const rows = [];
   for (const name of await listClusterNames(provisionContext)) {
     const layout = await loadCluster(provisionContext, name);
-    const processes = await createSite(provisionContext, layout).list();
+    const computer = await findOtherComputer(provisionContext, layout);
+    const processes = computer === null ? await createSite(provisionContext, layout).list() : [];
     const running = processes.filter(({ pid }) => pid !== null).length;
-    rows.push({ name, running, processes: processes.length, ports: layout.spec.ports, folder: layout.folder });
+    rows.push({
+      name,
+      running,
+      processes: processes.length,
+      ports: layout.spec.ports,
+      folder: layout.folder,
+      ...(computer === null ? {} : { computer }),
+    });
   }
-  const cells = rows.map(({ name, running, processes, ports, folder }) => [
+  const cells = rows.map(({ name, running, processes, ports, folder, computer }) => [
     name,
-    t("someRun", { running, all: processes }),
+    computer === undefined
+      ? t("someRun", { running, all: processes })
+      : t("runsOn", { computer: escapeControls(computer) }),
     String(ports),
     folder,
   ]);

@@ -20,6 +20,11 @@ const openCluster = "storm-lab does not check users and permissions; Apache Stor
 
 export const nimbusKeys: Keys = {
   "nimbus.seeds": supported(["localhost"], texts, "hosts where nimbus runs; clients ask any of them for the leader"),
+  "storm-lab.cluster.id": supported(
+    null,
+    nullable(text),
+    "storm-lab only: the id that up gives a cluster; a client with an id refuses a nimbus with another one",
+  ),
   "storm-lab.client.hosts": supported(
     {},
     mapping,

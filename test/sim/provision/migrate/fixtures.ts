@@ -16,7 +16,15 @@ export function createContext(world: SimulatedWorld): ProvisionContext {
     drop: rejectHosts,
     release: rejectHosts,
   };
-  return { runtime, home: "/labs", program: ["storm-lab"], executable: null, hosts, portHolder: async () => null };
+  return {
+    runtime,
+    home: "/labs",
+    program: ["storm-lab"],
+    executable: null,
+    hosts,
+    hostName: "pc1",
+    portHolder: async () => null,
+  };
 }
 
 /** `steps` gets the English text of each finished step. Every question is refused. */

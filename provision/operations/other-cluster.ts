@@ -1,0 +1,72 @@
+/** Notices that another cluster answers at a cluster's address. */
+import { exitCodes, type Hint, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { clusterIdKey, fetchClusterId } from "../../src/platform/rpc/index.ts";
+import { readStormConf } from "../../src/storm/conf/index.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+
+/** Returns the `host:port` of another cluster's nimbus. Null: the cluster's own answers there, or none does, or the cluster has no id. */
+export async function findOtherNimbus(
+  { runtime }: ProvisionContext,
+  { clientYaml, nodes, spec, ports }: ClusterLayout,
+): Promise<string | null> {
+  const read = await readStormConf(runtime, { file: clientYaml, candidates: [], overrides: [] }).catch(() => null);
+  const id = read?.conf.get(clusterIdKey);
+  if (typeof id !== "string") return null;
+  const seeds = nodes.slice(0, spec.nimbus.count).map(({ address }) => address);
+  const nimbus = await fetchClusterId(runtime, seeds, ports.nimbus);
+  return nimbus === null || nimbus.clusterId === id ? null : nimbus.address;
+}
+
+/** `address`: that of the other nimbus. */
+export function describeOtherCluster(address: string): Text {
+  return { en: `the nimbus at ${address} belongs to another cluster`, zh: `${address} 上的 nimbus 属于另一个集群` };
+}
+
+export function suggestFreePorts(cluster: string): Hint {
+  return suggest(
+    { en: "{0}   starts yours on other ports", zh: "{0}   在别的端口上启动你的集群" },
+    `storm-lab up --cluster ${cluster} --ports free`,
+  );
+}
+
+/** `cluster`: the one that the command means. Null: only a storm.yaml names it. */
+export function otherClusterError(address: string, cluster: string | null): StormLabError {
+  return new StormLabError({
+    code: "SL-CLUSTER-OTHER",
+    what: describeOtherCluster(address),
+    why: {
+      en: "your cluster does not run there, and the other one has taken its address",
+      zh: "你的集群没有在那里运行，另一个集群占用了它的地址",
+    },
+    hint:
+      cluster === null
+        ? { en: "get the cluster's present storm.yaml from its owner", zh: "请向集群的所有者要它现在的 storm.yaml" }
+        : suggestFreePorts(cluster),
+    exitCode: exitCodes.noCluster,
+  });
+}
+
+/** The user has no cluster, and somebody's is at Storm's default address. */
+export function unnamedClusterError(address: string): StormLabError {
+  return new StormLabError({
+    code: "SL-CLUSTER-OTHER",
+    what: {
+      en: `you have no cluster, and ${describeOtherCluster(address).en}`,
+      zh: `你没有集群，而 ${describeOtherCluster(address).zh}`,
+    },
+    why: {
+      en: "another user has made it, or you have with another STORM_LAB_HOME",
+      zh: "它是别的用户创建的，或是你用另一个 STORM_LAB_HOME 创建的",
+    },
+    hint: suggest(
+      {
+        en: "{0}   makes your own; if you may use the other one, name its storm.yaml with --config",
+        zh: "{0}   创建你自己的集群；如果你可以使用那个集群，请用 --config 指定它的 storm.yaml",
+      },
+      "storm-lab up --ports free",
+    ),
+    exitCode: exitCodes.noCluster,
+  });
+}

@@ -1,0 +1,67 @@
+/**
+ * Notices that a cluster of processes runs on another computer. In a classroom, all computers may share one home folder, and a pid file
+ * means nothing on another computer.
+ */
+import { exitCodes, formatRemoveCommand, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import { observeProcesses } from "./observe.ts";
+
+/** Call it before a daemon starts. */
+export async function recordComputer({ runtime, hostName }: ProvisionContext, layout: ClusterLayout): Promise<void> {
+  if (!getTraits(layout.spec).sharesMachine) return;
+  const path = getComputerFilePath(layout);
+  if ((await readTextIfExists(runtime.fs, path))?.trim() === hostName) return;
+  await runtime.fs.makeDirectory(`${layout.folder}/run`);
+  await replaceFile(runtime.fs, path, Buffer.from(`${hostName}\n`));
+}
+
+/** Lets any computer start the cluster again, if no daemon runs any more. */
+export async function releaseComputer({ runtime }: ProvisionContext, layout: ClusterLayout): Promise<void> {
+  if ((await observeProcesses(runtime, layout.folder)).running.size === 0)
+    await runtime.fs.remove(getComputerFilePath(layout));
+}
+
+/** Returns the name of the computer that has started the daemons and has not stopped them. Null: it is this one, or there is none. */
+export async function findOtherComputer(
+  { runtime, hostName }: ProvisionContext,
+  layout: ClusterLayout,
+): Promise<string | null> {
+  const recorded = (await readTextIfExists(runtime.fs, getComputerFilePath(layout)))?.trim() ?? hostName;
+  if (recorded === hostName) return null;
+  // A laptop may get another name in another network, while its daemons go on.
+  return (await observeProcesses(runtime, layout.folder)).running.size > 0 ? null : recorded;
+}
+
+/** Throws SL-CLUSTER-ELSEWHERE. */
+export async function refuseOtherComputer(context: ProvisionContext, layout: ClusterLayout): Promise<void> {
+  const computer = await findOtherComputer(context, layout);
+  if (computer === null) return;
+  const { name } = layout.spec;
+  throw new StormLabError({
+    code: "SL-CLUSTER-ELSEWHERE",
+    what: {
+      en: `the cluster ${name} was started on the computer ${computer}, and this is ${context.hostName}`,
+      zh: `集群 ${name} 是在电脑 ${computer} 上启动的，而本机是 ${context.hostName}`,
+    },
+    why: {
+      en: `both computers use the folder ${context.home}, and the cluster was not stopped there`,
+      zh: `两台电脑都使用文件夹 ${context.home}，而那里的集群没有停止`,
+    },
+    hint: suggest(
+      {
+        en: `type   {0}   on ${computer}; if that computer is off, or was this one with an earlier name: {1}`,
+        zh: `在 ${computer} 上输入   {0}   如果那台电脑已关机，或它就是改名之前的本机：{1}`,
+      },
+      `storm-lab stop --cluster ${name}`,
+      formatRemoveCommand(getComputerFilePath(layout)),
+    ),
+    exitCode: exitCodes.conflict,
+  });
+}
+
+function getComputerFilePath({ folder }: ClusterLayout): string {
+  return `${folder}/run/computer`;
+}

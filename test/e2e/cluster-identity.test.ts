@@ -1,0 +1,60 @@
+/** Commands never reach another user's cluster, nor a cluster that another computer runs from the same folder. */
+import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { it } from "node:test";
+import { findErrorJson } from "../../src/platform/base/index.ts";
+import { timeouts } from "../kit/index.ts";
+import { createClusterHome } from "./cluster-processes.ts";
+import { solution } from "./local-runs.ts";
+
+const small = ["--zookeeper", "1", "--supervisors", "1"];
+
+it("refuses the cluster that has taken the ports of a stopped one", { timeout: timeouts.job }, async () => {
+  await using ann = await createClusterHome();
+  await using bob = await createClusterHome();
+  await bob.up(...small);
+  const [{ ports }] = JSON.parse(await bob.run(["clusters", "-o", "json"])) as [{ ports: number }];
+  await bob.run(["stop"]);
+  await ann.run(["up", "--ports", String(ports), ...small]);
+  await ann.run(["submit", solution, "--name", "homework"]);
+
+  const refused = [
+    ["submit", solution, "--name", "homework", "--replace"],
+    ["kill", "homework"],
+    ["zk", "ls", "/"],
+    ["open", "--print"],
+  ];
+  for (const args of refused) {
+    const error = findErrorJson((await bob.run([...args, "-o", "json"], 4)).split("\n"));
+    assert.equal(error?.code, "SL-CLUSTER-OTHER", args.join(" "));
+    assert.deepEqual(error.hints[0]?.commands, ["storm-lab up --cluster classroom --ports free"]);
+  }
+  assert.doesNotMatch(await bob.run(["down", "--dry-run"]), /homework/);
+  const status = await bob.run(["status"]);
+  assert.match(status, /belongs to another cluster/);
+  assert.doesNotMatch(status, /homework|leads/);
+
+  await bob.runCommandsIn(status);
+  assert.doesNotMatch(await bob.run(["list"]), /homework/);
+  assert.match(await ann.run(["list"]), /^homework +ACTIVE/m);
+});
+
+it("names the computer that has started a cluster, and changes nothing", { timeout: timeouts.job }, async () => {
+  await using lab = await createClusterHome();
+  await lab.up(...small);
+  const file = `${lab.getFolder()}/run/computer`;
+  const own = await readFile(file, "utf8");
+  await writeFile(file, "pc2\n");
+  // Only the name of this computer has changed.
+  assert.match(await lab.run(["status"]), /processes: \d+ run/);
+
+  // To this computer, the pid files of another one look like those of dead processes.
+  await lab.killAll();
+  for (const args of [["up"], ["start"], ["stop"], ["status"], ["down", "--yes"]])
+    assert.match(await lab.run(args, 5), /SL-CLUSTER-ELSEWHERE .* started on the computer pc2/);
+  assert.match(await lab.run(["clusters"]), /^classroom +on pc2 /m);
+
+  await writeFile(file, own);
+  await lab.run(["stop"]);
+  await assert.rejects(readFile(file), { code: "ENOENT" });
+});
