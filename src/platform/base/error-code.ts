@@ -196,6 +196,7 @@ export type ErrorCode =
   | "SL-FILE-PIPE"
   | "SL-FILE-UNREADABLE"
   | "SL-FILES-NONE"
+  | "SL-FILES-UNMATCHED"
   | "SL-FIREWALL"
   | "SL-FLUX-CLASS"
   | "SL-FLUX-FILE"

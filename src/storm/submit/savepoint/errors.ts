@@ -66,7 +66,7 @@ export function unopenedTasksError(name: string, silent: readonly string[]): Sto
       en: `${silent.join(", ")} did not answer; a worker that starts in an inactive topology does not open its tasks`,
       zh: `${silent.join("、")} 没有应答；在未激活的 topology 里启动的 worker 不会打开它的 task`,
     },
-    hint: `storm-lab activate ${quoteTypedArg(name)}`,
+    hint: suggestCommand(`storm-lab activate ${quoteTypedArg(name)}`),
     exitCode: exitCodes.refused,
   });
 }
