@@ -41,7 +41,8 @@ const texts = {
 
 An error is three lines: what happened, why, and what to try. \`--verbose\` adds where.
 
-With \`--output json\` or \`ndjson\`, an error is one line on standard error. Its texts follow \`--lang\`, and may change. Use its code and its commands.
+With \`--output json\` or \`ndjson\`, an error is one line on standard error.
+The texts follow \`--lang\`, and may change. Use the code and the commands.
 
 ${jsonExample}`,
     zh: `由 \`npm run docs\` 从源码里的错误码生成；[English](errors.md)。\`storm-lab explain 错误码 --lang zh\` 打印同样的内容。

@@ -3,12 +3,13 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { getHomeFolder, getLabHome, type Runtime } from "../../runtime/index.ts";
 import type { CheckedConf, ReadConf, StormConf } from "../../storm/conf/index.ts";
 import type { CommandContext, OptionSpec } from "../command.ts";
 import type { OptionValues } from "../define-command.ts";
 import { createProvisionContext, resolveCluster, resolveClusterName } from "./cluster/provision-context.ts";
-import { getCommandTranslator, warn } from "./texts.ts";
+import { warn } from "./texts.ts";
 
 const fileOption = {
   flags: "--config <file>",
@@ -146,11 +147,18 @@ async function checkClusterId(context: CommandContext, { runtime, conf, file }: 
   if (nimbus === null) return;
   const { address } = nimbus;
   if (nimbus.clusterId === id) {
-    if (file === null) warn(context, getCommandTranslator(context)("defaultNimbus", { address }));
+    if (file === null) warn(context, describeDefaultNimbus(address)[context.globals.language]);
     return;
   }
   const { otherClusterError, unnamedClusterError } = await import("../../../provision/index.ts");
   throw file === null ? unnamedClusterError(address) : otherClusterError(address, findClusterByFile(file));
+}
+
+function describeDefaultNimbus(address: string): Text {
+  return {
+    en: `you have no cluster and no storm.yaml, so this command uses the nimbus at ${address}`,
+    zh: `你没有集群，也没有 storm.yaml，所以这个命令使用 ${address} 上的 nimbus`,
+  };
 }
 
 async function connectClient(context: CommandContext, source: ConfSource, name: string): Promise<ClientContext> {

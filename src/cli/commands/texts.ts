@@ -130,7 +130,6 @@ const texts = {
     en: "You connect to {host} for the first time. The {type} key of that machine is {fingerprint}. Is it the right one?",
     zh: "首次连接 {host}。它的 {type} 密钥指纹是 {fingerprint}。确认是这台机器吗？",
   },
-  runsOn: { en: "on {computer}", zh: "在 {computer} 上" },
   someRun: { en: "{running} of {all} run", zh: "{running}/{all} 在运行" },
   seconds: { en: "{seconds} s", zh: "{seconds} 秒" },
   noClusters: { en: "no clusters; storm-lab up makes one", zh: "没有集群；storm-lab up 会创建一个" },
@@ -164,10 +163,6 @@ const texts = {
     zh: "{short} 写在文件后面，所以传给了程序；如果指的是 storm-lab 的选项，请写成 {long}",
   },
   killedOld: { en: "Killed the old {name}.", zh: "已终止旧的 {name}。" },
-  defaultNimbus: {
-    en: "you have no cluster and no storm.yaml, so this command uses the nimbus at {address}",
-    zh: "你没有集群，也没有 storm.yaml，所以这个命令使用 {address} 上的 nimbus",
-  },
   awaitsEnd: {
     en: "waiting until the old {name} has ended; {command}   ends it at once",
     zh: "正在等待旧的 {name} 结束；{command}   让它立即结束",

@@ -6,7 +6,7 @@ import { connectThrift } from "./connect.ts";
 /** `up` writes this key into the storm.yaml of the daemons and of the clients. The nimbus of either engine returns it with its conf. */
 export const clusterIdKey = "storm-lab.cluster.id";
 
-export interface AnsweringNimbus {
+interface AnsweringNimbus {
   /** The seed that has answered, as `host:port`. */
   readonly address: string;
   /** Null: `up` has not made its cluster, or an older version has. */

@@ -1,7 +1,7 @@
 /** Daemons call each other here: this module serves and calls Storm's services over framed Thrift. */
 
 export type { CallOptions } from "./client-connection.ts";
-export { type AnsweringNimbus, clusterIdKey, fetchClusterId } from "./cluster-id.ts";
+export { clusterIdKey, fetchClusterId } from "./cluster-id.ts";
 export { type Calls, connectThrift, type ThriftClient } from "./connect.ts";
 export type { CallerConnection } from "./incoming-call.ts";
 export { nodeSystemsKey, noJavaReasonKey, oldestJavaKey, ownNimbusKey, workerKindKey } from "./own-nimbus.ts";

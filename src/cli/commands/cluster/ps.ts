@@ -72,7 +72,7 @@ async function runClusters(context: CommandContext): Promise<void> {
     name,
     computer === undefined
       ? t("someRun", { running, all: processes })
-      : t("runsOn", { computer: escapeControls(computer) }),
+      : escapeControls({ en: `on ${computer}`, zh: `在 ${computer} 上` }[context.globals.language]),
     String(ports),
     folder,
   ]);
