@@ -119,9 +119,10 @@ export class ClusterFeed {
   async #fetchViewData({ view, topology, component, znode, log }: Focus): Promise<Partial<ClusterModel>> {
     const client = this.#client;
     const { topologies } = await client.get("topology/summary");
+    // The chosen topology may have ended. Asking for it would fail, and its last numbers would stay on the screen.
+    const id = (topologies.find((each) => each.id === topology) ?? topologies[0])?.id;
     // These views also work without the topology, which may have been killed meanwhile.
-    const fetchPreview = () =>
-      this.#fetchTopology((topologies.find(({ id }) => id === topology) ?? topologies[0])?.id).catch(() => noTopology);
+    const fetchPreview = () => this.#fetchTopology(id).catch(() => noTopology);
     switch (view) {
       case "overview": {
         const [{ nimbuses }, { supervisors }, { members }, shown] = await Promise.all([
@@ -135,16 +136,15 @@ export class ClusterFeed {
       case "topologies":
         return { ...(await fetchPreview()), topologies };
       case "graph":
-        return { ...(await this.#fetchTopology(topology ?? topologies[0]?.id)), topologies };
+        return { ...(await this.#fetchTopology(id)), topologies };
       case "component": {
-        const id = topology ?? topologies[0]?.id;
         if (id === undefined) return { topologies, component: null };
-        const name = component ?? Object.keys(await client.getGraph(id))[0];
+        const chosen = topology === null || topology === id ? component : null;
+        const name = chosen ?? Object.keys(await client.getGraph(id))[0];
         const page = name === undefined ? null : await client.getComponent(id, name);
         return { topologies, component: page, curves: await client.getCurves(id) };
       }
       case "results": {
-        const id = topology ?? topologies[0]?.id;
         const [shown, results] = await Promise.all([fetchPreview(), id === undefined ? null : client.getResults(id)]);
         return { ...shown, topologies, results };
       }

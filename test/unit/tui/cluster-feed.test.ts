@@ -1,0 +1,36 @@
+/** Tests what the dashboard's model has after the chosen topology has ended. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import type { UiClient } from "../../../src/storm/client/index.ts";
+import { ClusterFeed } from "../../../src/tui/dashboard/cluster-feed.ts";
+import { type ClusterModel, createEmptyModel } from "../../../src/tui/dashboard/model.ts";
+import { createInitialState } from "../../../src/tui/dashboard/state.ts";
+
+const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+
+for (const view of ["graph", "component", "results"] as const) {
+  it(`shows nothing of a topology that has ended in the view ${view}`, async () => {
+    const refuse = () => Promise.reject(new Error("it is not alive"));
+    const ofTopology = ["getTopology", "getGraph", "getTopologyMetrics", "getCurves", "getComponent", "getResults"];
+    const client = {
+      ...Object.fromEntries(ofTopology.map((name) => [name, refuse])),
+      get: async () => ({ topologies: [] }),
+      subscribe: () => ({ stop: async () => {} }),
+    } as unknown as UiClient;
+    const shown = { topology: { id: "gone" }, component: {}, results: {} } as unknown as Partial<ClusterModel>;
+    const ended = new AbortController();
+    const feed: ClusterFeed = new ClusterFeed({
+      runtime,
+      client,
+      model: { ...createEmptyModel({ cluster: "c", url: "", nodes: [] }), ...shown },
+      focus: () => ({ ...createInitialState({ theme: "dark", isReadOnly: false }), view, topology: "gone" }),
+      changed: () => {
+        if (feed.model.topologies !== null || feed.model.failure !== null) ended.abort();
+      },
+    });
+    await feed.run(ended.signal);
+    assert.equal(feed.model.failure, null);
+    assert.equal(feed.model[view === "graph" ? "topology" : view], null);
+  });
+}
