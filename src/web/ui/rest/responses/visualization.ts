@@ -38,7 +38,8 @@ export function buildVisualization(
         ":component": componentId,
         ":stream": streamId,
         ":sani-stream": sanitizeName(streamId),
-        ":grouping": Object.keys(grouping)[0] ?? "none",
+        // Thrift has a global grouping as one by no fields, and Storm's UI calls it so.
+        ":grouping": "fields" in grouping && grouping.fields?.length === 0 ? "global" : (Object.keys(grouping)[0] ?? "none"),
       })),
     };
   };
