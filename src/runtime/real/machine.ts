@@ -1,4 +1,5 @@
 /** Asks the operating system what the Runtime does not offer: limits, free space, and the processes of other programs. */
+import { createSocket } from "node:dgram";
 import { lookup } from "node:dns/promises";
 import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
 import { mkdtemp, statfs } from "node:fs/promises";
@@ -25,6 +26,20 @@ export const thisMachine = {
   isAdminServer,
   listProcesses: () => (platform === "darwin" ? listBsdProcesses() : processIds().map(describeProcess)),
 };
+
+/** No network has this address (RFC 5737), so only the default route leads there. */
+const outsideAddress = "203.0.113.1";
+const discardPort = 9;
+
+/** Returns this machine's IPv4 address on its default route. Null: it has none. Connecting a datagram socket sends nothing. */
+export function findDefaultAddress(): Promise<string | null> {
+  return new Promise((resolve) => {
+    const socket = createSocket("udp4");
+    const end = (address: string | null) => socket.close(() => resolve(address));
+    socket.once("error", () => end(null));
+    socket.connect(discardPort, outsideAddress, (error?: Error) => end(error ? null : socket.address().address));
+  });
+}
 
 async function readSystemFacts(folder: string) {
   const path = findExistingAncestor(folder);

@@ -1,19 +1,36 @@
-/** Finds the addresses at which others in the room can reach this machine. */
+/** Finds the addresses at which others in the room can reach this machine. This code is pure. */
 import type { NetworkInterfaceInfo } from "node:os";
 
-/** Networks between programs of this machine. Nobody else is in them. */
-const inside = /^(docker|br-|veth|virbr|vmnet|vboxnet|cni|flannel|utun|tailscale|zt)/;
+/** Networks between programs of this machine. Nobody else is in them. The names with capitals are those of Windows. */
+const insideName = /^(docker|br-|veth|virbr|vmnet|vboxnet|cni|flannel)|VMware|VirtualBox|vEthernet/;
+/** The host's adapters of VMware and of VirtualBox have these addresses, whatever their names. */
+const insideMac = /^(00:50:56:c0|0a:00:27):/i;
+const tunnelName = /^(u?tun|tap|ppp|wg|ipsec|zt)\w*$|tailscale|zerotier|wireguard|vpn/i;
+/** A tunnel has no hardware address, or one of the TAP driver for Windows. */
+const tunnelMac = /^(00:00:00:00:00:00$|00:ff:)/i;
 const usual = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./];
 
-/** Returns IPv4 addresses, the most likely first. Without a network, only the machine's own loopback address is left. */
-export function listReachableAddresses(interfaces: NodeJS.Dict<NetworkInterfaceInfo[]>): string[] {
+/**
+ * Returns IPv4 addresses, the most likely first. That is `defaultAddress`, the one of the default route, unless it is a tunnel's. Without a
+ * network, only the machine's own loopback address is left.
+ */
+export function listReachableAddresses(
+  interfaces: NodeJS.Dict<NetworkInterfaceInfo[]>,
+  defaultAddress: string | null,
+): string[] {
   const found = Object.entries(interfaces).flatMap(([name, addresses = []]) =>
     addresses
       .filter(({ family, internal }) => family === "IPv4" && !internal)
-      .map(({ address }) => ({ address, rank: (inside.test(name) ? usual.length + 1 : 0) + rankAddress(address) })),
+      .map((each) => ({ address: each.address, rank: rankAdapter(name, each, defaultAddress) })),
   );
-  const sorted = found.toSorted((a, b) => a.rank - b.rank).map(({ address }) => address);
-  return sorted.length === 0 ? ["127.0.0.1"] : sorted;
+  const sorted = found.toSorted((a, b) => a.rank - b.rank || rankAddress(a.address) - rankAddress(b.address));
+  return sorted.length === 0 ? ["127.0.0.1"] : sorted.map(({ address }) => address);
+}
+
+function rankAdapter(name: string, { address, mac }: NetworkInterfaceInfo, defaultAddress: string | null): number {
+  if (tunnelName.test(name) || tunnelMac.test(mac)) return 2;
+  if (address === defaultAddress) return 0;
+  return insideName.test(name) || insideMac.test(mac) ? 3 : 1;
 }
 
 function rankAddress(address: string): number {

@@ -28,6 +28,8 @@ export interface ServeOptions {
   readonly lab?: ServedLab | null;
   /** Reads the network interfaces of this machine. */
   readonly networkInterfaces: () => NodeJS.Dict<NetworkInterfaceInfo[]>;
+  /** Returns this machine's address on its default route. Null: it has none. */
+  readonly findDefaultAddress: () => Promise<string | null>;
   /** Ends the serving. */
   readonly signal: AbortSignal;
   /** Called when students can join, and again whenever the first join code changes. */
@@ -68,7 +70,7 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
     const { port } = store.facts;
     const { pid } = runtime.processes;
     for (let announced = ""; !signal.aborted; await pause(runtime.timers, addressesEveryMs, signal)) {
-      const hosts = address === null ? listReachableAddresses(options.networkInterfaces()) : [address];
+      const hosts = address === null ? listReachableAddresses(options.networkInterfaces(), await options.findDefaultAddress()) : [address];
       const joinCodes = hosts.map((host) => toJoinCode({ host, port }) ?? `${host}:${port}`);
       const [first = ""] = joinCodes;
       if (first === announced) continue;

@@ -1,5 +1,6 @@
 /** `storm-lab class serve` shows the join code and the students who join, until Ctrl-C. */
 
+import { findDefaultAddress } from "../../../runtime/real/machine.ts";
 import { networkInterfaces } from "node:os";
 import type { Runtime } from "../../../runtime/index.ts";
 import { createOffer, formatFingerprint, serveClass } from "../../../teaching/classroom/index.ts";
@@ -29,6 +30,7 @@ export async function runServe(
     address: options.address ?? null,
     perAddress: options.perAddress,
     networkInterfaces,
+    findDefaultAddress,
     signal: context.interrupted,
     onOpen: ({ joinCodes, port, isAlone, hasMoved }) => {
       const warning = isAlone ? t("alone") : hasMoved ? t("moved") : null;
