@@ -39,6 +39,27 @@ describe("a windowed bolt", () => {
     assert.deepEqual(seen.values, ["1", "1 2 3", "2 3 4 5", "4 5"]);
   });
 
+  it("keeps the lengths of its windows when the clock is set, and their timestamps follow the clock", async () => {
+    const cluster = new VirtualCluster();
+    const { clock } = cluster.runtime;
+    const windows: [values: string, ageSecs: number][] = [];
+    class Aged extends Join {
+      override execute(window: TupleWindow): void {
+        windows.push([formatValues(window), Math.round((clock.nowMs() - window.getEndTimestamp()) / 1000)]);
+      }
+    }
+    const builder = new TopologyBuilder();
+    builder.setSpout("ticks", createSlowSpout(cluster, numberTuples(5)));
+    builder.setBolt("join", () => new Aged().withTumblingWindow(Duration.seconds(2))).shuffleGrouping("ticks");
+    const running = await cluster.submit(builder.createTopology());
+    await cluster.runUntil(() => windows.length === 1, "the first window");
+    const readTime = clock.nowMs.bind(clock);
+    clock.nowMs = () => readTime() + 3_600_000;
+    await cluster.runUntil(() => windows.length === 3, "the last window");
+    await cluster.finish(running.kill(), "the end");
+    assert.deepEqual(windows, [["1", 0], ["2 3", 0], ["4 5", 0]]);
+  });
+
   it("that is slow gets its windows one at a time, and misses none", async () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
