@@ -156,7 +156,17 @@ describe("the command-line parser", () => {
       ascii: true,
       verbose: false,
       language: "en",
+      output: "text",
     });
+  });
+
+  it("finds the format of an error in words that cannot be parsed", () => {
+    const findFormat = (line: string, env = {}) => parseGlobalsForError(line.split(" "), env).output;
+    for (const line of ["lsit -o json", "lsit -ojson", "--output=json lsit", "-o text --output json"])
+      assert.equal(findFormat(line), "json", line);
+    assert.equal(findFormat("local t.ts -- -o json"), "text");
+    assert.equal(findFormat("lsit", { STORM_LAB_OUTPUT: "ndjson" }), "ndjson");
+    assert.equal(findFormat("lsit -o text", { STORM_LAB_OUTPUT: "json" }), "text");
   });
 
   it("finds a subcommand and its args", async () => {
