@@ -106,6 +106,7 @@ export {
   useDefaultScheduler,
 } from "./operations/change-cluster.ts";
 export { chooseProcesses, requireNode } from "./operations/choose.ts";
+export { chooseProcessesOrComponent } from "./operations/choose-component.ts";
 export { readEditableFile, readRunningFile } from "./operations/cluster-file.ts";
 export { converge, type Preflight, type UpCallbacks, type UpOptions, type UpResult } from "./operations/converge.ts";
 export { createSite, loadSiteForRemoval } from "./operations/create-site.ts";

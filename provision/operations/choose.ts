@@ -4,14 +4,17 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import type { ProcessRow } from "../site/site.ts";
 
-/** `selector`: a node (`node2`), a slot (`node2:6710`), a role (`worker`) or one process's id; absent: all. Throws SL-CLUSTER-TARGET. */
-export function chooseProcesses(rows: readonly ProcessRow[], selector: string | undefined): ProcessRow[] {
+/** `selector`: a node (`node2`), a slot (`node2:6710`), a role (`worker`) or one process's id. */
+export function matchProcesses(rows: readonly ProcessRow[], selector: string): ProcessRow[] {
+  return rows.filter(({ id, node, role }) => [id, node, role, `${role}s`].includes(selector) || id === `worker ${selector}`);
+}
+
+/** Like `matchProcesses`, and all without a `selector`. Throws SL-CLUSTER-TARGET, which also lists `otherNames`. */
+export function chooseProcesses(rows: readonly ProcessRow[], selector: string | undefined, otherNames: readonly string[] = []): ProcessRow[] {
   if (selector === undefined) return [...rows];
-  const chosen = rows.filter(
-    ({ id, node, role }) => [id, node, role, `${role}s`].includes(selector) || id === `worker ${selector}`,
-  );
+  const chosen = matchProcesses(rows, selector);
   if (chosen.length > 0) return chosen;
-  const names = [...new Set(rows.flatMap(({ id, node, role }) => [node, role, id]))];
+  const names = [...new Set([...rows.flatMap(({ id, node, role }) => [node, role, id]), ...otherNames])];
   throw unknownNameError(
     { en: `the cluster has no process, node or role ${selector}`, zh: `集群里没有叫 ${selector} 的进程、节点或角色` },
     { en: `it has: ${names.join(", ")}`, zh: `它有：${names.join(", ")}` },

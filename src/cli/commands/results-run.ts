@@ -3,7 +3,7 @@
 import { escapeControls, exitCodes, quoteTypedArg, StormLabError, suggestCommand } from "../../platform/base/index.ts";
 import { displayWidth, truncateLine, wrapText } from "../../platform/i18n/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
-import { NimbusClient } from "../../storm/client/index.ts";
+import { NimbusClient, requireOnlyTopology } from "../../storm/client/index.ts";
 import {
   formatResults,
   ResultsClient,
@@ -26,22 +26,24 @@ const jsonEntriesMax = 10_000;
 
 export async function runResults(context: CommandContext, input: CommandInput<typeof resultsCommand>): Promise<void> {
   const { args, options } = input;
-  await checkNames([args.name]);
-  if (options.all && options.watch) throw watchAllError(args.name);
+  const names = args.name === undefined ? [] : [args.name];
+  await checkNames(names);
+  if (options.all && options.watch) throw watchAllError(names);
   const opened = await openClient(context, input, "results");
   const { runtime, conf } = opened;
   const signal = context.interrupted;
   await using nimbus = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  const name = args.name ?? (await requireOnlyTopology(nimbus.calls));
   const isText = context.globals.output === "text";
   const entriesMax = isText ? options.rows : jsonEntriesMax;
   const client = createResultsClient(context, opened, nimbus, options.all ? "all" : entriesMax);
-  if (options.watch) return await watchResults(context, runtime, client, args.name, options.rows);
-  const results = await client.fetch(args.name);
+  if (options.watch) return await watchResults(context, runtime, client, name, options.rows);
+  const results = await client.fetch(name);
   const rowsMax = options.all ? Number.POSITIVE_INFINITY : options.rows;
-  printLines(context, isText ? renderResults(context, results, rowsMax) : [toJson(args.name, results)]);
+  printLines(context, isText ? renderResults(context, results, rowsMax) : [toJson(name, results)]);
 }
 
-function watchAllError(name: string): StormLabError {
+function watchAllError(names: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-COMMAND-VALUE",
     what: { en: "--all and --watch do not go together", zh: "--all 和 --watch 不能一起用" },
@@ -49,7 +51,7 @@ function watchAllError(name: string): StormLabError {
       en: "the workers would copy all their entries again and again",
       zh: "那样 worker 会一遍又一遍地复制所有条目",
     },
-    hint: suggestCommand(`storm-lab results ${quoteTypedArg(name)} --all`),
+    hint: suggestCommand(["storm-lab results", ...names.map(quoteTypedArg), "--all"].join(" ")),
     exitCode: exitCodes.usage,
   });
 }

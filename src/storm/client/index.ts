@@ -24,6 +24,7 @@ export { detectEngine, type Engine, fetchJavaEngineInfo, fetchNodeSystems, hasJa
 export { type UploadProgress, uploadFile } from "./file-upload.ts";
 export { exchangeHttp } from "./http-exchange.ts";
 export { type LeaderAddress, type NimbusCalls, NimbusClient, type NimbusClientOptions } from "./nimbus-client.ts";
+export { requireOnlyTopology } from "./only-topology.ts";
 export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
 export {
   buildUiPath,

@@ -1,0 +1,55 @@
+/** Finds the workers that run a component, for a person who names it instead of a process. */
+import { escapeControls } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
+import { fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
+import type { ProcessRow } from "../site/site.ts";
+import { chooseProcesses, matchProcesses, unknownNameError } from "./choose.ts";
+
+interface PlacedComponent {
+  readonly id: string;
+  /** Such as `word-count/split`. */
+  readonly fullName: string;
+  readonly workers: readonly ProcessRow[];
+}
+
+/**
+ * Works like `chooseProcesses`. A `selector` that names no process may be a component's id, or `TOPOLOGY/ID`: then all workers with one of
+ * its executors are returned. Throws SL-CLUSTER-TARGET.
+ */
+export async function chooseProcessesOrComponent(
+  runtime: Runtime,
+  layout: ClusterLayout,
+  rows: readonly ProcessRow[],
+  selector: string,
+): Promise<readonly ProcessRow[]> {
+  const processes = matchProcesses(rows, selector);
+  if (processes.length > 0) return processes;
+  const components = await fetchComponents(runtime, layout, rows);
+  const [first, ...others] = components.filter(({ id, fullName }) => selector === id || selector === fullName);
+  const ownIds = components.map(({ id }) => escapeControls(id)).filter((id) => !id.startsWith("__"));
+  if (first === undefined) return chooseProcesses(rows, selector, ownIds);
+  if (others.length === 0) return first.workers;
+  const names = escapeControls([first, ...others].map(({ fullName }) => fullName).sort().join(", "));
+  throw unknownNameError(
+    { en: `several topologies have a component ${selector}`, zh: `多个 topology 都有组件 ${selector}` },
+    { en: `they are: ${names}`, zh: `它们是：${names}` },
+    { en: "use one of these names", zh: "请使用其中一个名字" },
+  );
+}
+
+async function fetchComponents(runtime: Runtime, layout: ClusterLayout, rows: readonly ProcessRow[]): Promise<PlacedComponent[]> {
+  // Nimbus knows the nodes by the names that they have for each other.
+  const hosts = new Map(toInternalLayout(layout).nodes.map(({ name, address }) => [name, address]));
+  const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
+  const infos = await Promise.all(topologies.map(({ id }) => fetchTopologyInfo(runtime, layout, id)));
+  return infos
+    .filter((info) => info !== null)
+    .flatMap((info) =>
+      Array.from(Map.groupBy(info.executors, ({ component_id }) => component_id), ([id, executors]) => {
+        const runsIt = ({ topology, node, ports }: ProcessRow) =>
+          topology === info.id && executors.some(({ host, port }) => host === hosts.get(node) && port === ports[0]);
+        return { id, fullName: `${info.name}/${id}`, workers: rows.filter(runsIt) };
+      }),
+    );
+}
