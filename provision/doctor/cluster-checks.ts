@@ -65,7 +65,7 @@ export function checkCluster(facts: ClusterFacts): Finding[] {
     ...checkProcesses(facts),
     ...(services === null || isAsleep ? [] : checkServices(services, reach)).filter(({ code }) => !reported.has(code)),
     ...exits.filter(({ count }) => count >= exitsMin).map((each) => describeLoop(facts, each)),
-    ...checkRefusedConnections(name, facts.refused ?? []),
+    ...checkRefusedConnections(facts.refused ?? []),
   ];
 }
 

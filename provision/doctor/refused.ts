@@ -1,6 +1,5 @@
 /** Lists whom a cluster has refused lately, from the logs of its daemons and workers. */
 import {
-  formatAllowCommand,
   getAllowListPath,
   listAllowedSources,
   parseAllowList,
@@ -40,16 +39,14 @@ export async function readRefusedConnections(
     .filter((one) => one.atMs >= sinceMs && !isAllowed(one));
 }
 
-/** Returns one warning for each address, the latest first. The fix opens only the service that the address has asked for last. */
-export function checkRefusedConnections(cluster: string, refused: readonly RefusedConnection[]): Finding[] {
+/** Returns one warning for each address, the latest first. It has no command, since the address may be a stranger's. */
+export function checkRefusedConnections(refused: readonly RefusedConnection[]): Finding[] {
   const byAddress = Map.groupBy(
     refused.toSorted((a, b) => b.atMs - a.atMs),
     ({ address }) => address,
   );
   return [...byAddress].slice(0, addressesMax).map(([address, all]) => {
     const ports = new Set(all.map(({ port, service }) => (service === undefined ? `${port}` : `${port} (${service})`)));
-    const service = all.find((one) => one.service !== undefined)?.service;
-    const fix = formatAllowCommand({ cluster, address, service });
-    return warning("SL-DOCTOR-REFUSED", { address, ports: [...ports].sort().join(", ") }, address, fix);
+    return warning("SL-DOCTOR-REFUSED", { address, ports: [...ports].sort().join(", ") }, address);
   });
 }
