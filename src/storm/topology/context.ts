@@ -60,7 +60,8 @@ export interface TopologyContext extends WorkerTopologyContext {
   readonly conf: Conf;
   /**
    * Publishes a result of this task under a name. The value is read when a result is needed: while a live table is drawn, and at the end.
-   * So a `Map` that keeps growing needs to be published only once, in `prepare`. Values that several tasks publish under the same name are
+   * So publish it once, in `prepare`: as a function, `() => this.top`, or itself if you never assign the field again.
+   * Values that several tasks publish under the same name are
    * merged: numbers are added, lists are joined, maps and objects are merged key by key. `storm-lab local --output json` prints the merged
    * values by name. On a cluster, `storm-lab results NAME` shows them. Publish a large `Map` or `KeyValueState` itself, not a function
    * that copies it: tables then read only its largest entries.
