@@ -63,7 +63,14 @@ const longFiles: readonly string[] = [
     "results",
     "without-proc",
   ]),
-  ...toTestPaths("e2e", ["zookeeper-hostile", "unnamed-targets", "threads", "zookeeper-troubles", "jump-host", "doctor-multilang"]),
+  ...toTestPaths("e2e", [
+    "zookeeper-hostile",
+    "unnamed-targets",
+    "threads",
+    "zookeeper-troubles",
+    "jump-host",
+    "doctor-multilang",
+  ]),
 ];
 
 /** One short real run of each kind that needs more than Node. The longest come first. */

@@ -30,7 +30,12 @@ export async function chooseProcessesOrComponent(
   const ownIds = components.map(({ id }) => escapeControls(id)).filter((id) => !id.startsWith("__"));
   if (first === undefined) return chooseProcesses(rows, selector, ownIds);
   if (others.length === 0) return first.workers;
-  const names = escapeControls([first, ...others].map(({ fullName }) => fullName).sort().join(", "));
+  const names = escapeControls(
+    [first, ...others]
+      .map(({ fullName }) => fullName)
+      .sort()
+      .join(", "),
+  );
   throw unknownNameError(
     { en: `several topologies have a component ${selector}`, zh: `多个 topology 都有组件 ${selector}` },
     { en: `they are: ${names}`, zh: `它们是：${names}` },
@@ -38,7 +43,11 @@ export async function chooseProcessesOrComponent(
   );
 }
 
-async function fetchComponents(runtime: Runtime, layout: ClusterLayout, rows: readonly ProcessRow[]): Promise<PlacedComponent[]> {
+async function fetchComponents(
+  runtime: Runtime,
+  layout: ClusterLayout,
+  rows: readonly ProcessRow[],
+): Promise<PlacedComponent[]> {
   // Nimbus knows the nodes by the names that they have for each other.
   const hosts = new Map(toInternalLayout(layout).nodes.map(({ name, address }) => [name, address]));
   const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
@@ -46,10 +55,13 @@ async function fetchComponents(runtime: Runtime, layout: ClusterLayout, rows: re
   return infos
     .filter((info) => info !== null)
     .flatMap((info) =>
-      Array.from(Map.groupBy(info.executors, ({ component_id }) => component_id), ([id, executors]) => {
-        const runsIt = ({ topology, node, ports }: ProcessRow) =>
-          topology === info.id && executors.some(({ host, port }) => host === hosts.get(node) && port === ports[0]);
-        return { id, fullName: `${info.name}/${id}`, workers: rows.filter(runsIt) };
-      }),
+      Array.from(
+        Map.groupBy(info.executors, ({ component_id }) => component_id),
+        ([id, executors]) => {
+          const runsIt = ({ topology, node, ports }: ProcessRow) =>
+            topology === info.id && executors.some(({ host, port }) => host === hosts.get(node) && port === ports[0]);
+          return { id, fullName: `${info.name}/${id}`, workers: rows.filter(runsIt) };
+        },
+      ),
     );
 }

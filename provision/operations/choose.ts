@@ -6,11 +6,17 @@ import type { ProcessRow } from "../site/site.ts";
 
 /** `selector`: a node (`node2`), a slot (`node2:6710`), a role (`worker`) or one process's id. */
 export function matchProcesses(rows: readonly ProcessRow[], selector: string): ProcessRow[] {
-  return rows.filter(({ id, node, role }) => [id, node, role, `${role}s`].includes(selector) || id === `worker ${selector}`);
+  return rows.filter(
+    ({ id, node, role }) => [id, node, role, `${role}s`].includes(selector) || id === `worker ${selector}`,
+  );
 }
 
 /** Like `matchProcesses`, and all without a `selector`. Throws SL-CLUSTER-TARGET, which also lists `otherNames`. */
-export function chooseProcesses(rows: readonly ProcessRow[], selector: string | undefined, otherNames: readonly string[] = []): ProcessRow[] {
+export function chooseProcesses(
+  rows: readonly ProcessRow[],
+  selector: string | undefined,
+  otherNames: readonly string[] = [],
+): ProcessRow[] {
   if (selector === undefined) return [...rows];
   const chosen = matchProcesses(rows, selector);
   if (chosen.length > 0) return chosen;

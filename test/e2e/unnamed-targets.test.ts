@@ -11,9 +11,9 @@ it("finds the only topology, and the workers of its components", { timeout: time
   assert.match(await lab.run(["results"], 2), /SL-TOPOLOGY-WHICH no topology runs/);
   await lab.run(["submit", "--name", "first", "-c", "topology.workers=2", solution]);
   await lab.runUntilMatch(["results", "-o", "json"], /"name":"first"/);
-  await lab.runUntilMatch(["ps"], /(worker .* running[^]*){2}/);
+  await lab.runUntilMatch(["ps"], /(worker .* running[\s\S]*){2}/);
 
-  assert.match(await lab.run(["fault", "kill", "cuont"], 2), /SL-CLUSTER-TARGET[^]*it has: .*\bcount\b/);
+  assert.match(await lab.run(["fault", "kill", "cuont"], 2), /SL-CLUSTER-TARGET[\s\S]*it has: .*\bcount\b/);
   assert.match(await lab.run(["fault", "kill", "first/count"]), /worker node2:\d+/);
 
   await lab.run(["submit", "--name", "second", "-c", "topology.workers=1", solution]);

@@ -34,7 +34,10 @@ export const stormTexts = {
       "the address is neither a host of the cluster nor on its allow list",
       "这个地址既不是集群的主机，也不在允许列表里",
     ],
-    ["do nothing, unless you know whose machine it is; storm-lab allow   shows who may connect", "除非你知道它是谁的机器，否则不用处理；storm-lab allow   显示谁可以连接"],
+    [
+      "do nothing, unless you know whose machine it is; storm-lab allow   shows who may connect",
+      "除非你知道它是谁的机器，否则不用处理；storm-lab allow   显示谁可以连接",
+    ],
   ),
   "SL-DOCTOR-SUPERVISOR": text(
     ["{process} runs, and nimbus does not know of it", "{process} 在运行，但 nimbus 不知道它"],

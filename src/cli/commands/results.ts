@@ -20,7 +20,16 @@ export const resultsCommand = defineCommand({
       "context.publish 的值显示为表格或条形图；同时显示每个 task 最近打印的几行，Java 也一样。" +
       "使用 engine: apache-storm 时，只显示文件在本机上的 worker。",
   },
-  args: [{ name: "[name]", summary: { en: "the topology's name. Default: the only one that runs", zh: "topology 的名字；只有一个在运行时可以省略" }, completes: "topology" }],
+  args: [
+    {
+      name: "[name]",
+      summary: {
+        en: "the topology's name. Default: the only one that runs",
+        zh: "topology 的名字；只有一个在运行时可以省略",
+      },
+      completes: "topology",
+    },
+  ],
   options: [
     ...clientOptions,
     { flags: "-w, --watch", summary: { en: "show each change until Ctrl-C", zh: "持续显示变化，直到 Ctrl-C" } },

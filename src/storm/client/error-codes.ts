@@ -5,7 +5,10 @@ export const clientErrorCodes: ErrorCodes = {
   "SL-TOPOLOGY-WHICH": {
     meaning: "The command names no topology, and the cluster has none, or several.",
     hint: "Add the topology's name. `storm-lab list` shows the names.",
-    zh: { meaning: "命令没有指定 topology，而集群里没有 topology，或者有多个。", hint: "请加上 topology 的名字。storm-lab list 会列出名字。" },
+    zh: {
+      meaning: "命令没有指定 topology，而集群里没有 topology，或者有多个。",
+      hint: "请加上 topology 的名字。storm-lab list 会列出名字。",
+    },
   },
   "SL-NIMBUS-LEADER-NOT-FOUND": {
     meaning:

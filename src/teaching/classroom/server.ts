@@ -70,7 +70,10 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
     const { port } = store.facts;
     const { pid } = runtime.processes;
     for (let announced = ""; !signal.aborted; await pause(runtime.timers, addressesEveryMs, signal)) {
-      const hosts = address === null ? listReachableAddresses(options.networkInterfaces(), await options.findDefaultAddress()) : [address];
+      const hosts =
+        address === null
+          ? listReachableAddresses(options.networkInterfaces(), await options.findDefaultAddress())
+          : [address];
       const joinCodes = hosts.map((host) => toJoinCode({ host, port }) ?? `${host}:${port}`);
       const [first = ""] = joinCodes;
       if (first === announced) continue;

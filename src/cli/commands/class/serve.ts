@@ -1,8 +1,8 @@
 /** `storm-lab class serve` shows the join code and the students who join, until Ctrl-C. */
 
-import { findDefaultAddress } from "../../../runtime/real/machine.ts";
 import { networkInterfaces } from "node:os";
 import type { Runtime } from "../../../runtime/index.ts";
+import { findDefaultAddress } from "../../../runtime/real/machine.ts";
 import { createOffer, formatFingerprint, serveClass } from "../../../teaching/classroom/index.ts";
 import { packHandout } from "../../../teaching/homework/index.ts";
 import type { CommandContext } from "../../command.ts";

@@ -59,9 +59,14 @@ export const faultCommand = defineCommand({
           { en: "kill all workers; their supervisors restart them", zh: "杀掉所有 worker；supervisor 会重新启动它们" },
         ],
         ["fault kill nimbus", { en: "kill nimbus, and print how to undo it", zh: "杀掉 nimbus，并显示如何恢复" }],
-        ["fault kill count", { en: "kill the workers that run the component count", zh: "杀掉运行组件 count 的 worker" }],
+        [
+          "fault kill count",
+          { en: "kill the workers that run the component count", zh: "杀掉运行组件 count 的 worker" },
+        ],
       ],
-      args: [{ ...target, summary: { en: `${target.summary.en}, or a component`, zh: `${target.summary.zh}或一个组件` } }],
+      args: [
+        { ...target, summary: { en: `${target.summary.en}, or a component`, zh: `${target.summary.zh}或一个组件` } },
+      ],
     }),
     createSubcommand(pause, {
       name: "pause",
@@ -150,9 +155,17 @@ function createSubcommand<const Arg extends ArgumentSpec = never>(
   });
 }
 
-async function kill({ t, provision, provisionContext, layout, site }: FaultContext, args: { readonly target: string }): Promise<FaultResult> {
+async function kill(
+  { t, provision, provisionContext, layout, site }: FaultContext,
+  args: { readonly target: string },
+): Promise<FaultResult> {
   const selector = args.target;
-  const rows = await provision.chooseProcessesOrComponent(provisionContext.runtime, layout, await site.list(), selector);
+  const rows = await provision.chooseProcessesOrComponent(
+    provisionContext.runtime,
+    layout,
+    await site.list(),
+    selector,
+  );
   const ids = await site.signal(rows, "SIGKILL");
   if (ids.length === 0) return { text: t("noneRuns", { what: selector }), undo: null };
   const onlyWorkers = rows.every(({ role }) => role === "worker");

@@ -57,7 +57,11 @@ describe("a windowed bolt", () => {
     clock.nowMs = () => readTime() + 3_600_000;
     await cluster.runUntil(() => windows.length === 3, "the last window");
     await cluster.finish(running.kill(), "the end");
-    assert.deepEqual(windows, [["1", 0], ["2 3", 0], ["4 5", 0]]);
+    assert.deepEqual(windows, [
+      ["1", 0],
+      ["2 3", 0],
+      ["4 5", 0],
+    ]);
   });
 
   it("that is slow gets its windows one at a time, and misses none", async () => {

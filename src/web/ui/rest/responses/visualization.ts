@@ -39,7 +39,8 @@ export function buildVisualization(
         ":stream": streamId,
         ":sani-stream": sanitizeName(streamId),
         // Thrift has a global grouping as one by no fields, and Storm's UI calls it so.
-        ":grouping": "fields" in grouping && grouping.fields?.length === 0 ? "global" : (Object.keys(grouping)[0] ?? "none"),
+        ":grouping":
+          "fields" in grouping && grouping.fields?.length === 0 ? "global" : (Object.keys(grouping)[0] ?? "none"),
       })),
     };
   };
