@@ -104,11 +104,13 @@ function runNpm(root, folder, manifest) {
   if (fs.existsSync(join(root, ".npmrc"))) fs.copyFileSync(join(root, ".npmrc"), join(folder, ".npmrc"));
   const words =
     "ci --ignore-scripts --include=dev --include=optional --no-audit --no-fund --loglevel=error " +
-    `--replace-registry-host=${reservedHost}`;
+    // Packages that want a newer Node run on the one that is installed with them.
+    `--engine-strict=false --replace-registry-host=${reservedHost}`;
+  // Yarn and pnpm name themselves in this variable.
   const npm = process.env.npm_execpath;
   const options = { cwd: folder, stdio: ["ignore", 2, 2] };
   // On Windows npm is a `.cmd` file, which only a shell starts.
-  const run = npm?.endsWith("js")
+  const run = /(^|[\\/])npm[\w-]*\.c?js$/.test(npm ?? "")
     ? spawnSync(process.execPath, [npm, ...words.split(" ")], options)
     : spawnSync(`npm ${words}`, { ...options, shell: true });
   if (run.status !== 0) throw new Error("npm ci did not succeed; its own message is above");

@@ -98,6 +98,15 @@ describe("the install of a checkout", () => {
     assert.deepEqual(without("@biomejs/biome"), ["start", "build", "build:binary"]);
     assert.deepEqual(without("postject"), ["start", "build"]);
   });
+
+  it("does not take Yarn or pnpm for npm", async () => {
+    await using dir = await createCheckout();
+    for (const program of ["yarn.js", "pnpm.cjs"]) {
+      writeFileSync(dir.join(program), fakeNpm);
+      // It would succeed as npm. The real one is not on this PATH.
+      await runInstall(dir, [], "fail", { npm_execpath: dir.join(program), FAULT: undefined, PATH: dir.path });
+    }
+  });
 });
 
 async function createCheckout(): Promise<TemporaryDirectory> {
@@ -129,12 +138,17 @@ function readStagedPackages(dir: TemporaryDirectory): Record<string, { version?:
   return JSON.parse(readFileSync(dir.join("node_modules/library/version"), "utf8")).packages;
 }
 
-async function runInstall(dir: TemporaryDirectory, needed: readonly string[], fault?: "kill" | "fail"): Promise<void> {
+async function runInstall(
+  dir: TemporaryDirectory,
+  needed: readonly string[],
+  fault?: "kill" | "fail",
+  env = {},
+): Promise<void> {
   const module = pathToFileURL(join(repositoryRoot, "scripts/install.mjs")).href;
   const code = `import(process.argv[1]).then(({ install }) => install(process.cwd(), process.argv.slice(2)))`;
   await using child = startProcess(process.execPath, ["-e", code, module, ...needed], {
     cwd: dir.path,
-    env: { npm_execpath: dir.join("npm.cjs"), FAULT: fault },
+    env: { npm_execpath: dir.join("npm.cjs"), FAULT: fault, ...env },
   });
   const ended = await child.exit(timeouts.command);
   assert.equal(ended.code === 0, fault === undefined, child.stderr);
