@@ -99,6 +99,14 @@ export const cliErrorCodes: ErrorCodes = {
       hint: "docs/storm-yaml.md 列出所有配置项；--config 可以指定别的文件。",
     },
   },
+  "SL-FILE-DENIED": {
+    meaning: "The system does not let the command read or write a file. Often the current folder is read-only.",
+    hint: "Run the command in a folder of your own, or correct the permissions.",
+    zh: {
+      meaning: "系统不允许命令读写某个文件。通常是因为当前文件夹是只读的。",
+      hint: "请在你自己的文件夹里运行命令，或改正权限。",
+    },
+  },
   "SL-BUG": {
     meaning: "Something happened that storm-lab does not expect; the fault is its own, not yours.",
     hint: "Run the command again with --verbose, and report what it prints together with the command.",

@@ -1,4 +1,5 @@
 /** Prints an error for people in three lines (what, why, what to try), and for programs as JSON. A stack comes only if it was asked for. */
+
 import {
   type ErrorJson,
   type ErrorParts,
@@ -13,6 +14,7 @@ import {
 import { type Catalogue, createTranslator, type Language, localize } from "../platform/i18n/index.ts";
 import { toShortageError } from "../runtime/index.ts";
 import type { GlobalOptions, Terminal } from "./command.ts";
+import { toDeniedError } from "./denied-error.ts";
 
 /** Makes a command line of a hint work as it is printed. */
 type FormatCommand = (commandLine: string) => string;
@@ -97,7 +99,8 @@ function localizeError(error: unknown, language: Language, formatCommand: Format
 }
 
 function toKnownError(error: unknown): StormLabError {
-  return isStormLabError(error) ? error : (toShortageError(error) ?? new StormLabError(describeBug(error)));
+  if (isStormLabError(error)) return error;
+  return toShortageError(error) ?? toDeniedError(error) ?? new StormLabError(describeBug(error));
 }
 
 /** An unexpected error. */

@@ -140,3 +140,18 @@ describe("an error as JSON", () => {
     assert.equal(findErrorJson([formatErrorJson(new Error("x"), quiet, String).trim()])?.code, "SL-BUG");
   });
 });
+
+describe("an error of the system", () => {
+  const render = (fields: object) =>
+    renderError(Object.assign(new Error("no"), fields), quiet, createRecordedTerminal());
+
+  it("is no bug if a file was denied", () => {
+    for (const code of ["EACCES", "EPERM", "EROFS"])
+      assert.match(render({ code, path: "/a" }), /^✗ SL-FILE-DENIED .* \/a /);
+  });
+
+  it("is a bug without a file, or with another code", () => {
+    for (const fields of [{ code: "EPERM" }, { code: "ENOENT", path: "/a" }])
+      assert.match(render(fields), /^✗ SL-BUG /);
+  });
+});

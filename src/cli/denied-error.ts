@@ -1,0 +1,32 @@
+/** Explains that the system has denied a file, wherever a command has met that. It is no mistake of storm-lab's. */
+import { exitCodes, StormLabError } from "../platform/base/index.ts";
+import type { Text } from "../platform/i18n/index.ts";
+
+const forbidden: Text = {
+  en: "you have no permission for this file or its folder",
+  zh: "你没有这个文件或它所在文件夹的权限",
+};
+const reasons: Readonly<Record<string, Text>> = {
+  EACCES: forbidden,
+  EPERM: forbidden,
+  EROFS: { en: "its file system is mounted read-only", zh: "它所在的文件系统是只读的" },
+};
+
+/** Takes an error of Node's file system, or an `FsError`. Null: it is another error. */
+export function toDeniedError(error: unknown): StormLabError | null {
+  if (!(error instanceof Error)) return null;
+  const { code, path } = error as Error & { readonly code?: unknown; readonly path?: unknown };
+  const why = reasons[String(code)];
+  if (why === undefined || typeof path !== "string") return null;
+  return new StormLabError({
+    code: "SL-FILE-DENIED",
+    what: { en: `the system denies access to ${path} (${code})`, zh: `系统拒绝访问 ${path}（${code}）` },
+    why,
+    hint: {
+      en: "run the command in a folder of your own, or name a file there; or correct the permissions",
+      zh: "请在你自己的文件夹里运行这个命令，或指定那里的文件；或者改正权限",
+    },
+    exitCode: exitCodes.access,
+    cause: error,
+  });
+}
