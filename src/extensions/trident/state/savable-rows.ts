@@ -1,5 +1,5 @@
 /** Reads the rows of a Trident state for a savepoint, and replaces them with those of one. Both go a page at a time. */
-import type { Database } from "../../../runtime/index.ts";
+import { type Database, pause, type Timers } from "../../../runtime/index.ts";
 import { decodeKey, encodeKey, type SavedEntries, type Values } from "../../../storm/topology/index.ts";
 import type { StateStore } from "../../stateful/index.ts";
 import type { CommitRecord } from "./map-state.ts";
@@ -10,6 +10,7 @@ interface RowsOptions {
   readonly database: Pick<Database, "scanPage">;
   /** The same database, for this task's writes. */
   readonly store: StateStore;
+  readonly timers: Timers;
   readonly name: string;
   readonly partition: number;
   readonly partitions: number;
@@ -45,18 +46,25 @@ export class SavableRows implements SavableState {
     return this.#options.partition === 0 ? this.#listRows() : null;
   }
 
-  /** Each task writes the notes of all: no batch is committed before the last task has opened. */
   async restore(txid: number, values: RestoredValues): Promise<void> {
-    const { store, name, partition, partitions, hasNotes } = this.#options;
+    const { store, name, partition, partitions, hasNotes, timers } = this.#options;
+    // The note of a large batch has megabytes, and SQLite reads a whole row to compare its key. Beside it, each delete took 7 ms.
+    if (hasNotes) await this.#replaceNotes(txid);
     const prefix = toRowsPrefix(name);
     const isOwn = (key: Values) => choosePartition(key, partitions) === partition;
     for await (const rows of this.#listRows()) {
       const own = rows.filter(([key]) => isOwn(decodeKey(key) as Values));
       await store.write(new Map(own.map(([key]) => [prefix + key, undefined])));
+      // SQLite's calls never wait, so the worker would send no heartbeat.
+      await pause(timers, 0);
     }
     for await (const part of values)
       await store.write(new Map(part.map(([key, text]) => [prefix + encodeKey(key), text])));
-    if (!hasNotes) return;
+  }
+
+  /** Each task writes the notes of all: no batch is committed before the last task has opened. */
+  async #replaceNotes(txid: number): Promise<void> {
+    const { store, name, partitions } = this.#options;
     const notes = new Map<string, string | undefined>();
     for (const key of (await store.scan(toNotesPrefix(name))).keys()) notes.set(key, undefined);
     for (let index = 0; index < partitions; index++) {
