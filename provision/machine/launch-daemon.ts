@@ -36,7 +36,8 @@ export async function launchDaemon(
     program: "storm-lab",
     args: [...args, "--pid-file", pidFile],
     cwd: folder,
-    env,
+    // People read its log, whatever format the user wants of commands.
+    env: { ...env, STORM_LAB_OUTPUT: "text" },
     detached,
     heap: role === "drpc" ? "normal" : "small",
     output: { stdout: outputFile, stderr: outputFile },

@@ -11,7 +11,7 @@ import { version } from "./commands/version.ts";
 import { installCrashHandler } from "./crash-handler.ts";
 import { type Interruption, interruptedExitCode, watchForInterruption } from "./interruption.ts";
 import { parseCommandLine, parseGlobalsForError } from "./program.ts";
-import { formatErrorJson, getExitCode, loadExplanations, renderError } from "./render-error.ts";
+import { getExitCode, loadExplanations, renderError } from "./render-error.ts";
 import { findMisplacedShortOptions } from "./reorder-args.ts";
 import { getShellCommand } from "./shell.ts";
 import { openTerminal } from "./terminal.ts";
@@ -70,10 +70,7 @@ function showError(error: unknown): number {
   // `npm start` tells how to get the command only when it has succeeded.
   const format = (command: string) =>
     process.env.npm_command === "start" ? withShellCommand(formatCommand(command)) : formatCommand(command);
-  const isText = errorGlobals.output === "text";
-  stderr.write(
-    isText ? renderError(error, errorGlobals, stderr, format) : formatErrorJson(error, errorGlobals, format),
-  );
+  stderr.write(renderError(error, errorGlobals, stderr, format));
   return getExitCode(error);
 }
 

@@ -27,12 +27,14 @@ export async function loadExplanations(language: Language): Promise<void> {
   explanations = language === "en" ? null : (await import("./error-registry.ts")).getErrorExplanations(language);
 }
 
+/** Returns three lines, or one line of JSON if `globals.output` asks for that. */
 export function renderError(
   error: unknown,
-  globals: Pick<GlobalOptions, "ascii" | "verbose" | "language">,
+  globals: Pick<GlobalOptions, "ascii" | "verbose" | "language"> & Partial<Pick<GlobalOptions, "output">>,
   terminal: Terminal,
   formatCommand: FormatCommand = (command) => command,
 ): string {
+  if ((globals.output ?? "text") !== "text") return formatErrorJson(error, globals, formatCommand);
   const mark = terminal.style("red", globals.ascii ? "x" : "✗");
   const t = createTranslator(texts, globals.language);
   const { code, what, why, hint, original } = localizeError(error, globals.language, formatCommand);
@@ -50,7 +52,7 @@ export function renderError(
 }
 
 /** Returns one line of JSON, with an `ErrorJson` under the key `error`. */
-export function formatErrorJson(
+function formatErrorJson(
   error: unknown,
   { language, verbose }: Pick<GlobalOptions, "verbose" | "language">,
   formatCommand: FormatCommand,

@@ -1,7 +1,9 @@
 /** Checks that errors of an author's code outside of components' methods are reported as the author's, in this process and in a worker. */
+
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { findErrorJson } from "../../src/platform/base/index.ts";
 import { createTemporaryDirectory, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 import { assertThreeLines, startLocal, writeTopologyFile } from "./local-runs.ts";
 
@@ -131,7 +133,7 @@ describe("an uncaught error", () => {
     for (const workers of everyWorkers) {
       await using run = startLocal([file, "--workers", workers, "--output", "json"]);
       await run.assertExit(refused, timeouts.command);
-      assertThreeLines(run.stderr, "SL-COMPONENT-FAILED");
+      assert.equal(findErrorJson(run.stderr.split("\n"))?.code, "SL-COMPONENT-FAILED");
       const { components } = JSON.parse(run.stdout) as { components: { s: { acked: number } } };
       assert.equal(components.s.acked, 5);
     }
@@ -139,6 +141,14 @@ describe("an uncaught error", () => {
 });
 
 describe("process.exit in user code", () => {
+  it("is reported as JSON with --output json", async () => {
+    await using directory = await createTemporaryDirectory();
+    const file = await writeTopologyFile(directory, { bolt: "execute() { process.exit(0); }" });
+    await using run = startLocal([file, "--output", "json"]);
+    await run.assertExit(refused, timeouts.command);
+    assert.match(findErrorJson(run.stderr.split("\n"))?.message ?? run.stderr, /^[^✗]*process\.exit/);
+  });
+
   const locations: ReadonlyArray<readonly [where: string, bolt: string]> = [
     ["execute", "execute() { process.exit(0); }"],
     ["a timer's callback", "execute() { setTimeout(() => process.exit(0), 10); }"],

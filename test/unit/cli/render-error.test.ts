@@ -1,7 +1,7 @@
 /** Checks that every error has three lines: what, why, and what to try. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { formatErrorJson, getExitCode, loadExplanations, renderError } from "../../../src/cli/render-error.ts";
+import { getExitCode, loadExplanations, renderError } from "../../../src/cli/render-error.ts";
 import {
   AssertionFailure,
   exitCodes,
@@ -105,9 +105,10 @@ describe("a rendered error", () => {
 });
 
 describe("an error as JSON", () => {
+  const json = { ...quiet, output: "json" } as const;
   const hint = suggest({ en: "{0}, or {1}; upgrade later", zh: "{0} 或 {1}" }, "storm-lab up", "storm-lab up --retain");
   const error = new StormLabError({ code: "SL-PORT-BUSY", what: "a }} b", why: { en: "c", zh: "丙" }, hint });
-  const line = formatErrorJson(error, quiet, (command) => `${command} --cluster two`);
+  const line = renderError(error, json, createRecordedTerminal(), (command) => `${command} --cluster two`);
   const expected = {
     code: "SL-PORT-BUSY",
     message: "a }} b",
@@ -137,7 +138,7 @@ describe("an error as JSON", () => {
   });
 
   it("calls any other error a bug", () => {
-    assert.equal(findErrorJson([formatErrorJson(new Error("x"), quiet, String).trim()])?.code, "SL-BUG");
+    assert.equal(findErrorJson([renderError(new Error("x"), json, createRecordedTerminal()).trim()])?.code, "SL-BUG");
   });
 });
 

@@ -69,7 +69,7 @@ export async function runComponent(context: CommandContext, { file, id, args }: 
     await using _results = await publishComponentResults(runtime, handshake, userCodeGuard.run, process.ppid);
     const error = await userCodeGuard.run.run(Promise.race([parent.ended, waitForAbort(context.interrupted)]));
     if (error === null) return exitCodes.done;
-    context.stderr.write(mapUserPaths(renderError(error, context.globals, context.stderr)));
+    context.stderr.write(mapUserPaths(renderError(error, { ...context.globals, output: "text" }, context.stderr)));
     return error.exitCode;
   } catch (thrown) {
     if (parent.isGreeted) parent.send({ command: "error", msg: describeThrown(thrown) });
