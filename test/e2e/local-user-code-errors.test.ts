@@ -146,7 +146,7 @@ describe("process.exit in user code", () => {
     const file = await writeTopologyFile(directory, { bolt: "execute() { process.exit(0); }" });
     await using run = startLocal([file, "--output", "json"]);
     await run.assertExit(refused, timeouts.command);
-    assert.match(findErrorJson(run.stderr.split("\n"))?.message ?? run.stderr, /^[^✗]*process\.exit/);
+    assert.match(findErrorJson(run.stderr.split("\n"))?.message ?? "", /ended the process with exit code 0/);
   });
 
   const locations: ReadonlyArray<readonly [where: string, bolt: string]> = [
