@@ -71,6 +71,8 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       "2",
     ]);
     await save(lab, "last.savepoint", "--kill");
+    // A stream into a database keeps its position, also with --fresh. A later case would read the rest of this file.
+    await lab.run(["zk", "delete", "--recursive", "--yes", "/transactional/lines"]);
     await lab.run(["submit", "--from", "last.savepoint", savedCounts, text.path, "memory", "-", "1"]);
     await text.assertCounted();
     await assertNoBlobsLeft(lab);
