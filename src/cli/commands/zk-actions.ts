@@ -1,6 +1,6 @@
 /** Runs the `zk` commands, and prints their results. Each command opens a client of its own. */
 
-import { exitCodes, isStormLabError, quoteTypedArg } from "../../platform/base/index.ts";
+import { exitCodes, isStormLabError, quoteTypedArg, suggest } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { formatData, formatStat, toDataJson, toStatJson } from "../../storm/cluster-state/index.ts";
 import {
@@ -188,10 +188,12 @@ async function confirmDelete(context: CommandContext, path: string, count: numbe
   if (!canPrompt(context)) throw needsYesError([action]);
   const text = action[context.globals.language];
   if (!(await confirm(context, `${text.slice(0, 1).toUpperCase()}${text.slice(1)}?`)))
-    throw notConfirmedError({
-      en: `storm-lab zk ls -R ${quoteTypedArg(path)}   shows what would be deleted`,
-      zh: `storm-lab zk ls -R ${quoteTypedArg(path)}   会列出将被删除的节点`,
-    });
+    throw notConfirmedError(
+      suggest(
+        { en: "{0}   shows what would be deleted", zh: "{0}   会列出将被删除的节点" },
+        `storm-lab zk ls -R ${quoteTypedArg(path)}`,
+      ),
+    );
 }
 
 async function watch({ context, client, input, path }: ZkCallContext<"watch">): Promise<void> {
