@@ -89,7 +89,7 @@ describe("on a cluster", () => {
       /storm-lab rebalance over -w 0 -c worker\.heap\.memory\.mb=260/,
       timeouts.cluster,
     );
-    await lab.runCommandsIn(advice[0]);
+    await lab.run(advice[0].split(" ").slice(1));
     await lab.runUntilMatch(["results", "over"], /^seen: [\d,]+ in all, 1,300 different/m);
     await lab.run(["kill", "over", "-w", "0"]);
 
