@@ -11,43 +11,6 @@ export type { NetworkFault } from "../src/runtime/index.ts";
 export { lacksAllowList } from "./access/closing.ts";
 export { applyFirewall, checkFirewall } from "./access/firewall.ts";
 export { forwardPort } from "./access/forward-port.ts";
-export { type ArtifactRequest, getAvailableArtifacts } from "./apache/available-artifacts.ts";
-export { getArtifacts } from "./apache/get-artifacts.ts";
-export { getSoftware, install, isSoftwareInstalled } from "./apache/get-software.ts";
-export { describeJdkInstall } from "./apache/install-java.ts";
-export { findLocalJava, type Java, type JavaFacts, javaMin, readLocalJavaFacts } from "./apache/java.ts";
-export {
-  buildJarProcess,
-  buildZooKeeperProcess,
-  describeStormProcess,
-  formatLoggingFile,
-  listStormJars,
-  listUtf8Options,
-  workerLibrary,
-} from "./apache/java-process.ts";
-export { localClusterMark, submitterLogging, workerLogging } from "./apache/log-files.ts";
-export {
-  type Artifact,
-  type ArtifactName,
-  type ArtifactRepository,
-  allThatItNeeds,
-  buildPom,
-  describeMavenFailure,
-  listArtifacts,
-} from "./apache/maven.ts";
-export { packSoftware, unpackSoftware } from "./apache/pack.ts";
-export { getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
-export {
-  type ApacheSoftware,
-  apacheStormVersion,
-  getSoftwareKind,
-  getStormBlobKey,
-  getText,
-  parseStormMajorFromName,
-  resolveSoftware,
-  storm1Version,
-} from "./apache/software.ts";
-export { findXml, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
 export { allowSourceRule, isAllowSource, toAllowValue } from "./cluster/allow-list.ts";
 export {
   type ClusterSpec,
@@ -78,13 +41,10 @@ export { chooseDefaultHome } from "./hosts/default-home.ts";
 export { canCreateFolder, findMissingNames, type MissingNames, writeNames } from "./hosts/host-names.ts";
 export { HostPool, toSshEntry } from "./hosts/host-pool.ts";
 export { type HostFacts, type HostInspection, inspectHosts, parseHostFacts } from "./hosts/preflight/host-facts.ts";
-export { readProcessorType, requireProgram } from "./hosts/program.ts";
 export { serveNode } from "./hosts/serve-node.ts";
 export type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
-export { addStormLabToPath } from "./machine/add-to-path.ts";
 export { launchDaemon, probePort } from "./machine/launch-daemon.ts";
 export { writePidFile } from "./machine/managed-process.ts";
-export { runTool, type ToolRun } from "./machine/tool.ts";
 export {
   addUserCommand,
   planUserCommand,
@@ -191,4 +151,3 @@ export async function openSshHost(options: SshHostOptions): Promise<Host> {
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   return (await import("./hosts/ssh/key-setup.ts")).setUpKeys(options);
 }
-export { isSafePath, unpackTar, writeTarFiles } from "./machine/unpack-tar.ts";

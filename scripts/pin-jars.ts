@@ -1,9 +1,10 @@
 /**
  * `node scripts/run.mjs scripts/pin-jars.ts` asks Maven which jars the default Apache Storm needs, and writes their sizes and checksums
- * into provision/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion` or `pinnedLibraries`.
+ * into src/tools/apache/jar-checksums.ts. Run it after a change of `apacheStormVersion` or `pinnedLibraries`.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
+import { createRealRuntime } from "../src/runtime/index.ts";
 import {
   allThatItNeeds,
   apacheStormVersion,
@@ -11,8 +12,7 @@ import {
   listArtifacts,
   pinnedLibraries,
   storm1Version,
-} from "../provision/index.ts";
-import { createRealRuntime } from "../src/runtime/index.ts";
+} from "../src/tools/index.ts";
 
 const runtime = createRealRuntime({ name: "pin-jars", self: { command: [] } });
 const storm1 = { group: "org.apache.storm", artifact: "storm-core", version: storm1Version, without: allThatItNeeds };
@@ -37,7 +37,7 @@ function formatJars(files: Readonly<Record<string, string>>): string {
 }
 
 writeFileSync(
-  new URL("../provision/apache/jar-checksums.ts", import.meta.url),
+  new URL("../src/tools/apache/jar-checksums.ts", import.meta.url),
   `/** Each line has the coordinates of a jar, its size in bytes and its SHA-256. scripts/pin-jars.ts writes this file. */
 
 export const stormChecksums = ${formatJars(await getArtifacts(runtime, listArtifacts("apache-storm", apacheStormVersion), []))};

@@ -138,7 +138,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
   },
   "changelog-seeds": createSeedSoak(
     "Trident and stateful bolts with changelogs and chunks, while workers and the database are killed",
-    "sim/extensions/stateful/changelog",
+    "sim/storm/stateful/changelog",
     500,
   ),
   "many-keys": {

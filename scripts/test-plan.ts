@@ -38,8 +38,8 @@ const longFiles: readonly string[] = [
   ...toTestPaths("sim", [
     "storm/drpc/topology-seeds",
     "extensions/trident/exactly-once",
-    "extensions/stateful/checkpoints",
-    "extensions/stateful/changelog",
+    "storm/stateful/checkpoints",
+    "storm/stateful/changelog",
   ]),
   ...toTestPaths("e2e", ["nimbus", "zk-command", "doctor-topologies", "local-terminal", "topology-commands"]),
   ...toTestPaths("e2e", [
@@ -139,7 +139,7 @@ export function groupFiles(files: readonly string[]): string[][] {
 
 /** Returns the folder of a test's module, such as `zookeeper` or `storm/nimbus`. Tests mirror the folders of `src`. */
 export function findModuleFolder(file: string): string | undefined {
-  return /^test\/\w+\/((?:(?:platform|storm|extensions|web|teaching)\/)?[^/]+)\//.exec(file)?.[1];
+  return /^test\/\w+\/((?:(?:platform|network|storm|extensions|web|teaching)\/)?[^/]+)\//.exec(file)?.[1];
 }
 
 /** A Java cluster's timeouts run out when three clusters start their workers on two cores. */

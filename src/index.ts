@@ -12,21 +12,6 @@ export {
   type RedisStoreMapper,
   SqliteInsertBolt,
 } from "./extensions/connectors/index.ts";
-export { BaseBatchBolt, type BatchOutputCollector, type IBatchBolt } from "./extensions/coordination/index.ts";
-export {
-  BaseStatefulBolt,
-  BaseStatefulWindowedBolt,
-  BaseWindowedBolt,
-  Count,
-  Duration,
-  type IStatefulBolt,
-  type IWindowedBolt,
-  JoinBolt,
-  type KeyValueState,
-  type StateKey,
-  type TimestampExtractor,
-  type TupleWindow,
-} from "./extensions/stateful/index.ts";
 export { StormLabError } from "./platform/base/index.ts";
 export {
   DRPCClient,
@@ -34,6 +19,7 @@ export {
   type DRPCServerAddress,
   type ExecuteOptions,
 } from "./storm/client/index.ts";
+export { BaseBatchBolt, type BatchOutputCollector, type IBatchBolt } from "./storm/coordination/index.ts";
 export {
   DRPCSpout,
   KeyedFairBolt,
@@ -56,6 +42,20 @@ export {
   type TopologyReport,
 } from "./storm/local/index.ts";
 export { ShellBolt, ShellSpout } from "./storm/multilang/index.ts";
+export {
+  BaseStatefulBolt,
+  BaseStatefulWindowedBolt,
+  BaseWindowedBolt,
+  Count,
+  Duration,
+  type IStatefulBolt,
+  type IWindowedBolt,
+  JoinBolt,
+  type KeyValueState,
+  type StateKey,
+  type TimestampExtractor,
+  type TupleWindow,
+} from "./storm/stateful/index.ts";
 export type {
   AlsoEmits,
   Anchors,

@@ -1,6 +1,6 @@
 /** Answers calls of `exclamation` without a topology. Calls are pushed to it, or it polls like Storm's spout. Arguments: port, way. */
 
-import { connectThrift } from "../../src/platform/rpc/index.ts";
+import { connectThrift } from "../../src/network/rpc/index.ts";
 import { DistributedRPCInvocations } from "../../src/platform/wire/thrift/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 

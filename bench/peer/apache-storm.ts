@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { type ApacheStorm as Commands, prepareApacheStorm } from "../../scripts/interop/apache-storm.ts";
 import { type ApacheEnsemble, prepareApacheZooKeeper } from "../../scripts/interop/apache-zookeeper.ts";
 import { findFreePorts } from "../../scripts/interop/free-ports.ts";
-import { connectThrift } from "../../src/platform/rpc/index.ts";
+import { connectThrift } from "../../src/network/rpc/index.ts";
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import {

@@ -1,11 +1,11 @@
 /** Runs firewall.sh on the machines of a cluster that has Apache's daemons. */
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import { platform, type Runtime } from "../../src/runtime/index.ts";
+import { runTool } from "../../src/tools/index.ts";
 import { firewallAppliedCode, getFirewallMarkerPath, getFirewallScriptPath } from "../cluster/firewall-script.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { listUncheckedDaemons } from "../cluster/open-ports.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { runTool } from "../machine/tool.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 
 /** `applied`: the rules are in force everywhere. `available`: storm-lab has root, and could apply them. `none`: it cannot, or need not. */

@@ -2,7 +2,8 @@
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import type { TarFile } from "../../src/platform/base/tar.ts";
 import { copyFolder, createTemporaryFolder, listFiles } from "../../src/runtime/index.ts";
-import { describeMavenFailure, type ProvisionContext, runTool } from "../index.ts";
+import { describeMavenFailure, runTool } from "../../src/tools/index.ts";
+import type { ProvisionContext } from "../index.ts";
 import { notBuiltError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 

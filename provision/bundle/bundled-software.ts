@@ -6,19 +6,21 @@ import type { TarFile } from "../../src/platform/base/tar.ts";
 import {
   type ApacheSoftware,
   apacheStormVersion,
-  createSite,
-  getClusterFilePath,
   getSoftware,
   getSoftwareKind,
-  getWorkerStormVersion,
-  listClusterNames,
-  type ProvisionContext,
   packSoftware,
-  readClusterFile,
-  resolveClusterLayout,
   resolveSoftware,
   storm1Version,
   unpackSoftware,
+} from "../../src/tools/index.ts";
+import {
+  createSite,
+  getClusterFilePath,
+  getWorkerStormVersion,
+  listClusterNames,
+  type ProvisionContext,
+  readClusterFile,
+  resolveClusterLayout,
 } from "../index.ts";
 import { mavenInBundle } from "./bundled-maven.ts";
 

@@ -6,7 +6,7 @@ import { gunzipSync } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
 import { join } from "../../src/platform/base/paths.ts";
 import { createTemporaryFolder, type Runtime } from "../../src/runtime/index.ts";
-import { runTool, unpackTar } from "../index.ts";
+import { runTool, unpackTar } from "../../src/tools/index.ts";
 import { nodeUnavailableError } from "./errors.ts";
 
 /** Disposing removes the folders. */

@@ -3,7 +3,7 @@ import * as z from "zod";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { serviceNames } from "../../src/runtime/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
-import { versionPattern } from "../apache/software.ts";
+import { versionPattern } from "../../src/tools/index.ts";
 import { allowSourceRule, isAllowSource } from "./allow-list.ts";
 import {
   type ClusterSpec,

@@ -1,7 +1,7 @@
 /** Describes a cluster as its owner has written it: the contents of cluster.yaml, with all defaults. */
 
 import type { AllowEntry } from "../../src/runtime/index.ts";
-import { apacheStormVersion } from "../apache/software.ts";
+import { apacheStormVersion } from "../../src/tools/index.ts";
 import { getTraits, type Target } from "./target-traits.ts";
 
 /** `processes`: daemons run on this machine. `ssh`: on hosts that are reached over SSH. `containers`: in containers on this machine. */

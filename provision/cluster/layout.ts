@@ -9,7 +9,7 @@
  * machine has further loopback addresses (Linux), each node has its own. So every node has the same ports, as on real machines.
  */
 
-import { type ApacheSoftware, resolveSoftware } from "../apache/software.ts";
+import { type ApacheSoftware, resolveSoftware } from "../../src/tools/index.ts";
 import {
   type EnsembleLayout,
   type EnsembleServer,

@@ -1,6 +1,6 @@
 /** Writes what Prometheus and Grafana need to watch a cluster. This code is pure. */
 import { writeJson } from "../../src/platform/base/index.ts";
-import type { DesiredFile } from "../machine/desired-file.ts";
+import type { DesiredFile } from "../../src/tools/index.ts";
 import { getMetricsPort } from "../zookeeper-ensemble/layout.ts";
 import { buildGrafanaDashboards } from "./grafana.ts";
 import {

@@ -6,7 +6,7 @@
 
 import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { platform } from "../../src/runtime/index.ts";
-import { workerFolderProperty } from "../apache/workers.ts";
+import { workerFolderProperty } from "../machine/apache-workers.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
 

@@ -1,8 +1,8 @@
 /** Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line. This code is pure. */
 
+import { clusterIdKey } from "../../src/network/rpc/index.ts";
 import { writeJson } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
-import { clusterIdKey } from "../../src/platform/rpc/index.ts";
 import { classroomTimeouts, findSchedulerFile, javaStartSecs, shortBlacklist } from "../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, getWorkerMetricsOffset, type Node, toInternalLayout } from "./layout.ts";

@@ -2,6 +2,7 @@
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { computeGateState } from "../../src/runtime/index.ts";
+import { readProcessorType } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   getTraits,
@@ -10,7 +11,6 @@ import {
   type NetworkFault,
   type ProvisionContext,
   readNetworkFaults,
-  readProcessorType,
 } from "../index.ts";
 import { checkHosts, type HostFindings } from "./host-checks.ts";
 

@@ -1,6 +1,6 @@
 /** Finds out what is wrong with this machine, from facts about it. This code is pure. */
 import { formatKillCommand } from "../../src/platform/base/index.ts";
-import { type JavaFacts, javaMin } from "../index.ts";
+import { type JavaFacts, javaMin } from "../../src/tools/index.ts";
 import { error, type Finding, warning } from "./finding.ts";
 
 export interface MachineFacts extends JavaFacts {

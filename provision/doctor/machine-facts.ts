@@ -1,12 +1,7 @@
 /** Collects the facts about this machine that the doctor's checks need. */
-import {
-  type ClusterLayout,
-  createSite,
-  findStalePidFiles,
-  type ProvisionContext,
-  probePort,
-  readLocalJavaFacts,
-} from "../index.ts";
+
+import { readLocalJavaFacts } from "../../src/tools/index.ts";
+import { type ClusterLayout, createSite, findStalePidFiles, type ProvisionContext, probePort } from "../index.ts";
 import type { LocalMachine } from "./machine.ts";
 import type { MachineFacts, TakenPort } from "./machine-checks.ts";
 

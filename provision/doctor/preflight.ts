@@ -6,6 +6,7 @@
 import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { checkConf, checkForOwnEngine } from "../../src/storm/conf/index.ts";
+import { readLocalJavaFacts } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   type ClusterSpec,
@@ -14,7 +15,6 @@ import {
   type Preflight,
   type PreparedUp,
   type ProvisionContext,
-  readLocalJavaFacts,
 } from "../index.ts";
 import type { Finding } from "./finding.ts";
 

@@ -1,7 +1,8 @@
 /** Tries what differs between systems, for the report of a machine on which storm-lab has never been tested. */
 import { getErrorMessage } from "../../src/platform/base/index.ts";
 import { createTemporaryFolder, getPackageFolder, pause, type Runtime, withTimeout } from "../../src/runtime/index.ts";
-import { findLocalJava, launchDaemon, probePort, runTool } from "../index.ts";
+import { findLocalJava, runTool } from "../../src/tools/index.ts";
+import { launchDaemon, probePort } from "../index.ts";
 
 /** The outcome of each trial: `works`, or what went wrong. */
 export type SystemTrials = Record<string, string>;

@@ -2,7 +2,7 @@
 
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
-import type { ApacheSoftware } from "../apache/software.ts";
+import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterLayout, type Daemon, getFaultFilePath, type Node, toInternalLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";

@@ -4,9 +4,9 @@
  */
 import type { ErrorData } from "../../src/platform/base/index.ts";
 import type { Signal } from "../../src/runtime/index.ts";
+import type { DesiredFile } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { DesiredFile } from "../machine/desired-file.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
 import type { ProcessRow } from "../site/site.ts";

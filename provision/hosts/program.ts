@@ -1,21 +1,8 @@
 /** The storm-lab executable, for machines that have nothing else of storm-lab. */
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
-import type { Runtime } from "../../src/runtime/index.ts";
-import { computeChecksum } from "../machine/local-file.ts";
-import { runTool } from "../machine/tool.ts";
+import { computeChecksum, requireProgram, runTool } from "../../src/tools/index.ts";
 import type { Host, ProgramFile } from "../site/host.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { getProgramPath } from "./call-node.ts";
-
-/** Returns the path. Throws SL-HOST-EXECUTABLE. */
-export async function requireProgram({
-  runtime,
-  executable,
-}: Pick<ProvisionContext, "runtime" | "executable">): Promise<string> {
-  const stat = executable === null ? null : await runtime.fs.stat(executable);
-  if (executable === null || stat?.kind !== "file") throw notSingleFileError(executable);
-  return executable;
-}
 
 /** Throws SL-HOST-EXECUTABLE. */
 export async function readProgram(context: ProvisionContext): Promise<ProgramFile> {
@@ -48,52 +35,3 @@ read -r sum known 2>/dev/null <"$2/program.sha256"
 [ -n "$file" ] && [ "$file" = "$known" ] && echo "$sum" && exit
 sum=$(sha256sum "$1") && sum=\${sum%% *} && echo "$sum"
 mkdir -p "$2" && echo "$sum $file" >"$2/program.sha256"`;
-
-/** Returns the processor that the program is for, as `uname -m` names it. Null: it is no Linux program. Source: elf(5), `e_machine`. */
-export async function readProcessorType({ fs }: Runtime, executable: string): Promise<string | null> {
-  const header = Buffer.alloc(20);
-  const file = await fs.open(executable, "read");
-  try {
-    await file.read(header, 0);
-  } finally {
-    await file.close();
-  }
-  const isElf = header.toString("latin1", 0, 4) === "\x7fELF";
-  return isElf ? (processors.get(header.readUInt16LE(18)) ?? null) : null;
-}
-
-const processors = new Map([
-  [62, "x86_64"],
-  [183, "aarch64"],
-]);
-
-function notSingleFileError(path: string | null): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-EXECUTABLE",
-    what:
-      path === null
-        ? {
-            en: "this storm-lab is not a single file, so it cannot be copied to hosts",
-            zh: "这个 storm-lab 不是单文件版，无法复制到主机",
-          }
-        : { en: `the executable ${path} does not exist`, zh: `没有可执行文件 ${path}` },
-    why:
-      path !== null
-        ? {
-            en: "STORM_LAB_EXECUTABLE names no file, or the file was removed",
-            zh: "STORM_LAB_EXECUTABLE 指向的不是文件，或文件已被删除",
-          }
-        : {
-            en: "it was installed with npm, or runs from its sources. Hosts need a single file",
-            zh: "它是用 npm 安装的，或直接从源码运行；主机需要单文件版",
-          },
-    hint: suggest(
-      {
-        en: "{0}   in the sources makes dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
-        zh: "在源码中运行 {0} 会生成 dist/storm-lab；直接运行它，或用 STORM_LAB_EXECUTABLE 指明",
-      },
-      "npm run build:binary",
-    ),
-    exitCode: exitCodes.preflight,
-  });
-}

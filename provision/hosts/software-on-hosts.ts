@@ -2,9 +2,17 @@
  * Installs Apache's programs on the hosts of a cluster. This machine gets and packs each program once, and sends it to every host that
  * lacks it. It is stored in storm-lab's home folder there, and removed with the last cluster.
  */
-import { getSoftware, isSoftwareInstalled, softwareMissingError } from "../apache/get-software.ts";
-import { packSoftware, unpackError, unpackScript } from "../apache/pack.ts";
-import { type ApacheSoftware, getSoftwareKind, resolveSoftware } from "../apache/software.ts";
+import {
+  type ApacheSoftware,
+  getSoftware,
+  getSoftwareKind,
+  isSoftwareInstalled,
+  packSoftware,
+  resolveSoftware,
+  softwareMissingError,
+  unpackError,
+  unpackScript,
+} from "../../src/tools/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Action, HostPart } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";

@@ -4,12 +4,12 @@
  */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
+import type { DesiredFile } from "../../src/tools/index.ts";
 import { readCopy } from "../cluster/file-copy.ts";
 import { buildClientFiles, buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import type { DesiredFile } from "../machine/desired-file.ts";
 import { type Action, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
 import { changeText, describeUpgrade, type Observed, planUp, verifyText } from "../plan/make-plan.ts";
 import { applyPlan } from "../processes/apply.ts";

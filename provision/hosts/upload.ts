@@ -4,7 +4,7 @@
  */
 import { must } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import { computeChecksum, readFrom } from "../machine/local-file.ts";
+import { computeChecksum, readFrom } from "../../src/tools/index.ts";
 import type { RunOptions, RunResult, UploadOptions } from "../site/host.ts";
 import { diskFullError, writeRefusedError } from "./ssh/errors.ts";
 

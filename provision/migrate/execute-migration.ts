@@ -4,7 +4,7 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import { pause } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import { abandonRestore, takeSavepoint } from "../../src/storm/submit/index.ts";
-import { getSoftware, getText, isSoftwareInstalled } from "../index.ts";
+import { getSoftware, getText, isSoftwareInstalled } from "../../src/tools/index.ts";
 import { mayUpgradeHosts } from "./host-upgrade.ts";
 import { explainNoRest, leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";

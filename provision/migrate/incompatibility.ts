@@ -6,7 +6,8 @@ import { checkConf, checkForOwnEngine, StormConf } from "../../src/storm/conf/in
 import { listJarClasses, requireBytecode } from "../../src/storm/java/index.ts";
 import { validateTopology } from "../../src/storm/nimbus/index.ts";
 import { checkForApacheStorm, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
-import { createSite, inspectHosts, javaMin, readLocalJavaFacts } from "../index.ts";
+import { javaMin, readLocalJavaFacts } from "../../src/tools/index.ts";
+import { createSite, inspectHosts } from "../index.ts";
 import type { Migration } from "./migration.ts";
 import { type RunningTopology, readBlobContent } from "./running.ts";
 

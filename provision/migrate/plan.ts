@@ -6,16 +6,8 @@ import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { parseDatabaseAddress } from "../../src/runtime/index.ts";
 import { canSave } from "../../src/storm/submit/index.ts";
 import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
-import {
-  type ApacheSoftware,
-  createSite,
-  getClusterFilePath,
-  getText,
-  getWorkerStormVersion,
-  isSoftwareInstalled,
-  type Loss,
-  resolveSoftware,
-} from "../index.ts";
+import { type ApacheSoftware, getText, isSoftwareInstalled, resolveSoftware } from "../../src/tools/index.ts";
+import { createSite, getClusterFilePath, getWorkerStormVersion, type Loss } from "../index.ts";
 import { fetchAllLosses } from "./host-upgrade.ts";
 import { findIncompatibility } from "./incompatibility.ts";
 import { cannotRunError } from "./migrate-errors.ts";

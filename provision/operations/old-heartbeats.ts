@@ -1,5 +1,5 @@
 /** Finishes the change from Apache Storm 2 to 3, once no worker of Storm 2 runs on any node. */
-import { parseStormMajorFromName } from "../apache/software.ts";
+import { parseStormMajorFromName } from "../../src/tools/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { callAnyNimbus } from "../processes/call-nimbus.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";

@@ -1,7 +1,8 @@
 /** Notices that another cluster answers at a cluster's address. */
+
+import { clusterIdKey, fetchClusterId } from "../../src/network/rpc/index.ts";
 import { exitCodes, type Hint, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { clusterIdKey, fetchClusterId } from "../../src/platform/rpc/index.ts";
 import { readStormConf } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";

@@ -1,6 +1,6 @@
 /** Asks a cluster what it keeps, and adds to a plan what the plan would lose. A cluster that does not answer costs a few seconds. */
 
-import type { Calls } from "../../src/platform/rpc/index.ts";
+import type { Calls } from "../../src/network/rpc/index.ts";
 import type { Nimbus, TopologySummary } from "../../src/platform/wire/thrift/index.ts";
 import { withTimeout } from "../../src/runtime/index.ts";
 import { type Conf, listAllSqliteFiles, markSqliteFileLost } from "../../src/storm/topology/states.ts";

@@ -5,8 +5,12 @@
 
 import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { readLocalJavaFacts } from "../apache/java.ts";
-import { getSoftwareKind, parseStormMajorFromName, resolveSoftware } from "../apache/software.ts";
+import {
+  getSoftwareKind,
+  parseStormMajorFromName,
+  readLocalJavaFacts,
+  resolveSoftware,
+} from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { countNodes } from "../cluster/layout.ts";
 import { getLogFolder } from "../cluster/storm-yaml.ts";

@@ -1,9 +1,8 @@
 /** A plan consists of actions. Each can describe itself before it is done, and can be undone. */
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type ApacheSoftware, formatSoftwareTitle, getText } from "../apache/software.ts";
+import { type ApacheSoftware, type DesiredFile, formatSoftwareTitle, getText } from "../../src/tools/index.ts";
 import type { Daemon, Node } from "../cluster/layout.ts";
 import type { ClusterPart } from "../cluster/node-part.ts";
-import type { DesiredFile } from "../machine/desired-file.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Loss } from "./loss.ts";
 

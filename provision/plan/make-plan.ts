@@ -4,11 +4,10 @@
  */
 import { quoteShellArg } from "../../src/platform/base/index.ts";
 import type { Catalogue, Text } from "../../src/platform/i18n/index.ts";
-import { formatSoftwareTitle } from "../apache/software.ts";
+import { type DesiredFile, formatSoftwareTitle } from "../../src/tools/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import { extractNodeLayout } from "../cluster/node-part.ts";
 import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
-import type { DesiredFile } from "../machine/desired-file.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Action, Plan } from "./actions.ts";
 

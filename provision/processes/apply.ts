@@ -5,9 +5,8 @@
 import { must } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, replaceFile } from "../../src/runtime/index.ts";
-import { getSoftware } from "../apache/get-software.ts";
+import { getSoftware, makeExecutable, makeFolderPrivate, makePrivate } from "../../src/tools/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
-import { makeExecutable, makeFolderPrivate, makePrivate } from "../machine/desired-file.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
 import { type Action, describeAction, type Plan, type PlanStep } from "../plan/actions.ts";
 import { waitForWorkers } from "./workers.ts";

@@ -1,6 +1,6 @@
 /** Asks nimbus about the cluster: which nimbus leads, which supervisors there are, and what runs. */
 
-import { type Calls, connectThrift } from "../../src/platform/rpc/index.ts";
+import { type Calls, connectThrift } from "../../src/network/rpc/index.ts";
 import { type ClusterSummary, Nimbus, type TopologyInfo } from "../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";

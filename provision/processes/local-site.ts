@@ -2,8 +2,8 @@
 
 import { buildShellArgv, exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import type { ApacheSoftware } from "../../src/tools/index.ts";
 import { updateFirewall } from "../access/firewall.ts";
-import type { ApacheSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";

@@ -1,8 +1,7 @@
 /** Reads the present state of a cluster on this machine: the files of its folder, and the processes of its pid files. */
 import { isLoopback, listFolderIfExists, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
-import { isSoftwareInstalled } from "../apache/get-software.ts";
+import { type DesiredFile, isSoftwareInstalled } from "../../src/tools/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { DesiredFile } from "../machine/desired-file.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import type { Observed } from "../plan/make-plan.ts";
 import { clusterFolder, getServerPaths, parseServerId } from "../zookeeper-ensemble/layout.ts";

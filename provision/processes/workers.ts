@@ -3,9 +3,9 @@
  * contains what tells the process from a later one with the same id; Apache Storm's files are empty.
  */
 import { listFolderIfExists, pause, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
-import { findApacheWorkers } from "../apache/workers.ts";
 import type { Node } from "../cluster/layout.ts";
 import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
+import { findApacheWorkers } from "../machine/apache-workers.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 
 export interface WorkerProcess extends ManagedProcess {

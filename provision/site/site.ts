@@ -3,7 +3,7 @@
  * machine, the other has them on hosts. `createSite` chooses, so nothing else needs to know where a cluster lives.
  */
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
-import type { ApacheSoftware } from "../apache/software.ts";
+import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout, Node, Role } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";

@@ -1,8 +1,7 @@
 /** Writes the folders, configurations and scripts of an ensemble. */
 import { shellKind } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import { zooKeeperLogging } from "../apache/log-files.ts";
-import { type DesiredFile, makeExecutable } from "../machine/desired-file.ts";
+import { type DesiredFile, makeExecutable, zooKeeperLogging } from "../../src/tools/index.ts";
 import { type EnsembleLayout, type EnsembleServer, formatZooConfig } from "./layout.ts";
 import { buildZkServerBatchFile, buildZkServerScript } from "./script.ts";
 

@@ -4,8 +4,8 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { unpackTar } from "../../provision/index.ts";
 import { realFileSystem } from "../../src/runtime/index.ts";
+import { unpackTar } from "../../src/tools/index.ts";
 import { runTool } from "./tools.ts";
 
 export const architectures = ["x64", "arm64"] as const;

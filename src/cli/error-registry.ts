@@ -5,13 +5,11 @@ import { doctorErrorCodes } from "../../provision/doctor/error-codes.ts";
 import { provisionErrorCodes } from "../../provision/error-codes.ts";
 import { migrateErrorCodes } from "../../provision/migrate/error-codes.ts";
 import { connectorsErrorCodes } from "../extensions/connectors/error-codes.ts";
-import { fluxErrorCodes } from "../extensions/flux/error-codes.ts";
-import { statefulErrorCodes } from "../extensions/stateful/error-codes.ts";
 import { tridentErrorCodes } from "../extensions/trident/error-codes.ts";
+import { httpErrorCodes } from "../network/http/error-codes.ts";
+import { rpcErrorCodes } from "../network/rpc/error-codes.ts";
 import type { ErrorCodes, Explanation } from "../platform/base/index.ts";
-import { httpErrorCodes } from "../platform/http/error-codes.ts";
 import type { Language } from "../platform/i18n/index.ts";
-import { rpcErrorCodes } from "../platform/rpc/error-codes.ts";
 import { thriftErrorCodes } from "../platform/wire/thrift/error-codes.ts";
 import { tupleErrorCodes } from "../platform/wire/tuple/error-codes.ts";
 import { runtimeErrorCodes } from "../runtime/error-codes.ts";
@@ -20,6 +18,7 @@ import { stateErrorCodes } from "../storm/cluster-state/error-codes.ts";
 import { confErrorCodes } from "../storm/conf/error-codes.ts";
 import { drpcErrorCodes } from "../storm/drpc/error-codes.ts";
 import { executorErrorCodes } from "../storm/executor/error-codes.ts";
+import { fluxErrorCodes } from "../storm/flux/error-codes.ts";
 import { javaErrorCodes } from "../storm/java/error-codes.ts";
 import { localErrorCodes } from "../storm/local/error-codes.ts";
 import { childErrorCodes } from "../storm/multilang/child/error-codes.ts";
@@ -28,6 +27,7 @@ import { nimbusErrorCodes } from "../storm/nimbus/error-codes.ts";
 import { resultsErrorCodes } from "../storm/results/error-codes.ts";
 import { savepointErrorCodes } from "../storm/savepoint/error-codes.ts";
 import { scheduleErrorCodes } from "../storm/scheduler/error-codes.ts";
+import { statefulErrorCodes } from "../storm/stateful/error-codes.ts";
 import { submitErrorCodes } from "../storm/submit/error-codes.ts";
 import { supervisorErrorCodes } from "../storm/supervisor/error-codes.ts";
 import { topologyErrorCodes } from "../storm/topology/error-codes.ts";
@@ -39,6 +39,7 @@ import { homeworkErrorCodes } from "../teaching/homework/error-codes.ts";
 import { labErrorCodes } from "../teaching/lab-engine/error-codes.ts";
 import { simulateErrorCodes } from "../teaching/simulation/error-codes.ts";
 import { checkErrorCodes } from "../teaching/topology-check/error-codes.ts";
+import { toolsErrorCodes } from "../tools/error-codes.ts";
 import { plotErrorCodes } from "../web/plot/error-codes.ts";
 import { uiErrorCodes } from "../web/ui/error-codes.ts";
 import { zooKeeperClientErrorCodes } from "../zookeeper/client/error-codes.ts";
@@ -82,6 +83,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     scheduleErrorCodes,
     simulateErrorCodes,
     provisionErrorCodes,
+    toolsErrorCodes,
     bundleErrorCodes,
     migrateErrorCodes,
     labErrorCodes,

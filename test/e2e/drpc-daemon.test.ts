@@ -1,7 +1,7 @@
 /** Tests `storm-lab drpc` as a process: its output, its clients, and what waiting clients get when it ends. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { connectThrift, type ThriftClient } from "../../src/platform/rpc/index.ts";
+import { connectThrift, type ThriftClient } from "../../src/network/rpc/index.ts";
 import {
   DistributedRPC,
   DistributedRPCInvocations,

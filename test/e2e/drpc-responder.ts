@@ -1,5 +1,5 @@
 /** Answers calls at a DRPC server like a topology of storm-lab, and finds the server again after it was away. */
-import { connectThrift } from "../../src/platform/rpc/index.ts";
+import { connectThrift } from "../../src/network/rpc/index.ts";
 import { DistributedRPCInvocations } from "../../src/platform/wire/thrift/index.ts";
 import { runtime } from "./zookeeper-process.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { serveThrift } from "../../src/platform/rpc/index.ts";
+import { serveThrift } from "../../src/network/rpc/index.ts";
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import {
   createTemporaryDirectory,

@@ -1,6 +1,6 @@
 /** Runs `storm-lab nimbus` as a process of its own, and calls it as clients do. */
 import { writeFile } from "node:fs/promises";
-import { connectThrift, type ThriftClient } from "../../src/platform/rpc/index.ts";
+import { connectThrift, type ThriftClient } from "../../src/network/rpc/index.ts";
 import { Nimbus, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import {
   eventually,

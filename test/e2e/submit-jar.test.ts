@@ -8,7 +8,7 @@ import {
   ownNimbusKey,
   serveThrift,
   type ThriftServer,
-} from "../../src/platform/rpc/index.ts";
+} from "../../src/network/rpc/index.ts";
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import { zipFiles } from "../../src/storm/user-code/index.ts";
 import {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { after, before, beforeEach, describe, it } from "node:test";
-import { ownNimbusKey, serveThrift, type ThriftServer } from "../../src/platform/rpc/index.ts";
+import { ownNimbusKey, serveThrift, type ThriftServer } from "../../src/network/rpc/index.ts";
 import { Nimbus, type ShellComponent, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import { ApacheBlobs } from "../kit/apache-blobs.ts";
 import {

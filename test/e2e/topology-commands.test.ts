@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { describe, it } from "node:test";
-import { serveThrift } from "../../src/platform/rpc/index.ts";
+import { serveThrift } from "../../src/network/rpc/index.ts";
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import { createTemporaryDirectory, findFreePort, startStormLab, timeouts } from "../kit/index.ts";
 import { buildWordCountThrift } from "../kit/word-count-thrift.ts";

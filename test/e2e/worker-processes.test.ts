@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
+import { connectThrift } from "../../src/network/rpc/index.ts";
 import { resolve } from "../../src/platform/base/paths.ts";
-import { connectThrift } from "../../src/platform/rpc/index.ts";
 import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
 import { toConf } from "../../src/storm/topology/index.ts";

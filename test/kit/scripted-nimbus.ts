@@ -3,7 +3,7 @@
  * heartbeats.
  */
 import { gzipSync } from "node:zlib";
-import { serveThrift } from "../../src/platform/rpc/index.ts";
+import { serveThrift } from "../../src/network/rpc/index.ts";
 import {
   type Assignment,
   gzipThrift,

@@ -32,9 +32,10 @@ export const modules: readonly Module[] = [
       "zookeeper/quorum/index.ts",
     ],
   },
-  { path: "src/platform/rpc", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
-  { path: "src/platform/metrics", mayImport: ["base", "runtime"], entryPoints: ["index.ts"] },
-  { path: "src/platform/http", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
+  { path: "src/network/rpc", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
+  { path: "src/network/metrics", mayImport: ["base", "runtime"], entryPoints: ["index.ts"] },
+  { path: "src/network/http", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
+  { path: "src/tools", mayImport: ["base", "runtime", "i18n"], entryPoints: ["index.ts"] },
   { path: "src/zookeeper", mayImport: ["base", "runtime", "wire", "metrics", "http"], entryPoints: ["index.ts"] },
   {
     path: "src/storm/topology",
@@ -125,7 +126,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/storm/submit",
     // biome-ignore format: a line for each name would make this file too long
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "provision"],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "tools"],
     entryPoints: ["index.ts", "apache.ts"],
   },
   {
@@ -150,7 +151,7 @@ export const modules: readonly Module[] = [
       "local",
       "submit",
       "user-code",
-      "provision",
+      "tools",
     ],
     entryPoints: [
       "index.ts",
@@ -180,14 +181,14 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts"],
   },
   {
-    path: "src/extensions/flux",
+    path: "src/storm/flux",
     mayImport: ["base", "runtime", "i18n", "topology", "conf", "multilang", "stateful"],
     entryPoints: ["index.ts"],
   },
-  { path: "src/extensions/coordination", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
+  { path: "src/storm/coordination", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
   { path: "src/extensions/connectors", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
   {
-    path: "src/extensions/stateful",
+    path: "src/storm/stateful",
     mayImport: ["base", "runtime", "topology", "coordination"],
     entryPoints: ["index.ts"],
   },
@@ -240,11 +241,11 @@ export const modules: readonly Module[] = [
     // biome-ignore format: a line for each name would make this file too long
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client",
-      "user-code", "nimbus", "savepoint", "submit", "java", "provision", "doctor",
+      "user-code", "nimbus", "savepoint", "submit", "java", "tools", "provision", "doctor",
     ],
     entryPoints: ["index.ts"],
   },
-  { path: "provision/bundle", mayImport: ["base", "runtime", "i18n", "provision"], entryPoints: ["index.ts"] },
+  { path: "provision/bundle", mayImport: ["base", "runtime", "i18n", "tools", "provision"], entryPoints: ["index.ts"] },
   {
     path: "provision/doctor",
     mayImport: [
@@ -258,6 +259,7 @@ export const modules: readonly Module[] = [
       "cluster-state",
       "client",
       "i18n",
+      "tools",
       "provision",
       "java",
     ],
@@ -265,7 +267,19 @@ export const modules: readonly Module[] = [
   },
   {
     path: "provision",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results"],
+    mayImport: [
+      "base",
+      "runtime",
+      "i18n",
+      "topology",
+      "conf",
+      "wire",
+      "zookeeper",
+      "rpc",
+      "cluster-state",
+      "results",
+      "tools",
+    ],
     entryPoints: ["index.ts", "machine/managed-process.ts"],
   },
   {
@@ -290,7 +304,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/teaching/lab-engine",
-    mayImport: ["base", "runtime", "i18n", "conf", "client", "provision"],
+    mayImport: ["base", "runtime", "i18n", "conf", "client", "tools", "provision"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
   { path: "src/teaching/classroom", mayImport: ["base", "runtime", "i18n", "lab-engine"], entryPoints: ["index.ts"] },
@@ -311,7 +325,7 @@ export const modules: readonly Module[] = [
       "drpc",
       "local",
       "java",
-      "provision",
+      "tools",
       "checker",
     ],
     entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts"],
@@ -319,7 +333,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/teaching/homework",
     // biome-ignore format: a line for each name would make this file too long
-    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "provision", "lab-engine", "checker", "topology-check"],
+    mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "tools", "lab-engine", "checker", "topology-check"],
     entryPoints: ["index.ts", "grading/index.ts"],
   },
   { path: "src/lab.ts", mayImport: ["lab-engine"], entryPoints: ["lab.ts"] },
@@ -330,7 +344,18 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/tui",
-    mayImport: ["base", "runtime", "conf", "i18n", "client", "results", "provision", "lab-engine", "classroom"],
+    mayImport: [
+      "base",
+      "runtime",
+      "conf",
+      "i18n",
+      "client",
+      "results",
+      "tools",
+      "provision",
+      "lab-engine",
+      "classroom",
+    ],
     entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
   {
@@ -367,6 +392,7 @@ export const modules: readonly Module[] = [
       "java",
       "supervisor",
       "simulation",
+      "tools",
       "provision",
       "bundle",
       "migrate",

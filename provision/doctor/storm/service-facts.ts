@@ -1,6 +1,7 @@
 /** Asks the daemons that a storm.yaml names, storm-lab's or Apache Storm's: ZooKeeper, nimbus and DRPC. */
+
+import { type Calls, connectThrift } from "../../../src/network/rpc/index.ts";
 import { isStormLabError } from "../../../src/platform/base/index.ts";
-import { type Calls, connectThrift } from "../../../src/platform/rpc/index.ts";
 import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
 import { type NetError, type Runtime, withTimeout } from "../../../src/runtime/index.ts";
 import { exchangeHttp } from "../../../src/storm/client/index.ts";

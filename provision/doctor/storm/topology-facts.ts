@@ -1,6 +1,6 @@
 /** Asks nimbus about a topology: its workers, its errors, its failed tuples, and how long its tuples take. */
 
-import type { Calls } from "../../../src/platform/rpc/index.ts";
+import type { Calls } from "../../../src/network/rpc/index.ts";
 import type { Nimbus, TopologyInfo, TopologySummary } from "../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { topologyHostKey } from "../../../src/storm/topology/index.ts";

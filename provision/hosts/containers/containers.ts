@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { isStormLabError } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { pause, type Runtime } from "../../../src/runtime/index.ts";
-import { findLocalJava, type Java, javaMin, readLocalJavaFacts } from "../../apache/java.ts";
+import { findLocalJava, type Java, javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import type { Host, MissingMachine, ProgramFile } from "../../site/host.ts";
 import {

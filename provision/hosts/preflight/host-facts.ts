@@ -4,7 +4,7 @@
  */
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
-import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../apache/java.ts";
+import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/tools/index.ts";
 import { estimateFootprint, type Footprint } from "../../cluster/footprint.ts";
 import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";
 import type { Host } from "../../site/host.ts";

@@ -127,7 +127,7 @@ function renderMark(context: CommandContext, status: Status): string {
 
 async function installStormForJava(context: CommandContext, runtime: Runtime): Promise<void> {
   const { installStorm, resolveStorm } = await import("../../storm/java/index.ts");
-  const { apacheStormVersion } = await import("../../../provision/index.ts");
+  const { apacheStormVersion } = await import("../../tools/index.ts");
   const { printBuildEvent } = await import("./java-output.ts");
   const labHome = getLabHome();
   const software = resolveStorm(labHome, process.env.STORM_HOME || apacheStormVersion);

@@ -3,9 +3,9 @@
  * `bin/storm.py` and AetherUtils, 2.8.
  */
 
-import type { Artifact, ArtifactRepository } from "../../../provision/index.ts";
 import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
+import type { Artifact, ArtifactRepository } from "../../tools/index.ts";
 import { badOptionError } from "./option-values.ts";
 
 export interface ArtifactsOptions {

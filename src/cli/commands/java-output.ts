@@ -1,7 +1,8 @@
 /** Prints what the functions for Java programs report. */
-import { getSoftwareKind, getText, storm1Version } from "../../../provision/index.ts";
+
 import { escapeControls } from "../../platform/base/index.ts";
 import type { BuildEvent, JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
+import { getSoftwareKind, getText, storm1Version } from "../../tools/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printSubmitEvent, renderBar } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";

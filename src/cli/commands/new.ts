@@ -89,7 +89,7 @@ async function writeProject(context: CommandContext, name: string, language: "ja
   await createProject(realFileSystem, getPackageFolder(), { language, name, locale: context.globals.language });
   if (language === "typescript" && !isUserCommand()) {
     // npm looks for the commands of its scripts in this folder, too.
-    const { addStormLabToPath } = await import("../../../provision/index.ts");
+    const { addStormLabToPath } = await import("../../tools/index.ts");
     await addStormLabToPath(context.openRuntime({ name: "new" }), join(name, "node_modules", ".bin"));
   }
   const first = language === "java" ? "storm-lab local ." : "storm-lab local topology.ts";

@@ -140,7 +140,7 @@ export async function openClientFrom(
 
 /** Throws SL-CLUSTER-OTHER. A nimbus that was started by hand is at Storm's default address, and is used with a warning. */
 async function checkClusterId(context: CommandContext, { runtime, conf, file }: ClientContext): Promise<void> {
-  const { clusterIdKey, fetchClusterId } = await import("../../platform/rpc/index.ts");
+  const { clusterIdKey, fetchClusterId } = await import("../../network/rpc/index.ts");
   const id = conf.get(clusterIdKey);
   if (file !== null && id === null) return;
   const nimbus = await fetchClusterId(runtime, conf.getStrings("nimbus.seeds"), conf.getNumber("nimbus.thrift.port"));

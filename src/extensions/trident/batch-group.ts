@@ -1,8 +1,8 @@
 /** Counts, in one task, what has come of each batch of a group, and what is still to come. */
 
 import type { Clock } from "../../runtime/index.ts";
+import { TimeCacheMap } from "../../storm/coordination/index.ts";
 import type { Tuple } from "../../storm/topology/index.ts";
-import { TimeCacheMap } from "../coordination/index.ts";
 import type { Batch } from "./steps/step.ts";
 
 /** How many reports a task expects for each batch. */

@@ -3,8 +3,8 @@
  * which the compiler checks. Source: Stream and GroupedStream of Storm 2.8's Trident.
  */
 
+import type { Duration } from "../../storm/stateful/index.ts";
 import { type CustomStreamGrouping, type FieldList, toFieldNames, type Values } from "../../storm/topology/index.ts";
-import type { Duration } from "../stateful/index.ts";
 import { type AggregateSpec, aggregateBatch, aggregatePartitions } from "./aggregating.ts";
 import { createExtremeAggregator } from "./extremes.ts";
 import { addOperation, copyForTask, type Flow, select, toInputNames, withFields, withRepartition } from "./flow.ts";

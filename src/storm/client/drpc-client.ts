@@ -4,8 +4,9 @@
  * server cannot be reached or ends, the call goes to the next one. The function may then be computed twice, but only one result is
  * returned.
  */
+
+import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
-import { connectThrift, type ThriftClient } from "../../platform/rpc/index.ts";
 import { DistributedRPC, DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
 import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
 import type { StormConf } from "../conf/index.ts";

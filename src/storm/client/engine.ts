@@ -5,7 +5,7 @@ import {
   oldestJavaKey,
   ownNimbusKey,
   workerKindKey,
-} from "../../platform/rpc/index.ts";
+} from "../../network/rpc/index.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
 
 export type Engine = "storm-lab" | "apache-storm";

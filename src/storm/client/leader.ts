@@ -2,8 +2,9 @@
  * Finds the leading nimbus: any seed names it, and calls go to the host and port that the leader has registered. Source: Storm's
  * NimbusClient.Builder, 2.8.
  */
+
+import { connectThrift, type ThriftClient } from "../../network/rpc/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
-import { connectThrift, type ThriftClient } from "../../platform/rpc/index.ts";
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import { leaderNotFoundError, type SeedFailure } from "./leader-errors.ts";

@@ -2,8 +2,9 @@
  * Calls the leading nimbus. The client looks for the leader at the first call, and again when it no longer leads or answers. It repeats a
  * call only when that cannot do anything twice.
  */
+
+import type { CallOptions, Calls } from "../../network/rpc/index.ts";
 import { isStormLabError } from "../../platform/base/index.ts";
-import type { CallOptions, Calls } from "../../platform/rpc/index.ts";
 import { isApplicationError, Nimbus } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { StormConf } from "../conf/index.ts";

@@ -10,7 +10,7 @@ import {
   type Labels,
   type MetricFamily,
   secondsBounds,
-} from "../../platform/metrics/index.ts";
+} from "../../network/metrics/index.ts";
 import type { FailureType } from "./failures.ts";
 
 export class CallCounts {

@@ -2,10 +2,11 @@
  * The DRPC daemon serves one set of calls on three ports. It stores nothing: when it ends, clients call another server, and topologies find
  * it again when it is back.
  */
+
+import { createPagesHandler, serveHttp } from "../../network/http/index.ts";
+import { createMetricsPage } from "../../network/metrics/index.ts";
+import { type ServerLimits, serveThrift } from "../../network/rpc/index.ts";
 import { createShutdown, type Shutdown } from "../../platform/base/index.ts";
-import { createPagesHandler, serveHttp } from "../../platform/http/index.ts";
-import { createMetricsPage } from "../../platform/metrics/index.ts";
-import { type ServerLimits, serveThrift } from "../../platform/rpc/index.ts";
 import { DistributedRPC, DistributedRPCInvocations } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { StormConf } from "../conf/index.ts";

@@ -7,7 +7,7 @@
  * that were pushed over it go back to the head of their queues. A fetched call stays with its topology, as with Storm.
  */
 
-import type { MetricFamily } from "../../platform/metrics/index.ts";
+import type { MetricFamily } from "../../network/metrics/index.ts";
 import type { DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import { CallCounts, type FunctionCounts } from "./call-counts.ts";

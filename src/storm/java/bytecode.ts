@@ -1,9 +1,9 @@
 /** Finds this machine's Java for a jar, and refuses a jar that was compiled for a newer Java than the one that has to run it. */
 
-import { type ApacheSoftware, getSoftwareKind, javaMin, readLocalJavaFacts } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { type ApacheSoftware, getSoftwareKind, javaMin, readLocalJavaFacts } from "../../tools/index.ts";
 import type { JarClasses } from "./jar-classes.ts";
 import { requireJava } from "./jvm.ts";
 

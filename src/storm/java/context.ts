@@ -1,7 +1,8 @@
 /** Defines what the functions for Java programs need, and what they report while they work. */
-import type { ApacheSoftware, Artifact } from "../../../provision/index.ts";
+
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import type { ApacheSoftware, Artifact } from "../../tools/index.ts";
 import type { SubmitEvent } from "../submit/index.ts";
 
 export interface JavaContext<Event = JavaEvent> {

@@ -21,8 +21,8 @@
  * - `src/storm/supervisor/java-routes.ts` restarts a Java worker whose peers have a new address.
  * - `src/storm/topology/java-hash.ts` and `src/storm/executor/java-random.ts` compute as Java does, so that both engines group and draw
  *   alike.
- * - `src/extensions/flux/java-classes.ts` knows the Java classes that a Flux file may name.
- * - `provision/apache` finds Java on a machine, downloads jars, and knows the class paths of Apache's scripts; `up` needs these too.
+ * - `src/storm/flux/java-classes.ts` knows the Java classes that a Flux file may name.
+ * - `src/tools/apache` finds Java on a machine, downloads jars, and knows the class paths of Apache's scripts; `up` needs these too.
  * - `provision/hosts/containers/java-files.ts` brings this machine's Java into containers.
  */
 export { requireBytecode } from "./bytecode.ts";

@@ -1,8 +1,8 @@
 /** Checks the Java of this machine, and reads the options for it. */
 
-import { describeJdkInstall, type Java, type JavaFacts, javaMin } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { describeJdkInstall, type Java, type JavaFacts, javaMin } from "../../tools/index.ts";
 
 /** Splits the options in a variable or a key, as a shell would: blanks within quotes stay, and the quotes go. */
 export function parseJavaOptions(text: unknown): string[] {

@@ -1,5 +1,7 @@
 /** Gets Apache Storm for Java topologies: onto this machine, and into clusters whose nodes need it. */
 
+import { dirname, resolve } from "../../platform/base/paths.ts";
+import { type FileSystem, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
 import {
   type ApacheSoftware,
   getSoftware,
@@ -10,9 +12,7 @@ import {
   parseStormMajorFromName,
   resolveSoftware,
   storm1Version,
-} from "../../../provision/index.ts";
-import { dirname, resolve } from "../../platform/base/paths.ts";
-import { type FileSystem, listFolderIfExists, type Runtime } from "../../runtime/index.ts";
+} from "../../tools/index.ts";
 import { keepBlob, type NimbusClient } from "../client/index.ts";
 import type { JavaContext, StormInstallEvent } from "./context.ts";
 import { stormTooOldError } from "./jar-errors.ts";

@@ -2,8 +2,9 @@
  * The life of a nimbus from its first connection to its end: it waits, follows or leads. Everything in its memory can be read again after a
  * restart.
  */
+
+import type { MetricFamily } from "../../network/metrics/index.ts";
 import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
-import type { MetricFamily } from "../../platform/metrics/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { formatNimbusInfo, type NimbusInfo, openClusterState, stormVersion } from "../cluster-state/index.ts";
 import { getConnectString, getZooKeeperSettings } from "../conf/index.ts";

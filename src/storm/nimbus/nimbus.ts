@@ -3,9 +3,9 @@
  * each other. Then it connects to ZooKeeper, loads its blobs, and joins the line for leadership.
  */
 
-import { servePages } from "../../platform/http/index.ts";
-import { createMetricsPage } from "../../platform/metrics/index.ts";
-import { serveThrift } from "../../platform/rpc/index.ts";
+import { servePages } from "../../network/http/index.ts";
+import { createMetricsPage } from "../../network/metrics/index.ts";
+import { serveThrift } from "../../network/rpc/index.ts";
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
 import { listenHost } from "../../runtime/index.ts";
 import { stormVersion } from "../cluster-state/index.ts";

@@ -1,6 +1,7 @@
 /** Holds calls back until nimbus has started: before that, it would answer from data that it has not read yet. */
+
+import type { Handlers } from "../../network/rpc/index.ts";
 import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
-import type { Handlers } from "../../platform/rpc/index.ts";
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
 

@@ -1,5 +1,5 @@
 /** A worker tells its published values to the programs of its own machine. It reads them only when somebody asks. */
-import { connectThrift, serveThrift } from "../../platform/rpc/index.ts";
+import { connectThrift, serveThrift } from "../../network/rpc/index.ts";
 import { WorkerService } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, readTextIfExists } from "../../runtime/index.ts";
 import { Listings } from "./listings.ts";

@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { constants, createGzip } from "node:zlib";
 import packageFile from "../../../package.json" with { type: "json" };
-import { readProcessorType, requireProgram } from "../../../provision/index.ts";
 import { quoteShellArg } from "../../platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
 import { getSelfCommand } from "../../runtime/index.ts";
+import { readProcessorType, requireProgram } from "../../tools/index.ts";
 import { keepBlob } from "../client/index.ts";
 import { type Conf, type TopologyDescription, toSubprocessDescription } from "../topology/index.ts";
 import {

@@ -1,9 +1,9 @@
 /** The supervisor of a node keeps its slots equal to nimbus's assignments, and sends heartbeats for itself and its workers. */
 
+import { servePages } from "../../network/http/index.ts";
+import { createMetricsPage } from "../../network/metrics/index.ts";
+import { serveThrift, type ThriftServer } from "../../network/rpc/index.ts";
 import { getErrorMessage, type StormLabError } from "../../platform/base/index.ts";
-import { servePages } from "../../platform/http/index.ts";
-import { createMetricsPage } from "../../platform/metrics/index.ts";
-import { serveThrift, type ThriftServer } from "../../platform/rpc/index.ts";
 import {
   type Assignment,
   LSSupervisorAssignments,

@@ -1,5 +1,5 @@
 /** Checks that this machine has the tools that a lab needs. */
-import { describeJdkInstall, javaMin, readLocalJavaFacts, runTool } from "../../../provision/index.ts";
+
 import {
   exitCodes,
   formatSetCommand,
@@ -11,6 +11,7 @@ import {
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isOnPath, platform, type Runtime, systemFeatures } from "../../runtime/index.ts";
+import { describeJdkInstall, javaMin, readLocalJavaFacts, runTool } from "../../tools/index.ts";
 import type { Lab } from "./lab.ts";
 
 /** False: the lab needs another system than this one. */

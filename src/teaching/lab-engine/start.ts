@@ -1,9 +1,10 @@
 /** Starts a lab, or resumes it: it checks the machine, has the cluster prepared, and writes the starter files. */
 
-import { type ProvisionContext, requireProgram } from "../../../provision/index.ts";
+import type { ProvisionContext } from "../../../provision/index.ts";
 import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { requireProgram } from "../../tools/index.ts";
 import type { ClusterLab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import { hashLabContent, installFiles, installTypes, readLabFiles, requireEmpty } from "./lab-files.ts";

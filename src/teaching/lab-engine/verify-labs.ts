@@ -1,7 +1,8 @@
 /** Verifies labs: it checks their texts and imports, and then solves each for real. Labs that need a Storm cluster share one. */
-import { loadCluster, type ProvisionContext, requireProgram } from "../../../provision/index.ts";
+import { loadCluster, type ProvisionContext } from "../../../provision/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime } from "../../runtime/index.ts";
+import { requireProgram } from "../../tools/index.ts";
 import { findJavaLab, type LabLanguage } from "./catalog.ts";
 import type { Lab } from "./lab.ts";
 import { LabCluster } from "./lab-cluster.ts";

@@ -3,8 +3,9 @@
  * text, since a log may contain anything and text cannot run in a browser. Source of paths and fields: LogviewerResource and its handlers,
  * Storm 2.8.
  */
+
+import { errorResponse, type HttpBytes, type HttpResponse } from "../../network/http/index.ts";
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
-import { errorResponse, type HttpBytes, type HttpResponse } from "../../platform/http/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type LogBytes, openLog } from "./log-bytes.ts";
 import { type LogFile, type LogFolders, type LogLocation, LogLocator } from "./log-locator.ts";

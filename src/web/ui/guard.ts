@@ -2,8 +2,9 @@
  * Decides who may change something. Each HTTP port has its own guard against foreign requests. If the daemon can be reached from other
  * machines, changes also need a token.
  */
+
+import { forbiddenResponse, type HttpResponse } from "../../network/http/index.ts";
 import { isSameSecret } from "../../platform/base/index.ts";
-import { forbiddenResponse, type HttpResponse } from "../../platform/http/index.ts";
 import type { HttpRequest } from "../../platform/wire/http/index.ts";
 
 export interface GuardSettings {

@@ -1,6 +1,7 @@
 /** Passes each request to the part of the daemon that answers it. */
+
+import { errorResponse, type HttpHandler, type HttpResponse, type HttpStream } from "../../network/http/index.ts";
 import { getErrorMessage } from "../../platform/base/index.ts";
-import { errorResponse, type HttpHandler, type HttpResponse, type HttpStream } from "../../platform/http/index.ts";
 import type { HttpRequest } from "../../platform/wire/http/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { LogViewer } from "../logviewer/index.ts";

@@ -1,6 +1,6 @@
 /** Serves the page: three files in the program's folder, which are read once. No other file is ever served. */
 
-import type { HttpResponse } from "../../platform/http/index.ts";
+import type { HttpResponse } from "../../network/http/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 
 /** The file and the content type for each path. */

@@ -2,9 +2,10 @@
  * The ui daemon. It serves the page, Storm's REST API from nimbus' answers, the event stream from ZooKeeper's data, and logs from folders.
  * It writes no data, so any number of these daemons may run.
  */
+
+import { type HttpHandler, serveHttp } from "../../network/http/index.ts";
+import { createMetricsPage } from "../../network/metrics/index.ts";
 import { createShutdown, type Shutdown } from "../../platform/base/index.ts";
-import { type HttpHandler, serveHttp } from "../../platform/http/index.ts";
-import { createMetricsPage } from "../../platform/metrics/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { NimbusClient, type UiMember } from "../../storm/client/index.ts";
 import { createUuid, openClusterState } from "../../storm/cluster-state/index.ts";

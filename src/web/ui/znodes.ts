@@ -1,6 +1,7 @@
 /** Reads ZooKeeper's nodes for people: a node with its children, once, or again each time one of its watches fires. */
+
+import type { HttpStream } from "../../network/http/index.ts";
 import { hiddenText, isSecretName } from "../../platform/base/index.ts";
-import type { HttpStream } from "../../platform/http/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { UiZnode } from "../../storm/client/index.ts";
 import { toDataJson, toStatJson, watchZnodes } from "../../storm/cluster-state/index.ts";

@@ -2,6 +2,9 @@
  * Runs one server from its configuration to its end: database, client port, role, purge, admin port. The quorum's code is loaded only when
  * zoo.cfg describes an ensemble.
  */
+
+import { servePages } from "../../network/http/index.ts";
+import { createMetricsPage } from "../../network/metrics/index.ts";
 import {
   formatCopyCommand,
   getErrorMessage,
@@ -9,8 +12,6 @@ import {
   suggest,
   suggestCommand,
 } from "../../platform/base/index.ts";
-import { servePages } from "../../platform/http/index.ts";
-import { createMetricsPage } from "../../platform/metrics/index.ts";
 import { type Runtime, systemFeatures } from "../../runtime/index.ts";
 import { openAdminServer } from "./admin/admin-server.ts";
 import { collectPrometheusFamilies } from "./admin/prometheus-families.ts";

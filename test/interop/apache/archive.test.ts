@@ -6,8 +6,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { getSoftware, resolveSoftware } from "../../../provision/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { getSoftware, resolveSoftware } from "../../../src/tools/index.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 

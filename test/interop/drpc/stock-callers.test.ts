@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { installPythonPackages } from "../../../scripts/interop/python-packages.ts";
-import { connectThrift } from "../../../src/platform/rpc/index.ts";
+import { connectThrift } from "../../../src/network/rpc/index.ts";
 import { DistributedRPCInvocations } from "../../../src/platform/wire/thrift/index.ts";
 import { freePorts, startDRPCProcess } from "../../e2e/drpc-process.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
-import { connectThrift } from "../../../src/platform/rpc/index.ts";
+import { connectThrift } from "../../../src/network/rpc/index.ts";
 import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { NimbusProcess } from "../../e2e/nimbus-process.ts";

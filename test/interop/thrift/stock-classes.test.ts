@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
-import { connectThrift, serveThrift } from "../../../src/platform/rpc/index.ts";
+import { connectThrift, serveThrift } from "../../../src/network/rpc/index.ts";
 import {
   type ClusterSummary,
   DistributedRPC,

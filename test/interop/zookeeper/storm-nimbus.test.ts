@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
 import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
-import { connectThrift } from "../../../src/platform/rpc/index.ts";
+import { connectThrift } from "../../../src/network/rpc/index.ts";
 import { Nimbus, NotAliveException } from "../../../src/platform/wire/thrift/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { startOurs } from "../../contract/zookeeper/our-servers.ts";

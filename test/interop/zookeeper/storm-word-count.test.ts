@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
 import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
-import { connectThrift } from "../../../src/platform/rpc/index.ts";
+import { connectThrift } from "../../../src/network/rpc/index.ts";
 import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
 import { type ClusterState, openClusterState } from "../../../src/storm/cluster-state/index.ts";
 import type { ContractEnsemble } from "../../contract/zookeeper/contract.ts";

@@ -8,8 +8,8 @@ import {
   writePidFile,
 } from "../../../provision/index.ts";
 import type { DownCallbacks } from "../../../provision/operations/down.ts";
+import { serveThrift } from "../../../src/network/rpc/index.ts";
 import { localize } from "../../../src/platform/i18n/index.ts";
-import { serveThrift } from "../../../src/platform/rpc/index.ts";
 import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";

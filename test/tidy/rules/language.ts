@@ -16,6 +16,7 @@ const mayExportDefault = [
 /** In these folders, lists grow with a user's data: with tuples, keys, znodes, lines or results. */
 const dataFolders = [
   /^src\/(extensions|zookeeper|web\/(ui|logviewer)|teaching\/(topology-check|classroom))\//,
+  /^src\/storm\/(stateful|coordination|flux)\//,
   /^src\/storm\/(cluster-state|drpc|executor|local|multilang|results|transport|worker)\//,
 ];
 /** These methods take any number of arguments, so they invite a spread. */
@@ -42,12 +43,12 @@ export const languageRules: readonly Rule[] = [
           )
         : [],
     bad: [
-      ["src/extensions/stateful/a.ts", "prepared.push(...acked);"],
+      ["src/storm/stateful/a.ts", "prepared.push(...acked);"],
       ["src/storm/results/a.ts", "Math.max(0, ...widths);"],
       ["src/storm/executor/a.ts", "lists[0]?.splice(0, 0, ...tuples);"],
     ],
     good: [
-      ["src/extensions/stateful/a.ts", "rows.push([...key, value]);"],
+      ["src/storm/stateful/a.ts", "rows.push([...key, value]);"],
       ["src/cli/a.ts", "Math.max(...titles.map(displayWidth));"],
     ],
   },

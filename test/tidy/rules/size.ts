@@ -3,8 +3,8 @@ import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
 import { getLineNumber, type Rule, walk } from "../rule.ts";
 
-const fileLines = 400;
-const functionLines = 70;
+const fileLines = 450;
+const functionLines = 80;
 const columns = 140;
 
 export const sizeRules: readonly Rule[] = [

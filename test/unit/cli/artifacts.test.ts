@@ -1,8 +1,8 @@
 /** Tests artifacts in the form of `storm jar`: from the option to Maven's project, and from Maven's list to the files. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { buildPom } from "../../../provision/index.ts";
 import { parseArtifactsOptions } from "../../../src/cli/commands/jar-options.ts";
+import { buildPom } from "../../../src/tools/index.ts";
 
 describe("--artifacts", () => {
   it("parses Maven coordinates and their exclusions", () => {

@@ -24,7 +24,7 @@ import { isTick } from "../../../src/storm/topology/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
-import { createSlowSpout, Join } from "./stateful/components.ts";
+import { createSlowSpout, Join } from "../storm/stateful/components.ts";
 import { collectOutput } from "./trident/harness.ts";
 
 const ticks = { "topology.tick.tuple.freq.secs": 1 };

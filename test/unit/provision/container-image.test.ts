@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { collectJavaFiles } from "../../../provision/hosts/containers/java-files.ts";
 import { parseLddOutput } from "../../../provision/hosts/containers/node-image.ts";
-import { readFrom } from "../../../provision/machine/local-file.ts";
+import { dirname } from "../../../src/platform/base/paths.ts";
 import {
   encodeTarEntry,
   readTar,
@@ -11,6 +12,7 @@ import {
   writeTar,
 } from "../../../src/platform/base/tar.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
+import { readFrom } from "../../../src/tools/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 
 const block = 512;
@@ -119,3 +121,22 @@ function parseHeader(header: Buffer | undefined): Record<string, string | number
 function readText(header: Buffer, at: number, length: number): string {
   return header.toString("latin1", at, at + length).replace(/\0.*$/s, "");
 }
+
+it("a container gets Java's launcher, conf and libraries, without compilers and graphics", async () => {
+  const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+  const { runtime } = world.start({ host: "a" });
+  const needed = ["bin/java", "conf/net.properties", "lib/modules", "lib/server/libjvm.so"].map(
+    (path) => `/jdk/${path}`,
+  );
+  const select = async () => {
+    for (const path of [...needed, "/jdk/bin/javac", "/jdk/lib/libawt.so", "/jdk/lib/src.zip"]) {
+      await runtime.fs.makeDirectory(dirname(path));
+      await runtime.fs.writeFile(path, Buffer.from("x"));
+    }
+    return collectJavaFiles(runtime, "/jdk");
+  };
+  assert.deepEqual(await world.finish(select(), { what: "the files are selected" }), {
+    paths: needed,
+    libraries: ["/jdk/bin/java", "/jdk/lib/server/libjvm.so"],
+  });
+});

@@ -3,7 +3,6 @@
  * the student gets the teacher's messages. A student without a class notices nothing, and nobody waits long for a teacher who is away.
  */
 
-import { runTool } from "../../../../provision/index.ts";
 import { findErrorJson, isStormLabError, pushAll } from "../../../platform/base/index.ts";
 import { pause } from "../../../runtime/index.ts";
 import {
@@ -13,6 +12,7 @@ import {
   type Note,
   type SentNote,
 } from "../../../teaching/classroom/index.ts";
+import { runTool } from "../../../tools/index.ts";
 import { createMemberContext } from "../class/class-context.ts";
 import { getCurrentSession, type LabContext, loadLabTexts, openCluster } from "./lab-context.ts";
 

@@ -1,6 +1,6 @@
 /** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
 
-import { listClusterNames, loadCluster, type ProvisionContext, requireProgram } from "../../../../provision/index.ts";
+import { listClusterNames, loadCluster, type ProvisionContext } from "../../../../provision/index.ts";
 import {
   exitCodes,
   formatCdCommand,
@@ -24,6 +24,7 @@ import {
   ProgressFile,
   readLabTexts,
 } from "../../../teaching/lab-engine/index.ts";
+import { requireProgram } from "../../../tools/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
 import type { ClusterInput } from "../cluster/provision-context.ts";

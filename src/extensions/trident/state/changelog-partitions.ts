@@ -11,7 +11,6 @@
  */
 import { exitCodes, findMax, StormLabError } from "../../../platform/base/index.ts";
 import type { Timers } from "../../../runtime/index.ts";
-import type { Values } from "../../../storm/topology/index.ts";
 import {
   Changelog,
   Changes,
@@ -26,7 +25,8 @@ import {
   toHeadKey,
   unpackKey,
   ValueTable,
-} from "../../stateful/index.ts";
+} from "../../../storm/stateful/index.ts";
+import type { Values } from "../../../storm/topology/index.ts";
 import { choosePartition, fromTableKey } from "./state-key.ts";
 
 /** An import writes so many keys at a time, and a removal takes so many records. */

@@ -1,7 +1,7 @@
 /** Reads the rows of a Trident state for a savepoint, and replaces them with those of one. Both go a page at a time. */
 import { type Database, pause, type Timers } from "../../../runtime/index.ts";
+import type { StateStore } from "../../../storm/stateful/index.ts";
 import { decodeKey, encodeKey, type SavedEntries, type Values } from "../../../storm/topology/index.ts";
-import type { StateStore } from "../../stateful/index.ts";
 import type { CommitRecord } from "./map-state.ts";
 import type { RestoredValues, SavableState } from "./saved-state.ts";
 import { choosePartition } from "./state-key.ts";

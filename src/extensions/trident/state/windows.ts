@@ -3,8 +3,8 @@
  * that completes it. Source: WindowTridentProcessor of Storm 2.8.
  */
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { Duration } from "../../../storm/stateful/index.ts";
 import type { Values } from "../../../storm/topology/index.ts";
-import type { Duration } from "../../stateful/index.ts";
 
 /** Both are numbers of tuples, or both are times. The slide is at most the length. */
 export interface TridentWindow {

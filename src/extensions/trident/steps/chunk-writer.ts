@@ -1,5 +1,5 @@
 /** Packs the keys of a batch, and their numbers, into chunks. */
-import type { KeyTable } from "../../stateful/index.ts";
+import type { KeyTable } from "../../../storm/stateful/index.ts";
 import type { Batch, ChunkOutput } from "./step.ts";
 
 /** `keysMin`: a task with fewer keys in a batch sends no chunks. A chunk ends at `keysMax` keys or `bytesMax` bytes of keys. */

@@ -1,7 +1,7 @@
 /**
  * Joins the result of a request with its return info. Source: JoinResult of Storm 2.8; here unmatched tuples are forgotten after a while.
  */
-import { TimeCacheMap } from "../../../extensions/coordination/index.ts";
+import { TimeCacheMap } from "../../coordination/index.ts";
 import {
   BaseRichBolt,
   type Conf,

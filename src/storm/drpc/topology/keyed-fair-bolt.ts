@@ -7,7 +7,7 @@ import {
   type FinishedCallback,
   hasFinishedCallback,
   WrappingBolt,
-} from "../../../extensions/coordination/index.ts";
+} from "../../coordination/index.ts";
 import {
   type Conf,
   type IBasicBolt,

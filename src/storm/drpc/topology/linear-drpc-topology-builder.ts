@@ -11,7 +11,7 @@ import {
   coordinatedStreamId,
   hasFinishedCallback,
   type IBatchBolt,
-} from "../../../extensions/coordination/index.ts";
+} from "../../coordination/index.ts";
 import {
   type BoltComponent,
   type BoltDeclarer,

@@ -2,8 +2,9 @@
  * Fetches the calls of one function from one DRPC server. It waits for them with `fetchRequests`. Storm's own server does not know that
  * method, so it is polled with `fetchRequest`. When the server is away, the feed connects again.
  */
+
+import { connectThrift, type ThriftClient } from "../../../network/rpc/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { connectThrift, type ThriftClient } from "../../../platform/rpc/index.ts";
 import {
   DistributedRPCInvocations,
   type DRPCRequest,

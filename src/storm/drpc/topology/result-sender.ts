@@ -1,6 +1,6 @@
 /** Returns results to where the calls came from: a DRPC server, or a LocalDRPC in this process. */
 
-import { connectThrift, type ThriftClient } from "../../../platform/rpc/index.ts";
+import { connectThrift, type ThriftClient } from "../../../network/rpc/index.ts";
 import { DistributedRPCInvocations, type DRPCResult, isApplicationError } from "../../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../../runtime/index.ts";
 import { findService } from "./local-services.ts";

@@ -1,13 +1,13 @@
 /** Makes the command that runs one of Apache's own daemons with this machine's Java. */
 
+import { join } from "../../../platform/base/paths.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import {
   addStormLabToPath,
   buildZooKeeperProcess,
   describeStormProcess,
   readLocalJavaFacts,
-} from "../../../../provision/index.ts";
-import { join } from "../../../platform/base/paths.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+} from "../../../tools/index.ts";
 import { readStormConf } from "../../conf/index.ts";
 import { parseJavaOptions, requireJava } from "../jvm.ts";
 

@@ -3,9 +3,10 @@
  * lists the classes that it loads, and Java makes the archive from that list in the background. It holds no class of a topology. Java
  * checks it against its own version and Storm's jars, and starts without it if they differ.
  */
-import { runTool } from "../../../../provision/index.ts";
+
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { pause, type Runtime, readTextIfExists, systemFeatures } from "../../../runtime/index.ts";
+import { runTool } from "../../../tools/index.ts";
 import { identifyJava, runningClass } from "../class-sharing.ts";
 
 /** The worker gets so long to start, and then so long for its first tuples. */

@@ -1,5 +1,7 @@
 /** Finds Java on a node of storm-lab's own engine, and gets Apache Storm for its Java topologies. */
 
+import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
+import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
 import {
   addStormLabToPath,
   apacheStormVersion,
@@ -15,9 +17,7 @@ import {
   runTool,
   unpackSoftware,
   workerLibrary,
-} from "../../../../provision/index.ts";
-import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
-import { type Runtime, systemFeatures } from "../../../runtime/index.ts";
+} from "../../../tools/index.ts";
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
 import { createClassArchive } from "./class-archive.ts";
 

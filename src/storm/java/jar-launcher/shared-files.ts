@@ -1,9 +1,9 @@
 /** Writes the files that all Java processes of a machine share: how Log4j logs, a program's launcher, and the Netty extension. */
 
 import { createHash } from "node:crypto";
-import { submitterLogging, workerLogging } from "../../../../provision/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
+import { submitterLogging, workerLogging } from "../../../tools/index.ts";
 import { listExtensionFiles } from "../listening/extension-files.ts";
 import { launcherClassBase64 } from "./launcher-class.ts";
 

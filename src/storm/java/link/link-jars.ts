@@ -2,10 +2,11 @@
  * Makes a program's jars fit the Storm that will run them, or says why they cannot. A jar that needs a change gets a temporary copy, which
  * the program runs and uploads. So workers need nothing further, on either engine. See docs/decisions/075-old-jars-are-bridged.md.
  */
-import { apacheStormVersion } from "../../../../provision/index.ts";
+
 import { must } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
+import { apacheStormVersion } from "../../../tools/index.ts";
 import type { JavaContext, LinkEvent } from "../context.ts";
 import { findRewriter, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";

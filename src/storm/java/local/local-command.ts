@@ -1,5 +1,5 @@
 /** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
-import { buildJarProcess, listStormJars } from "../../../../provision/index.ts";
+import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import type { JavaContext } from "../context.ts";
 import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";

@@ -4,10 +4,10 @@
  */
 
 import { gunzipSync } from "node:zlib";
-import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../../provision/index.ts";
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { type Child, pause, type Runtime, replaceFile, withTimeout } from "../../../runtime/index.ts";
+import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { type ClusterState, NodePaths, openClusterState, stormDistFiles } from "../../cluster-state/index.ts";
 import { closeTimeoutError, type LocalRun, sortByFlow, type TopologyReport } from "../../local/index.ts";

@@ -1,6 +1,7 @@
 /** Starts Apache Storm's local mode before its program is known: while javac works, or before the user saves. */
-import { apacheStormVersion, isSoftwareInstalled, javaMin, readLocalJavaFacts } from "../../../../provision/index.ts";
+
 import { must } from "../../../platform/base/index.ts";
+import { apacheStormVersion, isSoftwareInstalled, javaMin, readLocalJavaFacts } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import type { JarOptions, JavaContext } from "../context.ts";
 import { resolveStorm } from "../storm-home.ts";

@@ -1,5 +1,5 @@
 /** Does all that comes before a program runs on this machine without a cluster. */
-import { apacheStormVersion } from "../../../../provision/index.ts";
+import { apacheStormVersion } from "../../../tools/index.ts";
 import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JavaContext, LinkEvent } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";

@@ -2,10 +2,11 @@
  * The one way in which storm-lab changes bytecode. StormLabRewriter.java does the work with ASM, which is among Apache Storm's own
  * libraries. Decision 075 says why.
  */
-import { runTool } from "../../../../provision/index.ts";
+
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { basename, delimiter } from "../../../platform/base/paths.ts";
 import { createTemporaryFolder, type FileSystem, type Runtime } from "../../../runtime/index.ts";
+import { runTool } from "../../../tools/index.ts";
 import { ClassFile, type Reference } from "../link/class-file.ts";
 import { findStormJars } from "../storm-home.ts";
 import { rewriterClassesBase64 } from "./rewriter-classes.ts";

@@ -1,5 +1,5 @@
 /** What storm-lab takes from a build file, whichever tool it is for: folders and libraries. This code is pure. */
-import type { Artifact, ArtifactName, ArtifactRepository } from "../../../../provision/index.ts";
+import type { Artifact, ArtifactName, ArtifactRepository } from "../../../tools/index.ts";
 
 export interface BuildFile {
   /** Null: it names no Storm. That of JStorm is its own number, such as 2.2.1. */

@@ -1,13 +1,13 @@
 /** Compiles Java sources into a jar. The jar is kept under a checksum of all that it was made from. */
 import { createHash } from "node:crypto";
+import { basename, dirname, resolve } from "../../../platform/base/paths.ts";
+import { type FileSystem, listFolderIfExists, replaceFile } from "../../../runtime/index.ts";
 import {
   type Artifact,
   type ArtifactRepository,
   apacheStormVersion,
   readLocalJavaFacts,
-} from "../../../../provision/index.ts";
-import { basename, dirname, resolve } from "../../../platform/base/paths.ts";
-import { type FileSystem, listFolderIfExists, replaceFile } from "../../../runtime/index.ts";
+} from "../../../tools/index.ts";
 import { zipFiles } from "../../user-code/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { requireJava } from "../jvm.ts";

@@ -1,5 +1,5 @@
 /** Compiles sources against the Storm that they were written for. Their jar then runs on today's Storm, as any old jar does. */
-import { type Java, javaMin, type PinnedLibrary, pinnedLibraries } from "../../../../provision/index.ts";
+import { type Java, javaMin, type PinnedLibrary, pinnedLibraries } from "../../../tools/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { installStorm1 } from "../storm-home.ts";
 import type { BuildFile } from "./build-file.ts";

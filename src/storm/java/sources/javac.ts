@@ -1,6 +1,5 @@
 /** Runs the compiler of a JDK, and reads its errors. */
 
-import { type Java, runTool } from "../../../../provision/index.ts";
 import { delimiter, dirname, join } from "../../../platform/base/paths.ts";
 import {
   createTemporaryFolder,
@@ -9,6 +8,7 @@ import {
   readBytesIfExists,
   replaceFile,
 } from "../../../runtime/index.ts";
+import { type Java, runTool } from "../../../tools/index.ts";
 import { identifyJava } from "../class-sharing.ts";
 import type { JavaContext } from "../context.ts";
 import { noCompilerError } from "../jvm.ts";

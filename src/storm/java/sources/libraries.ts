@@ -1,14 +1,14 @@
 /** Gets the libraries that a program needs: those of its build files, and those that old Storms or Java 8 brought along. */
 import { createHash } from "node:crypto";
+import type { StormLabError } from "../../../platform/base/index.ts";
+import { basename, dirname } from "../../../platform/base/paths.ts";
+import { readTextIfExists, replaceFile } from "../../../runtime/index.ts";
 import {
   type ArtifactRequest,
   getAvailableArtifacts,
   getPinnedLibraries,
   type PinnedLibrary,
-} from "../../../../provision/index.ts";
-import type { StormLabError } from "../../../platform/base/index.ts";
-import { basename, dirname } from "../../../platform/base/paths.ts";
-import { readTextIfExists, replaceFile } from "../../../runtime/index.ts";
+} from "../../../tools/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import type { ProgramFiles } from "./program.ts";
 import { listClassNames, listLikelyPackages, listPackages, type SourceFile } from "./source-file.ts";

@@ -1,7 +1,8 @@
 /** Has Maven build a project whose pom generates code. */
-import { type Java, runTool } from "../../../../provision/index.ts";
+
 import { join } from "../../../platform/base/paths.ts";
 import { type FileSystem, listFolderIfExists } from "../../../runtime/index.ts";
+import { type Java, runTool } from "../../../tools/index.ts";
 import type { BuildEvent, JavaContext } from "../context.ts";
 import { listJarClasses } from "../jar-classes.ts";
 import { mavenBuildError } from "./build-errors.ts";

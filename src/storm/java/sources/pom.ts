@@ -1,5 +1,5 @@
 /** Reads folders and libraries from a pom.xml and from its parents. This code is pure. Source: Maven, POM Reference. */
-import { type Artifact, findXml, readXmlText, type XmlElement } from "../../../../provision/index.ts";
+import { type Artifact, findXml, readXmlText, type XmlElement } from "../../../tools/index.ts";
 import { type BuildFile, createRepositories, type ResourceFolder, splitDependencies } from "./build-file.ts";
 
 type Reader = (element: XmlElement, ...path: string[]) => string | undefined;

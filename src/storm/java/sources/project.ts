@@ -1,8 +1,8 @@
 /** Finds the project to which a source belongs. A repository may have many, such as one for each chapter of a book. */
 import { posix } from "node:path";
-import { findXml, parseXml, readXmlText, type XmlElement } from "../../../../provision/index.ts";
 import { basename, dirname, join, relative, resolve } from "../../../platform/base/paths.ts";
 import { type FileSystem, listFiles, readTextIfExists } from "../../../runtime/index.ts";
+import { findXml, parseXml, readXmlText, type XmlElement } from "../../../tools/index.ts";
 import { type BuildFile, emptyBuildFile, type ResourceFolder } from "./build-file.ts";
 import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
 import { parsePom } from "./pom.ts";

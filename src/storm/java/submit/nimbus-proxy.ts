@@ -4,7 +4,7 @@
  * server also replaces topologies, since only the program knows their names.
  */
 
-import { type Handlers, serveThrift } from "../../../platform/rpc/index.ts";
+import { type Handlers, serveThrift } from "../../../network/rpc/index.ts";
 import { Nimbus } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, readTextIfExists } from "../../../runtime/index.ts";
 import type { NimbusClient } from "../../client/index.ts";

@@ -3,10 +3,10 @@
  * `storm jar` has no LocalCluster on its class path, so such a program fails there, too.
  */
 
-import { localClusterMark } from "../../../../provision/index.ts";
 import { pushAll } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 import type { Child, FileSystem } from "../../../runtime/index.ts";
+import { localClusterMark } from "../../../tools/index.ts";
 
 /** Storm 2.8 logs this as soon as a LocalCluster has made its first two folders: its `storm.home`, and that of its ZooKeeper server. */
 const startLine = /^(.*) Starting inprocess zookeeper at port \d+ and dir (.*)$/;

@@ -1,5 +1,8 @@
 /** Runs the program in a jar on this machine, like `storm jar`. The program's StormSubmitter uploads and submits the topology. */
+
+import type { SpawnOptions } from "../../../runtime/index.ts";
 import {
+  type ApacheSoftware,
   type Artifact,
   type ArtifactRepository,
   apacheStormVersion,
@@ -7,10 +10,8 @@ import {
   formatLoggingFile,
   getArtifacts,
   listUtf8Options,
-  type Site,
   workerLibrary,
-} from "../../../../provision/index.ts";
-import type { SpawnOptions } from "../../../runtime/index.ts";
+} from "../../../tools/index.ts";
 import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
 import { findIgnoredKeys } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
@@ -26,9 +27,16 @@ import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
 import { openNimbusProxy, type ProxyContext, type ProxyOptions } from "./nimbus-proxy.ts";
 import { OwnClusterGuard } from "./own-cluster.ts";
 
+/** What a submission must know about the place where the cluster lives. A `Site` of provision is one, and explains the fields. */
+interface JarSite {
+  readonly software: readonly ApacheSoftware[];
+  readonly javaSource: "local" | "image" | "host";
+  readonly sharesDownloads: boolean;
+}
+
 export interface SubmitJarContext extends ProxyContext {
   /** Where the cluster lives. Null: `up` has not made it. */
-  readonly site: Pick<Site, "javaSource" | "sharesDownloads" | "software"> | null;
+  readonly site: JarSite | null;
 }
 
 export interface SubmitJarOptions extends JarOptions, ProxyOptions {

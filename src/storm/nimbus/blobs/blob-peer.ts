@@ -1,6 +1,7 @@
 /** Copies blobs from another nimbus, with the calls that every client makes. */
+
+import { connectThrift } from "../../../network/rpc/index.ts";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
-import { connectThrift } from "../../../platform/rpc/index.ts";
 import { Nimbus, type SettableBlobMeta } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { BlobChecksum, parseNimbusInfo } from "../../cluster-state/index.ts";

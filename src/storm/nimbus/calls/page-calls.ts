@@ -1,6 +1,7 @@
 /** The calls behind the pages of Storm's UI: topology, component, supervisor. Source: Nimbus and StatsUtil of Storm 2.8. */
+
+import { workerKindKey } from "../../../network/rpc/index.ts";
 import { writeJson } from "../../../platform/base/index.ts";
-import { workerKindKey } from "../../../platform/rpc/index.ts";
 import {
   type ComponentAggregateStats,
   type ComponentPageInfo,

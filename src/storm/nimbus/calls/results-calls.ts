@@ -1,6 +1,7 @@
 /** Collects the results of a topology's workers from their supervisors. Nimbus passes them on unread, and keeps nothing. */
+
+import { connectThrift } from "../../../network/rpc/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { connectThrift } from "../../../platform/rpc/index.ts";
 import { Supervisor } from "../../../platform/wire/thrift/index.ts";
 import type { NimbusContext } from "../nimbus-context.ts";
 import type { NimbusCalls } from "../readiness.ts";

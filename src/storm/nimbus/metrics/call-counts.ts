@@ -1,5 +1,5 @@
 /** Counts the calls of each method of nimbus. Storm reports them as `nimbus:num-METHOD-calls`. */
-import { counter, type MetricFamily } from "../../../platform/metrics/index.ts";
+import { counter, type MetricFamily } from "../../../network/metrics/index.ts";
 
 type AnyHandler = (args: never, call: never) => unknown;
 

@@ -3,8 +3,9 @@
  * and left out when ZooKeeper does not answer in time. Only the leader reports them, as in Storm; otherwise every nimbus would report the
  * same numbers.
  */
+
+import { gauge, type MetricFamily } from "../../../network/metrics/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { gauge, type MetricFamily } from "../../../platform/metrics/index.ts";
 import type { StormBase, SupervisorInfo, TopologyStatus } from "../../../platform/wire/thrift/index.ts";
 import { withTimeout } from "../../../runtime/index.ts";
 import type { NimbusContext } from "../nimbus-context.ts";

@@ -3,7 +3,7 @@
  * worker has its own series: Prometheus then sees a new counter, not a sum that falls a little. The system's own components and streams are
  * left out.
  */
-import { counter, gauge, type Labels, type MetricFamily } from "../../../platform/metrics/index.ts";
+import { counter, gauge, type Labels, type MetricFamily } from "../../../network/metrics/index.ts";
 import { isSystemId } from "../../topology/index.ts";
 import { type ExecutorBeat, type ExecutorLocation, formatSlotName } from "../stats/executor-heartbeats.ts";
 import { average, computeCapacity } from "../stats/sums.ts";

@@ -2,8 +2,9 @@
  * Sends supervisors their new assignments at once. This is best effort, as in Storm: a supervisor that was not reached reads its assignment
  * from ZooKeeper.
  */
+
+import { connectThrift } from "../../../network/rpc/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { connectThrift } from "../../../platform/rpc/index.ts";
 import { type Assignment, Supervisor, type SupervisorInfo } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 

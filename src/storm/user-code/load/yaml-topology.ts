@@ -1,5 +1,5 @@
 /**
- * Opens a topology in YAML. `src/extensions/flux` reads it, and the author's modules that it names are imported like those of any topology.
+ * Opens a topology in YAML. `src/storm/flux` reads it, and the author's modules that it names are imported like those of any topology.
  */
 import type { Runtime } from "../../../runtime/index.ts";
 import type { TopologyFunction } from "../../topology/index.ts";
@@ -21,9 +21,7 @@ export async function openYaml(
   given: SubmissionArguments,
   imports: ImportRecord,
 ): Promise<TopologyFunction> {
-  const { buildTopology, resolveModules, readFlux, formatResolvedYaml } = await import(
-    "../../../extensions/flux/index.ts"
-  );
+  const { buildTopology, resolveModules, readFlux, formatResolvedYaml } = await import("../../flux/index.ts");
   // Node resolves links to the modules, so the file's own path must be resolved, too.
   const path = (await runtime.fs.realPath(given.path)) ?? given.path;
   const flux = await readFlux(runtime, { ...given, path, isResolved: given.isResolved ?? false, onRead: reportSource });

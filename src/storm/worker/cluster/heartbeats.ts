@@ -2,8 +2,9 @@
  * Sends the worker's heartbeats every `worker.heartbeat.frequency.secs`. Each goes into a file for the supervisor and into a call to it, or
  * to nimbus while the supervisor does not answer. Source: Worker.doHeartBeat of Storm 2.8.
  */
+
+import { connectThrift, type ThriftClient } from "../../../network/rpc/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { connectThrift, type ThriftClient } from "../../../platform/rpc/index.ts";
 import { type Assignment, LSWorkerHeartbeat, Supervisor } from "../../../platform/wire/thrift/index.ts";
 import { listenHost, type Runtime, type Timer } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../client/index.ts";

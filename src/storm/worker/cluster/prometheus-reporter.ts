@@ -1,7 +1,8 @@
 /** Serves a worker's `/metrics`, as Storm's PrometheusStormReporter does. The worker does nothing for it until somebody asks. */
+
+import { servePages } from "../../../network/http/index.ts";
+import { createMetricsPage } from "../../../network/metrics/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { servePages } from "../../../platform/http/index.ts";
-import { createMetricsPage } from "../../../platform/metrics/index.ts";
 import { listenHost, type Runtime } from "../../../runtime/index.ts";
 import { listHostNames, type StormConf } from "../../conf/index.ts";
 import type { TaskCounters } from "../../executor/index.ts";

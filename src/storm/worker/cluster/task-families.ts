@@ -3,7 +3,7 @@
  * StormMetricsCollector and TaskMetrics of Storm 3.2. This code is pure.
  */
 
-import type { Labels, MetricFamily } from "../../../platform/metrics/index.ts";
+import type { Labels, MetricFamily } from "../../../network/metrics/index.ts";
 import type { Samples, TaskCounters, TaskMetrics } from "../../executor/index.ts";
 
 export interface Measurements {

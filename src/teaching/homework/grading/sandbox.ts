@@ -3,7 +3,7 @@
  * storm-lab, a copy of one submission, one input, and no network. Decision 082 gives the reasons. Source: user_namespaces(7),
  * pivot_root(2), and util-linux 2.38.
  */
-import { findLocalJava } from "../../../../provision/index.ts";
+
 import { exitCodes, getErrorMessage, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
 import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
@@ -17,6 +17,7 @@ import {
   type Runtime,
   systemFeatures,
 } from "../../../runtime/index.ts";
+import { findLocalJava } from "../../../tools/index.ts";
 import { runLimited } from "../limited-run.ts";
 import type { Launcher } from "../run-check.ts";
 

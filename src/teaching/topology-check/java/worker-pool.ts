@@ -1,10 +1,10 @@
 /** Starts the Java processes of a check. Each worker is a new process, so some start ahead, while the run before them still waits. */
 import { brotliDecompressSync } from "node:zlib";
-import { addStormLabToPath, formatLoggingFile, listStormJars, listUtf8Options } from "../../../../provision/index.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { ClassFile, openLocalArchive, type PreparedProgram } from "../../../storm/java/program/index.ts";
 import { unpackCode, zipFiles } from "../../../storm/user-code/index.ts";
+import { addStormLabToPath, formatLoggingFile, listStormJars, listUtf8Options } from "../../../tools/index.ts";
 import { agentClassesBase64 } from "./agent-classes.ts";
 import { JavaProcess } from "./java-process.ts";
 

@@ -2,7 +2,7 @@
  * Stands in for all that storm-lab's own components keep: states, ZooKeeper's positions, and tables of SQLite and Redis. It lives for one
  * run, outside of the workers, so the user's own databases stay untouched.
  */
-import { ChangelogState, MemoryStore, serializeValue } from "../../../extensions/stateful/index.ts";
+
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress, type Statement } from "../../../runtime/index.ts";
 import { SqliteConnection } from "../../../runtime/real/foreign-code.ts";
@@ -13,6 +13,7 @@ import {
   type ResultValue,
   toResultValue,
 } from "../../../storm/results/values.ts";
+import { ChangelogState, MemoryStore, serializeValue } from "../../../storm/stateful/index.ts";
 import { encodeKey, MemoryTransactionalState, type TransactionalState } from "../../../storm/topology/index.ts";
 import { nameState } from "../runner.ts";
 

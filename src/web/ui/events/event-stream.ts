@@ -4,7 +4,7 @@
  * standard, "Server-sent events".
  */
 
-import type { HttpStream } from "../../../platform/http/index.ts";
+import type { HttpStream } from "../../../network/http/index.ts";
 import type { HttpRequest } from "../../../platform/wire/http/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { UiClusterEvent } from "../../../storm/client/index.ts";

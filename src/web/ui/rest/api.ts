@@ -1,6 +1,7 @@
 /** The REST API. It turns a request into its answer. */
+
+import { errorResponse, type HttpResponse } from "../../../network/http/index.ts";
 import { getErrorMessage, isStormLabError, writeJson } from "../../../platform/base/index.ts";
-import { errorResponse, type HttpResponse } from "../../../platform/http/index.ts";
 import type { HttpRequest } from "../../../platform/wire/http/index.ts";
 import { findSchemaError } from "../../../storm/client/ui-api/index.ts";
 import { actionRoutes, BadPathError } from "./action-routes.ts";

@@ -2,8 +2,9 @@
  * Serves the admin commands over HTTP: `GET /commands/<name>` returns JSON. It is off unless admin.enableServer=true, because Storm's UI
  * has the same default port, 8080. Source: AdminServer and Commands of ZooKeeper 3.8.
  */
+
+import { type HttpHandler, type HttpResponse, type HttpServer, serveHttp } from "../../../network/http/index.ts";
 import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
-import { type HttpHandler, type HttpResponse, type HttpServer, serveHttp } from "../../../platform/http/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { ZooConfig } from "../config/config.ts";
 import { listHostNames } from "../config/config-hosts.ts";

@@ -3,7 +3,7 @@
  * summaries, here without quantiles. Texts such as the version are no metrics. A server that looks for its leader has no gauges. Source:
  * PrometheusMetricsProvider, ServerMetrics, ZooKeeperServer.registerMetrics and its subclasses', 3.8.
  */
-import { counter, gauge, type MetricFamily, summary } from "../../../platform/metrics/index.ts";
+import { counter, gauge, type MetricFamily, summary } from "../../../network/metrics/index.ts";
 import type { ZooKeeperServer } from "../server.ts";
 import { collectMeasurements } from "./monitor-values.ts";
 import { isServing } from "./server-report.ts";

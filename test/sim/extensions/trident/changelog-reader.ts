@@ -1,7 +1,8 @@
 /** Reads a Trident state from its changelogs, without disturbing the tasks that write them. */
-import { MemoryStore, type StateStore } from "../../../../src/extensions/stateful/index.ts";
+
 import { openPartition } from "../../../../src/extensions/trident/state/changelog-partitions.ts";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
+import { MemoryStore, type StateStore } from "../../../../src/storm/stateful/index.ts";
 
 const attemptsMax = 50;
 

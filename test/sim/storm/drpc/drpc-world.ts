@@ -1,6 +1,7 @@
 /** One server, clients that call it, and topologies that answer. A seed decides the faults. */
+
+import { connectThrift, type ThriftClient } from "../../../../src/network/rpc/index.ts";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
-import { connectThrift, type ThriftClient } from "../../../../src/platform/rpc/index.ts";
 import {
   DistributedRPCInvocations,
   DRPCExecutionException,

@@ -1,7 +1,7 @@
 /** Sends garbage, incomplete, changed and too long messages to all three ports. They are refused, and other clients go on. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { connectThrift } from "../../../../src/platform/rpc/index.ts";
+import { connectThrift } from "../../../../src/network/rpc/index.ts";
 import { DistributedRPC, DistributedRPCInvocations, ThriftWriter } from "../../../../src/platform/wire/thrift/index.ts";
 import { type Runtime, SeededRandom, type Socket } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

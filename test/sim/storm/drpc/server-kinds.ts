@@ -1,6 +1,6 @@
 /** DRPC servers for the simulation: the real one, and several with one bug each. */
 
-import { serveThrift } from "../../../../src/platform/rpc/index.ts";
+import { serveThrift } from "../../../../src/network/rpc/index.ts";
 import { DistributedRPC, DistributedRPCInvocations } from "../../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { DRPC, type DRPCLimits } from "../../../../src/storm/drpc/drpc.ts";

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { CoordinatedBolt, coordinatedStreamId } from "../../../../src/extensions/coordination/index.ts";
+import { CoordinatedBolt, coordinatedStreamId } from "../../../../src/storm/coordination/index.ts";
 import { DRPCSpout } from "../../../../src/storm/drpc/topology/drpc-spout.ts";
 import { JoinResult } from "../../../../src/storm/drpc/topology/join-result.ts";
 import { RemoteSender } from "../../../../src/storm/drpc/topology/result-sender.ts";

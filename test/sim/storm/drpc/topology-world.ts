@@ -2,8 +2,9 @@
  * Two servers, a DRPC topology on three workers, and clients that call it. A seed decides when workers and servers are killed and started
  * again.
  */
+
+import { serveThrift } from "../../../../src/network/rpc/index.ts";
 import { isStormLabError } from "../../../../src/platform/base/index.ts";
-import { serveThrift } from "../../../../src/platform/rpc/index.ts";
 import {
   DistributedRPC,
   DistributedRPCInvocations,

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Conf, LocalCluster, type StormTopology } from "../../../../src/index.ts";
-import { type Handlers, serveThrift } from "../../../../src/platform/rpc/index.ts";
+import { type Handlers, serveThrift } from "../../../../src/network/rpc/index.ts";
 import { DistributedRPC, DistributedRPCInvocations } from "../../../../src/platform/wire/thrift/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { DRPCClient } from "../../../../src/storm/client/index.ts";

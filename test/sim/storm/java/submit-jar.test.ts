@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Handlers, ownNimbusKey, serveThrift } from "../../../../src/platform/rpc/index.ts";
+import { type Handlers, ownNimbusKey, serveThrift } from "../../../../src/network/rpc/index.ts";
 import { Nimbus } from "../../../../src/platform/wire/thrift/index.ts";
 import { readTextIfExists } from "../../../../src/runtime/index.ts";
 import { NimbusClient } from "../../../../src/storm/client/index.ts";

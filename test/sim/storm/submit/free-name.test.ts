@@ -1,7 +1,7 @@
 /** Tests the wait for a topology's name, against a nimbus that has one topology. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Handlers, serveThrift } from "../../../../src/platform/rpc/index.ts";
+import { type Handlers, serveThrift } from "../../../../src/network/rpc/index.ts";
 import { Nimbus } from "../../../../src/platform/wire/thrift/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { NimbusClient } from "../../../../src/storm/client/index.ts";

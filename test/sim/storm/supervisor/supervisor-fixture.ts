@@ -1,6 +1,6 @@
 /** Supervisors in the simulated world, with a real ensemble, a nimbus that only sends blobs, and workers that only send heartbeats. */
 import { gzipSync } from "node:zlib";
-import { connectThrift, serveThrift } from "../../../../src/platform/rpc/index.ts";
+import { connectThrift, serveThrift } from "../../../../src/network/rpc/index.ts";
 import {
   type Assignment,
   gzipThrift,

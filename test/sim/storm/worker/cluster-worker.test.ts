@@ -1,8 +1,8 @@
 /** Tests the life of a cluster's worker: it joins, is moved, is told to stop, or fails. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { serveThrift } from "../../../../src/network/rpc/index.ts";
 import { StormLabError } from "../../../../src/platform/base/index.ts";
-import { serveThrift } from "../../../../src/platform/rpc/index.ts";
 import { Supervisor, type SupervisorWorkerHeartbeat } from "../../../../src/platform/wire/thrift/index.ts";
 import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
 import { TopologyBuilder } from "../../../../src/storm/topology/index.ts";

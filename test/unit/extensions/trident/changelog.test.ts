@@ -1,15 +1,15 @@
 /** Compares a Trident state in changelogs with a Map, through replays, failed writes, restarts and other numbers of tasks. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { StateStore } from "../../../../src/extensions/stateful/index.ts";
 import { openPartition } from "../../../../src/extensions/trident/state/changelog-partitions.ts";
 import { choosePartition } from "../../../../src/extensions/trident/state/state-key.ts";
 import { TableMapState } from "../../../../src/extensions/trident/state/table-map-state.ts";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
+import type { StateStore } from "../../../../src/storm/stateful/index.ts";
 import type { Values } from "../../../../src/storm/topology/index.ts";
 import { generateSeeds } from "../../../kit/index.ts";
+import { succeeds, UnreliableStore } from "../../storm/stateful/unreliable-store.ts";
 import { equalKeys } from "../../storm/topology/equal-keys.ts";
-import { succeeds, UnreliableStore } from "../stateful/unreliable-store.ts";
 
 type State = TableMapState<number>;
 

@@ -1,7 +1,6 @@
 /** Trident compares keys by value: in groups, in joins, and in states in memory and in databases. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { MemoryStore } from "../../../../src/extensions/stateful/index.ts";
 import {
   Count,
   DatabaseMapStateFactory,
@@ -10,6 +9,7 @@ import {
   type TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
 import type { Guarantee, MapState } from "../../../../src/extensions/trident/state/state.ts";
+import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
 import type { TopologyContext, Values } from "../../../../src/storm/topology/index.ts";
 import { equalKeys } from "../../storm/topology/equal-keys.ts";
 import { collectOutput } from "./harness.ts";

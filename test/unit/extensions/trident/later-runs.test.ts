@@ -1,7 +1,6 @@
 /** Tests what a later run finds in a Trident state that an earlier one has left in a database. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { MemoryStore } from "../../../../src/extensions/stateful/index.ts";
 import {
   ChangelogMapStateFactory,
   DatabaseMapStateFactory,
@@ -9,6 +8,7 @@ import {
 } from "../../../../src/extensions/trident/index.ts";
 import { type WindowContents, WindowStore } from "../../../../src/extensions/trident/state/window-store.ts";
 import { SeededRandom } from "../../../../src/runtime/index.ts";
+import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
 import type { TopologyContext } from "../../../../src/storm/topology/index.ts";
 
 const address = "redis://localhost:6379/0";

@@ -1,9 +1,9 @@
 /** Tests how a savepoint replaces the rows of a Trident state. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { MemoryStore } from "../../../../src/extensions/stateful/index.ts";
 import { SavableRows } from "../../../../src/extensions/trident/state/savable-rows.ts";
 import type { Timers } from "../../../../src/runtime/index.ts";
+import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
 
 it("replaces the large notes before it touches a row, and lets other work run after each page", async () => {
   const store = new MemoryStore();

@@ -1,11 +1,11 @@
 /** Tests which values a state in a database remembers, by the keys for which it asks the database. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { MemoryStore } from "../../../../src/extensions/stateful/index.ts";
 import { DatabaseMapStateFactory, type MapState } from "../../../../src/extensions/trident/index.ts";
 import { makeState } from "../../../../src/extensions/trident/state/state-use.ts";
 import type { StateUse } from "../../../../src/extensions/trident/steps/step.ts";
 import type { Database } from "../../../../src/runtime/index.ts";
+import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
 import type { TopologyContext } from "../../../../src/storm/topology/index.ts";
 
 const rememberedMax = 10_000;

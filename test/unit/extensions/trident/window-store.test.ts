@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { Duration, ValueTable } from "../../../../src/extensions/stateful/index.ts";
 import { type Backing, type CommitRecord, KeyedMapState } from "../../../../src/extensions/trident/state/map-state.ts";
 import type { Guarantee, MapState } from "../../../../src/extensions/trident/state/state.ts";
 import { TableMapState } from "../../../../src/extensions/trident/state/table-map-state.ts";
 import { type WindowContents, WindowStore } from "../../../../src/extensions/trident/state/window-store.ts";
 import type { TridentWindow } from "../../../../src/extensions/trident/state/windows.ts";
+import { Duration, ValueTable } from "../../../../src/storm/stateful/index.ts";
 
 type WindowState = MapState<WindowContents>;
 

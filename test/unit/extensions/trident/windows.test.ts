@@ -1,7 +1,6 @@
 /** Tests windows over batches. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { Duration } from "../../../../src/extensions/stateful/index.ts";
 import {
   Count,
   DatabaseMapStateFactory,
@@ -13,6 +12,7 @@ import {
 } from "../../../../src/extensions/trident/index.ts";
 import { MemoryMapStateFactory } from "../../../../src/extensions/trident/state/memory-map-state.ts";
 import type { WindowContents } from "../../../../src/extensions/trident/state/window-store.ts";
+import { Duration } from "../../../../src/storm/stateful/index.ts";
 import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
 import { collectOutput, createBatchSpout, quick } from "./harness.ts";
 

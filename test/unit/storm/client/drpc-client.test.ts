@@ -1,8 +1,8 @@
 /** Tests DRPCClient: which server it calls, and how a call ends if no server answers. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { connectThrift } from "../../../../src/network/rpc/index.ts";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
-import { connectThrift } from "../../../../src/platform/rpc/index.ts";
 import { DistributedRPCInvocations, DRPCExecutionException } from "../../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../../src/runtime/index.ts";
 import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";

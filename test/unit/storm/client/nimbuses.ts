@@ -1,6 +1,6 @@
 /** Makes several nimbuses on hosts of a simulated world, one of them the leader, and a client that calls them. */
 
-import { type Handlers, serveThrift } from "../../../../src/platform/rpc/index.ts";
+import { type Handlers, serveThrift } from "../../../../src/network/rpc/index.ts";
 import { Nimbus } from "../../../../src/platform/wire/thrift/index.ts";
 import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { NimbusClient, type NimbusClientOptions } from "../../../../src/storm/client/index.ts";

@@ -1,13 +1,8 @@
 /** Tests the client of the ui daemon: answers, refusals, silence, and a stream that continues after the daemon was away. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { type HttpHandler, type HttpResponse, type HttpStream, serveHttp } from "../../../../src/network/http/index.ts";
 import { type ErrorCode, isStormLabError } from "../../../../src/platform/base/index.ts";
-import {
-  type HttpHandler,
-  type HttpResponse,
-  type HttpStream,
-  serveHttp,
-} from "../../../../src/platform/http/index.ts";
 import type { HttpRequest } from "../../../../src/platform/wire/http/index.ts";
 import { type SimulatedProcess, SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { UiClient, type UiEventStream } from "../../../../src/storm/client/index.ts";

@@ -1,6 +1,6 @@
 /** Makes a DRPC server, a client and topologies on simulated hosts. */
 
-import { connectThrift, type ThriftClient } from "../../../../src/platform/rpc/index.ts";
+import { connectThrift, type ThriftClient } from "../../../../src/network/rpc/index.ts";
 import {
   DistributedRPC,
   DistributedRPCInvocations,

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { type Artifact, parseXml } from "../../../../provision/index.ts";
 import { realFileSystem as fs, type Runtime } from "../../../../src/runtime/index.ts";
 import { parseGradleScript, parseLeiningenScript } from "../../../../src/storm/java/sources/build-scripts.ts";
 import { listLibraryPackages, resolveArtifacts } from "../../../../src/storm/java/sources/libraries.ts";
 import { parsePom } from "../../../../src/storm/java/sources/pom.ts";
 import { parseSourceFile } from "../../../../src/storm/java/sources/source-file.ts";
+import { type Artifact, parseXml } from "../../../../src/tools/index.ts";
 import { createTemporaryDirectory, repositoryRoot } from "../../../kit/index.ts";
 
 function formatArtifacts(artifacts: readonly Artifact[]): string[] {

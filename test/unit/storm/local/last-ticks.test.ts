@@ -8,7 +8,7 @@ import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { basicBolt, bolt } from "../../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
 import { splitProgram, type Trouble } from "../../../sim/storm/multilang/scripted-child.ts";
-import { Join } from "../../extensions/stateful/components.ts";
+import { Join } from "../stateful/components.ts";
 
 const tickKey = "topology.tick.tuple.freq.secs";
 const longSecs = 25;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
-import { type HttpHandler, serveHttp } from "../../../../src/platform/http/index.ts";
+import { type HttpHandler, serveHttp } from "../../../../src/network/http/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { UiClient } from "../../../../src/storm/client/index.ts";
 import { LabCluster } from "../../../../src/teaching/lab-engine/index.ts";

@@ -1,8 +1,8 @@
 /** Checks that a coordinated bolt in a process of its own counts by the worker's answers, since these come after `emit` has returned. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { CoordinatedBolt, coordinatedStreamId } from "../../../../../src/extensions/coordination/index.ts";
 import type { Handshake } from "../../../../../src/platform/wire/multilang/index.ts";
+import { CoordinatedBolt, coordinatedStreamId } from "../../../../../src/storm/coordination/index.ts";
 import { type BoltScript, bolt } from "../../../../kit/scripted-components.ts";
 import { FakeWorker, splitHandshake } from "./fake-worker.ts";
 

@@ -1,0 +1,123 @@
+/** Serves HTTP, and closes connections whose clients do nothing. */
+
+import { exitCodes, getErrorMessage, listPortsCommand, StormLabError } from "../../platform/base/index.ts";
+import { encodeHttpResponse, type HttpRequest } from "../../platform/wire/http/index.ts";
+import {
+  ConnectionTable,
+  describeRefusal,
+  isLoopback,
+  type Refusal,
+  type Runtime,
+  type ServiceName,
+  type Socket,
+} from "../../runtime/index.ts";
+import { HttpConnection, type HttpHandler, type HttpResponse, timeoutTicks } from "./connection.ts";
+import { checkRequest, type HttpGuard } from "./guard.ts";
+
+export interface HttpServerOptions {
+  /** Names the service in the error of a port that cannot be opened. */
+  readonly name: string;
+  /** The key of storm.yaml that sets the port. */
+  readonly portKey: string;
+  /** The server's name in a cluster's allow list. Default: none, so only entries for all ports open it. */
+  readonly service?: ServiceName;
+  readonly host: string | null;
+  readonly port: number;
+  readonly bodyBytesMax: number;
+  /** One more closes the connection that has been silent longest, unless its client waits for an answer. */
+  readonly connectionsMax: number;
+  /** The most bytes of all unfinished requests. Above it, one connection at a time may finish its request. Default 32 MiB. */
+  readonly unfinishedBytesMax?: number;
+  readonly handler: HttpHandler;
+  /** The daemon's names in lower case, besides its addresses and `localhost`. */
+  readonly names: readonly string[];
+  /** True: a GET can change something, see `HttpGuard`. Default false. */
+  readonly hasUnsafeGet?: boolean;
+  /** Headers that every answer gets, even one to an unreadable request. Default: none. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+export interface HttpServer extends AsyncDisposable {
+  readonly port: number;
+}
+
+/** How long a client may take to complete a request, to read an answer, and to begin the next request. */
+const clientTimeoutMs = 60_000;
+const defaultUnfinishedBytesMax = 32 * 1024 * 1024;
+
+/** Rejects with SL-HTTP-LISTEN. */
+export async function serveHttp(runtime: Runtime, options: HttpServerOptions): Promise<HttpServer> {
+  const server = new Server(runtime, options);
+  const { host, port, service } = options;
+  const address = { ...(host === null ? {} : { host }), port, service, explainRefusal };
+  try {
+    await server.connections.listen(address, (socket) => server.onConnection(socket));
+  } catch (error) {
+    throw listenFault(options, `${host ?? "*"}:${port}`, error);
+  }
+  return server;
+}
+
+function explainRefusal(_request: Buffer, refusal: Refusal): Buffer {
+  const { en, zh } = describeRefusal(refusal);
+  const open = `storm-lab open --cluster ${refusal.cluster}`;
+  const forOwner =
+    refusal.service === "ui" ? `\nIf you are the owner, type: ${open}\n如果你就是所有者，请输入：${open}\n` : "";
+  return encodeHttpResponse({
+    status: 403,
+    contentType: "text/plain; charset=utf-8",
+    body: `${en}\n${zh}\n${forOwner}`,
+    keepsAlive: false,
+  });
+}
+
+export class Server implements HttpServer {
+  readonly bodyBytesMax: number;
+  readonly handler: HttpHandler;
+  /** Every answer gets them. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly connections: ConnectionTable;
+  readonly #guard: HttpGuard;
+
+  constructor(runtime: Runtime, options: HttpServerOptions) {
+    const { name, bodyBytesMax, connectionsMax, handler, headers = {}, names, hasUnsafeGet = false, host } = options;
+    const { unfinishedBytesMax = defaultUnfinishedBytesMax } = options;
+    const checkIntervalMs = clientTimeoutMs / timeoutTicks;
+    this.connections = new ConnectionTable(runtime, { name, connectionsMax, checkIntervalMs, unfinishedBytesMax });
+    this.#guard = { names, hasUnsafeGet, isOpen: host === null || !isLoopback(host) };
+    this.bodyBytesMax = bodyBytesMax;
+    this.handler = handler;
+    this.headers = headers;
+  }
+
+  get port(): number {
+    return this.connections.port;
+  }
+
+  onConnection(socket: Socket): void {
+    const hasCapacity = this.connections.admit(socket);
+    const connection = new HttpConnection(this, socket);
+    this.connections.add(connection);
+    if (!hasCapacity) connection.refuse({ status: 503, message: "all connections wait for answers" });
+  }
+
+  /** Returns an answer that refuses the request. Null: the handler gets it. */
+  checkRequest(request: HttpRequest): HttpResponse | null {
+    return checkRequest(request, this.#guard);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.connections.close();
+  }
+}
+
+function listenFault({ name, portKey }: HttpServerOptions, where: string, cause: unknown): StormLabError {
+  return new StormLabError({
+    code: "SL-HTTP-LISTEN",
+    what: `${name} cannot listen on ${where}: ${getErrorMessage(cause)}`,
+    why: "another process uses the port, this user may not use it, or the address is not one of this machine",
+    hint: `end the process that has the port (${listPortsCommand} names it), or set another ${portKey}; or correct the address`,
+    exitCode: exitCodes.preflight,
+    cause,
+  });
+}

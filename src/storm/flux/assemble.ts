@@ -1,0 +1,121 @@
+/** Puts components and streams together with the topology builder, and finds out which of them the builder refuses. */
+import { isStormLabError } from "../../platform/base/index.ts";
+import {
+  type BoltComponent,
+  type BoltDeclarer,
+  type CustomStreamGrouping,
+  type SpoutComponent,
+  type SpoutDeclarer,
+  type StormTopology,
+  type StreamFields,
+  TopologyBuilder,
+} from "../topology/index.ts";
+import { TestWordSpout } from "./classes/test-components.ts";
+import type { StreamDef, VertexDef } from "./definition.ts";
+
+/** A spout or a bolt. */
+export interface Part {
+  readonly def: VertexDef;
+  readonly isSpout: boolean;
+  readonly made: unknown;
+}
+
+/** The grouping objects of CUSTOM streams. */
+export type CustomGroupings = ReadonlyMap<StreamDef, unknown>;
+
+/** Each stream must lead to a bolt among the parts. Throws the errors of `createTopology`. */
+export function assemble(
+  parts: readonly Part[],
+  streams: readonly StreamDef[],
+  groupings: CustomGroupings,
+): StormTopology {
+  const builder = new TopologyBuilder();
+  const bolts = new Map<string, BoltDeclarer<StreamFields>>();
+  for (const part of parts) {
+    if (part.isSpout) addSpout(builder, part);
+    else bolts.set(part.def.id, addBolt(builder, part));
+  }
+  for (const stream of streams) {
+    const bolt = bolts.get(stream.to);
+    if (bolt !== undefined) subscribe(bolt, stream, groupings.get(stream));
+  }
+  return builder.createTopology();
+}
+
+/**
+ * Returns the part or stream that gives the same error when it is tried alone, with a spout that is surely valid. Null: the error needs
+ * several of them.
+ */
+export function findFailingPart(
+  parts: readonly Part[],
+  streams: readonly StreamDef[],
+  groupings: CustomGroupings,
+  fullError: Error,
+): VertexDef | StreamDef | null {
+  const spout: Part = { def: { id: " ", className: "" }, isSpout: true, made: new TestWordSpout() };
+  const createInput = ({ def }: Part): StreamDef => ({ from: " ", to: def.id, grouping: { type: "NONE" } });
+  const isRefused = (some: readonly Part[], between: readonly StreamDef[]): boolean => {
+    try {
+      assemble([spout, ...some], [...between, ...some.filter(({ isSpout }) => !isSpout).map(createInput)], groupings);
+      return false;
+    } catch (error) {
+      return isStormLabError(error) && error.message === fullError.message;
+    }
+  };
+  const part = parts.find((each) => isRefused([each], []));
+  if (part !== undefined) return part.def;
+  const findEndpoints = ({ from, to }: StreamDef): Part[] =>
+    parts.filter(({ def }) => def.id === from || def.id === to);
+  return streams.find((stream) => isRefused(findEndpoints(stream), [stream])) ?? null;
+}
+
+function addSpout(builder: TopologyBuilder, { def, made }: Part): void {
+  setUp(builder.setSpout(def.id, made as SpoutComponent, def.parallelism), def);
+}
+
+function addBolt(builder: TopologyBuilder, { def, made }: Part): BoltDeclarer<StreamFields> {
+  const declarer = builder.setBolt(def.id, made as BoltComponent, def.parallelism);
+  setUp(declarer, def);
+  return declarer;
+}
+
+function setUp(
+  declarer: SpoutDeclarer<StreamFields> | BoltDeclarer<StreamFields>,
+  { onHeapMemoryLoad = -1, offHeapMemoryLoad = -1, cpuLoad = -1, numTasks = -1, config = {} }: VertexDef,
+): void {
+  if (onHeapMemoryLoad > -1 && offHeapMemoryLoad > -1) declarer.setMemoryLoad(onHeapMemoryLoad, offHeapMemoryLoad);
+  else if (onHeapMemoryLoad > -1)
+    declarer.addConfiguration("topology.component.resources.onheap.memory.mb", onHeapMemoryLoad);
+  if (cpuLoad > -1) declarer.setCPULoad(cpuLoad);
+  if (numTasks > -1) declarer.setNumTasks(numTasks);
+  declarer.addConfigurations(config);
+}
+
+function subscribe(bolt: BoltDeclarer<StreamFields>, { from, grouping }: StreamDef, custom: unknown): void {
+  const { type, streamId = "default", args = [] } = grouping;
+  switch (type) {
+    case "SHUFFLE":
+      bolt.shuffleGrouping(from, streamId);
+      return;
+    case "FIELDS":
+      bolt.fieldsGrouping(from, streamId, args);
+      return;
+    case "ALL":
+      bolt.allGrouping(from, streamId);
+      return;
+    case "DIRECT":
+      bolt.directGrouping(from, streamId);
+      return;
+    case "GLOBAL":
+      bolt.globalGrouping(from, streamId);
+      return;
+    case "LOCAL_OR_SHUFFLE":
+      bolt.localOrShuffleGrouping(from, streamId);
+      return;
+    case "NONE":
+      bolt.noneGrouping(from, streamId);
+      return;
+    case "CUSTOM":
+      bolt.customGrouping(from, custom as CustomStreamGrouping, streamId);
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * Writes a YAML topology as a Flux file without includes and variables. A submit sends this text, since variables and included files exist
+ * only on its own machine.
+ */
+import { formatYaml } from "../conf/index.ts";
+import type { FluxTopology } from "./read-flux.ts";
+
+export function formatResolvedYaml({ definition }: FluxTopology): string {
+  const { includes: _, ...rest } = definition;
+  return formatYaml(rest, "1.1");
+}

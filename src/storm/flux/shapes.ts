@@ -1,0 +1,139 @@
+/**
+ * Checks and converts the value of each key. The wanted type decides, like in Flux: `"2"` becomes a number where a number is wanted, and 2
+ * becomes a text where a text is wanted. So a variable in quotes works everywhere.
+ */
+import { findNearest, isRecord, truncateText, writeJson } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { YamlPath } from "../conf/index.ts";
+import type { Problem } from "./flux-errors.ts";
+import type { Locate, SourceLocations } from "./source-locations.ts";
+
+/** One value of a file. */
+export interface Spot {
+  readonly path: YamlPath;
+  readonly locate: Locate;
+  /** See `YamlText`. It is needed because YAML 1.1 reads `id: n` as false. */
+  readonly getRawText: (path: YamlPath) => string | null;
+  readonly locations: SourceLocations;
+  /** All faults are collected and reported at once. The values are not used then. */
+  readonly faults: Problem[];
+  /** Rewrites the module path of a class so that it is relative to the topology's own file. */
+  readonly classNameHere: (className: string) => string;
+}
+
+export type Shape<T> = (value: unknown, spot: Spot) => T;
+
+export const string: Shape<string> = (value, spot) =>
+  typeof value === "string" || typeof value !== "object" || value instanceof Date
+    ? (spot.getRawText(spot.path) ?? String(value))
+    : wrong(spot, value, { en: "a string", zh: "文本" });
+
+export const className: Shape<string> = (value, spot) => spot.classNameHere(string(value, spot));
+
+export const integer: Shape<number> = (value, spot) => {
+  const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
+  return Number.isInteger(number) ? (number as number) : wrong(spot, value, { en: "a whole number", zh: "整数" });
+};
+
+export const boolean: Shape<boolean> = (value, spot) => {
+  const lowerCase = String(value).toLowerCase();
+  if (["true", "yes", "on"].includes(lowerCase)) return true;
+  if (["false", "no", "off"].includes(lowerCase)) return false;
+  return wrong(spot, value, { en: "true or false", zh: "true 或 false" });
+};
+
+export const anything: Shape<NonNullable<unknown>> = (value) => value as NonNullable<unknown>;
+
+export const map: Shape<Readonly<Record<string, unknown>>> = (value, spot) => {
+  if (!isRecord(value)) return wrong(spot, value, { en: "keys with values", zh: "键值对" });
+  spot.locations.record(value, spot.locate, spot.path);
+  return value;
+};
+
+export function oneOf<T extends string>(choices: readonly T[]): Shape<T> {
+  return (value, spot) => {
+    const known = choices.find((choice) => choice === value);
+    if (known !== undefined) return known;
+    const near = findNearest(String(value), choices, 2);
+    const list = choices.join(", ");
+    const meant = near === null ? { en: "", zh: "" } : { en: `; is ${near} meant?`, zh: `；是不是 ${near}？` };
+    return wrong(spot, value, { en: `one of ${list}${meant.en}`, zh: `${list} 之一${meant.zh}` });
+  };
+}
+
+export function listOf<T>(element: Shape<T>): Shape<readonly T[]> {
+  return (value, spot) => {
+    if (!Array.isArray(value)) return wrong(spot, value, { en: "a list", zh: "列表" });
+    const made = value.map((each, index) => element(each, { ...spot, path: [...spot.path, index] }));
+    spot.locations.record(made, spot.locate, spot.path);
+    return made;
+  };
+}
+
+/** `name` is the name of the whole record, to show to people. A key without a value counts as missing. */
+export function record<T extends object>(
+  name: Text,
+  shapes: { readonly [K in keyof T]-?: Shape<NonNullable<T[K]>> },
+  required: readonly (keyof T & string)[],
+): Shape<T> {
+  const known = Object.keys(shapes);
+  return (value, spot) => {
+    const { path, locations, locate, faults } = spot;
+    if (!isRecord(value)) return wrong(spot, value, { en: `${name.en}: keys with values`, zh: `${name.zh}：键值对` });
+    const made: Record<string, unknown> = {};
+    locations.record(made, locate, path);
+    for (const [key, each] of Object.entries(value)) {
+      const at: Spot = { ...spot, path: [...path, key] };
+      if (!known.includes(key)) faults.push(unknownKey(at, key, name, known));
+      else if (each !== null) made[key] = shapes[key as keyof T](each, at);
+    }
+    // A misspelt key was already reported.
+    const meant = Object.keys(value).flatMap((key) => (known.includes(key) ? [] : (nearestKey(key, known) ?? [])));
+    const missing = required.find((key) => (value[key] ?? null) === null && !meant.includes(key));
+    if (missing !== undefined)
+      faults.push({
+        location: locate(path),
+        what: { en: `${name.en} has no ${missing}`, zh: `${name.zh} 没有 ${missing}` },
+        why: {
+          en: `${name.en} needs ${required.join(", ")}`,
+          zh: `${name.zh} 必须有 ${required.join("、")}`,
+        },
+      });
+    return made as T;
+  };
+}
+
+function wrong(spot: Spot, value: unknown, wants: Text): never {
+  const { path, locate, faults } = spot;
+  const key = path.findLast((part) => typeof part === "string") ?? "";
+  const is = shown(value);
+  faults.push({
+    location: locate(path),
+    what: { en: `${key === "" ? "the file" : key} is ${is}`, zh: `${key === "" ? "文件" : key} 是 ${is}` },
+    why: { en: `it must be ${wants.en}`, zh: `它应该是${wants.zh}` },
+  });
+  return undefined as never;
+}
+
+function unknownKey({ path, locate }: Spot, key: string, name: Text, known: readonly string[]): Problem {
+  const near = nearestKey(key, known);
+  const list = known.join(", ");
+  return {
+    location: locate(path),
+    what: { en: `${name.en} has no key ${shown(key)}`, zh: `${name.zh} 没有 ${shown(key)} 这个键` },
+    why:
+      near === null
+        ? { en: `its keys are ${list}`, zh: `它的键有 ${list}` }
+        : { en: `${near} is probably meant`, zh: `可能是想写 ${near}` },
+  };
+}
+
+function nearestKey(key: string, known: readonly string[]): string | null {
+  return findNearest(key, known, 2);
+}
+
+function shown(value: unknown): string {
+  return truncateText(writeJson(value) ?? String(value), shownMax);
+}
+
+const shownMax = 60;

@@ -1,0 +1,60 @@
+/**
+ * Handles variables without a value. With a filter they stay in the text, with a warning, as in Storm: `${HOME}` may be meant for a shell.
+ * Without a filter nothing could have replaced them, so this is an error, also as in Storm.
+ */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { YamlPath } from "../conf/index.ts";
+import type { Locate } from "./source-locations.ts";
+import { listVariables, type VariableSources } from "./variables.ts";
+
+/** Returns a warning for each variable that is part of a value. Variables in comments do not matter. Throws SL-FLUX-VARIABLE. */
+export function checkUnresolvedVariables(
+  value: unknown,
+  left: ReadonlySet<string>,
+  locate: Locate,
+  sources: VariableSources,
+): string[] {
+  if (left.size === 0) return [];
+  return findStrings(value, []).flatMap(({ text, path }) =>
+    listVariables(text)
+      .filter((name) => left.has(name))
+      .map((name) => {
+        const location = locate(path);
+        if (!isFilterEnabled(name, sources)) throw unresolvedVariableError(location, name);
+        return `${location} \${${name}} has no value and stays as it is`;
+      }),
+  );
+}
+
+export function unresolvedVariableError(location: string, name: string): StormLabError {
+  const inEnvironment = name.startsWith(environmentPrefix);
+  const option = inEnvironment ? "--env-filter" : "--filter FILE.properties";
+  const line = inEnvironment ? `export ${name.slice(environmentPrefix.length)}=VALUE` : `${name}=VALUE`;
+  return new StormLabError({
+    code: "SL-FLUX-VARIABLE",
+    what: { en: `${location} \${${name}} has no value`, zh: `${location} \${${name}} 没有值` },
+    why: inEnvironment
+      ? { en: "variables of the environment are filled in with --env-filter", zh: "加上 --env-filter 才会填入环境变量" }
+      : { en: "its value comes from the file that --filter names", zh: "它的值来自 --filter 指定的文件" },
+    hint: {
+      en: `add ${option} behind the YAML file, and ${inEnvironment ? "first type" : "write into FILE.properties"}: ${line}`,
+      zh: `在 YAML 文件后面加上 ${option}，并${inEnvironment ? "先输入" : "在 FILE.properties 里写上"}：${line}`,
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+const environmentPrefix = "ENV-";
+
+function isFilterEnabled(name: string, { properties, environment }: VariableSources): boolean {
+  return properties !== null || (name.startsWith(environmentPrefix) && environment !== null);
+}
+
+function findStrings(value: unknown, path: YamlPath): { readonly text: string; readonly path: YamlPath }[] {
+  if (typeof value === "string") return [{ text: value, path }];
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([key, each]) => [
+    ...(Array.isArray(value) ? [] : findStrings(key, [...path, key])),
+    ...findStrings(each, [...path, key]),
+  ]);
+}

@@ -1,0 +1,149 @@
+/**
+ * The state of a stateful bolt, saved as a changelog. `prepare` writes the checkpoint's changes as the log's open transaction, `commit`
+ * makes that final, and `rollback` drops it. All three cost what has changed, whatever the size of the state.
+ */
+import { readTaggedJson } from "../../platform/base/index.ts";
+import { fromMapKey, type MapKey, toMapKey } from "../topology/index.ts";
+import { Changelog } from "./changelog/changelog.ts";
+import type { LogPlace } from "./changelog/stored-log.ts";
+import { Changes, ValueTable } from "./changelog/value-table.ts";
+import type { CheckpointedState, StateKey } from "./key-value-state.ts";
+import { serializeValue } from "./state-serializer.ts";
+
+/** A value as the table keeps it. An object is a list with its text, since user code may change the object itself. */
+type SavedValue = string | number | bigint | boolean | null | readonly [text: string];
+
+/** Values by key that are not committed. Undefined: the key was deleted. */
+type Uncommitted<V> = Map<MapKey, V | undefined>;
+
+export class ChangelogState<V> implements CheckpointedState<V> {
+  readonly #table: ValueTable<SavedValue>;
+  readonly #log: Changelog<SavedValue>;
+  /** The changes of the log's open transaction. */
+  readonly #open = new Changes<SavedValue>();
+  /** What was put and deleted since the last `prepare`, and before it. */
+  #changed: Uncommitted<V> = new Map();
+  #prepared: Uncommitted<V> = new Map();
+  /** The committed objects that user code has seen. It gets the same object each time. */
+  #objects = new Map<MapKey, V>();
+  #size = 0;
+
+  /** Loads the log, also a checkpoint that an earlier worker has only prepared. `seed`: see `KeyTable`. */
+  static async open<V>(place: LogPlace, seed: number): Promise<ChangelogState<V>> {
+    const state = new ChangelogState<V>(place, seed);
+    await state.#log.load(state.#open);
+    state.#size = state.#table.size;
+    return state;
+  }
+
+  private constructor(place: LogPlace, seed: number) {
+    this.#table = new ValueTable(seed);
+    this.#log = new Changelog(place, this.#table);
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  get(key: StateKey): V | undefined;
+  get(key: StateKey, otherwise: V): V;
+  get(key: StateKey, otherwise?: V): V | undefined {
+    return this.#find(toMapKey(key)) ?? otherwise;
+  }
+
+  put(key: StateKey, value: V): void {
+    // This throws, as the checkpoint of a state in rows does.
+    if (value === undefined) serializeValue(value);
+    const mapKey = toMapKey(key);
+    if (this.#find(mapKey) === undefined) this.#size++;
+    this.#changed.set(mapKey, value);
+  }
+
+  delete(key: StateKey): V | undefined {
+    const mapKey = toMapKey(key);
+    const value = this.#find(mapKey);
+    if (value === undefined) return undefined;
+    this.#size--;
+    this.#changed.set(mapKey, undefined);
+    return value;
+  }
+
+  *[Symbol.iterator](): Iterator<readonly [StateKey, V]> {
+    for (const mapKey of this.#listKeys()) {
+      const value = this.#find(mapKey);
+      if (value !== undefined) yield [fromMapKey(mapKey) as StateKey, value];
+    }
+  }
+
+  /** The table has what was committed last already. */
+  async load(): Promise<void> {}
+
+  async prepare(txid: number): Promise<void> {
+    if (this.#prepared.size === 0) this.#prepared = this.#changed;
+    else for (const [mapKey, value] of this.#changed) this.#prepared.set(mapKey, value);
+    this.#changed = new Map();
+    this.#open.clear();
+    for (const [mapKey, value] of this.#prepared) this.#open.set(this.#table.keys.add(mapKey), toSavedValue(value));
+    await this.#log.write(txid, this.#open);
+  }
+
+  async commit(txid: number): Promise<void> {
+    if (this.#log.txid === txid) {
+      const isOwn = this.#prepared.size > 0;
+      this.#table.apply(this.#open);
+      if (isOwn) this.#keepObjects();
+      else if (this.#open.size > 0) this.#forgetUncommitted();
+      this.#open.clear();
+      this.#log.settle();
+    }
+    await this.#log.flush();
+  }
+
+  async rollback(): Promise<void> {
+    this.#forgetUncommitted();
+    this.#open.clear();
+    this.#log.discard();
+    await this.#log.flush();
+  }
+
+  #find(mapKey: MapKey): V | undefined {
+    const changed = this.#changed.get(mapKey);
+    if (changed !== undefined || this.#changed.has(mapKey)) return changed;
+    if (this.#prepared.size > 0 && this.#prepared.has(mapKey)) return this.#prepared.get(mapKey);
+    const saved = this.#table.get(mapKey);
+    if (!Array.isArray(saved)) return saved as V | undefined;
+    const known = this.#objects.get(mapKey) ?? (readTaggedJson(saved[0] as string) as V);
+    this.#objects.set(mapKey, known);
+    return known;
+  }
+
+  /** Lists each key that may have a value, once. `prepare` has put its keys into the table. */
+  *#listKeys(): Iterable<MapKey> {
+    const { keys } = this.#table;
+    for (let number = 0; number < keys.size; number++) yield keys.getKey(number);
+    for (const mapKey of this.#changed.keys()) if (keys.find(mapKey) < 0) yield mapKey;
+  }
+
+  #keepObjects(): void {
+    for (const [mapKey, value] of this.#prepared) {
+      if (typeof value === "object" && value !== null) this.#objects.set(mapKey, value);
+      else if (this.#objects.size > 0) this.#objects.delete(mapKey);
+    }
+    this.#prepared = new Map();
+  }
+
+  /** User code may have changed any object that it has seen, so each is read from its text again. */
+  #forgetUncommitted(): void {
+    this.#changed = new Map();
+    this.#prepared = new Map();
+    this.#objects = new Map();
+    this.#size = this.#table.size;
+  }
+}
+
+/** Throws SL-STATEFUL-VALUE. */
+function toSavedValue(value: unknown): SavedValue | undefined {
+  const isObject =
+    typeof value === "function" || typeof value === "symbol" || (typeof value === "object" && value !== null);
+  return isObject ? [serializeValue(value)] : (value as SavedValue | undefined);
+}

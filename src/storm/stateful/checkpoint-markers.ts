@@ -1,0 +1,86 @@
+/**
+ * Handles the checkpoint markers of one bolt. The bolt obeys a marker when it has come from every task that the bolt reads from, and then
+ * passes it on to the next bolts. Source: BaseStatefulBoltExecutor of Storm 2.8.
+ */
+import { isStormLabError } from "../../platform/base/index.ts";
+import type { OutputCollector, OutputFieldsDeclarer, TopologyContext, Tuple } from "../topology/index.ts";
+import type { CheckpointAction } from "./checkpoint-steps.ts";
+
+/** Storm's name for the stream of markers. */
+export const checkpointStreamId = "$checkpoint";
+
+export function declareCheckpoints(declarer: OutputFieldsDeclarer): void {
+  declarer.declareStream(checkpointStreamId, ["txid", "action"]);
+}
+
+export function isMarker(tuple: Tuple): boolean {
+  return tuple.getSourceStreamId() === checkpointStreamId;
+}
+
+/** Returns false when the action cannot be done yet. */
+export type CheckpointHandler = (action: CheckpointAction, txid: number) => Promise<boolean>;
+
+export class CheckpointMarkers {
+  readonly #collector: OutputCollector;
+  readonly #handle: CheckpointHandler | null;
+  readonly #sourceTasks: number;
+  /** For each action and checkpoint, the tasks whose markers have come. */
+  readonly #come = new Map<string, Set<number>>();
+  #lastTxid = Number.NEGATIVE_INFINITY;
+
+  /** Without a `handle`, markers are only passed on. */
+  constructor(context: TopologyContext, collector: OutputCollector, handle: CheckpointHandler | null) {
+    this.#collector = collector;
+    this.#handle = handle;
+    const sources = [...context.getSources(context.thisComponentId)];
+    const marking = sources.flatMap(([id, streams]) => (streams.has(checkpointStreamId) ? [id] : []));
+    this.#sourceTasks = marking.reduce((sum, id) => sum + context.getComponentTasks(id).length, 0);
+  }
+
+  take(marker: Tuple): void | Promise<void> {
+    const txid = marker.getNumber(0);
+    const action = marker.getString(1) as CheckpointAction;
+    if (!this.#isComplete(marker.getSourceTask(), action, txid)) {
+      this.#collector.ack(marker);
+      return undefined;
+    }
+    // A spout that has lost its memory starts again with lower numbers; it begins with INITSTATE.
+    const isStale = txid < this.#lastTxid && action !== "INITSTATE";
+    if (isStale) this.#collector.ack(marker);
+    else if (this.#handle === null) this.#completeMarker(marker, action, txid);
+    else return this.#handleMarker(this.#handle, marker, action, txid);
+    return undefined;
+  }
+
+  /**
+   * Does what the marker asks. After a failure the spout asks again, or rolls back first. An error that no repetition can cure ends the
+   * worker.
+   */
+  async #handleMarker(handle: CheckpointHandler, marker: Tuple, action: CheckpointAction, txid: number): Promise<void> {
+    try {
+      if (action === "INITSTATE" && txid < this.#lastTxid) await handle("ROLLBACK", txid);
+      if (await handle(action, txid)) this.#completeMarker(marker, action, txid);
+      else this.#collector.fail(marker);
+    } catch (thrown) {
+      if (!isStormLabError(thrown) || !thrown.retriable) throw thrown;
+      this.#collector.reportError(thrown);
+      this.#collector.fail(marker);
+    }
+  }
+
+  #completeMarker(marker: Tuple, action: CheckpointAction, txid: number): void {
+    if (action === "ROLLBACK") this.#come.clear();
+    this.#lastTxid = action === "ROLLBACK" ? txid - 1 : txid;
+    this.#collector.emit(checkpointStreamId, marker, [txid, action]);
+    this.#collector.ack(marker);
+  }
+
+  #isComplete(sourceTask: number, action: CheckpointAction, txid: number): boolean {
+    const key = `${action} ${txid}`;
+    const tasks = this.#come.get(key) ?? new Set();
+    this.#come.set(key, tasks.add(sourceTask));
+    if (tasks.size < this.#sourceTasks) return false;
+    this.#come.delete(key);
+    return true;
+  }
+}

@@ -1,0 +1,158 @@
+/**
+ * The checkpoint spout sends markers through the whole topology. When a marker's tuple tree is complete, all bolts have done what it asks.
+ * The spout's progress is stored, so a restarted spout finishes the checkpoint that it finds. Source: CheckpointSpout of Storm 2.8.
+ */
+import { exitCodes, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import type { Timer } from "../../runtime/index.ts";
+import {
+  BaseRichSpout,
+  type Conf,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  type SystemContext,
+  subprocessKeys,
+  type TopologyContext,
+  toSystemContext,
+} from "../topology/index.ts";
+import { checkpointStreamId, declareCheckpoints } from "./checkpoint-markers.ts";
+import { type CheckpointStep, firstStep, getAction, stepAfter } from "./checkpoint-steps.ts";
+import { findState, openStateStore } from "./state-provider.ts";
+import type { StateStore } from "./state-store.ts";
+
+/** Storm's name. */
+export const checkpointSpoutId = "$checkpointspout";
+
+/** Storm has the same minimum. */
+const intervalMsMin = 100;
+/** After a failure the spout waits this long, since the same may fail again, for instance while a database is away. */
+const retryMs = 100;
+/** An inactive spout gets no `nextTuple`, so it checks this often what there is to do. */
+const inactivePollMs = 50;
+
+export class CheckpointSpout extends BaseRichSpout {
+  private context!: SystemContext;
+  private collector!: SpoutOutputCollector;
+  private store!: StateStore;
+  private storedAt = "";
+  private intervalMs = 0;
+  private step: CheckpointStep = firstStep;
+  private isRecovering = true;
+  /** The fate of the last marker. Null: it is on its way. */
+  private outcome: "none" | "acked" | "failed" | null = "none";
+  private isGoingOn = false;
+  private isClosed = false;
+  private inactive: Timer | null = null;
+  private retryAtMs = 0;
+  private nextAtMs = 0;
+
+  override declareOutputFields(declarer: OutputFieldsDeclarer): void {
+    declareCheckpoints(declarer);
+  }
+
+  getComponentConfiguration(): Conf {
+    return { [subprocessKeys.inactiveStream]: checkpointStreamId };
+  }
+
+  /** Throws SL-STATEFUL-ACKERS. */
+  override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
+    if (conf["topology.acker.executors"] === 0) throw noAckersError();
+    this.context = toSystemContext(context);
+    this.collector = collector;
+    // Checkpoints bring the stateful bolts to rest.
+    this.context.savepoints.add({ keepsRunning: true });
+    this.intervalMs = Math.max(intervalMsMin, conf["topology.state.checkpoint.interval.ms"] as number);
+    this.store = await openStateStore(conf, this.context);
+    this.context.addFailureCleanup(() => this.close());
+    this.storedAt = `${await findState(this.store, this.context)}/step`;
+    const [text] = await this.store.get([this.storedAt]);
+    if (text !== undefined) this.step = JSON.parse(text) as CheckpointStep;
+  }
+
+  override nextTuple(): void | Promise<void> {
+    const nowMs = this.context.runtime.clock.monotonicMs();
+    const isDone = this.step.phase === "COMMITTED" && !this.isRecovering && this.outcome === "none";
+    if (this.isGoingOn || this.outcome === null || nowMs < this.retryAtMs || (isDone && nowMs < this.nextAtMs)) {
+      this.collector.exhausted();
+      return undefined;
+    }
+    return this.advance(nowMs);
+  }
+
+  override activate(): void {
+    this.inactive?.cancel();
+  }
+
+  /**
+   * Checkpoints go on while the spout is inactive. A killed topology gets time for the tuples in its bolts, and their changes must be
+   * saved, too.
+   */
+  override deactivate(): void {
+    this.inactive = this.context.runtime.timers.every(inactivePollMs, () => {
+      Promise.resolve(this.nextTuple()).catch((thrown: unknown) => {
+        if (!this.isClosed) this.context.fail(thrown);
+      });
+    });
+  }
+
+  override ack(): void {
+    this.outcome = "acked";
+  }
+
+  override fail(): void {
+    this.outcome = "failed";
+    this.retryAtMs = this.context.runtime.clock.monotonicMs() + retryMs;
+  }
+
+  override async close(): Promise<void> {
+    this.inactive?.cancel();
+    this.isClosed = true;
+    await this.store.close();
+  }
+
+  private async advance(nowMs: number): Promise<void> {
+    this.isGoingOn = true;
+    try {
+      if (this.outcome === "acked") await this.stepIsDone();
+      else if (this.outcome === "failed") this.isRecovering = true;
+      this.outcome = "none";
+      if (this.step.phase === "COMMITTED" && !this.isRecovering) {
+        if (nowMs < this.nextAtMs) return;
+        await this.moveTo(stepAfter(this.step, false));
+        this.nextAtMs = nowMs + this.intervalMs;
+      }
+    } catch (thrown) {
+      if (!isStormLabError(thrown) || !thrown.retriable) throw thrown;
+      this.collector.reportError(thrown);
+      this.retryAtMs = nowMs + retryMs;
+      return;
+    } finally {
+      this.isGoingOn = false;
+    }
+    if (this.isClosed) return;
+    this.outcome = null;
+    const { txid } = this.step;
+    this.collector.emit(checkpointStreamId, [txid, getAction(this.step, this.isRecovering)], txid);
+  }
+
+  private async stepIsDone(): Promise<void> {
+    // All bolts have their states now.
+    if (this.step.phase === "COMMITTED") this.isRecovering = false;
+    else await this.moveTo(stepAfter(this.step, this.isRecovering));
+  }
+
+  /** Stores the step before the bolts are asked, so that a restarted spout knows of it. */
+  private async moveTo(step: CheckpointStep): Promise<void> {
+    await this.store.write(new Map([[this.storedAt, JSON.stringify(step)]]));
+    this.step = step;
+  }
+}
+
+function noAckersError(): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-ACKERS",
+    what: "a topology with stateful bolts has no ackers",
+    why: "a checkpoint is done when all bolts have acked it, and only ackers can tell that",
+    hint: "remove topology.acker.executors from the topology's conf, or set it to 1 or more",
+    exitCode: exitCodes.usage,
+  });
+}

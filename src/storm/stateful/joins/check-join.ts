@@ -1,0 +1,66 @@
+/** Compares a join with the streams that its bolt gets. Storm does not, so a wrong name gives it no rows, or nulls. */
+import { type GroupingSpec, type TopologyContext, toSystemContext } from "../../topology/index.ts";
+import { checkpointStreamId } from "../checkpoint-markers.ts";
+import type { FieldSelector } from "./field-selector.ts";
+import type { JoinInput } from "./hash-join.ts";
+import { missingInputError, unjoinedInputError, unknownFieldError } from "./join-errors.ts";
+
+/** What the inputs of a join are named by: the ids of components, or of streams. */
+export type JoinSelector = "SOURCE" | "STREAM";
+
+interface Subscription {
+  readonly name: string;
+  readonly fields: readonly string[];
+  readonly grouping: GroupingSpec["type"];
+}
+
+/** These groupings may send two tuples with the same key to different tasks. */
+const scattering: readonly GroupingSpec["type"][] = ["shuffle", "local-or-shuffle", "none", "partial-key"];
+
+/** Throws SL-JOIN and SL-JOIN-FIELD. */
+export function checkJoin(
+  context: TopologyContext,
+  selector: JoinSelector,
+  inputs: readonly JoinInput[],
+  selected: readonly FieldSelector[],
+): void {
+  const subscriptions = listSubscriptions(context, selector);
+  const subscribed = [...new Set(subscriptions.map(({ name }) => name))];
+  const joined = inputs.map(({ name }) => name);
+  const missing = joined.find((name) => !subscribed.includes(name));
+  if (missing !== undefined) throw missingInputError(missing, selector === "STREAM", subscribed);
+  const unjoined = subscribed.find((name) => !joined.includes(name));
+  if (unjoined !== undefined) throw unjoinedInputError(unjoined, joined);
+  for (const { name, input, field } of [...inputs.map(({ key }) => key), ...selected]) {
+    const meant = subscriptions.filter((each) => input === null || each.name === input);
+    if (meant.some(({ fields }) => fields.includes(field))) continue;
+    const known = subscriptions.flatMap((each) => each.fields.map((other) => `${each.name}:${other}`));
+    throw unknownFieldError(input === null ? name : `${input}:${field}`, known);
+  }
+  warnOfScattering(context, subscriptions);
+}
+
+function listSubscriptions(context: TopologyContext, selector: JoinSelector): readonly Subscription[] {
+  return [...context.getSources(context.thisComponentId)].flatMap(([componentId, streams]) =>
+    [...streams]
+      .filter(([streamId]) => streamId !== checkpointStreamId)
+      .map(([streamId, { type }]) => ({
+        name: selector === "STREAM" ? streamId : componentId,
+        fields: context.getComponentOutputFields(componentId, streamId).names,
+        grouping: type,
+      })),
+  );
+}
+
+/** Storm runs such a join, so it is not refused. It is right if every task gets all tuples of the other inputs. */
+function warnOfScattering(context: TopologyContext, subscriptions: readonly Subscription[]): void {
+  const { thisComponentId } = context;
+  if (context.thisTaskIndex !== 0 || context.getComponentTasks(thisComponentId).length === 1) return;
+  const divided = subscriptions.filter(({ grouping }) => grouping !== "all");
+  const scattered = divided.find(({ grouping }) => scattering.includes(grouping));
+  if (scattered === undefined || divided.length === 1) return;
+  toSystemContext(context).runtime.log.warn(
+    `the join "${thisComponentId}" has several tasks, and the ${scattered.grouping} grouping of "${scattered.name}" ` +
+      "sends equal keys to different ones. Rows will be missing. Use fieldsGrouping on the key of each input.",
+  );
+}

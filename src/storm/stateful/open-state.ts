@@ -1,0 +1,51 @@
+/** Opens the state of a stateful bolt's task in the form that the conf asks for: a row for each key, or a changelog. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Conf, SystemContext } from "../topology/index.ts";
+import { readHeads } from "./changelog/stored-log.ts";
+import { ChangelogState } from "./changelog-state.ts";
+import { fenceStore } from "./fenced-store.ts";
+import type { CheckpointedState } from "./key-value-state.ts";
+import { findState } from "./state-provider.ts";
+import type { StateStore } from "./state-store.ts";
+import { StoredState } from "./stored-state.ts";
+
+const changelogKey = "storm-lab.state.changelog";
+
+/** Makes this task the state's only writer. Throws SL-STATEFUL-FORMAT, SL-STATEFUL-CHANGELOG and the errors of `fenceStore`. */
+export async function openState(
+  unfenced: StateStore,
+  conf: Conf,
+  context: SystemContext,
+): Promise<CheckpointedState<unknown>> {
+  const name = await findState(unfenced, context);
+  const store = await fenceStore(unfenced, { name, epochKey: `${name}/epoch` });
+  const prefix = `${name}/changelog`;
+  const [head] = await readHeads(store, [prefix]);
+  if (conf[changelogKey] !== true) {
+    if (head != null && head.end > 0) throw otherFormatError(context, true);
+    return new StoredState(store, name);
+  }
+  if ((head?.end ?? 0) === 0 && (await store.scan(`${name}/value/`)).size > 0) throw otherFormatError(context, false);
+  const { timers, random } = context.runtime;
+  return ChangelogState.open({ store, prefix, timers }, random.uint32());
+}
+
+/** `isChangelog`: the form of the saved state. */
+function otherFormatError({ thisComponentId }: SystemContext, isChangelog: boolean): StormLabError {
+  const saved = isChangelog
+    ? { en: "a changelog", zh: "changelog" }
+    : { en: "a row for each key", zh: "每个 key 一行" };
+  return new StormLabError({
+    code: "SL-STATEFUL-FORMAT",
+    what: {
+      en: `the state of "${thisComponentId}" was saved as ${saved.en}, but ${changelogKey} is ${!isChangelog}`,
+      zh: `"${thisComponentId}" 的状态是按 ${saved.zh} 保存的，但 ${changelogKey} 是 ${!isChangelog}`,
+    },
+    why: { en: "the bolt would begin with an empty state", zh: "bolt 会从空状态开始" },
+    hint: {
+      en: `set ${changelogKey} to ${isChangelog} to go on with the state; or submit with --fresh to begin anew`,
+      zh: `要继续使用这个状态，请把 ${changelogKey} 设为 ${isChangelog}；要从头开始，请在提交时加上 --fresh`,
+    },
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,61 @@
+/** Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or an old one unnoticed. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
+import {
+  getSqliteFilePath,
+  isSameMachine,
+  requireStateHost,
+  type SystemContext,
+  stateKeys,
+} from "../topology/index.ts";
+
+/**
+ * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task. `fileKey` names a SQLite file in ZooKeeper; the default is its path.
+ * If the conf has `storm-lab.state.database`, that database takes the place of each SQLite file.
+ *
+ * Throws the errors of `Databases.open`. On a cluster it also throws SL-DATA-ELSEWHERE if the file is on another host, and
+ * SL-STATEFUL-FILE-GONE if the file has vanished under a running topology. After a new submit, the second is only reported.
+ */
+export async function openStateDatabase(context: SystemContext, given: string, fileKey?: string): Promise<Database> {
+  const { runtime, host, topologyId } = context;
+  const replacement = parseDatabaseAddress(given).kind === "sqlite" ? context.conf[stateKeys.database] : null;
+  const address = typeof replacement === "string" ? replacement : given;
+  const parsed = parseDatabaseAddress(address);
+  if (parsed.kind !== "sqlite" || host === null) return runtime.databases.open(address);
+  const { transactional } = context;
+  const node = getSqliteFilePath(fileKey ?? parsed.path);
+  await transactional.replace(`${node}/host`, null, host);
+  const dataHost = (await transactional.get(`${node}/host`)) ?? host;
+  const lastTopologyId = await transactional.get(`${node}/topology`);
+  if (!isSameMachine(dataHost, host)) requireStateHost(context, parsed.path, dataHost);
+  else if (lastTopologyId !== null && (await runtime.fs.stat(parsed.path)) === null) {
+    if (lastTopologyId === topologyId) throw fileGoneError(parsed.path, host);
+    context.reportError(fileGoneError(parsed.path, host));
+  }
+  const database = await runtime.databases.open(address);
+  try {
+    // The file exists now, so other tasks may expect it.
+    if (!isSameMachine(dataHost, host)) await transactional.set(`${node}/host`, host);
+    if (lastTopologyId !== topologyId) await transactional.set(`${node}/topology`, topologyId);
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+  return database;
+}
+
+function fileGoneError(path: string, host: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-FILE-GONE",
+    what: { en: `the state's file ${path} is gone from ${host}`, zh: `${host} 上保存状态的文件 ${path} 不见了` },
+    why: {
+      en: "a topology has used it before; without it, the state begins empty",
+      zh: "之前有 topology 用过它；没有它，状态就从空开始",
+    },
+    hint: {
+      en: "put the file back; a topology that is submitted after the file was removed begins with an empty state",
+      zh: "把文件放回去；文件删除之后才提交的 topology 会从空状态开始",
+    },
+    exitCode: exitCodes.refused,
+  });
+}

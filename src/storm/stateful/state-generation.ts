@@ -1,0 +1,35 @@
+/** Chooses the generation of a topology's states in a store, and removes the older ones (docs/decisions/077). */
+import { getStateGeneration, type SystemContext } from "../topology/index.ts";
+import type { StateStore } from "./state-store.ts";
+
+/** What follows `TOPOLOGY/` in the keys that storm-lab writes. All other keys are the user's, and stay. */
+const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+[#-]\d+\/(?:value\/|changelog\/|prepared$|step$|epoch$)/;
+
+type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" | "defersTaskIds">;
+
+/**
+ * Returns the beginning of the names of the task's generation. The store knows its newest generation, too, because it outlives a cluster's
+ * ZooKeeper. A worker of a replaced topology that starts late keeps to its own generation.
+ */
+export async function enterGeneration(store: StateStore, task: Task): Promise<string> {
+  const root = `${task.topologyName}/`;
+  const newestKey = `${root}__generation`;
+  const newest = Number((await store.get([newestKey]))[0] ?? 0);
+  const generation = Math.max(getStateGeneration(task.conf), newest < getSubmitTimeMs(task) ? newest : 0);
+  if (generation > newest) {
+    const isOlder = (key: string) => {
+      const match = ownKey.exec(key.slice(root.length));
+      return match !== null && Number(match.groups?.generation ?? 0) < generation;
+    };
+    const older = [...(await store.scan(root)).keys()].filter(isOlder);
+    const changes = new Map<string, string | undefined>(older.map((key) => [key, undefined]));
+    await store.write(changes.set(newestKey, String(generation)));
+  }
+  return generation === 0 ? root : `${root}__${generation}/`;
+}
+
+/** On a cluster, a topology's id ends with the second of its submit. Nothing replaces a local run while it starts. */
+function getSubmitTimeMs({ topologyId, host, defersTaskIds }: Task): number {
+  if (host === null && !defersTaskIds) return Number.POSITIVE_INFINITY;
+  return Number(/\d+$/.exec(topologyId)?.[0] ?? 0) * 1000;
+}

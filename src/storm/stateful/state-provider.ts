@@ -1,0 +1,111 @@
+/** The topology's conf says where its states are kept. Source of the keys: StateFactory and RedisKeyValueStateProvider of Storm 2.8. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Conf, SystemContext } from "../topology/index.ts";
+import { openStateDatabase } from "./state-database.ts";
+import { enterGeneration } from "./state-generation.ts";
+import { MemoryStore, type StateStore } from "./state-store.ts";
+
+const providerKey = "topology.state.provider";
+const configKey = "topology.state.provider.config";
+
+type Provider = "memory" | "sqlite" | "redis";
+
+/** Storm's class names, and shorter ones. */
+const providers: Readonly<Record<string, Provider>> = {
+  memory: "memory",
+  sqlite: "sqlite",
+  redis: "redis",
+  "org.apache.storm.state.InMemoryKeyValueStateProvider": "memory",
+  "org.apache.storm.redis.state.RedisKeyValueStateProvider": "redis",
+};
+
+/**
+ * Returns the name of this task's state in the store. It holds the topology's name, its generation and the task's index, so a topology that
+ * is submitted again finds its states. Storm takes the task's id, which changes with the number of ackers, and so with the number of
+ * workers. An older storm-lab did so, too. A state under such a name is moved to the new one.
+ */
+export async function findState(store: StateStore, context: SystemContext): Promise<string> {
+  const component = `${await enterGeneration(store, context)}${context.thisComponentId}`;
+  const [name, oldName] = [`${component}#${context.thisTaskIndex}`, `${component}-${context.thisTaskId}`];
+  const old = await store.scan(`${oldName}/`);
+  if (old.size === 0 || (await store.scan(`${name}/`)).size > 0) return name;
+  const changes = new Map<string, string | undefined>();
+  for (const [key, text] of old) changes.set(key, undefined).set(name + key.slice(oldName.length), text);
+  await store.write(changes);
+  return name;
+}
+
+/** Throws SL-STATEFUL-PROVIDER and SL-DATABASE-… errors. */
+export async function openStateStore(conf: Conf, context: SystemContext): Promise<StateStore> {
+  const { runtime, topologyName } = context;
+  const { HOME: home = runtime.fs.temporaryDirectory, STORM_LAB_HOME: ownFolder } = runtime.processes.environment;
+  const address = getStateAddress(conf, ownFolder || `${home}/.storm-lab`, topologyName);
+  if (address === null) return new MemoryStore();
+  // The users of two hosts may have different home folders.
+  const database = await openStateDatabase(context, address, conf[configKey] ? undefined : `~/${topologyName}`);
+  context.addFailureCleanup(() => database.close());
+  return database;
+}
+
+/** Returns null for states in memory. `home`: storm-lab's folder. */
+export function getStateAddress(conf: Conf, home: string, topologyName: string): string | null {
+  const named = String(conf[providerKey]);
+  const provider = Object.hasOwn(providers, named) ? providers[named] : undefined;
+  const config = String(conf[configKey] ?? "");
+  switch (provider) {
+    case "memory":
+      return null;
+    case "sqlite":
+      return config === "" ? `sqlite:${home}/state/${topologyName}.db` : config;
+    case "redis":
+      return config.trimStart().startsWith("{") ? parseJedisAddress(config) : config || "redis://127.0.0.1:6379/0";
+    default:
+      throw unknownProviderError(named);
+  }
+}
+
+/** Reads the address from the JSON text that Storm's own provider uses. */
+function parseJedisAddress(config: string): string {
+  const keys = parseConfig(config) as Readonly<Record<string, Readonly<Record<string, unknown>> | null | undefined>>;
+  const other = ["jedisClusterConfig", "jedisSentinelConfig"].find((key) => keys[key] != null);
+  if (other !== undefined) throw oneServerOnlyError(other);
+  const jedisPoolConfig = keys.jedisPoolConfig ?? {};
+  const { host = "127.0.0.1", port = 6379, database = 0, password } = jedisPoolConfig;
+  const secret = typeof password === "string" ? `:${encodeURIComponent(password)}@` : "";
+  return `redis://${secret}${String(host)}:${String(port)}/${String(database)}`;
+}
+
+function parseConfig(config: string): unknown {
+  try {
+    return JSON.parse(config);
+  } catch {
+    // The text may hold a password, and the parser's own error quotes it.
+    throw new StormLabError({
+      code: "SL-STATEFUL-PROVIDER",
+      what: `${configKey} is not valid JSON`,
+      why: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
+      hint: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
+      exitCode: exitCodes.usage,
+    });
+  }
+}
+
+function oneServerOnlyError(key: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-PROVIDER",
+    what: `${configKey} has ${key}, which storm-lab does not support`,
+    why: "storm-lab keeps states on one Redis server, where one transaction can change all keys of a task",
+    hint: "name one server with jedisPoolConfig, or write an address such as redis://localhost:6379/0",
+    exitCode: exitCodes.usage,
+  });
+}
+
+function unknownProviderError(named: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-PROVIDER",
+    what: `${providerKey} is ${named}, but storm-lab does not know this provider`,
+    why: "storm-lab can keep states in memory, in SQLite or in Redis",
+    hint: `set ${providerKey} to memory, sqlite or redis`,
+    exitCode: exitCodes.usage,
+  });
+}

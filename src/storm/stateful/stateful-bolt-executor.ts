@@ -1,0 +1,158 @@
+/**
+ * Runs a stateful bolt: loads its state, saves the state at checkpoints, and acks the bolt's tuples when their changes are committed.
+ * Source: StatefulBoltExecutor of Storm 2.8.
+ */
+
+import { pushAll, readTaggedJson } from "../../platform/base/index.ts";
+import { WrappingBolt } from "../coordination/index.ts";
+import {
+  type Conf,
+  decodeKey,
+  isTick,
+  type OutputCollector,
+  type OutputFieldsDeclarer,
+  stateKeys,
+  type TaskSavepoints,
+  type TopologyContext,
+  type TopologyFrame,
+  type Tuple,
+  toSystemContext,
+} from "../topology/index.ts";
+import { createAnchoringCollector } from "./anchoring-collector.ts";
+import { checkpointFrame } from "./checkpoint-frame.ts";
+import { CheckpointMarkers, declareCheckpoints, isMarker } from "./checkpoint-markers.ts";
+import { type CheckpointAction, firstStep } from "./checkpoint-steps.ts";
+import type { CheckpointedState, StateKey } from "./key-value-state.ts";
+import { openState } from "./open-state.ts";
+import { toSavedEntries } from "./saved-entries.ts";
+import { openStateStore } from "./state-provider.ts";
+import type { StateStore } from "./state-store.ts";
+import type { IStatefulBolt } from "./stateful-bolt.ts";
+import { checkStormRedisState } from "./storm-redis-state.ts";
+
+export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "componentKind" | "executor">> {
+  private collector!: OutputCollector;
+  private markers!: CheckpointMarkers;
+  private store!: StateStore;
+  private state!: CheckpointedState<unknown>;
+  private savepoints!: TaskSavepoints;
+  private hasState = false;
+  /** The number of tuples and rollbacks so far, without ticks. */
+  private changes = 0;
+  /** Reported if this task has no state of its own. */
+  private foreignStateError: Error | null = null;
+  /** Tuples that came before the state was loaded. */
+  private early: Tuple[] = [];
+  /** Tuples that the bolt has acked: since the last checkpoint, and before it. */
+  private acked: Tuple[] = [];
+  private prepared: Tuple[] = [];
+
+  get frame(): TopologyFrame {
+    return checkpointFrame;
+  }
+
+  override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
+    declareCheckpoints(declarer);
+    return this.bolt.declareOutputFields(declarer);
+  }
+
+  /** The bolt gets one tuple at a time, so a checkpoint has everything that a tuple changed, or nothing. */
+  override getComponentConfiguration(): Conf {
+    return {
+      ...this.bolt.getComponentConfiguration?.(),
+      "storm-lab.task.execute.max.in.flight": 1,
+      [stateKeys.kind]: "keyed",
+    };
+  }
+
+  async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
+    const system = toSystemContext(context);
+    this.collector = collector;
+    this.markers = new CheckpointMarkers(context, collector, (action, txid) => this.take(action, txid));
+    this.store = await openStateStore(conf, system);
+    this.state = await openState(this.store, conf, system);
+    system.registerState({ name: null, countKeys: () => this.state.size });
+    this.savepoints = system.savepoints;
+    await this.restore();
+    this.foreignStateError = await checkStormRedisState(conf, this.store, context.thisComponentId);
+    // No spout waits for a tick. If ticks were held, too, a local run might never find a moment to end.
+    const onAck = (tuple: Tuple) => (isTick(tuple) ? collector.ack(tuple) : this.acked.push(tuple));
+    await this.bolt.prepare(conf, context, createAnchoringCollector(collector, onAck));
+    const { holder } = system;
+    const countHeld = () => this.early.length + this.acked.length + this.prepared.length;
+    this.savepoints.add({
+      isAtRest: () => this.hasState && countHeld() === 0,
+      countChanges: () => this.changes,
+      save: async () => ({ kind: "bolt", entries: toSavedEntries(this.state) }),
+    });
+    // The next checkpoint acks these tuples.
+    system.holder = {
+      get size() {
+        return countHeld() + (holder?.size ?? 0);
+      },
+      releaseHeld: () => holder?.releaseHeld(),
+    };
+  }
+
+  execute(tuple: Tuple): void | Promise<void> {
+    if (isMarker(tuple)) return this.markers.take(tuple);
+    if (!isTick(tuple)) this.changes++;
+    // A tick could change the state while a savepoint reads it.
+    else if (this.savepoints.phase === "writing") return undefined;
+    if (this.hasState) return this.bolt.execute(tuple);
+    this.early.push(tuple);
+    return undefined;
+  }
+
+  override async cleanup(): Promise<void> {
+    await this.bolt.cleanup();
+    await this.store.close();
+  }
+
+  private async take(action: CheckpointAction, txid: number): Promise<boolean> {
+    switch (action) {
+      case "INITSTATE":
+        if (!this.hasState) await this.begin();
+        return true;
+      case "PREPARE":
+        // After a restart, the last checkpoint must be finished first.
+        if (!this.hasState) return false;
+        await this.bolt.prePrepare(txid);
+        pushAll(this.prepared, this.acked.splice(0));
+        await this.state.prepare(txid);
+        return true;
+      case "COMMIT":
+        await this.bolt.preCommit(txid);
+        await this.state.commit(txid);
+        for (const tuple of this.prepared.splice(0)) this.collector.ack(tuple);
+        return true;
+      case "ROLLBACK":
+        this.changes++;
+        await this.bolt.preRollback();
+        await this.state.rollback();
+        for (const tuple of [...this.prepared.splice(0), ...this.acked.splice(0)]) this.collector.fail(tuple);
+        return true;
+    }
+  }
+
+  /** A topology with a savepoint begins a new generation, so the state is empty or has some of the same entries. */
+  private async restore(): Promise<void> {
+    const restored = this.savepoints.findRestored("bolt");
+    if (restored === null) return;
+    await this.state.load();
+    for await (const entries of restored.entries) {
+      for (const [key, text] of entries) this.state.put(decodeKey(key) as StateKey, readTaggedJson(text));
+      await this.state.prepare(firstStep.txid);
+      await this.state.commit(firstStep.txid);
+    }
+  }
+
+  private async begin(): Promise<void> {
+    await this.state.load();
+    if (this.foreignStateError !== null && this.state.size === 0) this.collector.reportError(this.foreignStateError);
+    await this.bolt.initState(this.state);
+    this.hasState = true;
+    for (let tuple = this.early.shift(); tuple !== undefined; tuple = this.early.shift())
+      await this.bolt.execute(tuple);
+  }
+}

@@ -1,0 +1,137 @@
+/**
+ * Saves a state's changes in two steps: `prepare` writes them where nobody reads them, `commit` makes them all count at once. A restarted
+ * worker can still commit what was prepared. Source of the protocol: RedisKeyValueState of Storm 2.8.
+ */
+import { readTaggedJson } from "../../platform/base/index.ts";
+import { decodeKey, encodeKey, fromMapKey, type MapKey, toMapKey } from "../topology/index.ts";
+import type { CheckpointedState, StateKey } from "./key-value-state.ts";
+import { serializeValue } from "./state-serializer.ts";
+import type { StateStore } from "./state-store.ts";
+
+/** A rollback reads so many keys at a time. */
+const readKeysMax = 10_000;
+
+/** A change under the store's key. Null: removed. */
+type Change = readonly [key: string, text: string | null];
+
+interface Prepared {
+  readonly txid: number;
+  readonly changes: readonly Change[];
+}
+
+export class StoredState<V> implements CheckpointedState<V> {
+  readonly #store: StateStore;
+  readonly #valuesAt: string;
+  readonly #preparedAt: string;
+  #values = new Map<MapKey, V>();
+  /** The keys that were changed since the last `prepare`. */
+  #changed = new Set<MapKey>();
+  /** The keys whose objects user code has seen since the last `prepare`. It may have changed them without a `put`. */
+  #seen = new Set<MapKey>();
+  /** Both sets of each `prepare` since the last commit. Null: the state is not loaded. */
+  #uncommitted: Set<MapKey>[] | null = null;
+  /** An older storm-lab saved an object's members unsorted. Such a key stays under the text that it has. */
+  #oldTexts = new Map<MapKey, string>();
+
+  /** `name`: the state's name among all in the store. */
+  constructor(store: StateStore, name: string) {
+    this.#store = store;
+    this.#valuesAt = `${name}/value/`;
+    this.#preparedAt = `${name}/prepared`;
+  }
+
+  get size(): number {
+    return this.#values.size;
+  }
+
+  get(key: StateKey): V | undefined;
+  get(key: StateKey, otherwise: V): V;
+  get(key: StateKey, otherwise?: V): V | undefined {
+    const mapKey = toMapKey(key);
+    const value = this.#values.get(mapKey);
+    if (typeof value === "object") this.#seen.add(mapKey);
+    return value ?? otherwise;
+  }
+
+  put(key: StateKey, value: V): void {
+    const mapKey = toMapKey(key);
+    this.#values.set(mapKey, value);
+    this.#changed.add(mapKey);
+  }
+
+  delete(key: StateKey): V | undefined {
+    const mapKey = toMapKey(key);
+    const value = this.#values.get(mapKey);
+    if (this.#values.delete(mapKey)) this.#changed.add(mapKey);
+    return value;
+  }
+
+  *[Symbol.iterator](): Iterator<readonly [StateKey, V]> {
+    for (const [mapKey, value] of this.#values) {
+      if (typeof value === "object") this.#seen.add(mapKey);
+      yield [fromMapKey(mapKey) as StateKey, value];
+    }
+  }
+
+  async load(): Promise<void> {
+    const texts = await this.#store.scan(this.#valuesAt);
+    this.#values = new Map();
+    this.#forgetChanges();
+    this.#oldTexts = new Map();
+    for (const [at, text] of texts) {
+      const keyText = at.slice(this.#valuesAt.length);
+      const key = decodeKey(keyText);
+      const mapKey = toMapKey(key);
+      this.#values.set(mapKey, readTaggedJson(text) as V);
+      if (typeof key === "object" && keyText !== encodeKey(key)) this.#oldTexts.set(mapKey, keyText);
+    }
+  }
+
+  async prepare(txid: number): Promise<void> {
+    const changes = [...this.#changed].map((key): Change => {
+      return [this.#toStoreKey(key), this.#values.has(key) ? serializeValue(this.#values.get(key)) : null];
+    });
+    this.#uncommitted?.push(this.#changed, this.#seen);
+    this.#changed = new Set();
+    this.#seen = new Set();
+    const prepared: Prepared = { txid, changes };
+    await this.#store.write(new Map([[this.#preparedAt, JSON.stringify(prepared)]]));
+  }
+
+  async commit(txid: number): Promise<void> {
+    const [text] = await this.#store.get([this.#preparedAt]);
+    const prepared = text === undefined ? null : (JSON.parse(text) as Prepared);
+    if (prepared?.txid !== txid) return;
+    const changes = prepared.changes.map(([key, value]) => [key, value ?? undefined] as const);
+    await this.#store.write(new Map([...changes, [this.#preparedAt, undefined]]));
+    // The commit has only the changes of the last `prepare`.
+    this.#uncommitted?.splice(-2);
+  }
+
+  /** Reads only the keys that may have changed since the last commit. */
+  async rollback(): Promise<void> {
+    await this.#store.write(new Map([[this.#preparedAt, undefined]]));
+    if (this.#uncommitted === null) return this.load();
+    const keys = [...this.#uncommitted, this.#changed, this.#seen].flatMap((set) => [...set]);
+    for (let from = 0; from < keys.length; from += readKeysMax) {
+      const part = keys.slice(from, from + readKeysMax);
+      const texts = await this.#store.get(part.map((key) => this.#toStoreKey(key)));
+      for (const [index, key] of part.entries()) {
+        const text = texts[index];
+        if (text === undefined) this.#values.delete(key);
+        else this.#values.set(key, readTaggedJson(text) as V);
+      }
+    }
+    this.#forgetChanges();
+  }
+
+  #forgetChanges(): void {
+    this.#changed = new Set();
+    this.#seen = new Set();
+    this.#uncommitted = [];
+  }
+
+  #toStoreKey(key: MapKey): string {
+    return `${this.#valuesAt}${this.#oldTexts.get(key) ?? encodeKey(fromMapKey(key))}`;
+  }
+}

@@ -1,0 +1,42 @@
+/** Notices a state that Apache Storm's storm-redis has written. Source of the keys: RedisKeyValueState of storm-redis 2.8.3. */
+import { isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import type { Database } from "../../runtime/index.ts";
+import type { Conf } from "../topology/index.ts";
+import type { StateStore } from "./state-store.ts";
+
+/** Storm names a state by its task's id, which depends on the number of ackers there. So all ids up to this one are tried. */
+const taskIdMax = 2000;
+
+/** Returns an error to report if the store is a Redis in which storm-redis has a state for a bolt of this name. Throws SL-DATABASE-AWAY. */
+export async function checkStormRedisState(
+  conf: Conf,
+  store: StateStore & Partial<Pick<Database, "run">>,
+  componentId: string,
+): Promise<StormLabError | null> {
+  if (!/redis/i.test(String(conf["topology.state.provider"]))) return null;
+  const keys = Array.from({ length: taskIdMax }, (_, index) => `${componentId}-${index + 1}$txid`);
+  const replies = await store.run?.([["EXISTS", ...keys]]).catch((error: unknown) => {
+    // The user may have no right to these keys.
+    if (isStormLabError(error, "SL-DATABASE-REFUSED")) return undefined;
+    throw error;
+  });
+  return Number(replies?.[0] ?? 0) > 0 ? createError(componentId) : null;
+}
+
+function createError(componentId: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-FOREIGN",
+    what: {
+      en: `The bolt ${componentId} starts with an empty state, although Redis has a state of storm-redis under the keys ${componentId}-*.`,
+      zh: `bolt ${componentId} 从空状态开始，但 Redis 的 ${componentId}-* 这些 key 里有 storm-redis 写入的状态。`,
+    },
+    why: {
+      en: "storm-redis saves Java objects with Kryo. storm-lab cannot read them, and leaves them as they are.",
+      zh: "storm-redis 用 Kryo 保存 Java 对象。storm-lab 无法读取它们，也不会改动它们。",
+    },
+    hint: {
+      en: "To continue with that state, submit the Java topology that wrote it. If you want an empty state, nothing is wrong.",
+      zh: "要接着使用那个状态，请提交写入它的 Java topology。如果你本来就想从空状态开始，可以忽略这条消息。",
+    },
+  });
+}

@@ -1,0 +1,82 @@
+/** Sorts tuples by their own time. Each waits here until the watermark has passed its time. Source: Storm 2.8, WaterMarkEventGenerator. */
+import { findMin } from "../../../platform/base/index.ts";
+import type { StreamId } from "../../topology/index.ts";
+
+export interface Timed<T> {
+  readonly item: T;
+  readonly atMs: number;
+}
+
+interface InputStream extends StreamId {
+  latestMs: number;
+}
+
+export class EventTime<T> {
+  readonly #inputs: number;
+  readonly #lagMs: number;
+  /** The streams that have sent something. */
+  readonly #streams: InputStream[] = [];
+  #ahead: Timed<T>[] = [];
+  #markMs = Number.NEGATIVE_INFINITY;
+
+  /** `inputs`: the number of input streams. `lagMs`: how much later than the latest tuple of its stream a tuple may come. */
+  constructor(inputs: number, lagMs: number) {
+    this.#inputs = inputs;
+    this.#lagMs = lagMs;
+  }
+
+  /** The watermark: a tuple with an earlier time is late. */
+  get markMs(): number {
+    return this.#markMs;
+  }
+
+  get size(): number {
+    return this.#ahead.length;
+  }
+
+  get items(): readonly T[] {
+    return this.#ahead.map(({ item }) => item);
+  }
+
+  /** Returns false when the tuple is late. */
+  add(item: T, componentId: string, streamId: string, atMs: number): boolean {
+    const stream = this.#getStream(componentId, streamId);
+    if (atMs > stream.latestMs) stream.latestMs = atMs;
+    if (atMs < this.#markMs) return false;
+    this.#ahead.push({ item, atMs });
+    return true;
+  }
+
+  /** Moves the watermark as far as all input streams allow. Returns the tuples that it has passed. */
+  advance(): readonly Timed<T>[] {
+    if (this.#streams.length < this.#inputs) return [];
+    return this.#moveTo(findMin(this.#streams.map(({ latestMs }) => latestMs)) - this.#lagMs);
+  }
+
+  /** Ends the stream: returns all tuples that are left. */
+  finish(): readonly Timed<T>[] {
+    const last = this.#ahead.reduce((latest, { atMs }) => Math.max(latest, atMs), this.#markMs);
+    const passed = this.#moveTo(last);
+    // A tuple with exactly the watermark's time waits for others of the same time.
+    const rest = this.#ahead;
+    this.#ahead = [];
+    return [...passed, ...rest];
+  }
+
+  #moveTo(markMs: number): readonly Timed<T>[] {
+    if (markMs <= this.#markMs) return [];
+    this.#markMs = markMs;
+    const passed = this.#ahead.filter(({ atMs }) => atMs < markMs);
+    this.#ahead = this.#ahead.filter(({ atMs }) => atMs >= markMs);
+    // Tuples of the same time stay in the order in which they came.
+    return passed.sort((a, b) => a.atMs - b.atMs);
+  }
+
+  #getStream(componentId: string, streamId: string): InputStream {
+    const known = this.#streams.find((each) => each.streamId === streamId && each.componentId === componentId);
+    if (known !== undefined) return known;
+    const stream = { componentId, streamId, latestMs: Number.NEGATIVE_INFINITY };
+    this.#streams.push(stream);
+    return stream;
+  }
+}

@@ -1,0 +1,55 @@
+/** Reads a component's windows from its conf, under Storm's keys. Source of the rules: WindowedBoltExecutor of Storm 2.8. */
+import type { Conf } from "../../topology/index.ts";
+import { invalidWindowError, windowLimitError } from "../errors.ts";
+import { Count, Duration } from "./window-length.ts";
+import type { WindowShape } from "./windows.ts";
+
+export const windowKeys = {
+  lengthCount: "topology.bolts.window.length.count",
+  lengthMs: "topology.bolts.window.length.duration.ms",
+  slideCount: "topology.bolts.window.sliding.interval.count",
+  slideMs: "topology.bolts.window.sliding.interval.duration.ms",
+  lateStream: "topology.bolts.late.tuple.stream",
+  lagMs: "topology.bolts.tuple.timestamp.max.lag.ms",
+  watermarkMs: "topology.bolts.watermark.event.interval.ms",
+} as const;
+
+/** Storm's defaults. */
+const watermarkMsDefault = 1000;
+const lagMsDefault = 0;
+
+const timeOutKey = "topology.message.timeout.secs";
+const pendingKey = "topology.max.spout.pending";
+const msPerSecond = 1000;
+
+/** Throws SL-WINDOW and SL-WINDOW-LIMIT. */
+export function readWindowShape(conf: Conf): WindowShape {
+  const length = countOrDuration(conf[windowKeys.lengthCount], conf[windowKeys.lengthMs]);
+  if (length === null) throw invalidWindowError("a windowed bolt has no window");
+  const slide = countOrDuration(conf[windowKeys.slideCount], conf[windowKeys.slideMs]) ?? Count.of(1);
+  const sum = (kind: typeof Count | typeof Duration) =>
+    [length, slide].reduce((total, part) => total + (part instanceof kind ? part.value : 0), 0);
+  const timeOutSecs = conf["topology.enable.message.timeouts"] === false ? null : conf[timeOutKey];
+  const keptMs = sum(Duration);
+  if (typeof timeOutSecs === "number" && keptMs > timeOutSecs * msPerSecond)
+    throw windowLimitError(`${keptMs / msPerSecond} s`, timeOutKey, `${timeOutSecs} s`);
+  const pendingMax = conf[pendingKey];
+  const kept = sum(Count);
+  if (typeof pendingMax === "number" && kept > pendingMax)
+    throw windowLimitError(`${kept} tuples`, pendingKey, String(pendingMax));
+  return { length, slide };
+}
+
+export function readEventTimeConf(conf: Conf) {
+  return {
+    lagMs: (conf[windowKeys.lagMs] as number | null | undefined) ?? lagMsDefault,
+    watermarkMs: (conf[windowKeys.watermarkMs] as number | null | undefined) ?? watermarkMsDefault,
+  };
+}
+
+function countOrDuration(count: unknown, ms: unknown): Count | Duration | null {
+  if (count !== null && count !== undefined) return Count.of(count as number);
+  if (ms === null || ms === undefined) return null;
+  if (ms === 0) throw invalidWindowError("a window's length or slide is 0 ms");
+  return Duration.of(ms as number);
+}

@@ -1,0 +1,246 @@
+/**
+ * Runs a windowed bolt: collects its tuples, gives it each finished window, and acks the tuples that no further window needs. Source:
+ * WindowedBoltExecutor of Storm 2.8.
+ */
+
+import type { Timer } from "../../../runtime/index.ts";
+import { WrappingBolt } from "../../coordination/index.ts";
+import {
+  type Conf,
+  type Counter,
+  isTick,
+  type OutputCollector,
+  type OutputFieldsDeclarer,
+  type SystemContext,
+  type TopologyContext,
+  type Tuple,
+  toSystemContext,
+} from "../../topology/index.ts";
+import { checkpointStreamId } from "../checkpoint-markers.ts";
+import { invalidTimestampError, lateWithoutTimeError } from "../errors.ts";
+import { EventTime, type Timed } from "./event-time.ts";
+import { readEventTimeConf, readWindowShape, windowKeys } from "./window-conf.ts";
+import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-bolt.ts";
+import { WindowedCollector } from "./windowed-collector.ts";
+import { type WindowContents, Windows } from "./windows.ts";
+
+/** When the bolt's emits find no room, its next window is tried again after this time. */
+const blockedRetryMs = 5;
+/** Two clocks that nobody has set differ by less, and one window must begin exactly where the last has ended. */
+const clockChangeMsMin = 1000;
+const lateField = "late_tuple";
+
+export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> extends WrappingBolt<B> {
+  private settings: Conf = {};
+  private context!: SystemContext;
+  private collector!: WindowedCollector;
+  private windows!: Windows<Tuple>;
+  private timestampExtractor: TimestampExtractor | null = null;
+  private eventTime: EventTime<Tuple> | null = null;
+  /** The wall clock's time when the monotonic clock was 0. */
+  private epochMs = 0;
+  private clockChangeMs = 0;
+  private watermarks: Timer | null = null;
+  /** Wakes the executor when time alone ends a window, or for the next try. */
+  private wakeTimer: Timer | null = null;
+  private wakeAtMs = 0;
+  /** Set while the bolt processes a window and has returned a promise. */
+  private working: Promise<void> | null = null;
+  /** True: nothing more will come. */
+  private isLast = false;
+  private isStopped = false;
+  private late: Counter | null = null;
+
+  override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
+    const { lateStream } = this;
+    if (lateStream !== null) declarer.declareStream(lateStream, [lateField]);
+    return this.bolt.declareOutputFields(declarer);
+  }
+
+  /** Throws SL-WINDOW and SL-WINDOW-LIMIT. */
+  async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
+    // Apache Storm leaves out some keys of a component's own conf.
+    this.settings = { ...this.getComponentConfiguration(), ...conf };
+    this.context = toSystemContext(context);
+    this.collector = new WindowedCollector(collector);
+    const { clock } = this.context.runtime;
+    this.epochMs = Math.round(clock.nowMs() - clock.monotonicMs());
+    this.timestampExtractor = this.bolt.getTimestampExtractor();
+    if (this.timestampExtractor === null && this.lateStream !== null) throw lateWithoutTimeError();
+    this.begin();
+    if (this.eventTime !== null) {
+      const { watermarkMs } = readEventTimeConf(this.settings);
+      this.watermarks = this.context.runtime.timers.every(watermarkMs, () =>
+        this.take(this.eventTime?.advance() ?? []),
+      );
+    }
+    const countHeld = () => this.windows.size + (this.eventTime?.size ?? 0);
+    this.context.holder = {
+      get size() {
+        return countHeld();
+      },
+      releaseHeld: () => this.releaseHeld(),
+    };
+    this.context.addFailureCleanup(async () => this.stop());
+    await this.bolt.prepare(conf, context, this.collector);
+  }
+
+  execute(tuple: Tuple): void | Promise<void> {
+    if (isTick(tuple)) return;
+    const { eventTime, timestampExtractor } = this;
+    if (eventTime !== null && timestampExtractor !== null) {
+      const atMs: unknown = timestampExtractor(tuple);
+      if (!Number.isFinite(atMs)) throw invalidTimestampError(tuple.getSourceComponent(), atMs);
+      if (!eventTime.add(tuple, tuple.getSourceComponent(), tuple.getSourceStreamId(), atMs as number))
+        this.handleLateTuple(tuple, atMs as number);
+    } else {
+      this.windows.add(tuple, this.nowMs());
+      this.processWindows();
+    }
+    return this.working ?? undefined;
+  }
+
+  /** Resolves when the bolt is idle. */
+  async waitUntilIdle(): Promise<void> {
+    await this.working;
+  }
+
+  /** Starts again without a window, and fails the tuples it holds, so that they are replayed. */
+  async startAnew(): Promise<void> {
+    await this.waitUntilIdle();
+    const tuples = [...this.windows.items, ...(this.eventTime?.items ?? [])];
+    this.begin();
+    for (const tuple of tuples) this.collector.fail(tuple);
+  }
+
+  override cleanup(): void | Promise<void> {
+    this.stop();
+    return this.bolt.cleanup();
+  }
+
+  private get lateStream(): string | null {
+    return (this.getComponentConfiguration()?.[windowKeys.lateStream] as string | undefined) ?? null;
+  }
+
+  private nowMs(): number {
+    return this.epochMs + Math.floor(this.context.runtime.clock.monotonicMs());
+  }
+
+  /** Windows keep their lengths when somebody sets the clock. Their timestamps follow it, unless they are the tuples' own. */
+  private readClockChangeMs(): number {
+    if (this.eventTime !== null) return 0;
+    const changeMs = Math.round(this.context.runtime.clock.nowMs() - this.nowMs());
+    if (Math.abs(changeMs - this.clockChangeMs) >= clockChangeMsMin) this.clockChangeMs = changeMs;
+    return this.clockChangeMs;
+  }
+
+  private begin(): void {
+    const { context, settings } = this;
+    const isEventTime = this.timestampExtractor !== null;
+    // Tuples of this very millisecond belong to the first window, not to one that ends now.
+    const originMs = isEventTime ? 0 : this.nowMs() - 1;
+    this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
+    if (!isEventTime) return;
+    // Checkpoint markers are not the author's tuples.
+    const streams = [...context.getSources(context.thisComponentId).values()].flatMap((each) => [...each.keys()]);
+    const inputs = streams.filter((streamId) => streamId !== checkpointStreamId).length;
+    this.eventTime = new EventTime(inputs, readEventTimeConf(settings).lagMs);
+  }
+
+  /** Adds the tuples that the watermark has passed. */
+  private take(passed: readonly Timed<Tuple>[]): void {
+    for (const { item, atMs } of passed) this.windows.add(item, atMs);
+    this.processWindows();
+  }
+
+  /** Gives the bolt its finished windows, one after the other. */
+  private processWindows(): void {
+    if (this.working !== null || this.isStopped) return;
+    try {
+      while (!this.context.isBlocked()) {
+        const window = this.nextWindow();
+        if (window === null) {
+          const { dueMs } = this.windows;
+          if (this.eventTime === null && dueMs !== null) this.scheduleWake(dueMs);
+          return;
+        }
+        this.collector.hold(window);
+        const executed = this.bolt.execute(toTupleWindow(window, this.readClockChangeMs()));
+        if (executed !== undefined) {
+          this.await(executed);
+          return;
+        }
+      }
+      this.scheduleWake(this.nowMs() + blockedRetryMs);
+    } catch (thrown) {
+      this.context.fail(thrown);
+    }
+  }
+
+  private nextWindow(): WindowContents<Tuple> | null {
+    if (!this.isLast) return this.windows.next(this.eventTime?.markMs ?? this.nowMs());
+    const window = this.windows.takeLast();
+    this.isLast = window !== null;
+    return window;
+  }
+
+  private await(executed: Promise<void>): void {
+    this.context.unfinished++;
+    this.working = executed.then(
+      () => {
+        this.context.unfinished--;
+        this.working = null;
+        this.processWindows();
+        return this.working ?? undefined;
+      },
+      (thrown: unknown) => this.context.fail(thrown),
+    );
+  }
+
+  private scheduleWake(atMs: number): void {
+    if (this.wakeTimer !== null && this.wakeAtMs <= atMs) return;
+    this.wakeTimer?.cancel();
+    this.wakeAtMs = atMs;
+    this.wakeTimer = this.context.runtime.timers.after(Math.max(0, atMs - this.nowMs()), () => {
+      this.wakeTimer = null;
+      this.processWindows();
+    });
+  }
+
+  private releaseHeld(): void {
+    this.isLast = true;
+    this.take(this.eventTime?.finish() ?? []);
+  }
+
+  private handleLateTuple(tuple: Tuple, atMs: number): void {
+    const { lateStream } = this;
+    if (lateStream === null) {
+      const { log } = this.context.runtime;
+      log.info(`a tuple of ${tuple.getSourceComponent()} came too late for its window and is ignored: ${atMs}`);
+      this.late ??= this.context.registerCounter("late-tuples");
+      this.late.increment();
+    } else {
+      const names = tuple.getFields().names;
+      const late = Object.fromEntries(names.map((name, index) => [name, tuple.getValue(index)]));
+      this.collector.emit(lateStream, tuple, [late]);
+    }
+    this.collector.ack(tuple);
+  }
+
+  private stop(): void {
+    this.isStopped = true;
+    this.watermarks?.cancel();
+    this.wakeTimer?.cancel();
+  }
+}
+
+function toTupleWindow(window: WindowContents<Tuple>, clockChangeMs: number): TupleWindow {
+  const { fresh, expired, startMs, endMs } = window;
+  return {
+    get: () => window.items,
+    getNew: () => fresh,
+    getExpired: () => expired,
+    getStartTimestamp: () => (startMs === null ? null : startMs + clockChangeMs),
+    getEndTimestamp: () => endMs + clockChangeMs,
+  };
+}

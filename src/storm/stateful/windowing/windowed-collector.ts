@@ -1,0 +1,59 @@
+/** The collector of a windowed bolt anchors emits to all tuples of the current window. */
+import type { Anchors, OutputCollector, Tuple, Values } from "../../topology/index.ts";
+import type { Emit, EmitDirect } from "../anchoring-collector.ts";
+import type { WindowContents } from "./windows.ts";
+
+export class WindowedCollector implements OutputCollector {
+  private readonly collector: OutputCollector;
+  private readonly forward: Emit;
+  private readonly forwardDirect: EmitDirect;
+  private window: Pick<WindowContents<Tuple>, "items"> = { items: [] };
+
+  constructor(collector: OutputCollector) {
+    this.collector = collector;
+    this.forward = collector.emit.bind(collector) as Emit;
+    this.forwardDirect = collector.emitDirect.bind(collector) as EmitDirect;
+  }
+
+  /** Sets the current window. Only an emit without anchors reads its tuples. */
+  hold(window: WindowContents<Tuple>): void {
+    this.window = window;
+  }
+
+  private get anchors(): Anchors {
+    const { items } = this.window;
+    // A single anchor is passed without a list, which is faster.
+    return items.length === 1 ? (items[0] as Tuple) : items;
+  }
+
+  /** Takes `(values)` or `(stream, values)`, or the author's own anchors as in OutputCollector. */
+  emit(first: string | Anchors | Values, second?: Anchors | Values, third?: Values): readonly number[] {
+    if (typeof first !== "string")
+      return second === undefined ? this.forward(this.anchors, first) : this.forward(first, second);
+    return third === undefined ? this.forward(first, this.anchors, second) : this.forward(first, second, third);
+  }
+
+  emitDirect(taskId: number, first: string | Anchors | Values, second?: Anchors | Values, third?: Values): void {
+    if (typeof first !== "string") {
+      if (second === undefined) this.forwardDirect(taskId, this.anchors, first);
+      else this.forwardDirect(taskId, first, second);
+    } else if (third === undefined) this.forwardDirect(taskId, first, this.anchors, second);
+    else this.forwardDirect(taskId, first, second, third);
+  }
+
+  ack(tuple: Tuple): void {
+    this.collector.ack(tuple);
+  }
+
+  fail(tuple: Tuple): void {
+    this.collector.fail(tuple);
+  }
+
+  resetTimeout(tuple: Tuple): void {
+    this.collector.resetTimeout(tuple);
+  }
+
+  reportError(error: Error): void {
+    this.collector.reportError(error);
+  }
+}

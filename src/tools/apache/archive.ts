@@ -1,0 +1,128 @@
+/**
+ * Fetches and unpacks Apache's own archives, and checks them with what Apache publishes beside them. Source: "How do I verify a downloaded
+ * release" of the Apache Software Foundation: a file `.sha512`, a signature `.asc`, and the project's keys in `KEYS`.
+ */
+
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { computeChecksum } from "../local-file.ts";
+import { runTool } from "../tool.ts";
+import { type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
+
+/**
+ * Unpacks into the existing, empty folder `into`. An archive from a URL must have a checksum beside it. A signature is checked if there is
+ * one. Throws SL-APACHE-ARCHIVE.
+ */
+export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, into: string): Promise<void> {
+  const { fs } = runtime;
+  const isRemote = /^https?:\/\//.test(software.source);
+  const beside = `${into}/.beside`;
+  await fs.makeDirectory(beside);
+  /** Returns the path of the file. Null: there is none. */
+  const get = async (location: string, name: string): Promise<string | null> => {
+    if (!isRemote) return (await fs.stat(location))?.kind === "file" ? location : null;
+    const file = `${beside}/${name}`;
+    const run = await runTool(runtime, "curl", [
+      "-fsSL",
+      "--retry",
+      "2",
+      "--connect-timeout",
+      "20",
+      "-o",
+      file,
+      location,
+    ]);
+    if (run === null)
+      throw archiveError(software, { en: "this machine has no curl", zh: "本机没有 curl" }, "sudo apt install curl");
+    if (run.code === 0) return file;
+    if (run.code === refusedByServer) return null;
+    throw archiveError(software, { en: run.output, zh: run.output });
+  };
+  const archive = await get(software.source, "archive.tar.gz");
+  if (archive === null) throw archiveError(software, { en: "the file does not exist", zh: "没有这个文件" });
+  const published = software.source.replace(...checksumServers);
+  const checksum = await get(`${published}.sha512`, "sha512");
+  if (checksum !== null) await checkSum(runtime, software, archive, checksum);
+  else if (isRemote)
+    throw archiveError(software, { en: "its checksum file .sha512 is missing", zh: "旁边没有校验和文件 .sha512" });
+  const signature = await get(`${published}.asc`, "asc");
+  if (signature !== null) {
+    // A project's keys are in the folder above its releases.
+    const folder = dirname(published);
+    const keys = (await get(`${folder}/KEYS`, "KEYS")) ?? (await get(`${dirname(folder)}/KEYS`, "KEYS"));
+    await checkSignature(runtime, software, { archive, signature, keys, work: beside });
+  }
+  const run = await runTool(runtime, "tar", ["-xzf", archive, "-C", into, "--strip-components=1"]);
+  if (run?.code !== 0) throw archiveError(software, { en: `tar says: ${run?.output}`, zh: `tar 报错：${run?.output}` });
+  if ((await fs.stat(`${into}/lib`)) === null)
+    throw archiveError(software, { en: "it has no folder lib", zh: "里面没有 lib 文件夹" });
+  await fs.remove(beside);
+}
+
+/** The download page leads to mirrors, which have only the archives. The checksums and signatures are on Apache's own server. */
+const checksumServers = ["//dlcdn.apache.org/", "//downloads.apache.org/"] as const;
+
+/** Source: curl(1), exit codes: with `-f`, the server has answered 400 or more. */
+const refusedByServer = 22;
+
+/** Apache writes the checksum in one line before the name, or in groups after it. */
+async function checkSum(runtime: Runtime, software: ApacheSoftware, archive: string, file: string): Promise<void> {
+  const text = Buffer.from(await runtime.fs.readFile(file)).toString("latin1");
+  const expected = /[0-9a-f]{128}/i.exec(text.replaceAll(/\s/g, ""))?.[0]?.toLowerCase();
+  if (expected !== (await computeChecksum(runtime, archive, "sha512")))
+    throw archiveError(software, { en: "its checksum differs from .sha512", zh: "它的校验和与 .sha512 不符" });
+}
+
+interface SignedArchive {
+  readonly archive: string;
+  readonly signature: string;
+  readonly keys: string | null;
+  readonly work: string;
+}
+
+async function checkSignature(
+  runtime: Runtime,
+  software: ApacheSoftware,
+  { archive, signature, keys, work }: SignedArchive,
+): Promise<void> {
+  if (keys === null)
+    throw archiveError(software, {
+      en: "it is signed, but the file KEYS is missing",
+      zh: "它有签名，但没有 KEYS 文件",
+    });
+  const home = `${work}/keys`;
+  await runTool(runtime, "mkdir", ["-m", "700", home]);
+  const gpgArgs = ["--batch", "--homedir", home];
+  const imported = await runTool(runtime, "gpg", [...gpgArgs, "--import", keys]);
+  if (imported === null)
+    throw archiveError(
+      software,
+      {
+        en: "it is signed, but this machine has no gpg to check the signature",
+        zh: "它有签名，而本机没有 gpg 来验证",
+      },
+      "sudo apt install gnupg",
+    );
+  const verified = await runTool(runtime, "gpg", [...gpgArgs, "--verify", signature, archive]);
+  if (verified?.code !== 0)
+    throw archiveError(software, {
+      en: "no key in KEYS belongs to its signature",
+      zh: "它的签名不属于 KEYS 里的任何密钥",
+    });
+}
+
+function archiveError(software: ApacheSoftware, why: Text, hint?: string): StormLabError {
+  const title = formatSoftwareTitle(software);
+  return new StormLabError({
+    code: "SL-APACHE-ARCHIVE",
+    what: { en: `${title} cannot be unpacked`, zh: `无法解压 ${title}` },
+    why,
+    hint: hint ?? {
+      en: "check its path or URL, or download the archive again from Apache, and put its .sha512, its .asc and KEYS beside it",
+      zh: "检查它的路径或 URL，或从 Apache 的下载页重新获取压缩包，并把它的 .sha512、.asc 和 KEYS 放在旁边",
+    },
+    exitCode: exitCodes.preflight,
+  });
+}

@@ -1,0 +1,75 @@
+/**
+ * Gets a Java program's Maven artifacts as files on this machine. `storm jar` uses a resolver of its own that Maven Central does not have.
+ * `mvn` resolves the same, and knows this machine's mirrors, proxies and passwords.
+ */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { ToolRun } from "../tool.ts";
+import { type Artifact, type ArtifactRepository, buildPom, describeMavenFailure, runMaven } from "./maven.ts";
+
+/** The file of each artifact, by its coordinates as Storm writes them: `redis.clients:jedis:jar:2.9.0`. */
+export type ArtifactFiles = Readonly<Record<string, string>>;
+
+/** Gets the artifacts with everything they need at run time. The files stay in Maven's own folder. Throws SL-JAR-ARTIFACTS. */
+export async function getArtifacts(
+  runtime: Runtime,
+  artifacts: readonly Artifact[],
+  repositories: readonly ArtifactRepository[],
+): Promise<ArtifactFiles> {
+  const { files, run } = await listArtifactFiles(runtime, buildPom(artifacts, repositories));
+  if (files === null) throw artifactDownloadError(run);
+  return files;
+}
+
+/** Has Maven resolve the dependencies of a pom. `files` is null if that has failed, and `run` is null if there is no Maven. */
+export async function listArtifactFiles(
+  runtime: Runtime,
+  pom: string,
+): Promise<{ readonly files: ArtifactFiles | null; readonly run: ToolRun | null }> {
+  const { fs, random } = runtime;
+  const work = `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
+  const list = `${work}/artifacts.txt`;
+  await fs.makeDirectory(work);
+  try {
+    const options = ["-DoutputAbsoluteArtifactFilename=true", `-DoutputFile=${list}`];
+    const run = await runMaven(runtime, work, pom, "list", options);
+    if (run?.code !== 0) return { files: null, run };
+    return { files: parseArtifactList(Buffer.from(await fs.readFile(list)).toString("utf8")), run };
+  } finally {
+    await fs.remove(work);
+  }
+}
+
+/** A line of Maven's list looks like ` redis.clients:jedis:jar:2.9.0:compile:/path/jedis-2.9.0.jar`; ` -- module jedis` may follow. */
+const listed = /^ +(\S+):(?:compile|runtime):(\/.+?)(?: -- module .*)?$/;
+
+export function parseArtifactList(list: string): ArtifactFiles {
+  return Object.fromEntries(
+    list.split("\n").flatMap((line) => {
+      const [, coordinates, file] = listed.exec(line) ?? [];
+      return coordinates === undefined || file === undefined ? [] : [[coordinates, file]];
+    }),
+  );
+}
+
+export function artifactDownloadError(run: ToolRun | null): StormLabError {
+  return new StormLabError({
+    code: "SL-JAR-ARTIFACTS",
+    what: {
+      en: "the libraries of --artifacts or of pom.xml could not be downloaded",
+      zh: "无法获取 --artifacts 或 pom.xml 写明的库",
+    },
+    why: describeMavenFailure(run),
+    hint:
+      run === null
+        ? {
+            en: "install Maven, such as the package maven; or name the files with --jars of submit",
+            zh: "安装 Maven，例如软件包 maven；或用 submit 的 --jars 直接指定这些 jar",
+          }
+        : {
+            en: "correct the name or version; --artifactRepositories adds repositories; set mirrors and proxies in ~/.m2/settings.xml",
+            zh: "改正名称或版本；--artifactRepositories 可以指定其他仓库；镜像和代理写在 ~/.m2/settings.xml",
+          },
+    exitCode: exitCodes.preflight,
+  });
+}

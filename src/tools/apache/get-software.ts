@@ -1,0 +1,127 @@
+/** Installs one of Apache's programs on this machine, whole or not at all. It stays for later clusters. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { unpackArchive } from "./archive.ts";
+import { downloadJars, type PinnedJar } from "./download-jars.ts";
+import { getArtifacts } from "./get-artifacts.ts";
+import { storm1Checksums, stormChecksums } from "./jar-checksums.ts";
+import { workerLibrary } from "./java-process.ts";
+import { type Artifact, allThatItNeeds, assemble, type OnDownload } from "./maven.ts";
+import {
+  type ApacheSoftware,
+  apacheStormVersion,
+  formatSoftwareTitle,
+  getSoftwareKind,
+  storm1Version,
+} from "./software.ts";
+
+type PinnedArtifact = PinnedJar & { readonly coordinates: string; readonly artifact: Artifact };
+
+export async function isSoftwareInstalled({ fs }: Runtime, { home }: ApacheSoftware): Promise<boolean> {
+  return (await fs.stat(`${home}/lib`))?.kind === "directory";
+}
+
+/** Throws SL-APACHE-HOME, SL-APACHE-MAVEN, SL-APACHE-ARCHIVE. */
+export async function getSoftware(
+  runtime: Runtime,
+  software: ApacheSoftware,
+  onDownload: OnDownload = () => {},
+): Promise<void> {
+  if (await isSoftwareInstalled(runtime, software)) return;
+  const kind = getSoftwareKind(software.source);
+  if (kind === "folder") throw softwareMissingError(software);
+  await install(runtime, software, (work) =>
+    kind === "version" ? download(runtime, software, work, onDownload) : unpackArchive(runtime, software, work),
+  );
+}
+
+async function download(
+  runtime: Runtime,
+  software: ApacheSoftware,
+  into: string,
+  onDownload: OnDownload,
+): Promise<void> {
+  const pinned = listPinnedJars(software);
+  if (pinned.length === 0) await assemble(runtime, software, into, onDownload);
+  else await downloadPinnedJars(runtime, pinned, `${into}/lib`, onDownload);
+  // Storm's archive has a folder of its own for workers; here it is the same one.
+  if (software.program === "apache-storm" && workerLibrary !== "lib")
+    await runtime.fs.link("lib", `${into}/${workerLibrary}`);
+}
+
+/** Makes the folder `into`, and puts the jars there. Throws SL-APACHE-MAVEN. */
+export async function downloadPinnedJars(
+  runtime: Runtime,
+  pinned: readonly PinnedArtifact[],
+  into: string,
+  onDownload: OnDownload,
+): Promise<void> {
+  await runtime.fs.makeDirectory(into);
+  await downloadJars(runtime, pinned, into, onDownload).catch(async (error: unknown) => {
+    // Maven also knows encrypted passwords and Java's certificates. It fills its own folder, whose files are checked again.
+    const artifacts = pinned.map(({ artifact }) => artifact);
+    if ((await getArtifacts(runtime, artifacts, []).catch(() => null)) === null) throw error;
+    await downloadJars(runtime, pinned, into, onDownload);
+  });
+}
+
+/** Reads a list of jar-checksums.ts. */
+export function parseChecksums(list: string): PinnedArtifact[] {
+  return list
+    .trim()
+    .split("\n")
+    .map((line) => {
+      const [coordinates = "", bytes, sha256 = ""] = line.split(" ");
+      const [group = "", artifact = "", version = ""] = coordinates.split(":");
+      const path = `${group.replaceAll(".", "/")}/${artifact}/${version}/${artifact}-${version}.jar`;
+      const alone = { group, artifact, version, without: allThatItNeeds };
+      return { coordinates, path, bytes: Number(bytes), sha256, artifact: alone };
+    });
+}
+
+/** Returns no jars for a version that only Maven can resolve. */
+function listPinnedJars({ program, source }: ApacheSoftware): PinnedArtifact[] {
+  const checksums: Readonly<Record<string, string>> = {
+    [apacheStormVersion]: stormChecksums,
+    [storm1Version]: storm1Checksums,
+  };
+  const list = program === "apache-storm" ? checksums[source] : undefined;
+  return list === undefined ? [] : parseChecksums(list);
+}
+
+/** `fill` puts the missing program into a new folder, which then gets its name. */
+export async function install(
+  runtime: Runtime,
+  software: ApacheSoftware,
+  fill: (work: string) => Promise<void>,
+): Promise<void> {
+  const { fs } = runtime;
+  const { home } = software;
+  // Two commands may install it at the same time.
+  const work = `${home}.${runtime.processes.pid}`;
+  await fs.makeDirectory(work);
+  try {
+    await fill(work);
+    await fs.rename(work, home).catch(async (error: unknown) => {
+      if (!(await isSoftwareInstalled(runtime, software))) throw error;
+    });
+  } finally {
+    await fs.remove(work);
+  }
+}
+
+/** `nodes`: the nodes that lack it; empty: this machine does. */
+export function softwareMissingError(software: ApacheSoftware, nodes: readonly string[] = []): StormLabError {
+  const title = formatSoftwareTitle(software);
+  const [on, onInChinese] = nodes.length === 0 ? ["", ""] : [` on ${nodes.join(", ")}`, `${nodes.join("、")} 上`];
+  return new StormLabError({
+    code: "SL-APACHE-HOME",
+    what: { en: `${title} is missing${on}`, zh: `${onInChinese}没有 ${title}` },
+    why: { en: `${software.home}/lib is not a folder`, zh: `${software.home}/lib 不是文件夹` },
+    hint: {
+      en: "name a version, or Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home",
+      zh: "指定版本号、Apache 压缩包或解压后的文件夹：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home",
+    },
+    exitCode: exitCodes.preflight,
+  });
+}

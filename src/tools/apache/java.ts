@@ -1,0 +1,131 @@
+/** Finds the Java of a machine, for Apache's daemons. */
+import { quoteShellArg } from "../../platform/base/index.ts";
+import { type Runtime, systemFeatures } from "../../runtime/index.ts";
+import { runTool } from "../tool.ts";
+import { type ApacheSoftware, parseStormMajorFromName } from "./software.ts";
+import { probeWindowsJava } from "./windows-java.ts";
+
+export interface Java {
+  /** The folder that contains `bin`. */
+  readonly home: string;
+  /** The major version: 17, or 8 for a Java that calls itself 1.8. */
+  readonly version: number;
+}
+
+/** The oldest Java that runs Apache Storm 2.8 and ZooKeeper. */
+export const javaMin = 17;
+/** The oldest Java that runs Apache Storm 3. */
+const javaMinOfStorm3 = 25;
+
+/** `unneeded`: nothing there needs Java, so nobody has looked. */
+export type JavaLookup = Java | "missing" | "unneeded";
+
+/** Looks where Apache's scripts look. */
+const javaLookup = `if [ -n "$JAVA_HOME" ] && [ -x "$JAVA_HOME/bin/java" ]; then echo "$JAVA_HOME/bin/java"; else command -v java; fi`;
+/** Many people set JAVA_HOME in /etc/profile, which a program started over SSH or by systemd has not read. Then a login shell finds it. */
+const loginShellJavaLookup = `bash -lc '${javaLookup}' 2>/dev/null | tail -n 1`;
+
+/**
+ * Prints what `parseJava` reads, in any `sh`. The file `release` says it sooner than Java itself, but some packages lack the file.
+ * On macOS, /usr/bin/java is only a starter, and `readlink -f` needs version 12.3.
+ */
+const javaScript = `java=$(${javaLookup}) || java=$(${loginShellJavaLookup})
+[ "$java" != /usr/bin/java ] || [ ! -x /usr/libexec/java_home ] || java=$(/usr/libexec/java_home 2>/dev/null)/bin/java
+home=$(readlink -f "$java" 2>/dev/null || echo "$java") && home=\${home%/bin/java}
+told=$([ -x "$java" ] && sed -n 's/^JAVA_VERSION="/java-version /p' "$home/release" 2>/dev/null)
+[ -z "$told" ] || told="java-home $home
+$told"
+[ -n "$told" ] || told=$([ -x "$java" ] && "$java" -XshowSettings:properties -version 2>&1 |
+  sed -n -e 's/^ *java\\.home = /java-home /p' -e 's/^ *java\\.specification\\.version = /java-version /p')
+echo "\${told:-java-missing}"
+`;
+
+/** What a machine has, and what Apache's programs need there. */
+export interface JavaFacts {
+  readonly java: JavaLookup;
+  /** The major version. Default: `javaMin`. */
+  readonly javaNeeded?: number;
+  /** The one that storm-lab's own supervisors take. Default: `java`. */
+  readonly usualJava?: JavaLookup;
+  /** True: JAVA_HOME and PATH lead to no Java or to another one, so other tools do not take `java`. Default: false. */
+  readonly isHidden?: boolean;
+}
+
+/** Packages, installers, IDEs and version managers put Java there. */
+const javaFolders = [
+  "/usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /usr/local/*j[dr][ke]* /usr/local/java/* /opt/*j[dr][ke]* /opt/java/* /export/server*/*jdk*",
+  "/Library/Java/JavaVirtualMachines/*/Contents/Home ~/Library/Java/JavaVirtualMachines/*/Contents/Home",
+  "/opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home",
+  "~/.sdkman/candidates/java/* ~/.jdks/* ~/.gradle/jdks/* ~/.asdf/installs/java/* ~/.local/share/mise/installs/java/* ~/*jdk*",
+  '"$CONDA_PREFIX"/lib/jvm ~/*conda*/lib/jvm ~/*conda*/envs/*/lib/jvm ~/.conda/envs/*/lib/jvm ~/*forge*/lib/jvm ~/*forge*/envs/*/lib/jvm',
+  "~/micromamba/envs/*/lib/jvm",
+].join(" ");
+
+/** JAVA_HOME may name an old Java while PATH has a new one. Only the shell's own commands run for each folder. */
+const otherJavas = `onPath=$(readlink -f "$(command -v java)" 2>/dev/null)
+for home in "\${onPath%/bin/java}" ${javaFolders}; do
+  [ -x "$home/bin/java" ] && [ -r "$home/release" ] || continue
+  [ -x "$home/bin/javac" ] && kind=other || kind=runtime
+  while IFS='=".-+' read -r key _ major _; do
+    [ "$key" != JAVA_VERSION ] || echo "java-$kind $major $home"
+  done <"$home/release"
+done
+`;
+
+/** Prints what `parseJavaFacts` reads. A folder's name need not tell which Storm it holds, but the names of its jars do. */
+export function buildJavaProbeScript(software: readonly ApacheSoftware[]): string {
+  const locations = software.flatMap(({ program, source, home }) => (program === "apache-storm" ? [source, home] : []));
+  if (locations.length === 0) return `${otherJavas}${javaScript}`;
+  const names = locations.map(
+    (location) => `${quoteShellArg(location)} ${quoteShellArg(location)}/lib*/storm-client-*.jar`,
+  );
+  return `printf 'storm-name %s\\n' ${names.join(" ")}\n${otherJavas}${javaScript}`;
+}
+
+/** The Java of JAVA_HOME or PATH counts. If that is missing or too old, the oldest other one that fits does; a JDK comes before a JRE. */
+export function parseJavaFacts(text: string): JavaFacts {
+  const usual = parseJava(text);
+  const others = ["other", "runtime"].flatMap((kind) =>
+    [...text.matchAll(new RegExp(`^java-${kind} (\\d+) (.+)$`, "gm"))]
+      .map(([, version, home = ""]) => ({ home, version: Number(version) }))
+      .sort((a, b) => a.version - b.version),
+  );
+  const choose = (needed: number) =>
+    [usual, ...others].find((java) => typeof java !== "string" && java.version >= needed) ?? usual;
+  if (parseStormMajor(text) < 3)
+    return { java: choose(javaMin), ...(choose(javaMin) === usual ? {} : { isHidden: true }) };
+  return { java: choose(javaMinOfStorm3), javaNeeded: javaMinOfStorm3, usualJava: choose(javaMin) };
+}
+
+/** 0: no name tells it. */
+function parseStormMajor(text: string): number {
+  return Math.max(
+    0,
+    ...[...text.matchAll(/^storm-name (.+)$/gm)].map(([, name = ""]) => parseStormMajorFromName(name) ?? 0),
+  );
+}
+
+function parseJava(text: string): JavaLookup {
+  const home = /^java-home (.+)$/m.exec(text)?.[1];
+  const version = /^java-version (?:1\.)?(\d+)/m.exec(text)?.[1];
+  if (home !== undefined && version !== undefined) return { home, version: Number(version) };
+  return text.includes("java-missing") ? "missing" : "unneeded";
+}
+
+/** Returns this machine's Java for the default Apache Storm. */
+export async function findLocalJava(runtime: Runtime): Promise<JavaLookup> {
+  return (await readLocalJavaFacts(runtime, [])).java;
+}
+
+/** Returns this machine's Java for these programs. */
+export async function readLocalJavaFacts(runtime: Runtime, software: readonly ApacheSoftware[]): Promise<JavaFacts> {
+  if (!systemFeatures.hasPosixTools) {
+    const names = software.map(({ program, source }) => (program === "apache-storm" ? `storm-name ${source}\n` : ""));
+    return parseJavaFacts(`${names.join("")}${await probeWindowsJava(runtime)}`);
+  }
+  let text = "";
+  const run = await runTool(runtime, "sh", ["-c", buildJavaProbeScript(software)], (line) => {
+    text += `${line}\n`;
+  });
+  return parseJavaFacts(run === null ? "java-missing" : text);
+}

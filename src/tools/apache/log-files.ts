@@ -1,0 +1,80 @@
+/**
+ * Configures the logs of Apache's daemons: they write to their output, which goes to a file, in the usual lines of Storm and ZooKeeper.
+ * This code is pure.
+ */
+import { hiddenText } from "../../platform/base/index.ts";
+
+/** Storm writes a whole configuration or a password after these words. Everybody who reaches the web page reads the logs. */
+const beforeSecrets = [
+  "(?:Launching worker for|Received topology submission|Starting (?:Nimbus|Supervisor)).*? conf",
+  "Worker has topology config",
+  "SASL credentials for storm topology",
+].join("|");
+const stormLine = `%d{yyyy-MM-dd HH:mm:ss.SSS} %c{1.} %t [%p] %replace{%msg}{(?s)^(${beforeSecrets}) .*}{$1 ${hiddenText}}%n`;
+
+/** Storm's `log4j2/cluster.xml`, for daemons. */
+export const clusterLogging = `<?xml version="1.0" encoding="UTF-8"?>
+<configuration monitorInterval="60">
+  <appenders>
+    <Console name="OUT"><PatternLayout pattern="${stormLine}"/></Console>
+  </appenders>
+  <loggers>
+    <root level="info"><appender-ref ref="OUT"/></root>
+  </loggers>
+</configuration>
+`;
+
+/** Storm's `log4j2/worker.xml`. File names and lines stay as in Storm, so that both log viewers find them. */
+export const workerLogging = `<?xml version="1.0" encoding="UTF-8"?>
+<configuration monitorInterval="60">
+  <properties>
+    <property name="folder">\${sys:workers.artifacts}/\${sys:storm.id}/\${sys:worker.port}</property>
+  </properties>
+  <appenders>
+    <RollingFile name="WORKER" fileName="\${folder}/worker.log" filePattern="\${folder}/worker.log.%i">
+      <PatternLayout pattern="${stormLine}"/>
+      <Policies><SizeBasedTriggeringPolicy size="100 MB"/></Policies>
+      <DefaultRolloverStrategy max="9"/>
+    </RollingFile>
+    <RollingFile name="METRICS" fileName="\${folder}/worker.log.metrics" filePattern="\${folder}/worker.log.metrics.%i">
+      <PatternLayout pattern="%d %-8r %m%n"/>
+      <Policies><SizeBasedTriggeringPolicy size="2 MB"/></Policies>
+      <DefaultRolloverStrategy max="9"/>
+    </RollingFile>
+  </appenders>
+  <loggers>
+    <logger name="org.apache.storm.metric.LoggingMetricsConsumer" additivity="false" level="info">
+      <appender-ref ref="METRICS"/>
+    </logger>
+    <root level="info"><appender-ref ref="WORKER"/></root>
+  </loggers>
+</configuration>
+`;
+
+/** Marks the lines that tell `submit` about a LocalCluster. The program's `storm.home` and Storm's message follow. */
+export const localClusterMark = "storm-lab-local-cluster: ";
+
+/** A program that submits shows its own lines and Storm's warnings. Storm's other lines would show passwords. */
+export const submitterLogging = `<configuration>
+  <appenders>
+    <Console name="OUT"><PatternLayout pattern="%d{HH:mm:ss} %c{1} [%p] %msg%n"/></Console>
+    <Console name="MARKED" target="SYSTEM_ERR"><PatternLayout pattern="${localClusterMark}$\${sys:storm.home} %msg%n"/></Console>
+  </appenders>
+  <loggers>
+    <logger name="org.apache.storm" level="warn"/>
+    <logger name="org.apache.storm.shade.org.apache.zookeeper.server" level="error"/>
+    <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="MARKED"/></logger>
+    <logger name="org.apache.storm.starter" level="info"/>
+    <root level="info"><appender-ref ref="OUT"/></root>
+  </loggers>
+</configuration>
+`;
+
+/** ZooKeeper's `conf/logback.xml`. */
+export const zooKeeperLogging = `<configuration>
+  <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder><pattern>%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n</pattern></encoder>
+  </appender>
+  <root level="INFO"><appender-ref ref="OUT"/></root>
+</configuration>
+`;

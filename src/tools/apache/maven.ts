@@ -1,0 +1,175 @@
+/**
+ * For a version without a list in jar-checksums.ts, builds Apache's programs
+ * from their artifacts on Maven Central with the ordinary `mvn`, which knows this machine's mirrors and proxies
+ * and checks what it gets. The folder looks like that of Apache's own archive, without the parts that Maven Central lacks: the command
+ * `storm`, the UI and the DRPC server.
+ */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { runTool, type ToolRun } from "../tool.ts";
+import { readLocalJavaFacts } from "./java.ts";
+import { type ApacheProgram, type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
+
+export interface Artifact {
+  readonly group: string;
+  readonly artifact: string;
+  readonly version: string;
+  /** Default: `jar`. */
+  readonly type?: string;
+  readonly classifier?: string;
+  /** Dependencies to leave out, since another artifact brings them or nothing needs them. */
+  readonly without?: readonly ArtifactName[];
+}
+
+/** Either part may be `*`. */
+export interface ArtifactName {
+  readonly group: string;
+  readonly artifact: string;
+}
+
+/** A repository that Maven searches besides Maven Central. */
+export interface ArtifactRepository {
+  readonly id: string;
+  readonly url: string;
+}
+
+/** For `without`: leaves out all dependencies. */
+export const allThatItNeeds: readonly ArtifactName[] = [{ group: "*", artifact: "*" }];
+
+/** Returns the artifacts that a program's daemons need. Their own dependencies come with them. */
+export function listArtifacts(program: ApacheProgram, version: string): Artifact[] {
+  if (program === "apache-storm")
+    return [
+      { group: "org.apache.storm", artifact: "storm-server", version },
+      // This artifact has Storm's commands.
+      { group: "org.apache.storm", artifact: "storm-core", version, without: allThatItNeeds },
+    ];
+  return [
+    { group: "org.apache.zookeeper", artifact: "zookeeper", version },
+    // The artifact's description expects this one in Storm's archive ("provided").
+    { group: "io.dropwizard.metrics", artifact: "metrics-core", version: "4.1.12.1" },
+    { group: "org.xerial.snappy", artifact: "snappy-java", version: "1.1.10.5" },
+    { group: "commons-cli", artifact: "commons-cli", version: "1.5.0" },
+    // From 3.9 on, the library that writes the log is optional, and ZooKeeper is silent without it.
+    { group: "ch.qos.logback", artifact: "logback-classic", version: "1.5.37" },
+    { group: "ch.qos.logback", artifact: "logback-core", version: "1.5.37" },
+    { group: "org.slf4j", artifact: "slf4j-api", version: "2.0.17" },
+    { group: "jline", artifact: "jline", version: "2.14.6" },
+  ];
+}
+
+/** Gets the bytes that have been downloaded so far, and their total if it is known. What Maven has already is not downloaded. */
+export type OnDownload = (bytes: number, totalBytes?: number) => void;
+
+/** Builds in the existing, empty folder `into`. Throws SL-APACHE-MAVEN. */
+export async function assemble(
+  runtime: Runtime,
+  software: ApacheSoftware,
+  into: string,
+  onDownload: OnDownload,
+): Promise<void> {
+  const { program, source } = software;
+  const project = buildPom(listArtifacts(program, source));
+  let bytes = 0;
+  const onLine = (line: string) => {
+    const [, amount, unit = ""] = /Downloaded from .*\(([\d.]+) (B|kB|MB) at /.exec(line) ?? [];
+    if (amount === undefined) return;
+    bytes += Number(amount) * (unitBytes[unit] ?? 0);
+    onDownload(bytes);
+  };
+  const options = [`-DoutputDirectory=${into}/lib`];
+  const run = await runMaven(runtime, into, project, "copy-dependencies", options, onLine);
+  if (run?.code !== 0) throw mavenFailedError(software, run);
+}
+
+const unitBytes: Readonly<Record<string, number>> = { B: 1, kB: 1000, MB: 1_000_000 };
+
+/** Returns the description of a Maven project that needs these artifacts. An empty version comes from the poms of `managedBy`. */
+export function buildPom(
+  artifacts: readonly Artifact[],
+  repositories: readonly ArtifactRepository[] = [],
+  managedBy: readonly Artifact[] = [],
+): string {
+  const imports = managedBy.map(({ version, ...name }) => {
+    const parts = [formatArtifactName(name), formatElement("version", escapeXml(version))];
+    return formatElement("dependency", `${parts.join("")}<type>pom</type><scope>import</scope>`);
+  });
+  const dependencies = artifacts.map(({ version, type = "jar", classifier, without = [], ...name }) => {
+    const kind = classifier === undefined ? [] : [formatElement("classifier", escapeXml(classifier))];
+    const exclusions = without.map((one) => formatElement("exclusion", formatArtifactName(one)));
+    const parts = [
+      formatArtifactName(name),
+      version === "" ? "" : formatElement("version", escapeXml(version)),
+      formatElement("type", escapeXml(type)),
+      ...kind,
+    ];
+    return formatElement("dependency", `${parts.join("")}${formatElement("exclusions", exclusions.join(""))}`);
+  });
+  const repositoryElements = repositories.map(({ id, url }) =>
+    formatElement("repository", `${formatElement("id", escapeXml(id))}${formatElement("url", escapeXml(url))}`),
+  );
+  return `<project><modelVersion>4.0.0</modelVersion><groupId>storm-lab</groupId><artifactId>software</artifactId>
+<version>1</version><packaging>pom</packaging>
+${formatElement("repositories", repositoryElements.join("\n"))}
+${formatElement("dependencyManagement", formatElement("dependencies", imports.join("\n")))}
+${formatElement("dependencies", dependencies.join("\n"))}</project>
+`;
+}
+
+/**
+ * Runs a goal of Maven's dependency plugin for this project. `folder`: for the project's file. Returns null when this machine has no mvn.
+ */
+export async function runMaven(
+  runtime: Runtime,
+  folder: string,
+  project: string,
+  goal: string,
+  options: readonly string[],
+  onLine?: (line: string) => void,
+): Promise<ToolRun | null> {
+  const pom = `${folder}/pom.xml`;
+  await runtime.fs.writeFile(pom, Buffer.from(project));
+  const plugin = "org.apache.maven.plugins:maven-dependency-plugin";
+  // -U searches again for artifacts that were missing before.
+  const mavenArgs = ["-B", "-U", "-f", pom, `${plugin}:${goal}`, "-DincludeScope=runtime", ...options];
+  // An old Java, which Maven would take, may lack the certificates of today's servers.
+  const { java, isHidden } = await readLocalJavaFacts(runtime, []);
+  const env = isHidden === true && typeof java !== "string" ? { JAVA_HOME: java.home } : {};
+  return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...mavenArgs] : mavenArgs, onLine, env);
+}
+
+/** Returns Maven's first complaint for an error, without hints that only a Java developer needs. */
+export function describeMavenFailure(run: ToolRun | null): { readonly en: string; readonly zh: string } {
+  if (run === null) return { en: "this machine has no mvn", zh: "本机没有 mvn" };
+  const complaint = /\[ERROR\] (?:.*storm-lab:software:pom:1: )?(.*?)(?: -> \[Help \d+\])?$/m.exec(run.output);
+  const reason = complaint?.[1] ?? run.output;
+  return { en: `mvn says: ${reason}`, zh: `mvn 报错：${reason}` };
+}
+
+function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormLabError {
+  const title = formatSoftwareTitle(software);
+  const [first, firstZh] =
+    run === null ? ["install Maven", "安装 Maven"] : ["check the version and the network", "检查版本和网络"];
+  return new StormLabError({
+    code: "SL-APACHE-MAVEN",
+    what: { en: `${title} could not be downloaded from Maven Central`, zh: `无法从 Maven Central 获取 ${title}` },
+    why: describeMavenFailure(run),
+    hint: {
+      en: `${first}, or name Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home`,
+      zh: `${firstZh}；或写出 Apache 压缩包或其文件夹的路径：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home`,
+    },
+    exitCode: exitCodes.preflight,
+  });
+}
+
+function formatArtifactName({ group, artifact }: ArtifactName): string {
+  return `${formatElement("groupId", escapeXml(group))}${formatElement("artifactId", escapeXml(artifact))}`;
+}
+
+function formatElement(name: string, content: string): string {
+  return `<${name}>${content}</${name}>`;
+}
+
+function escapeXml(text: string): string {
+  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+}

@@ -1,0 +1,83 @@
+/** Packs one of Apache's programs into one file, for machines that get it from this one: hosts of a cluster, or readers of a bundle. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { listFiles, type Runtime, systemFeatures } from "../../runtime/index.ts";
+import { runTool } from "../tool.ts";
+import { unpackTar } from "../unpack-tar.ts";
+
+/** The folders that daemons and workers read; extlib is for jars of the cluster's owner. */
+const neededFolders = ["lib", "lib-common", "lib-worker", "extlib", "extlib-daemon"];
+
+/** Writes `file`. Throws SL-HOST-FILE. */
+export async function packSoftware(runtime: Runtime, home: string, file: string): Promise<void> {
+  if (!systemFeatures.hasPosixTools) return packFiles(runtime, home, file);
+  const folders: string[] = [];
+  for (const name of neededFolders) if ((await runtime.fs.stat(`${home}/${name}`)) !== null) folders.push(name);
+  // The jars are compressed already.
+  const run = await runTool(runtime, "tar", ["-cf", file, "-C", home, ...folders]);
+  if (run?.code === 0) return;
+  await runtime.fs.remove(file);
+  throw tarFailedError({ en: `${home} cannot be packed`, zh: `无法打包 ${home}` }, run?.output ?? "tar: not found");
+}
+
+/** Not every Windows has `tar`. */
+async function packFiles({ fs }: Runtime, home: string, file: string): Promise<void> {
+  await fs.remove(file);
+  const handle = await fs.open(file, "append");
+  try {
+    for (const folder of neededFolders)
+      for (const name of await listFiles(fs, `${home}/${folder}`)) {
+        const path = `${folder}/${name}`;
+        await handle.write(
+          encodeTarEntry({ path, isExecutable: false, bytes: await fs.readFile(`${home}/${path}`) }),
+          0,
+        );
+      }
+    await handle.write(tarEnd, 0);
+  } finally {
+    await handle.close();
+  }
+}
+
+/** Unpacks `HOME.tar`, and removes it. Throws SL-HOST-FILE. */
+export async function unpackSoftware(runtime: Runtime, home: string): Promise<void> {
+  if (!systemFeatures.hasPosixTools) return unpackFiles(runtime, home);
+  const run = await runTool(runtime, "sh", ["-c", unpackScript, "sh", home]);
+  if (run?.code !== 0) throw unpackError(home, run?.output ?? "sh: not found");
+}
+
+/** It does what `unpackScript` does. */
+async function unpackFiles({ fs }: Runtime, home: string): Promise<void> {
+  await Promise.all([fs.remove(`${home}.new`), fs.remove(home)]);
+  if (!(await unpackTar(fs, await fs.readFile(`${home}.tar`), `${home}.new`))) throw unpackError(home, "it is damaged");
+  await fs.rename(`${home}.new`, home);
+  await fs.remove(`${home}.tar`);
+}
+
+/** $1: the new folder, which appears whole or not at all. The archive lies beside it. A Storm from Windows lacks its link. */
+export const unpackScript = `rm -rf "$1.new" "$1" && mkdir "$1.new" && tar -xof "$1.tar" -C "$1.new" &&
+{ [ -e "$1.new/lib-worker" ] || ! ls "$1.new"/lib/storm-client-*.jar >/dev/null 2>&1 || ln -s lib "$1.new/lib-worker"; } &&
+mv "$1.new" "$1" && rm "$1.tar"`;
+
+/** `on`: the name of a host; absent: this machine. */
+export function unpackError(home: string, output: string, on?: string): StormLabError {
+  const [where, whereInChinese] = on === undefined ? ["", ""] : [` on ${on}`, `在 ${on} 上`];
+  return tarFailedError(
+    { en: `${home}.tar cannot be unpacked${where}`, zh: `无法${whereInChinese}解压 ${home}.tar` },
+    output,
+  );
+}
+
+function tarFailedError(what: Text, output: string): StormLabError {
+  return new StormLabError({
+    code: "SL-HOST-FILE",
+    what,
+    why: { en: `tar says: ${output}`, zh: `tar 报错：${output}` },
+    hint: {
+      en: "free some space on that disk, or install tar; then run the command again",
+      zh: "腾出磁盘空间，或安装 tar，然后再运行一次",
+    },
+    exitCode: exitCodes.preflight,
+  });
+}

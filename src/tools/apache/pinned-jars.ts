@@ -1,0 +1,59 @@
+/** Gets single jars by their checksums: old Storms for the compiler, and the libraries that their programs take for granted. */
+import { must } from "../../platform/base/index.ts";
+import { basename } from "../../platform/base/paths.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { downloadPinnedJars, parseChecksums } from "./get-software.ts";
+import { libraryChecksums } from "./jar-checksums.ts";
+
+/** scripts/pin-jars.ts writes their checksums. */
+export const pinnedLibraries = {
+  storm09: "org.apache.storm:storm-core:0.9.7",
+  storm010: "org.apache.storm:storm-core:0.10.2",
+  jstorm: "com.alibaba.jstorm:jstorm-core:2.2.1",
+  clojure: "org.clojure:clojure:1.5.1",
+  commonsCollections: "commons-collections:commons-collections:3.2.2",
+  commonsIo: "commons-io:commons-io:2.5",
+  guava: "com.google.guava:guava:16.0.1",
+  jaxbApi: "jakarta.xml.bind:jakarta.xml.bind-api:2.3.3",
+  jaxbRuntime: "com.sun.xml.bind:jaxb-impl:2.3.9",
+  jodaTime: "joda-time:joda-time:2.10.14",
+  jsonSimple: "com.googlecode.json-simple:json-simple:1.1.1",
+  kryo: "com.esotericsoftware:kryo:3.0.3",
+  lombok: "org.projectlombok:lombok:1.18.42",
+} as const;
+
+export type PinnedLibrary = keyof typeof pinnedLibraries;
+
+/**
+ * Returns the paths of the jars, in their order. `onMissing` gets the coordinates of those that are downloaded first. `labHome`:
+ * STORM_LAB_HOME. Throws SL-APACHE-MAVEN.
+ */
+export async function getPinnedLibraries(
+  runtime: Runtime,
+  labHome: string,
+  names: readonly PinnedLibrary[],
+  onMissing: (coordinates: readonly string[]) => void,
+): Promise<string[]> {
+  const { fs, processes } = runtime;
+  const folder = `${labHome}/apache/libraries`;
+  const known = parseChecksums(libraryChecksums);
+  const jars = names.map((name) => {
+    const jar = known.find(({ coordinates }) => coordinates === pinnedLibraries[name]);
+    return must(jar, `the checksum of ${pinnedLibraries[name]}`);
+  });
+  const getPath = (jar: { readonly path: string }, from = folder) => `${from}/${basename(jar.path)}`;
+  const stats = await Promise.all(jars.map((jar) => fs.stat(getPath(jar))));
+  const missing = jars.filter((_, index) => stats[index] === null);
+  if (missing.length > 0) {
+    onMissing(missing.map(({ coordinates }) => coordinates));
+    // Two commands may download at the same time, and neither may see half a jar.
+    const work = `${folder}/download.${processes.pid}`;
+    try {
+      await downloadPinnedJars(runtime, missing, work, () => {});
+      for (const jar of missing) await fs.rename(getPath(jar, work), getPath(jar));
+    } finally {
+      await fs.remove(work);
+    }
+  }
+  return jars.map((jar) => getPath(jar));
+}

@@ -1,0 +1,73 @@
+/** Decides which of Apache's programs a cluster runs, and in which folder each machine has them. This code is pure. */
+import type { Text } from "../../platform/i18n/index.ts";
+
+/** The version that clusters use unless somebody names another. */
+export const apacheStormVersion = "2.8.3";
+
+/** The version whose classes compile sources that were written for Storm 1. */
+export const storm1Version = "1.1.1";
+
+/** Nodes without Maven find a version in this blob, a tar archive. `submit` stores it for the cluster. */
+export function getStormBlobKey(version: string): string {
+  return `storm-lab-apache-storm-${version}.tar`;
+}
+
+export type ApacheProgram = "apache-storm" | "apache-zookeeper";
+
+export interface ApacheSoftware {
+  readonly program: ApacheProgram;
+  /** A version such as `2.8.3`, the path or URL of an archive, or an unpacked folder. */
+  readonly source: string;
+  /** The folder that contains `lib/`. */
+  readonly home: string;
+}
+
+export type SoftwareKind = "version" | "archive" | "folder";
+
+const archiveName = /([^/]+)\.(?:tar\.gz|tgz)$/;
+
+/** Such as `2.8.3`, `3.0.0-SNAPSHOT`, or a vendor's `2.6.0-641`. */
+export const versionPattern = /^\d+(?:\.\d+)+(?:[.+-][\w.+-]+)?$/;
+
+export function getSoftwareKind(source: string): SoftwareKind {
+  if (archiveName.test(source)) return "archive";
+  return versionPattern.test(source) ? "version" : "folder";
+}
+
+/**
+ * `base`: STORM_LAB_HOME on the machine. An unpacked folder is used where it is. `isCopied`: the machine gets a copy from this one instead.
+ */
+export function resolveSoftware(
+  base: string,
+  program: ApacheProgram,
+  source: string,
+  isCopied = false,
+): ApacheSoftware {
+  const kind = getSoftwareKind(source);
+  if (kind === "folder" && !isCopied) return { program, source, home: source };
+  const names = {
+    version: () => `${program}-${source}`,
+    archive: () => archiveName.exec(source)?.[1],
+    folder: () => source.slice(1).replaceAll("/", "-"),
+  };
+  return { program, source, home: `${base}/apache/${names[kind]()}` };
+}
+
+/** Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar. Null: it does not tell. */
+export function parseStormMajorFromName(name: string): number | null {
+  const major = /(?:^|storm(?:-client)?-)(\d+)\.\d[^/]*$/.exec(name)?.[1];
+  return major === undefined ? null : Number(major);
+}
+
+/** Returns a title such as `Apache Storm 2.8.3`. */
+export function formatSoftwareTitle({ program, source }: ApacheSoftware): string {
+  const name = program === "apache-storm" ? "Apache Storm" : "Apache ZooKeeper";
+  return getSoftwareKind(source) === "version" ? `${name} ${source}` : `${name} (${source})`;
+}
+
+export function getText(software: ApacheSoftware): Text {
+  const title = formatSoftwareTitle(software);
+  return getSoftwareKind(software.source) === "version"
+    ? { en: `get ${title} from Maven Central`, zh: `从 Maven Central 获取 ${title}` }
+    : { en: `unpack ${title}`, zh: `解压 ${title}` };
+}

@@ -1,0 +1,65 @@
+/** Finds the single executable of storm-lab, and reads which processor it is for. */
+import { exitCodes, StormLabError, suggest } from "../platform/base/index.ts";
+import type { Runtime } from "../runtime/index.ts";
+
+/** Returns the path. Throws SL-HOST-EXECUTABLE. */
+export async function requireProgram({
+  runtime,
+  executable,
+}: {
+  readonly runtime: Runtime;
+  readonly executable: string | null;
+}): Promise<string> {
+  const stat = executable === null ? null : await runtime.fs.stat(executable);
+  if (executable === null || stat?.kind !== "file") throw notSingleFileError(executable);
+  return executable;
+}
+
+/** Returns the processor that the program is for, as `uname -m` names it. Null: it is no Linux program. Source: elf(5), `e_machine`. */
+export async function readProcessorType({ fs }: Runtime, executable: string): Promise<string | null> {
+  const header = Buffer.alloc(20);
+  const file = await fs.open(executable, "read");
+  try {
+    await file.read(header, 0);
+  } finally {
+    await file.close();
+  }
+  const isElf = header.toString("latin1", 0, 4) === "\x7fELF";
+  return isElf ? (processors.get(header.readUInt16LE(18)) ?? null) : null;
+}
+
+const processors = new Map([
+  [62, "x86_64"],
+  [183, "aarch64"],
+]);
+
+function notSingleFileError(path: string | null): StormLabError {
+  return new StormLabError({
+    code: "SL-HOST-EXECUTABLE",
+    what:
+      path === null
+        ? {
+            en: "this storm-lab is not a single file, so it cannot be copied to hosts",
+            zh: "这个 storm-lab 不是单文件版，无法复制到主机",
+          }
+        : { en: `the executable ${path} does not exist`, zh: `没有可执行文件 ${path}` },
+    why:
+      path !== null
+        ? {
+            en: "STORM_LAB_EXECUTABLE names no file, or the file was removed",
+            zh: "STORM_LAB_EXECUTABLE 指向的不是文件，或文件已被删除",
+          }
+        : {
+            en: "it was installed with npm, or runs from its sources. Hosts need a single file",
+            zh: "它是用 npm 安装的，或直接从源码运行；主机需要单文件版",
+          },
+    hint: suggest(
+      {
+        en: "{0}   in the sources makes dist/storm-lab; run that, or name it in STORM_LAB_EXECUTABLE",
+        zh: "在源码中运行 {0} 会生成 dist/storm-lab；直接运行它，或用 STORM_LAB_EXECUTABLE 指明",
+      },
+      "npm run build:binary",
+    ),
+    exitCode: exitCodes.preflight,
+  });
+}

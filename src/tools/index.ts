@@ -1,0 +1,63 @@
+/**
+ * Other people's programs on this machine: runs a tool, finds Java, fetches from Maven, and installs and starts Apache's software
+ * (`apache/`). Both Java topologies and provisioning need these.
+ */
+export { addStormLabToPath } from "./add-to-path.ts";
+export { type ArtifactRequest, getAvailableArtifacts } from "./apache/available-artifacts.ts";
+export { getArtifacts } from "./apache/get-artifacts.ts";
+export { getSoftware, install, isSoftwareInstalled, softwareMissingError } from "./apache/get-software.ts";
+export { describeJdkInstall } from "./apache/install-java.ts";
+export {
+  buildJavaProbeScript,
+  findLocalJava,
+  type Java,
+  type JavaFacts,
+  javaMin,
+  parseJavaFacts,
+  readLocalJavaFacts,
+} from "./apache/java.ts";
+export {
+  buildJarProcess,
+  buildZooKeeperProcess,
+  describeStormProcess,
+  formatLoggingFile,
+  listStormJars,
+  listUtf8Options,
+  workerLibrary,
+} from "./apache/java-process.ts";
+export {
+  clusterLogging,
+  localClusterMark,
+  submitterLogging,
+  workerLogging,
+  zooKeeperLogging,
+} from "./apache/log-files.ts";
+export {
+  type Artifact,
+  type ArtifactName,
+  type ArtifactRepository,
+  allThatItNeeds,
+  buildPom,
+  describeMavenFailure,
+  listArtifacts,
+} from "./apache/maven.ts";
+export { packSoftware, unpackError, unpackScript, unpackSoftware } from "./apache/pack.ts";
+export { getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
+export {
+  type ApacheSoftware,
+  apacheStormVersion,
+  formatSoftwareTitle,
+  getSoftwareKind,
+  getStormBlobKey,
+  getText,
+  parseStormMajorFromName,
+  resolveSoftware,
+  storm1Version,
+  versionPattern,
+} from "./apache/software.ts";
+export { findXml, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
+export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
+export { readProcessorType, requireProgram } from "./executable.ts";
+export { computeChecksum, readFrom } from "./local-file.ts";
+export { runTool, type ToolRun } from "./tool.ts";
+export { isSafePath, unpackTar, writeTarFiles } from "./unpack-tar.ts";

@@ -1,0 +1,31 @@
+/** Runs a well-known tool of this machine to its end. */
+import type { Runtime } from "../runtime/index.ts";
+
+export interface ToolRun {
+  /** Null: a signal has ended it. */
+  readonly code: number | null;
+  /** The last lines of both outputs. */
+  readonly output: string;
+}
+
+const linesKept = 20;
+
+/** Returns null when this machine has no such program. `onLine` gets each line of both outputs at once. `env`: further variables. */
+export async function runTool(
+  { processes }: Pick<Runtime, "processes">,
+  program: string,
+  args: readonly string[],
+  onLine: (line: string) => void = () => {},
+  env: Readonly<Record<string, string>> = {},
+): Promise<ToolRun | null> {
+  const child = await processes.spawn({ program, args, env, output: "pipe" }).catch(() => null);
+  if (child === null) return null;
+  const lines: string[] = [];
+  child.onOutput((_stream, line) => {
+    onLine(line);
+    lines.push(line);
+    if (lines.length > linesKept) lines.shift();
+  });
+  const { code } = await child.exited;
+  return { code, output: lines.join("\n") };
+}

@@ -1,0 +1,23 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { parseMissingArtifacts } from "../../../src/tools/apache/available-artifacts.ts";
+
+const start =
+  "[ERROR] Failed to execute goal on project software: Could not resolve dependencies for project a:software:pom:1: ";
+
+it("reads from Maven's complaint which artifacts it cannot get", () => {
+  const parse = (rest: string) =>
+    parseMissingArtifacts(start + rest).map(({ group, artifact }) => `${group}:${artifact}`);
+  assert.deepEqual(parse("Could not find artifact clj-time:clj-time:jar:0.4.1 in central"), ["clj-time:clj-time"]);
+  assert.deepEqual(
+    parse("The following artifacts could not be resolved: a.b:c:jar:1, d:e:jar:2: Could not find artifact a.b:c:jar:1"),
+    ["a.b:c", "d:e"],
+  );
+  assert.deepEqual(
+    parse(
+      "Failed to collect dependencies at a:b:jar:1 -> c:d:jar:2: Failed to read artifact descriptor for c:d:jar:2: ",
+    ),
+    ["c:d"],
+  );
+  assert.deepEqual(parse("something else"), []);
+});

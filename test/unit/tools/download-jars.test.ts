@@ -1,0 +1,99 @@
+/** Downloads pinned jars with the real curl, from a mirror and through a proxy on loopback. */
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { describe, it } from "node:test";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { downloadJars } from "../../../src/tools/apache/download-jars.ts";
+import { stormChecksums } from "../../../src/tools/apache/jar-checksums.ts";
+import { readMavenSettings } from "../../../src/tools/apache/maven-settings.ts";
+import { apacheStormVersion } from "../../../src/tools/index.ts";
+import { createTemporaryDirectory, onlyWithProgram } from "../../kit/index.ts";
+
+const runtime = createRealRuntime({ name: "test", self: { command: [] } });
+
+const pin = (name: string) => ({
+  path: `g/${name}.jar`,
+  bytes: name.length,
+  sha256: createHash("sha256").update(name).digest("hex"),
+});
+const formatMirror = (id: string, of: string, url: string) =>
+  `<mirror><id>${id}</id><mirrorOf>${of}</mirrorOf><url>${url}</url></mirror>`;
+
+function withHome(home: string) {
+  const processes = Object.create(runtime.processes, {
+    environment: { value: { HOME: home } },
+    spawn: { value: runtime.processes.spawn.bind(runtime.processes) },
+  });
+  return { ...runtime, processes };
+}
+
+/** The server answers each jar with its name, or with `answer`. Maven's folder has a good `kept.jar` and a damaged `damaged.jar`. */
+async function download(formatSettings: (port: number) => string, answer?: string) {
+  await using directory = await createTemporaryDirectory();
+  const requests: string[] = [];
+  await using server = createServer(({ url = "", headers }, response) => {
+    const login = (headers.authorization ?? headers["proxy-authorization"] ?? "").replace("Basic ", "");
+    requests.push(`${url} ${Buffer.from(login, "base64")}`);
+    response.end(answer ?? /(\w+)\.jar$/.exec(url)?.[1]);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  await mkdir(directory.join(".m2/repository/g"), { recursive: true });
+  await writeFile(directory.join(".m2/repository/g/kept.jar"), "kept");
+  await writeFile(directory.join(".m2/repository/g/damaged.jar"), "dam");
+  await writeFile(
+    directory.join(".m2/settings.xml"),
+    `<settings>${formatSettings((server.address() as AddressInfo).port)}</settings>`,
+  );
+  const names = ["kept", "damaged", "fresh"];
+  let progress: unknown[] = [];
+  await downloadJars(withHome(directory.path), names.map(pin), directory.path, (...args) => {
+    progress = args;
+  });
+  assert.deepEqual(await Promise.all(names.map((name) => readFile(directory.join(`${name}.jar`), "utf8"))), names);
+  return { requests: requests.sort(), progress };
+}
+
+describe("pinned jars", () => {
+  const formatMirrors = (port: number) =>
+    `<mirrors>${formatMirror("m", "*", `http://127.0.0.1:${port}/repo/`)}</mirrors>`;
+
+  it("come from Maven's folder if their checksum fits, else from the mirror with its password", {
+    skip: onlyWithProgram("curl"),
+  }, async () => {
+    const servers =
+      '<servers><server><id>m</id><username>li</username><password>a"&amp;\\b</password></server></servers>';
+    const { requests, progress } = await download((port) => `${formatMirrors(port)}${servers}`);
+    assert.deepEqual(requests, ['/repo/g/damaged.jar li:a"&\\b', '/repo/g/fresh.jar li:a"&\\b']);
+    assert.deepEqual(progress, [12, 12]);
+  });
+
+  it("come through the proxy of the settings", { skip: onlyWithProgram("curl") }, async () => {
+    const { requests } = await download(
+      (port) => `<mirrors>${formatMirror("m", "central", "http://mirror.invalid")}</mirrors>
+        <proxies><proxy><host>127.0.0.1</host><port>${port}</port><username>u</username><password>p</password></proxy></proxies>`,
+    );
+    assert.deepEqual(requests, ["http://mirror.invalid/g/damaged.jar u:p", "http://mirror.invalid/g/fresh.jar u:p"]);
+  });
+
+  it("are refused if the mirror sends other bytes", { skip: onlyWithProgram("curl") }, async () => {
+    await assert.rejects(download(formatMirrors, "other"), { code: "SL-APACHE-MAVEN", why: /another SHA-256/ });
+  });
+
+  it("skip a mirror that is not for Maven Central, and a proxy that is not for its host", async () => {
+    const mirrors = `<mirrors>${formatMirror("a", "external:http:*", "http://a")}${formatMirror("b", "*,!central", "http://b")}</mirrors>`;
+    const proxies = "<proxies><proxy><host>p</host><nonProxyHosts>x|*.apache.org</nonProxyHosts></proxy></proxies>";
+    await using directory = await createTemporaryDirectory();
+    await mkdir(directory.join(".m2"));
+    await writeFile(directory.join(".m2/settings.xml"), `<settings>${mirrors}${proxies}</settings>`);
+    const { url, proxy } = await readMavenSettings(withHome(directory.path));
+    assert.deepEqual([url, proxy], ["https://repo.maven.apache.org/maven2", null]);
+  });
+
+  it("are those of the default Apache Storm", () => {
+    assert.ok(stormChecksums.includes(`:storm-server:${apacheStormVersion} `));
+  });
+});
