@@ -61,7 +61,7 @@ ${entries.map(([key, spec]) => renderRow(key, spec)).join("\n")}
 }
 
 function renderRow(key: string, { default: byDefault, meaning, honoured, why }: KeySpec): string {
-  const label = supportLabels[honoured] + (why === "" ? "" : `: ${why}`);
+  const label = supportLabels[honoured] + (why.en === "" ? "" : `: ${why.en}`);
   const shown = byDefault === undefined ? "–" : `\`${JSON.stringify(byDefault)}\``;
-  return `| \`${key}\` | ${shown} | ${meaning} | ${label} |`;
+  return `| \`${key}\` | ${shown} | ${meaning.en} | ${label} |`;
 }

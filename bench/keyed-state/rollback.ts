@@ -2,6 +2,7 @@
  * Rolls back the state of a bolt. One tuple makes all changes. The bolt prepares them, and then the bolt behind it refuses the checkpoint.
  * The time runs from the bolt's `preRollback` until the spout learns that the tuple has failed.
  */
+
 import {
   BaseRichSpout,
   BaseStatefulBolt,
@@ -15,6 +16,7 @@ import {
   type TopologyContext,
   type Tuple,
 } from "storm-lab";
+import { verbatim } from "../../src/platform/i18n/index.ts";
 import { onRequest, registerProcess } from "./messages.ts";
 import type { Answers } from "./options.ts";
 import { tallyState } from "./stateful-count.ts";
@@ -137,9 +139,9 @@ class RefusingBolt extends BaseStatefulBolt<Numbers> {
     this.refuses = false;
     throw new StormLabError({
       code: "SL-COMPONENT-FAILED",
-      what: "the checkpoint is refused",
-      why: "the benchmark measures a rollback",
-      hint: "nothing is wrong",
+      what: verbatim("the checkpoint is refused"),
+      why: verbatim("the benchmark measures a rollback"),
+      hint: verbatim("nothing is wrong"),
       retriable: true,
     });
   }

@@ -1,13 +1,16 @@
 /** The errors of `storm-lab bundle`. */
 import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
-import type { Text } from "../../src/platform/i18n/index.ts";
+import { type Text, verbatim } from "../../src/platform/i18n/index.ts";
 
-export function bundleDamagedError(file: string, why: string): StormLabError {
+export function bundleDamagedError(file: string, why: Text): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-DAMAGED",
-    what: `${file} was not unpacked: ${why}`,
-    why: "it was cut off or changed on its way, or storm-lab bundle export did not write it",
-    hint: "copy it once more, and compare the sizes",
+    what: { en: `${file} was not unpacked: ${why.en}`, zh: `没有解压 ${file}：${why.zh}` },
+    why: {
+      en: "it was cut off or changed on its way, or storm-lab bundle export did not write it",
+      zh: "它在传输中被截断或改动了，或者它不是 storm-lab bundle export 生成的",
+    },
+    hint: { en: "copy it once more, and compare the sizes", zh: "再复制一次，并比较文件大小" },
     exitCode: exitCodes.preflight,
   });
 }
@@ -69,7 +72,7 @@ export function nodeUnavailableError(system: string, output: string | null): Sto
   return new StormLabError({
     code: "SL-BUNDLE-INCOMPLETE",
     what: { en: `the Node for ${system} could not be fetched`, zh: `无法下载 ${system} 的 Node` },
-    why: output ?? { en: "npm is not installed", zh: "没有安装 npm" },
+    why: output === null ? { en: "npm is not installed", zh: "没有安装 npm" } : verbatim(output),
     hint: { en: "export on a machine with npm and a network", zh: "在有 npm 和网络的机器上导出" },
     exitCode: exitCodes.preflight,
   });

@@ -64,9 +64,12 @@ export async function importBundle(
 export function readVerifiedFiles(file: string, archive: Uint8Array): TarFile[] {
   const files = archive[0] === zipStart ? readZip(file, archive) : readTar(decompress(file, archive));
   if (files === null)
-    throw bundleDamagedError(file, "the archive does not end as it should, or holds more than plain files");
+    throw bundleDamagedError(file, {
+      en: "the archive does not end as it should, or holds more than plain files",
+      zh: "压缩包的结尾不正常，或者里面不只有普通文件",
+    });
   const sums = files.find(({ path }) => path === "SHA256SUMS");
-  if (sums === undefined) throw bundleDamagedError(file, "it has no SHA256SUMS");
+  if (sums === undefined) throw bundleDamagedError(file, { en: "it has no SHA256SUMS", zh: "它没有 SHA256SUMS" });
   const lines = Buffer.from(sums.bytes)
     .toString("utf8")
     .split("\n")
@@ -75,15 +78,23 @@ export function readVerifiedFiles(file: string, archive: Uint8Array): TarFile[] 
   const carried = files.filter((one) => one !== sums);
   const unsafe = carried.find(({ path }) => !isSafePath(path));
   if (unsafe !== undefined)
-    throw bundleDamagedError(file, `${JSON.stringify(unsafe.path)} would be outside the folder`);
+    throw bundleDamagedError(file, {
+      en: `${JSON.stringify(unsafe.path)} would be outside the folder`,
+      zh: `${JSON.stringify(unsafe.path)} 会落在文件夹之外`,
+    });
   const changed = carried.find(
     ({ path, bytes }) => expected.get(path) !== createHash("sha256").update(bytes).digest("hex"),
   );
-  if (changed !== undefined) throw bundleDamagedError(file, `${changed.path} is not what was exported`);
+  if (changed !== undefined)
+    throw bundleDamagedError(file, {
+      en: `${changed.path} is not what was exported`,
+      zh: `${changed.path} 与导出时的内容不同`,
+    });
   const paths = new Set(carried.map(({ path }) => path));
   const missing = [...expected.keys()].find((path) => !paths.has(path));
-  if (missing !== undefined) throw bundleDamagedError(file, `${missing} is missing`);
-  if (paths.size !== carried.length) throw bundleDamagedError(file, "a file is in it twice");
+  if (missing !== undefined) throw bundleDamagedError(file, { en: `${missing} is missing`, zh: `缺少 ${missing}` });
+  if (paths.size !== carried.length)
+    throw bundleDamagedError(file, { en: "a file is in it twice", zh: "有一个文件出现了两次" });
   return files;
 }
 
@@ -91,7 +102,7 @@ function decompress(file: string, archive: Uint8Array): Uint8Array {
   try {
     return gunzipSync(archive, { maxOutputLength: bytesMax });
   } catch {
-    throw bundleDamagedError(file, "it is not a complete gzip file");
+    throw bundleDamagedError(file, { en: "it is not a complete gzip file", zh: "它不是完整的 gzip 文件" });
   }
 }
 
@@ -108,7 +119,7 @@ function readZip(file: string, archive: Uint8Array): TarFile[] {
       bytes,
     }));
   } catch {
-    throw bundleDamagedError(file, "it is not a complete zip file");
+    throw bundleDamagedError(file, { en: "it is not a complete zip file", zh: "它不是完整的 zip 文件" });
   }
 }
 
@@ -122,9 +133,12 @@ function isEmpty(fs: FileSystem, folder: string): Promise<boolean> {
 function bundleUnreadableError(file: string, error: NodeJS.ErrnoException): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-DAMAGED",
-    what: `${file} cannot be read (${error.code})`,
-    why: "it is not there, is a folder, or belongs to somebody else",
-    hint: "give the path of the archive that bundle export wrote",
+    what: { en: `${file} cannot be read (${error.code})`, zh: `无法读取 ${file}（${error.code}）` },
+    why: {
+      en: "it is not there, is a folder, or belongs to somebody else",
+      zh: "它不存在、是个文件夹，或者属于别的用户",
+    },
+    hint: { en: "give the path of the archive that bundle export wrote", zh: "给出 bundle export 生成的压缩包的路径" },
     exitCode: exitCodes.usage,
   });
 }

@@ -4,6 +4,7 @@
  */
 
 import { exitCodes, isStormLabError, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { verbatim } from "../../src/platform/i18n/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -117,7 +118,10 @@ function partsLeftError({ spec, folder }: ClusterLayout, left: ReadonlyMap<Clust
       en: `${names} could not be cleared: the files of ${spec.name} are still there, in ${folder}`,
       zh: `无法清理 ${names}：集群 ${spec.name} 在那里的部分还在 ${folder}`,
     },
-    why: problem === undefined ? "" : `${problem.message}: ${problem.why}`,
+    why:
+      problem === undefined
+        ? verbatim("")
+        : { en: `${problem.message}: ${problem.why}`, zh: `${problem.messages.what.zh}：${problem.messages.why.zh}` },
     hint: suggest(
       {
         en: "when the host is back: {0}; if it never comes back: {1}",

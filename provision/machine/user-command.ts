@@ -13,6 +13,7 @@ import {
   suggest,
 } from "../../src/platform/base/index.ts";
 import { dirname, join, resolve } from "../../src/platform/base/paths.ts";
+import { verbatim } from "../../src/platform/i18n/index.ts";
 import { type FileSystem, listPathFolders } from "../../src/runtime/index.ts";
 
 /** The user's environment variables. HOME, PATH, SHELL, ZDOTDIR, XDG_CONFIG_HOME, APPDATA and LOCALAPPDATA are read. */
@@ -175,7 +176,11 @@ function takenError(file: string): StormLabError {
     why: { en: "storm-lab replaces only a file that it has written itself", zh: "storm-lab 只替换它自己写的文件" },
     hint: isBatchFile
       ? suggest({ en: "rename that file; then: {0}", zh: "给那个文件改名，再运行：{0}" }, "storm-lab path add")
-      : suggest("{0} && {1}", `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)}`, "storm-lab path add"),
+      : suggest(
+          verbatim("{0} && {1}"),
+          `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)}`,
+          "storm-lab path add",
+        ),
     exitCode: exitCodes.conflict,
   });
 }

@@ -40,9 +40,9 @@ export async function findIncompatibility(
     if (isStormLabError(error) && lacks.has(error.code)) return error;
     if (!InvalidTopologyException.is(error)) throw error;
     const messages = {
-      what: "the new nimbus would refuse the topology",
-      why: error.message,
-      hint: "change it, and submit it again",
+      what: { en: "the new nimbus would refuse the topology", zh: "新的 nimbus 会拒绝这个 topology" },
+      why: error.messages.what,
+      hint: { en: "change it, and submit it again", zh: "修改它，再重新提交" },
     };
     return new StormLabError({ code: "SL-MIGRATE-LACKS", ...messages, exitCode: exitCodes.unsupported });
   }

@@ -100,13 +100,19 @@ async function prepareForTargetEngine(
     // Storm's own client sends the proof to both engines.
     return {
       topology: anyVersion,
-      jsonConf: confToJson({ ...createZooKeeperAuth({ runtime, client }), ...conf }, "the topology's conf"),
+      jsonConf: confToJson(
+        { ...createZooKeeperAuth({ runtime, client }), ...conf },
+        { en: "the topology's conf", zh: "topology 的配置" },
+      ),
     };
   }
   const description = topologyFromThrift(topology);
   const packed = await readArchive(archive);
   if (to === "storm-lab")
-    return { topology: topologyToThrift(description, packed.entry), jsonConf: confToJson(conf, "the topology's conf") };
+    return {
+      topology: topologyToThrift(description, packed.entry),
+      jsonConf: confToJson(conf, { en: "the topology's conf", zh: "topology 的配置" }),
+    };
   const onEvent = progress.onSubmitEvent;
   return prepareForApacheStorm(
     { runtime, client, onEvent },

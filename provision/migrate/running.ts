@@ -43,7 +43,11 @@ export async function fetchRunningTopologies({
     // Reads the blob that the workers read, since nimbus' answers leave out the secrets.
     const topology = gzipThrift(StormTopology).decode(await readBlobContent(client, `${id}-stormcode.ser`));
     const kept = gunzipSync(await readBlobContent(client, `${id}-stormconf.ser`), { maxOutputLength: confBytesMax });
-    const conf = restoreSubmittedConf(confFromJson(kept.toString("utf8"), `the conf of ${id}`), cluster, base);
+    const conf = restoreSubmittedConf(
+      confFromJson(kept.toString("utf8"), { en: `the conf of ${id}`, zh: `${id} 的配置` }),
+      cluster,
+      base,
+    );
     const credentials = Object.fromEntries((await state.getCredentials(id))?.creds ?? []);
     const sqliteFiles = await listSqliteFiles(transactional, id);
     found.push({ id, base, topology: applyCurrentParallelism(topology, base), conf, credentials, sqliteFiles });

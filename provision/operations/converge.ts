@@ -67,7 +67,7 @@ export interface UpCallbacks {
   onStep(step: PlanStep): void;
   /** Called after the last step, with the error if one has failed. */
   onStepsEnd(error?: unknown): void;
-  onWarning(warning: Text | string): void;
+  onWarning(warning: Text): void;
 }
 
 export interface UpResult {

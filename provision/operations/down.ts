@@ -34,7 +34,7 @@ export interface DownCallbacks {
   onStep(step: PlanStep): void;
   /** Called after the last step, also when one has failed. */
   onStepsEnd(): void;
-  onWarning(warning: Text | string): void;
+  onWarning(warning: Text): void;
 }
 
 const zooKeeperTimeoutMs = 10_000;

@@ -1,4 +1,5 @@
 /** Finishes the change from Apache Storm 2 to 3, once no worker of Storm 2 runs on any node. */
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { parseStormMajorFromName } from "../../src/tools/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { callAnyNimbus } from "../processes/call-nimbus.ts";
@@ -12,7 +13,7 @@ const timeoutMs = 60_000;
 export async function removeOldHeartbeats(
   context: ProvisionContext,
   layout: ClusterLayout,
-  onWarning: (warning: string) => void,
+  onWarning: (warning: Text) => void,
 ): Promise<void> {
   const leader = await callAnyNimbus(context.runtime, layout, (calls) => calls.getLeader());
   if ((parseStormMajorFromName(leader?.version ?? "") ?? 0) < 3) return;

@@ -1,5 +1,6 @@
 /** Opens what a cluster stores in ZooKeeper, as a client on this machine. */
 
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import {
@@ -16,7 +17,7 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 export async function prepareClient(
   context: ProvisionContext,
   { spec, clientYaml }: ClusterLayout,
-  onWarning: (warning: string) => void,
+  onWarning: (warning: Text) => void,
 ): Promise<StormConf> {
   const { conf, warnings } = await readStormConf(context.runtime, { file: clientYaml, candidates: [], overrides: [] });
   for (const warning of warnings) onWarning(warning);

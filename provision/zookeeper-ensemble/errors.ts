@@ -1,5 +1,7 @@
 /** The errors of an ensemble that runs by itself, outside of a cluster. */
+
 import { exitCodes, quoteTypedArg, StormLabError, suggest, suggestCommand } from "../../src/platform/base/index.ts";
+import { verbatim } from "../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
 import { connectString, type EnsembleLayout, type EnsembleServer } from "./layout.ts";
@@ -56,7 +58,7 @@ export async function startFailed(runtime: Runtime, { id, outputFile }: Ensemble
     code: "SL-ZK-ENSEMBLE-START",
     what: { en: `server ${id} ended while it started: ${what}`, zh: `服务器 ${id} 启动时退出了：${what}` },
     why,
-    hint: hint ?? { en: `read ${outputFile}`, zh: `查看 ${outputFile}` },
+    hint: hint === null ? { en: `read ${outputFile}`, zh: `查看 ${outputFile}` } : verbatim(hint),
     exitCode: exitCodes.preflight,
   });
 }

@@ -1,4 +1,4 @@
-/** The error codes of every module in one table: for `explain`, for errors in Chinese, and for docs/errors.md, which is made from it. */
+/** The error codes of every module in one table: for `explain`, and for docs/errors.md, which is made from it. */
 
 import { bundleErrorCodes } from "../../provision/bundle/error-codes.ts";
 import { doctorErrorCodes } from "../../provision/doctor/error-codes.ts";

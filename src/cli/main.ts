@@ -11,7 +11,7 @@ import { version } from "./commands/version.ts";
 import { installCrashHandler } from "./crash-handler.ts";
 import { type Interruption, interruptedExitCode, watchForInterruption } from "./interruption.ts";
 import { parseCommandLine, parseGlobalsForError } from "./program.ts";
-import { getExitCode, loadExplanations, renderError } from "./render-error.ts";
+import { getExitCode, renderError } from "./render-error.ts";
 import { findMisplacedShortOptions } from "./reorder-args.ts";
 import { getShellCommand } from "./shell.ts";
 import { openTerminal } from "./terminal.ts";
@@ -26,7 +26,6 @@ const lastResort = installCrashHandler(process, showError);
 let given: ParsedInput["options"] = {};
 const interruption = watchForInterruption(process, () => performance.now(), lastResort.end);
 
-await loadExplanations(errorGlobals.language);
 const exitCode = await runOnce(interruption);
 // A pipe takes only as much as its reader has room for. The rest would be lost when the process ends.
 await Promise.all([waitForDrain(process.stdout), waitForDrain(process.stderr)]);

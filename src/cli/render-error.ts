@@ -3,7 +3,6 @@
 import {
   type ErrorJson,
   type ErrorParts,
-  type Explanation,
   escapeControls,
   getErrorMessage,
   isStormLabError,
@@ -19,14 +18,6 @@ import { toDeniedError } from "./denied-error.ts";
 /** Makes a command line of a hint work as it is printed. */
 type FormatCommand = (commandLine: string) => string;
 
-/** What each error code means, in Chinese. Null: errors are told in English, or nobody has loaded it. */
-let explanations: Readonly<Record<string, Explanation>> | null = null;
-
-/** Errors that were written in English alone need this before they are shown in another language. */
-export async function loadExplanations(language: Language): Promise<void> {
-  explanations = language === "en" ? null : (await import("./error-registry.ts")).getErrorExplanations(language);
-}
-
 /** Returns three lines, or one line of JSON if `globals.output` asks for that. */
 export function renderError(
   error: unknown,
@@ -37,11 +28,10 @@ export function renderError(
   if ((globals.output ?? "text") !== "text") return formatErrorJson(error, globals, formatCommand);
   const mark = terminal.style("red", globals.ascii ? "x" : "✗");
   const t = createTranslator(texts, globals.language);
-  const { code, what, why, hint, original } = localizeError(error, globals.language, formatCommand);
+  const { code, what, why, hint } = localizeError(error, globals.language, formatCommand);
   const sections = [
     ["why", why],
     ["try", hint],
-    ...(original === null ? [] : [["original", original] as const]),
   ] as const;
   const lines = [
     `${mark} ${terminal.style("bold", escapeControls(code))} ${toSingleLine(what)}`,
@@ -78,26 +68,12 @@ export function getExitCode(error: unknown): number {
 const texts = {
   why: { en: "why", zh: "原因" },
   try: { en: "try", zh: "办法" },
-  original: { en: "English", zh: "原文" },
 } satisfies Catalogue<string>;
 
-interface LocalizedError extends Readonly<Record<"code" | "what" | "why" | "hint", string>> {
-  /** The English original with its details, if this language has only a general text. Null: there is none. */
-  readonly original: string | null;
-}
-
-function localizeError(error: unknown, language: Language, formatCommand: FormatCommand): LocalizedError {
+function localizeError(error: unknown, language: Language, formatCommand: FormatCommand) {
   const { code, messages } = toKnownError(error);
-  const ownHint = toHint(messages.hint);
-  const what = localize(language, messages.what);
-  const why = localize(language, messages.why);
-  const hint = rewriteCommands(ownHint, formatCommand)[language];
-  const explained = language === "zh" && typeof messages.what === "string" ? explanations?.[code] : undefined;
-  if (explained === undefined) return { code, what, why, hint, original: null };
-  const original = [why, hint].join(/[.!?]$/.test(why) ? " " : "; ");
-  // The general text often names the same commands.
-  const general = rewriteCommands({ ...ownHint, zh: explained.hint }, formatCommand).zh;
-  return { code, what, why: explained.meaning, hint: general, original };
+  const hint = rewriteCommands(toHint(messages.hint), formatCommand)[language];
+  return { code, what: messages.what[language], why: messages.why[language], hint };
 }
 
 function toKnownError(error: unknown): StormLabError {

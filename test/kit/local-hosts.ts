@@ -2,11 +2,13 @@
  * Makes hosts from folders of this machine. Each has an address of its own, and a mount namespace shows each its own folder at `home`, so
  * all have the same paths. Tests can use them like hosts, without a login.
  */
+
 import { spawn, spawnSync } from "node:child_process";
 import { chmod, copyFile, mkdir } from "node:fs/promises";
 import type { Host, RunOptions, RunResult } from "../../provision/index.ts";
 import { StormLabError } from "../../src/platform/base/index.ts";
 import { dirname, join, relative } from "../../src/platform/base/paths.ts";
+import { verbatim } from "../../src/platform/i18n/index.ts";
 
 const namespace = ["--map-root-user", "--mount"];
 
@@ -84,6 +86,11 @@ export class LocalHost implements Host {
 
   #requireOn(): void {
     if (!this.isOff) return;
-    throw new StormLabError({ code: "SL-HOST-LEFT", what: `${this.name} is off`, why: "the test says so", hint: "" });
+    throw new StormLabError({
+      code: "SL-HOST-LEFT",
+      what: verbatim(`${this.name} is off`),
+      why: verbatim("the test says so"),
+      hint: verbatim(""),
+    });
   }
 }

@@ -22,7 +22,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/platform/wire",
-    mayImport: ["base"],
+    mayImport: ["base", "i18n"],
     entryPoints: [
       "http/index.ts",
       "multilang/index.ts",
@@ -32,26 +32,34 @@ export const modules: readonly Module[] = [
       "zookeeper/quorum/index.ts",
     ],
   },
-  { path: "src/network/rpc", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
+  { path: "src/network/rpc", mayImport: ["base", "runtime", "i18n", "wire"], entryPoints: ["index.ts"] },
   { path: "src/network/metrics", mayImport: ["base", "runtime"], entryPoints: ["index.ts"] },
   { path: "src/network/http", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
   { path: "src/tools", mayImport: ["base", "runtime", "i18n"], entryPoints: ["index.ts"] },
-  { path: "src/zookeeper", mayImport: ["base", "runtime", "wire", "metrics", "http"], entryPoints: ["index.ts"] },
+  {
+    path: "src/zookeeper",
+    mayImport: ["base", "runtime", "i18n", "wire", "metrics", "http"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "src/storm/topology",
-    mayImport: ["base", "runtime"],
+    mayImport: ["base", "runtime", "i18n"],
     entryPoints: ["index.ts", "topology-id.ts", "states.ts"],
   },
-  { path: "src/storm/conf", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts", "worker-memory.ts"] },
+  {
+    path: "src/storm/conf",
+    mayImport: ["base", "runtime", "i18n", "topology"],
+    entryPoints: ["index.ts", "worker-memory.ts"],
+  },
   {
     path: "src/storm/cluster-state",
-    mayImport: ["base", "runtime", "topology", "wire", "zookeeper"],
+    mayImport: ["base", "runtime", "i18n", "topology", "wire", "zookeeper"],
     entryPoints: ["index.ts"],
   },
   { path: "src/storm/scheduler", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
   {
     path: "src/storm/client",
-    mayImport: ["base", "runtime", "topology", "conf", "wire", "rpc"],
+    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "rpc"],
     entryPoints: ["index.ts", "ui-api/index.ts", "ui-snapshot.ts"],
   },
   {
@@ -61,7 +69,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/multilang",
-    mayImport: ["base", "runtime", "topology", "wire", "executor"],
+    mayImport: ["base", "runtime", "i18n", "topology", "wire", "executor"],
     entryPoints: ["index.ts", "child/index.ts"],
   },
   {
@@ -74,6 +82,7 @@ export const modules: readonly Module[] = [
     mayImport: [
       "base",
       "runtime",
+      "i18n",
       "topology",
       "conf",
       "wire",
@@ -97,12 +106,17 @@ export const modules: readonly Module[] = [
     mayImport: ["base", "runtime", "topology", "conf", "wire", "client"],
     entryPoints: ["index.ts"],
   },
-  { path: "src/storm/executor", mayImport: ["base", "runtime", "topology", "savepoint"], entryPoints: ["index.ts"] },
+  {
+    path: "src/storm/executor",
+    mayImport: ["base", "runtime", "i18n", "topology", "savepoint"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "src/storm/worker",
     mayImport: [
       "base",
       "runtime",
+      "i18n",
       "topology",
       "conf",
       "wire",
@@ -120,7 +134,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/local",
-    mayImport: ["base", "runtime", "topology", "user-code", "executor", "transport", "worker"],
+    mayImport: ["base", "runtime", "i18n", "topology", "user-code", "executor", "transport", "worker"],
     entryPoints: ["index.ts"],
   },
   {
@@ -168,6 +182,7 @@ export const modules: readonly Module[] = [
     mayImport: [
       "base",
       "runtime",
+      "i18n",
       "conf",
       "wire",
       "cluster-state",
@@ -186,15 +201,15 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts"],
   },
   { path: "src/storm/coordination", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
-  { path: "src/extensions/connectors", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
+  { path: "src/extensions/connectors", mayImport: ["base", "runtime", "i18n", "topology"], entryPoints: ["index.ts"] },
   {
     path: "src/storm/stateful",
-    mayImport: ["base", "runtime", "topology", "coordination"],
+    mayImport: ["base", "runtime", "i18n", "topology", "coordination"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/extensions/trident",
-    mayImport: ["base", "runtime", "topology", "coordination", "drpc", "stateful", "connectors"],
+    mayImport: ["base", "runtime", "i18n", "topology", "coordination", "drpc", "stateful", "connectors"],
     entryPoints: ["index.ts"],
   },
   {

@@ -66,10 +66,19 @@ class Search {
 function noFileError(path: string, kind: string | null): StormLabError {
   return new StormLabError({
     code: "SL-DOCTOR-NO-FILE",
-    what: kind === "directory" ? `${path} has no zoo.cfg and no storm.yaml` : `${path} is not a zoo.cfg or storm.yaml`,
-    why: kind === null ? "there is no such file" : "the doctor reads only these two kinds of files",
+    what:
+      kind === "directory"
+        ? { en: `${path} has no zoo.cfg and no storm.yaml`, zh: `${path} 里没有 zoo.cfg，也没有 storm.yaml` }
+        : { en: `${path} is not a zoo.cfg or storm.yaml`, zh: `${path} 不是 zoo.cfg 或 storm.yaml` },
+    why:
+      kind === null
+        ? { en: "there is no such file", zh: "没有这个文件" }
+        : { en: "the doctor reads only these two kinds of files", zh: "doctor 只读这两种文件" },
     hint: suggest(
-      "give the path of such a file or of its folder; {0}   alone checks this machine and its clusters",
+      {
+        en: "give the path of such a file or of its folder; {0}   alone checks this machine and its clusters",
+        zh: "给出这种文件或它所在文件夹的路径；只运行 {0}   则检查本机和它的集群",
+      },
       "storm-lab doctor",
     ),
     exitCode: exitCodes.usage,

@@ -3,7 +3,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { addAbortSignal } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { escapeControls, exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
-import { createTranslator } from "../../platform/i18n/index.ts";
+import { createTranslator, verbatim } from "../../platform/i18n/index.ts";
 import type { AccessControl, SettableBlobMeta } from "../../platform/wire/thrift/index.ts";
 import {
   detectEngine,
@@ -179,7 +179,7 @@ async function openFile(path: string, mode: "r" | "w"): Promise<FileHandle> {
     throw new StormLabError({
       code: "SL-COMMAND-VALUE",
       what: { en: `the file ${path} cannot be opened`, zh: `无法打开文件 ${path}` },
-      why: getErrorMessage(error),
+      why: verbatim(getErrorMessage(error)),
       hint: {
         en: "name a file with -f; a folder must be packed first, as a .tar.gz or a .zip",
         zh: "用 -f 指定一个文件；文件夹要先打包成 .tar.gz 或 .zip",

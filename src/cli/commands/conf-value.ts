@@ -1,6 +1,7 @@
 /** `storm-lab localconfvalue KEY` does the same as Storm's command. */
 
 import { exitCodes, findNearest, StormLabError, suggestCommand, writeJson } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { CommandContext } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
@@ -24,8 +25,11 @@ export const localConfValueCommand = defineCommand({
     const key = input.args.key;
     if (!Object.hasOwn(conf.values, key)) {
       throw unknownKeyError(key, Object.keys(knownKeys), "localconfvalue", {
-        what: `"${key}" is not set, and Storm has no such key`,
-        why: "it is misspelt, or it is your own key and is set in another file",
+        what: { en: `"${key}" is not set, and Storm has no such key`, zh: `没有设置“${key}”，Storm 也没有这个配置项` },
+        why: {
+          en: "it is misspelt, or it is your own key and is set in another file",
+          zh: "它拼错了，或者它是你自己的配置项，写在另一个文件里",
+        },
       });
     }
     printConfValue(context, key, conf.values[key]);
@@ -46,13 +50,16 @@ export function unknownKeyError(
   key: string,
   known: readonly string[],
   command: string,
-  messages: { readonly what: string; readonly why: string },
+  messages: { readonly what: Text; readonly why: Text },
 ): StormLabError {
   const guess = findNearest(key, known, Math.max(2, Math.floor(key.length / 4)));
   return new StormLabError({
     code: "SL-CONF-KEY",
     ...messages,
-    hint: guess === null ? "docs/storm-yaml.md lists the keys" : suggestCommand(`storm-lab ${command} ${guess}`),
+    hint:
+      guess === null
+        ? { en: "docs/storm-yaml.md lists the keys", zh: "docs/storm-yaml.zh.md 列出了所有配置项" }
+        : suggestCommand(`storm-lab ${command} ${guess}`),
     exitCode: exitCodes.usage,
   });
 }

@@ -86,5 +86,5 @@ function parseAddress(server: string, port: number): DRPCServerAddress {
   const number = Number(server.slice(colon + 1));
   const host = server.slice(0, colon);
   if (host !== "" && Number.isInteger(number) && number > 0 && number < 65_536) return { host, port: number };
-  throw badOptionError("--server", server, "HOST or HOST:PORT");
+  throw badOptionError("--server", server, { en: "HOST or HOST:PORT", zh: "HOST 或 HOST:PORT" });
 }

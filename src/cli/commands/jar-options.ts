@@ -5,6 +5,7 @@
 
 import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
+import { verbatim } from "../../platform/i18n/index.ts";
 import type { Artifact, ArtifactRepository } from "../../tools/index.ts";
 import { badOptionError } from "./option-values.ts";
 
@@ -93,11 +94,10 @@ function parseArtifact(arg: string): Artifact {
     version === undefined ||
     without.some((parts) => parts.group === undefined)
   )
-    throw badOptionError(
-      "--artifacts",
-      arg,
-      "GROUP:ARTIFACT:VERSION, then ^GROUP:ARTIFACT for each dependency to exclude",
-    );
+    throw badOptionError("--artifacts", arg, {
+      en: "GROUP:ARTIFACT:VERSION, then ^GROUP:ARTIFACT for each dependency to exclude",
+      zh: "GROUP:ARTIFACT:VERSION，后面为每个要排除的依赖加上 ^GROUP:ARTIFACT",
+    });
   return {
     ...{ group, artifact, version },
     ...(type === undefined ? {} : { type }),
@@ -108,6 +108,6 @@ function parseArtifact(arg: string): Artifact {
 
 function parseRepository(arg: string): ArtifactRepository {
   const [id = "", url = ""] = arg.split("^");
-  if (id === "" || url === "") throw badOptionError("--artifactRepositories", arg, "NAME^URL");
+  if (id === "" || url === "") throw badOptionError("--artifactRepositories", arg, verbatim("NAME^URL"));
   return { id, url };
 }

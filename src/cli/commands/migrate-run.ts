@@ -7,7 +7,7 @@ import {
   migrateCluster,
   titles,
 } from "../../../provision/migrate/index.ts";
-import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
+import { type Catalogue, createTranslator, verbatim } from "../../platform/i18n/index.ts";
 import { parseDatabaseAddress } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
@@ -58,10 +58,11 @@ export async function runMigrate(context: CommandContext, input: CommandInput<ty
 
 function parseOptions({ args, options }: CommandInput<typeof migrateCommand>): MigrateOptions {
   const engine = args.engine;
-  if (!Object.hasOwn(titles, engine)) throw badOptionError("<engine>", engine, Object.keys(titles).join(" / "));
+  if (!Object.hasOwn(titles, engine))
+    throw badOptionError("<engine>", engine, verbatim(Object.keys(titles).join(" / ")));
   const { state } = options;
   if (state !== undefined && parseDatabaseAddress(state).kind !== "redis")
-    throw badOptionError("--state", state, "redis://HOST:6379/0");
+    throw badOptionError("--state", state, verbatim("redis://HOST:6379/0"));
   return {
     engine: engine as Engine,
     zookeeper: options.zookeeper,

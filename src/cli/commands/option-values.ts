@@ -40,7 +40,7 @@ function parseInteger(option: string, value: string, min: number, max?: number):
 }
 
 /** `wants` is a pattern such as COMPONENT=COUNT, or a text. */
-export function badOptionError(option: string, value: string, wants: string | Text): StormLabError {
+export function badOptionError(option: string, value: string, wants: Text): StormLabError {
   return new StormLabError({
     code: "SL-COMMAND-VALUE",
     what: { en: `${option} is ${JSON.stringify(value)}`, zh: `${option} 的值是 ${JSON.stringify(value)}` },

@@ -26,8 +26,11 @@ export const remoteConfValueCommand = defineCommand({
     const conf = readJson(json) as Readonly<Record<string, unknown>>;
     if (!Object.hasOwn(conf, key)) {
       throw unknownKeyError(key, Object.keys(conf), "remoteconfvalue", {
-        what: `nimbus has no ${key}`,
-        why: "it is misspelt, or it is not a key of nimbus' configuration",
+        what: { en: `nimbus has no ${key}`, zh: `nimbus 没有 ${key}` },
+        why: {
+          en: "it is misspelt, or it is not a key of nimbus' configuration",
+          zh: "它拼错了，或者它不是 nimbus 的配置项",
+        },
       });
     }
     printConfValue(context, key, conf[key]);

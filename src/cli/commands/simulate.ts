@@ -149,7 +149,10 @@ async function runFullSimulation(
   const durationMs = options.duration * 1000;
   const actions = simulation.parseActions(options.do ?? "", nodes);
   if (typeof actions === "string")
-    throw badOptionError("--do", actions, "acts in the order of time, such as 5 submit, 9.5 kill zk1");
+    throw badOptionError("--do", actions, {
+      en: "acts in the order of time, such as 5 submit, 9.5 kill zk1",
+      zh: "按时间排序的动作，比如 5 submit, 9.5 kill zk1",
+    });
   const run = { nodes, seed, topologies, faults: parseFaultKinds(options.faults, faultKinds), durationMs, actions };
   const events: SimulationEvent[] = [];
   const onEvent = (event: SimulationEvent) => {
@@ -188,6 +191,10 @@ function parseFaultKinds(value: string | boolean | undefined, kinds: readonly Fa
   if (typeof value !== "string") return kinds;
   const names = value.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !kinds.some((kind) => kind === name));
-  if (unknown !== undefined) throw badOptionError("--faults", unknown, `some of ${kinds.join(",")}`);
+  if (unknown !== undefined)
+    throw badOptionError("--faults", unknown, {
+      en: `some of ${kinds.join(",")}`,
+      zh: `${kinds.join(",")} 中的若干项`,
+    });
   return kinds.filter((kind) => names.includes(kind));
 }

@@ -3,7 +3,7 @@ import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 /** `parent`: the command that starts `PARENT-worker`. */
-export function startedManuallyError(parent: string, hint: string | Text): StormLabError {
+export function startedManuallyError(parent: string, hint: Text): StormLabError {
   return new StormLabError({
     code: "SL-WORKER-ALONE",
     what: { en: `${parent}-worker was started by hand`, zh: `${parent}-worker 是手工启动的` },

@@ -2,7 +2,15 @@
  * The texts that commands show to people. Data for programs (`-o json`), lines that Storm's own commands print in exactly these words
  * (list, kill, activate, monitor …), and logs are elsewhere.
  */
-import { type Catalogue, createTranslator, formatTable, type Row, type Translator } from "../../platform/i18n/index.ts";
+import {
+  type Catalogue,
+  createTranslator,
+  formatTable,
+  localize,
+  type Row,
+  type Text,
+  type Translator,
+} from "../../platform/i18n/index.ts";
 import type { CommandContext, GlobalOptions } from "../command.ts";
 
 export type CommandTranslator = Translator<keyof typeof texts>;
@@ -16,9 +24,11 @@ export function getCommandTranslator({
 }
 
 /** Prints a line to standard error. The command goes on. */
-export function warn(context: Pick<CommandContext, "globals" | "stderr">, text: string): void {
+export function warn(context: Pick<CommandContext, "globals" | "stderr">, text: string | Text): void {
   const { stderr } = context;
-  stderr.write(`${stderr.style("yellow", getCommandTranslator(context)("warning"))} ${text}\n`);
+  stderr.write(
+    `${stderr.style("yellow", getCommandTranslator(context)("warning"))} ${localize(context.globals.language, text)}\n`,
+  );
 }
 
 /** Prints `text` for a person, or `data` as a line of JSON for a program. */

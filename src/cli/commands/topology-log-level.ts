@@ -59,7 +59,10 @@ function parseSettings({ options }: CommandInput<typeof setLogLevelCommand>): Ma
 function parseSetting(arg: string): [string, LogLevel] {
   const [, logger = "", level = "", , seconds] = /^([^=]+)=([^:=]+)(:([^:=]+))?$/.exec(arg) ?? [];
   if (!levels.includes(level))
-    throw badOptionError("--log-setting", arg, `LOGGER=LEVEL[:SECONDS] (LEVEL: ${levels.join(" ")})`);
+    throw badOptionError("--log-setting", arg, {
+      en: `LOGGER=LEVEL[:SECONDS] (LEVEL: ${levels.join(" ")})`,
+      zh: `LOGGER=LEVEL[:SECONDS]（LEVEL：${levels.join(" ")}）`,
+    });
   const timeout = integer(0).parse(seconds ?? "0", "--log-setting");
   return [logger, { action: "UPDATE", target_log_level: level, reset_log_level_timeout_secs: timeout }];
 }

@@ -1,6 +1,7 @@
 /** `storm-lab rebalance NAME` changes the numbers of workers and executors, the resources and the conf, with Storm's options. */
 
 import { getErrorMessage, isRecord, readJson, writeJson } from "../../platform/base/index.ts";
+import { verbatim } from "../../platform/i18n/index.ts";
 import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
@@ -82,7 +83,7 @@ async function parseRebalanceOptions({ options }: CommandInput<typeof rebalanceC
 function parseExecutorCount(arg: string): readonly [string, number] {
   const at = arg.lastIndexOf("=");
 
-  if (at <= 0) throw badOptionError("--executor", arg, "COMPONENT=COUNT");
+  if (at <= 0) throw badOptionError("--executor", arg, verbatim("COMPONENT=COUNT"));
   return [arg.slice(0, at), integer(1).parse(arg.slice(at + 1), "--executor")];
 }
 

@@ -223,6 +223,10 @@ function parseVersion({ options }: ZkInputs["set" | "delete"]): number {
 
 function parseAuth(text: string): { scheme: string; auth: Buffer } {
   const colon = text.indexOf(":");
-  if (colon < 1) throw badOptionError("--auth", text, "SCHEME:DATA, such as digest:user:password");
+  if (colon < 1)
+    throw badOptionError("--auth", text, {
+      en: "SCHEME:DATA, such as digest:user:password",
+      zh: "SCHEME:DATA，比如 digest:user:password",
+    });
   return { scheme: text.slice(0, colon), auth: Buffer.from(text.slice(colon + 1)) };
 }

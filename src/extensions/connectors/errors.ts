@@ -1,5 +1,7 @@
 /** The errors of impossible sources and sinks. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { verbatim } from "../../platform/i18n/index.ts";
 
 export function missingAdditionalKeyError(dataType: string): StormLabError {
   return new StormLabError({
@@ -12,7 +14,7 @@ export function missingAdditionalKeyError(dataType: string): StormLabError {
       en: "All entries are kept under one additional key. The key of a tuple only names an entry.",
       zh: "它的条目都放在一个 additionalKey 下面；tuple 的键只是条目的名字。",
     },
-    hint: `new RedisDataTypeDescription("${dataType}", "wordCount")`,
+    hint: verbatim(`new RedisDataTypeDescription("${dataType}", "wordCount")`),
     exitCode: exitCodes.usage,
   });
 }

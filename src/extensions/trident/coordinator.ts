@@ -283,9 +283,18 @@ export class MasterBatchCoordinator extends BaseRichSpout {
 function coordinatorReplacedError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-COORDINATOR",
-    what: `another Trident coordinator has taken over the stream at ${path} in ZooKeeper`,
-    why: "nimbus has moved the tasks of this worker, or two topologies have a stream with the same name",
-    hint: "if two topologies share this name, change it in one newStream; after a move you need not do anything",
+    what: {
+      en: `another Trident coordinator has taken over the stream at ${path} in ZooKeeper`,
+      zh: `另一个 Trident 协调器接管了 ZooKeeper 里 ${path} 处的 stream`,
+    },
+    why: {
+      en: "nimbus has moved the tasks of this worker, or two topologies have a stream with the same name",
+      zh: "nimbus 移走了这个 worker 的 task，或者两个 topology 有同名的 stream",
+    },
+    hint: {
+      en: "if two topologies share this name, change it in one newStream; after a move you need not do anything",
+      zh: "如果两个 topology 用了同一个名字，在其中一个的 newStream 里改名；如果只是 task 被移走，你什么都不用做",
+    },
     exitCode: exitCodes.refused,
   });
 }

@@ -78,9 +78,18 @@ export function select({ node }: Flow, selected: readonly string[]): Selection {
   const near = findNearest(unknown, [...node.fields], 2);
   throw new StormLabError({
     code: "SL-FIELD-UNKNOWN",
-    what: `an operation of a Trident stream asks for the field "${unknown}"`,
-    why: `the stream has: ${node.fields.join(", ") || "no fields"}`,
-    hint: near === null ? "correct the name of the field" : `did you mean ${near}?`,
+    what: {
+      en: `an operation of a Trident stream asks for the field "${unknown}"`,
+      zh: `Trident stream 的一个操作要用字段“${unknown}”`,
+    },
+    why: {
+      en: `the stream has: ${node.fields.join(", ") || "no fields"}`,
+      zh: `这个 stream 的字段：${node.fields.join(", ") || "无"}`,
+    },
+    hint:
+      near === null
+        ? { en: "correct the name of the field", zh: "改正字段名" }
+        : { en: `did you mean ${near}?`, zh: `你是想写 ${near} 吗？` },
     exitCode: exitCodes.usage,
   });
 }
@@ -95,9 +104,12 @@ export function withFields({ node }: Flow, added: readonly string[]): readonly s
 function repeatedFieldError(field: string, fields: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-FIELD",
-    what: `an operation adds the field "${field}" to a Trident stream that has it already`,
-    why: `the stream has: ${fields.join(", ")}`,
-    hint: "choose another name, or project the stream first",
+    what: {
+      en: `an operation adds the field "${field}" to a Trident stream that has it already`,
+      zh: `一个操作给 Trident stream 添加字段“${field}”，但它已经有这个字段了`,
+    },
+    why: { en: `the stream has: ${fields.join(", ")}`, zh: `这个 stream 的字段：${fields.join(", ")}` },
+    hint: { en: "choose another name, or project the stream first", zh: "换一个名字，或先对 stream 做 project" },
     exitCode: exitCodes.usage,
   });
 }

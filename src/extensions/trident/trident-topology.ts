@@ -1,5 +1,7 @@
 /** A Trident topology begins here. Source: TridentTopology of Storm 2.8. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { LocalDRPC } from "../../storm/drpc/topology/index.ts";
 import { type FieldList, type IRichSpout, type StormTopology, toFieldNames } from "../../storm/topology/index.ts";
 import { addOperation, begin, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
@@ -77,7 +79,10 @@ export class TridentTopology {
     const fields = first.getOutputFields();
     const other = flows.find(({ node }) => node.fields.length !== fields.length)?.node.fields;
     if (other !== undefined)
-      throw fieldMismatchError(`merge got streams with the fields (${fields.join(", ")}) and (${other.join(", ")})`);
+      throw fieldMismatchError({
+        en: `merge got streams with the fields (${fields.join(", ")}) and (${other.join(", ")})`,
+        zh: `merge 收到的 stream 的字段分别是（${fields.join(", ")}）和（${other.join(", ")}）`,
+      });
     const inputs = flows.map((flow) => select(flow, flow.node.fields));
     return new Stream(addOperation(flows, { fields, make: () => new ProjectStep(inputs) }));
   }
@@ -94,7 +99,10 @@ export class TridentTopology {
     const keyLength = parts[0]?.side.key.indexes.length ?? 0;
     const given = parts.reduce((sum, { side }) => sum + side.rest.indexes.length, keyLength);
     if (fields.length !== given)
-      throw fieldMismatchError(`join makes ${given} field(s), but its output fields are (${fields.join(", ")})`);
+      throw fieldMismatchError({
+        en: `join makes ${given} field(s), but its output fields are (${fields.join(", ")})`,
+        zh: `join 产生 ${given} 个字段，但它的输出字段是（${fields.join(", ")}）`,
+      });
     const flows = parts.map(({ flow }) => flow) as [Flow, ...Flow[]];
     return new Stream(addOperation(flows, { fields, make: () => new JoinStep(parts.map(({ side }) => side)) }));
   }
@@ -131,19 +139,34 @@ function toBatchSpout<M>(spout: AnySource<M>): ITridentSpout<M> | ITridentSpout<
 function badStreamIdError(streamId: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-STREAM",
-    what: `the stream id ${JSON.stringify(streamId)} is empty, has a / or +, or is used twice`,
-    why: "ZooKeeper saves the position of the stream under this id",
-    hint: "give each newStream a different name without / and +",
+    what: {
+      en: `the stream id ${JSON.stringify(streamId)} is empty, has a / or +, or is used twice`,
+      zh: `stream id ${JSON.stringify(streamId)} 是空的、含有 / 或 +，或者用了两次`,
+    },
+    why: {
+      en: "ZooKeeper saves the position of the stream under this id",
+      zh: "ZooKeeper 用这个 id 保存 stream 的位置",
+    },
+    hint: {
+      en: "give each newStream a different name without / and +",
+      zh: "给每个 newStream 起一个不同的名字，不要含 / 和 +",
+    },
     exitCode: exitCodes.usage,
   });
 }
 
-function fieldMismatchError(what: string): StormLabError {
+function fieldMismatchError(what: Text): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-FIELD",
     what,
-    why: "merged streams must have the same number of fields; a join names its key once, then all other fields",
-    hint: "drop fields with project first, or give the join one output name for each field",
+    why: {
+      en: "merged streams must have the same number of fields; a join names its key once, then all other fields",
+      zh: "合并的 stream 必须有相同数量的字段；join 先把 key 命名一次，再命名其余所有字段",
+    },
+    hint: {
+      en: "drop fields with project first, or give the join one output name for each field",
+      zh: "先用 project 去掉多余的字段，或给 join 的每个字段一个输出名",
+    },
     exitCode: exitCodes.usage,
   });
 }
@@ -151,9 +174,12 @@ function fieldMismatchError(what: string): StormLabError {
 function noResultStreamError(functionName: string, ends: number): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-ANSWER",
-    what: `the stream of the DRPC function "${functionName}" has ${ends} ends`,
-    why: "it must have one end, which gives the answer to a call",
-    hint: "merge the ends, or remove those that nobody needs",
+    what: {
+      en: `the stream of the DRPC function "${functionName}" has ${ends} ends`,
+      zh: `DRPC 函数“${functionName}”的 stream 有 ${ends} 个终点`,
+    },
+    why: { en: "it must have one end, which gives the answer to a call", zh: "它必须只有一个终点，由它给出调用的结果" },
+    hint: { en: "merge the ends, or remove those that nobody needs", zh: "合并这些终点，或删掉用不到的" },
     exitCode: exitCodes.usage,
   });
 }

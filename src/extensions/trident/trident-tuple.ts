@@ -1,4 +1,5 @@
 /** The tuple that an operation of a Trident stream gets: the fields that it asked for, by name. */
+import type { Text } from "../../platform/i18n/index.ts";
 import { Fields, NamedValues, type Values } from "../../storm/topology/index.ts";
 
 /** The fields that an operation asked for, in its order. */
@@ -19,8 +20,8 @@ export class TridentTuple extends NamedValues {
     return this.fields;
   }
 
-  protected describe(): string {
-    return "a tuple of a Trident stream";
+  protected describe(): Text {
+    return { en: "a tuple of a Trident stream", zh: "Trident stream 的一个 tuple" };
   }
 }
 

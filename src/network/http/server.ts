@@ -114,9 +114,18 @@ export class Server implements HttpServer {
 function listenFault({ name, portKey }: HttpServerOptions, where: string, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-HTTP-LISTEN",
-    what: `${name} cannot listen on ${where}: ${getErrorMessage(cause)}`,
-    why: "another process uses the port, this user may not use it, or the address is not one of this machine",
-    hint: `end the process that has the port (${listPortsCommand} names it), or set another ${portKey}; or correct the address`,
+    what: {
+      en: `${name} cannot listen on ${where}: ${getErrorMessage(cause)}`,
+      zh: `${name} 无法在 ${where} 上监听：${getErrorMessage(cause)}`,
+    },
+    why: {
+      en: "another process uses the port, this user may not use it, or the address is not one of this machine",
+      zh: "端口被另一个进程占用，当前用户无权使用它，或者这个地址不属于本机",
+    },
+    hint: {
+      en: `end the process that has the port (${listPortsCommand} names it), or set another ${portKey}; or correct the address`,
+      zh: `结束占用端口的进程（${listPortsCommand} 可以找到它），或另设一个 ${portKey}；或者改正地址`,
+    },
     exitCode: exitCodes.preflight,
     cause,
   });

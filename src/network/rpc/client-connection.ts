@@ -4,6 +4,7 @@
  */
 
 import { FrameDecoder, getErrorMessage } from "../../platform/base/index.ts";
+import { verbatim } from "../../platform/i18n/index.ts";
 import {
   type Method,
   messageType,
@@ -101,7 +102,8 @@ export class ClientConnection {
       const id = this.#nextId();
       this.#write(method, id, args);
       const dueMs = this.#runtime.clock.monotonicMs() + timeoutMs;
-      const onAbort = (): void => this.#removeCall(id)?.reject(abortedError(this.#label, method.name, signal?.reason));
+      const onAbort = (): void =>
+        this.#removeCall(id)?.reject(abortedError(this.#label, verbatim(method.name), signal?.reason));
       const settle = (end: (value: unknown) => void) => (value: unknown) => {
         signal?.removeEventListener("abort", onAbort);
         end(value);
@@ -119,11 +121,17 @@ export class ClientConnection {
 
   #checkCall(method: string, signal: AbortSignal | undefined): Error | null {
     if (this.#end !== null) return connectionLostError(this.#label, null, this.#end);
-    if (signal?.aborted === true) return abortedError(this.#label, method, signal.reason);
+    if (signal?.aborted === true) return abortedError(this.#label, verbatim(method), signal.reason);
     const waiting = this.#calls.size + this.#abandoned.size;
-    if (waiting >= this.#limits.callsMax) return busyError(this.#label, method, `${waiting} calls wait for answers`);
+    if (waiting >= this.#limits.callsMax)
+      return busyError(this.#label, method, {
+        en: `${waiting} calls wait for answers`,
+        zh: `${waiting} 个调用在等待回答`,
+      });
     const unsent = this.#socket.bufferedBytes;
-    return unsent > unsentBytesMax ? busyError(this.#label, method, `${unsent} bytes wait to be sent`) : null;
+    return unsent > unsentBytesMax
+      ? busyError(this.#label, method, { en: `${unsent} bytes wait to be sent`, zh: `${unsent} 字节在等待发送` })
+      : null;
   }
 
   /** Throws `SL-THRIFT-VALUE` before anything of the call is sent. */

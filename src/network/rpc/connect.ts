@@ -91,7 +91,7 @@ function createCalls<M extends Methods>(service: Service<M>, connection: ClientC
 async function raceAbort(connecting: Promise<Socket>, signal: AbortSignal | undefined, where: string): Promise<Socket> {
   if (signal === undefined) return connecting;
   const { promise: aborted, reject } = Promise.withResolvers<never>();
-  const onAbort = (): void => reject(abortedError(where, "The connection", signal.reason));
+  const onAbort = (): void => reject(abortedError(where, { en: "The connection", zh: "连接" }, signal.reason));
   if (signal.aborted) onAbort();
   else signal.addEventListener("abort", onAbort, { once: true });
   try {

@@ -29,12 +29,12 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 export interface ErrorParts {
   /** Stable, `SL-` followed by capitals and dashes; registered in `error-codes.ts` of the module that throws it. */
   readonly code: ErrorCode;
-  /** One sentence: what went wrong, with the offending value in it. In every language where students meet it. */
-  readonly what: string | Text;
+  /** One sentence: what went wrong, with the offending value in it. */
+  readonly what: Text;
   /** One sentence: the usual cause. */
-  readonly why: string | Text;
+  readonly why: Text;
   /** One sentence or command: the way out. `suggest` makes one that has commands. */
-  readonly hint: string | Text | Hint;
+  readonly hint: Text | Hint;
   /** Default: `exitCodes.bug`. */
   readonly exitCode?: ExitCode;
   /** Whether the same call may succeed later without a change by the caller. Default: false. */
@@ -72,17 +72,19 @@ export class StormLabError extends Error {
   readonly details: Readonly<Record<string, string>>;
   /** The stack frames of the user's code that led to the error. Default: none. */
   readonly trace: readonly string[];
-  /** The texts in every language in which they were given. */
+  /** The three texts in every language. */
   readonly messages: Pick<ErrorParts, "what" | "why" | "hint">;
 
   /** Makes an error from its code, what happened, why, and what to try. */
   constructor(parts: ErrorParts) {
-    super(toEnglish(parts.what), parts.cause === undefined ? undefined : { cause: parts.cause });
-    const { what, why, hint } = parts;
+    const what = toText(parts.what);
+    const why = toText(parts.why);
+    const hint = toText(parts.hint);
+    super(what.en, parts.cause === undefined ? undefined : { cause: parts.cause });
     this.messages = { what, why, hint };
     this.code = parts.code;
-    this.why = toEnglish(why);
-    this.hint = toEnglish(hint);
+    this.why = why.en;
+    this.hint = hint.en;
     this.exitCode = parts.exitCode ?? exitCodes.bug;
     this.retriable = parts.retriable ?? false;
     this.trace = parts.trace ?? [];
@@ -136,8 +138,9 @@ export function formatErrorLine({ code, message, why, hint }: StormLabError): st
   return `${code} ${withPeriod(message)} Why: ${withPeriod(why)} Try: ${hint}`;
 }
 
-function toEnglish(text: string | Text): string {
-  return typeof text === "string" ? text : text.en;
+/** User code without types, and an older storm-lab in another process, may give a plain string. */
+function toText(text: string | Text): Text {
+  return typeof text === "string" ? { en: text, zh: text } : text;
 }
 
 /** What an error code means, and what to do about it. */

@@ -7,13 +7,12 @@ export interface Hint extends Text {
 }
 
 /**
- * Returns a hint whose text has `commands` in the places of `{0}`, `{1}` and so on. A string stands for the text in every language.
+ * Returns a hint whose text has `commands` in the places of `{0}`, `{1}` and so on.
  *
  * @example
  * suggest({ en: "{0}   shows the names", zh: "{0}   列出名字" }, "storm-lab ps");
  */
-export function suggest(text: string | Text, ...commands: readonly string[]): Hint {
-  const { en, zh } = toHint(text);
+export function suggest({ en, zh }: Text, ...commands: readonly string[]): Hint {
   const fill = (template: string) =>
     template.replaceAll(/\{(\d)\}/g, (match, index) => commands[Number(index)] ?? match);
   return { en: fill(en), zh: fill(zh), commands };
@@ -21,12 +20,12 @@ export function suggest(text: string | Text, ...commands: readonly string[]): Hi
 
 /** Returns a hint that is only this command line. */
 export function suggestCommand(command: string): Hint {
-  return suggest("{0}", command);
+  return { en: command, zh: command, commands: [command] };
 }
 
 /** A text that is no hint yet has no commands. */
-export function toHint(text: string | Text | Hint): Hint {
-  return typeof text === "string" ? { en: text, zh: text, commands: [] } : { commands: [], ...text };
+export function toHint(text: Text | Hint): Hint {
+  return { commands: [], ...text };
 }
 
 /** Returns the hint after `rewrite` has changed each of its commands, also in the text. */

@@ -134,8 +134,8 @@ export function databaseEvictsError(shown: string, policy: string): StormLabErro
 export function databaseClosedError(): StormLabError {
   return new StormLabError({
     code: "SL-DATABASE-CLOSED",
-    what: "A database was used after it was closed.",
-    why: "Some code still writes to it.",
-    hint: "Await all writes before close.",
+    what: { en: "A database was used after it was closed.", zh: "数据库关闭之后又被使用了" },
+    why: { en: "Some code still writes to it.", zh: "还有代码在写它" },
+    hint: { en: "Await all writes before close.", zh: "在 close 之前 await 所有写操作" },
   });
 }

@@ -118,8 +118,11 @@ const absentLinks: Links = {
 function linksAbsentError(): StormLabError {
   return new StormLabError({
     code: "SL-LINKS-ABSENT",
-    what: "This process cannot exchange tuples with other workers.",
-    why: "This process was started without ZeroMQ.",
-    hint: "This is a mistake in storm-lab: run the command again with --verbose, and report what it prints.",
+    what: { en: "This process cannot exchange tuples with other workers.", zh: "这个进程无法与其他 worker 交换 tuple" },
+    why: { en: "This process was started without ZeroMQ.", zh: "这个进程启动时没有加载 ZeroMQ" },
+    hint: {
+      en: "This is a mistake in storm-lab: run the command again with --verbose, and report what it prints.",
+      zh: "这是 storm-lab 的 bug：加上 --verbose 再运行一次，把输出报告给我们",
+    },
   });
 }

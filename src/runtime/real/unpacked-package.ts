@@ -2,11 +2,13 @@
  * The executable loads its own code from itself, but labs are files that students read, copy and run. These files are unpacked when first
  * needed, once for each user and build.
  */
+
 import { createHash } from "node:crypto";
 import { lstatSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
+import { verbatim } from "../../platform/i18n/index.ts";
 import { readEmbeddedFiles } from "./embedded-files.ts";
 
 /** Returns the folder. Throws SL-PACKAGE-UNPACK. */
@@ -26,7 +28,7 @@ export function ensureUnpackedPackage(): string {
   throw new StormLabError({
     code: "SL-PACKAGE-UNPACK",
     what: { en: "the files of the labs and the web page cannot be written", zh: "无法写出实验和网页的文件" },
-    why: refusals.join("; "),
+    why: verbatim(refusals.join("; ")),
     hint: {
       en: "name a folder where you can write: XDG_CACHE_HOME=/path storm-lab …",
       zh: "指定一个属于你自己、可以写入的文件夹：XDG_CACHE_HOME=/path storm-lab …",

@@ -201,9 +201,18 @@ function uncaughtError(label: string, nowUs: number, cause: unknown): StormLabEr
   const message = cause instanceof Error ? cause.message : String(cause);
   return new StormLabError({
     code: "SL-SIM-UNCAUGHT",
-    what: `${label} ended by an error at ${(nowUs / 1000).toFixed(3)} ms that nothing caught: ${message}`,
-    why: "A callback threw, or the promise of the program's main was rejected.",
-    hint: 'Correct the code that threw. If the test expects this, make the simulated world with { uncaught: "end the process" }.',
+    what: {
+      en: `${label} ended by an error at ${(nowUs / 1000).toFixed(3)} ms that nothing caught: ${message}`,
+      zh: `${label} 在 ${(nowUs / 1000).toFixed(3)} ms 时因未捕获的错误而结束：${message}`,
+    },
+    why: {
+      en: "A callback threw, or the promise of the program's main was rejected.",
+      zh: "一个回调抛出了错误，或者程序 main 的 promise 被拒绝",
+    },
+    hint: {
+      en: 'Correct the code that threw. If the test expects this, make the simulated world with { uncaught: "end the process" }.',
+      zh: '改正抛出错误的代码。如果这是测试的预期，创建模拟世界时加上 { uncaught: "end the process" }',
+    },
     cause,
   });
 }

@@ -94,16 +94,25 @@ export class Scheduler {
 
 const alreadyRunning: ErrorParts = {
   code: "SL-SIM-RUNNING",
-  what: "The simulated world is already running.",
-  why: "run, until or finish was called before an earlier call had ended.",
-  hint: "Await each call before the next one.",
+  what: { en: "The simulated world is already running.", zh: "模拟世界已经在运行" },
+  why: {
+    en: "run, until or finish was called before an earlier call had ended.",
+    zh: "上一次调用还没结束，就又调用了 run、until 或 finish",
+  },
+  hint: { en: "Await each call before the next one.", zh: "每次调用都先 await，再进行下一次" },
 };
 
 function runawayError(timeUs: number): ErrorParts {
   return {
     code: "SL-SIM-RUNAWAY",
-    what: `More than ${eventsAtOneTime} events happened at ${timeUs / 1000} ms of virtual time.`,
-    why: "Some code keeps scheduling events without any delay.",
-    hint: "Look at the timeline of the seed for the process that repeats itself.",
+    what: {
+      en: `More than ${eventsAtOneTime} events happened at ${timeUs / 1000} ms of virtual time.`,
+      zh: `在虚拟时间 ${timeUs / 1000} ms 发生了超过 ${eventsAtOneTime} 个事件`,
+    },
+    why: { en: "Some code keeps scheduling events without any delay.", zh: "有代码在不断安排没有延迟的事件" },
+    hint: {
+      en: "Look at the timeline of the seed for the process that repeats itself.",
+      zh: "在这个随机种子的时间线里找出不断重复的进程",
+    },
   };
 }

@@ -291,26 +291,38 @@ export class SimulatedWorld {
 function hostIsDownError(name: string): ErrorParts {
   return {
     code: "SL-SIM-HOST",
-    what: `The simulated host ${name} is off.`,
-    why: "powerOff was called for it and powerOn was not.",
-    hint: `Call world.powerOn("${name}") first.`,
+    what: { en: `The simulated host ${name} is off.`, zh: `模拟主机 ${name} 已关机` },
+    why: { en: "powerOff was called for it and powerOn was not.", zh: "对它调用了 powerOff，之后没有调用 powerOn" },
+    hint: { en: `Call world.powerOn("${name}") first.`, zh: `先调用 world.powerOn("${name}")` },
   };
 }
 
 function noSuchProgramError(name: string): ErrorParts {
   return {
     code: "SL-SIM-PROGRAM",
-    what: `The simulated world knows no program ${name}.`,
-    why: "registerProgram was not called for it.",
-    hint: `Call world.registerProgram("${name}", main) first.`,
+    what: { en: `The simulated world knows no program ${name}.`, zh: `模拟世界里没有程序 ${name}` },
+    why: { en: "registerProgram was not called for it.", zh: "没有为它调用 registerProgram" },
+    hint: {
+      en: `Call world.registerProgram("${name}", main) first.`,
+      zh: `先调用 world.registerProgram("${name}", main)`,
+    },
   };
 }
 
 function missedDeadlineError(what: string, nowMs: number, seed: number): ErrorParts {
   return {
     code: "SL-SIM-DEADLINE",
-    what: `At ${nowMs.toFixed(3)} ms of virtual time this had not happened: ${what} (seed ${seed}).`,
-    why: "The deadline passed, or nothing was left that could happen.",
-    hint: "Run the seed again with a timeline to see what happened instead.",
+    what: {
+      en: `At ${nowMs.toFixed(3)} ms of virtual time this had not happened: ${what} (seed ${seed}).`,
+      zh: `到虚拟时间 ${nowMs.toFixed(3)} ms 时，这件事还没有发生：${what}（随机种子 ${seed}）`,
+    },
+    why: {
+      en: "The deadline passed, or nothing was left that could happen.",
+      zh: "期限已过，或者已经没有任何事情可以发生",
+    },
+    hint: {
+      en: "Run the seed again with a timeline to see what happened instead.",
+      zh: "带上时间线再运行这个随机种子，看看实际发生了什么",
+    },
   };
 }

@@ -38,9 +38,15 @@ async function* readChunks(
 function truncatedBlobError(key: string, size: number, received: number): StormLabError {
   return new StormLabError({
     code: "SL-BLOB-CUT",
-    what: `the blob ${key} has ${received} bytes instead of ${size}`,
-    why: "it changed during the download, or the file on nimbus' disk is damaged",
-    hint: "download it again",
+    what: {
+      en: `the blob ${key} has ${received} bytes instead of ${size}`,
+      zh: `blob ${key} 有 ${received} 字节，而不是 ${size} 字节`,
+    },
+    why: {
+      en: "it changed during the download, or the file on nimbus' disk is damaged",
+      zh: "它在下载期间变了，或者 nimbus 磁盘上的文件损坏了",
+    },
+    hint: { en: "download it again", zh: "重新下载" },
     exitCode: exitCodes.refused,
     retriable: true,
   });

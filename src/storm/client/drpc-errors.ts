@@ -1,5 +1,7 @@
 /** Says for each DRPC server why it did not answer. */
+
 import { exitCodes, getErrorMessage, StormLabError, suggest } from "../../platform/base/index.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import { DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
 
 export interface ServerFailure {
@@ -13,10 +15,16 @@ export function noDRPCServerError(functionName: string, failures: readonly Serve
   );
   return new StormLabError({
     code: "SL-DRPC-NO-SERVER",
-    what: `no DRPC server answers the call of "${functionName}" (${[...reasons.keys()].join(", ")})`,
-    why: [...reasons.values()].join("; "),
+    what: {
+      en: `no DRPC server answers the call of "${functionName}" (${[...reasons.keys()].join(", ")})`,
+      zh: `没有 DRPC 服务器回答对“${functionName}”的调用（${[...reasons.keys()].join(", ")}）`,
+    },
+    why: verbatim([...reasons.values()].join("; ")),
     hint: suggest(
-      "{0}   starts a stopped one; {1}   adds one; {2}   needs no cluster",
+      {
+        en: "{0}   starts a stopped one; {1}   adds one; {2}   needs no cluster",
+        zh: "{0}   启动已停止的服务器；{1}   添加一个；{2}   不需要集群",
+      },
       "storm-lab start",
       "storm-lab scale drpc=1",
       "storm-lab drpc --standalone",
@@ -30,9 +38,12 @@ export function noDRPCServerError(functionName: string, failures: readonly Serve
 export function noDRPCServersConfiguredError(): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-NO-SERVER",
-    what: "the address of the DRPC server is missing",
-    why: "the configuration has no drpc.servers",
-    hint: "name one: --server HOST:3772, or drpc.servers in storm.yaml",
+    what: { en: "the address of the DRPC server is missing", zh: "缺少 DRPC 服务器的地址" },
+    why: { en: "the configuration has no drpc.servers", zh: "配置里没有 drpc.servers" },
+    hint: {
+      en: "name one: --server HOST:3772, or drpc.servers in storm.yaml",
+      zh: "指定一个：--server HOST:3772，或在 storm.yaml 里写 drpc.servers",
+    },
     exitCode: exitCodes.usage,
   });
 }
@@ -40,21 +51,39 @@ export function noDRPCServersConfiguredError(): StormLabError {
 /** A server says only "Timed Out" or "Request failed", as Storm's does. So the reason names the function. */
 export function withFunction(functionName: string, error: unknown): unknown {
   if (!DRPCExecutionException.is(error)) return error;
-  const reasons: Readonly<Record<string, string>> = {
-    SERVER_TIMEOUT: `No topology answered the call of ${functionName} within drpc.request.timeout.secs.`,
-    FAILED_REQUEST: `A bolt failed the call of ${functionName}, or its tuples timed out.`,
+  const reasons: Readonly<Record<string, Text>> = {
+    SERVER_TIMEOUT: {
+      en: `No topology answered the call of ${functionName} within drpc.request.timeout.secs.`,
+      zh: `在 drpc.request.timeout.secs 内没有 topology 回答 ${functionName} 的调用`,
+    },
+    FAILED_REQUEST: {
+      en: `A bolt failed the call of ${functionName}, or its tuples timed out.`,
+      zh: `有 bolt 让 ${functionName} 的调用失败了，或者它的 tuple 超时了`,
+    },
   };
-  const why = reasons[error.value.type ?? ""] ?? `The DRPC server refused the call of ${functionName}.`;
+  const why = reasons[error.value.type ?? ""] ?? {
+    en: `The DRPC server refused the call of ${functionName}.`,
+    zh: `DRPC 服务器拒绝了 ${functionName} 的调用`,
+  };
   return DRPCExecutionException.error(error.value, { why });
 }
 
 export function drpcTimeoutError(functionName: string, timeoutMs: number, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-DEADLINE",
-    what: `the call of "${functionName}" was not answered within ${timeoutMs} ms`,
-    why: "no topology answers this function, or it needs more time",
+    what: {
+      en: `the call of "${functionName}" was not answered within ${timeoutMs} ms`,
+      zh: `对“${functionName}”的调用在 ${timeoutMs} ms 内没有得到回答`,
+    },
+    why: {
+      en: "no topology answers this function, or it needs more time",
+      zh: "没有 topology 回答这个函数，或者它需要更多时间",
+    },
     hint: suggest(
-      "check the function's name; {0}   shows whether its topology runs; if so, raise --timeout or timeoutMs",
+      {
+        en: "check the function's name; {0}   shows whether its topology runs; if so, raise --timeout or timeoutMs",
+        zh: "检查函数名；{0}   显示它的 topology 是否在运行；如果在运行，调大 --timeout 或 timeoutMs",
+      },
       "storm-lab list",
     ),
     exitCode: exitCodes.deadline,

@@ -2,6 +2,7 @@
  * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that resume after the daemon was away. Use it like `await
  * ui.get("cluster/summary")`.
  */
+
 import {
   exitCodes,
   getErrorMessage,
@@ -10,6 +11,7 @@ import {
   suggest,
   suggestCommand,
 } from "../../platform/base/index.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import type { HttpResponseHead } from "../../platform/wire/http/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
@@ -214,8 +216,15 @@ function uiUnreachableError(url: string, reason: string, cause?: unknown): Storm
   return new StormLabError({
     code: "SL-UI-AWAY",
     what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
-    why: "it does not run, is busy, or another program uses its port",
-    hint: suggest("{0}   shows whether it runs; {1}   starts it", "storm-lab status", "storm-lab start ui1"),
+    why: {
+      en: "it does not run, is busy, or another program uses its port",
+      zh: "它没有运行、正忙，或者端口被另一个程序占用",
+    },
+    hint: suggest(
+      { en: "{0}   shows whether it runs; {1}   starts it", zh: "{0}   显示它是否在运行；{1}   启动它" },
+      "storm-lab status",
+      "storm-lab start ui1",
+    ),
     exitCode: exitCodes.noCluster,
     retriable: true,
     cause,
@@ -232,10 +241,10 @@ function requestRefusedError(target: string, status: number, text: string): Stor
   const error = new StormLabError({
     code: "SL-UI-REFUSED",
     what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
-    why: parseErrorMessage(text) ?? "it gives no reason",
+    why: parseErrorMessage(text) ?? { en: "it gives no reason", zh: "它没有说明原因" },
     hint:
       status === 401 || status === 403
-        ? 'read the section "Who may ask" in docs/ui.md'
+        ? { en: 'read the section "Who may ask" in docs/ui.md', zh: "阅读 docs/ui.zh.md 的“谁可以访问”一节" }
         : suggestCommand("storm-lab status"),
     exitCode: exitCodes.refused,
     retriable: status >= 500,
@@ -243,12 +252,12 @@ function requestRefusedError(target: string, status: number, text: string): Stor
   return Object.assign(error, { status });
 }
 
-function parseErrorMessage(text: string): string | null {
+function parseErrorMessage(text: string): Text | null {
   try {
     const parsed: unknown = JSON.parse(text);
     const message =
       typeof parsed === "object" && parsed !== null && "errorMessage" in parsed ? parsed.errorMessage : null;
-    return typeof message === "string" ? message : null;
+    return typeof message === "string" ? verbatim(message) : null;
   } catch {
     return null;
   }
@@ -257,9 +266,12 @@ function parseErrorMessage(text: string): string | null {
 function requestAbortedError(target: string): StormLabError {
   return new StormLabError({
     code: "SL-UI-ABORTED",
-    what: `the request ${target} was cancelled before the UI answered`,
-    why: "somebody pressed Ctrl-C, or the command was ending",
-    hint: "run the same command again",
+    what: {
+      en: `the request ${target} was cancelled before the UI answered`,
+      zh: `UI 还没回答，请求 ${target} 就被取消了`,
+    },
+    why: { en: "somebody pressed Ctrl-C, or the command was ending", zh: "有人按了 Ctrl-C，或者命令正在结束" },
+    hint: { en: "run the same command again", zh: "再运行一次同样的命令" },
     exitCode: exitCodes.interrupted,
   });
 }
@@ -267,9 +279,9 @@ function requestAbortedError(target: string): StormLabError {
 function notHttpError(url: string): StormLabError {
   return new StormLabError({
     code: "SL-UI-AWAY",
-    what: `${url} is not an address of a ui daemon`,
-    why: "the address must begin with http:",
-    hint: suggest("{0}   shows the right address", "storm-lab open --print"),
+    what: { en: `${url} is not an address of a ui daemon`, zh: `${url} 不是 ui 守护进程的地址` },
+    why: { en: "the address must begin with http:", zh: "地址必须以 http: 开头" },
+    hint: suggest({ en: "{0}   shows the right address", zh: "{0}   显示正确的地址" }, "storm-lab open --print"),
     exitCode: exitCodes.usage,
   });
 }

@@ -65,7 +65,10 @@ export class LeaderWrites {
       if (made.failed === 0) return false;
       if (made.error === "SL-ZK-NO-NODE") await this.#znodes.makePath(this.#paths.base("assignments"));
     }
-    throw stateError("SL-STATE-CONTENDED", `${path} was made and deleted by others again and again`);
+    throw stateError("SL-STATE-CONTENDED", {
+      en: `${path} was made and deleted by others again and again`,
+      zh: `${path} 被别人反复创建和删除`,
+    });
   }
 
   /**
@@ -107,7 +110,10 @@ export class LeaderWrites {
       }
       if ((await this.#znodes.read(assignment.path)) === null && (await this.#znodes.transact([base])) === null) return;
     }
-    throw stateError("SL-STATE-CONTENDED", `${base.path} could not be deleted: others write there`);
+    throw stateError("SL-STATE-CONTENDED", {
+      en: `${base.path} could not be deleted: others write there`,
+      zh: `无法删除 ${base.path}：别人在那里写入`,
+    });
   }
 
   /** Removes what the topology's workers have left. */

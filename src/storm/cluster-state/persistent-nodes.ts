@@ -133,7 +133,10 @@ async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: strin
       if (!passing.some((code) => isStormLabError(error, code))) throw error;
     }
   }
-  throw stateError("SL-STATE-CONTENDED", `${path} was written by others again and again`);
+  throw stateError("SL-STATE-CONTENDED", {
+    en: `${path} was written by others again and again`,
+    zh: `${path} 被别人反复写入`,
+  });
 }
 
 /** Returns false when another process was faster. */

@@ -50,7 +50,7 @@ export class TransactionalZnodes {
         if (!isStormLabError(error, "SL-ZK-CONNECTION-LOSS")) throw error;
       }
     }
-    throw stateError("SL-STATE-CONTENDED", `others write ${at} again and again`);
+    throw stateError("SL-STATE-CONTENDED", { en: `others write ${at} again and again`, zh: `别人在反复写入 ${at}` });
   }
 
   remove(path: string): Promise<void> {

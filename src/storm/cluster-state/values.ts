@@ -11,7 +11,11 @@ export function decodeValue<T>(type: StructType<T>, bytes: Uint8Array | null, pa
   try {
     return gzipThrift(type).decode(bytes ?? new Uint8Array());
   } catch (error) {
-    throw stateError("SL-STATE-VALUE", `the znode ${path} holds no ${type.name}`, error);
+    throw stateError(
+      "SL-STATE-VALUE",
+      { en: `the znode ${path} holds no ${type.name}`, zh: `znode ${path} 的内容不是 ${type.name}` },
+      error,
+    );
   }
 }
 
@@ -24,6 +28,9 @@ export function encodeVersion(version: number): Uint8Array {
 
 export function decodeVersion(bytes: Buffer | null, path: string): number {
   if (bytes?.length !== 4)
-    throw stateError("SL-STATE-VALUE", `${path} holds ${bytes?.length ?? 0} bytes, not a number`);
+    throw stateError("SL-STATE-VALUE", {
+      en: `${path} holds ${bytes?.length ?? 0} bytes, not a number`,
+      zh: `${path} 的内容是 ${bytes?.length ?? 0} 个字节，不是一个数`,
+    });
   return bytes.readInt32BE();
 }

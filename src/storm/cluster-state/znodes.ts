@@ -70,7 +70,10 @@ export class Znodes {
       if (await this.#execute([{ op: "setData", path, data }], { otherwise: "SL-ZK-NO-NODE" })) return;
       if (await this.create(path, data, acl)) return;
     }
-    throw stateError("SL-STATE-CONTENDED", `${path} was made and deleted by others again and again`);
+    throw stateError("SL-STATE-CONTENDED", {
+      en: `${path} was made and deleted by others again and again`,
+      zh: `${path} 被别人反复创建和删除`,
+    });
   }
 
   /**
@@ -86,7 +89,10 @@ export class Znodes {
       if (failure.error !== "SL-ZK-NO-NODE") throw unexpectedError(failure.error, path);
       await this.makePath(getParentPath(path));
     }
-    throw stateError("SL-STATE-CONTENDED", `the parents of ${path} were deleted by others again and again`);
+    throw stateError("SL-STATE-CONTENDED", {
+      en: `the parents of ${path} were deleted by others again and again`,
+      zh: `${path} 的父节点被别人反复删除`,
+    });
   }
 
   /**
@@ -131,7 +137,10 @@ export class Znodes {
       }
       if (await this.#deleteAll([path])) return;
     }
-    throw stateError("SL-STATE-CONTENDED", `others write below ${path} while it is deleted`);
+    throw stateError("SL-STATE-CONTENDED", {
+      en: `others write below ${path} while it is deleted`,
+      zh: `删除 ${path} 时，别人在它下面写入`,
+    });
   }
 
   async deleteBelow(path: string): Promise<void> {
@@ -191,12 +200,15 @@ function toWatchOptions(watch: (() => void) | undefined) {
 }
 
 function notLeaderError(path: string): Error {
-  return stateError(
-    "SL-STATE-NOT-LEADER",
-    `${path} was not written: this nimbus does not hold the leader latch any more`,
-  );
+  return stateError("SL-STATE-NOT-LEADER", {
+    en: `${path} was not written: this nimbus does not hold the leader latch any more`,
+    zh: `没有写入 ${path}：这个 nimbus 已不再持有 leader 锁`,
+  });
 }
 
 function unexpectedError(error: string, path: string): Error {
-  return stateError("SL-STATE-REFUSED", `ZooKeeper refused a write to ${path}: ${error}`);
+  return stateError("SL-STATE-REFUSED", {
+    en: `ZooKeeper refused a write to ${path}: ${error}`,
+    zh: `ZooKeeper 拒绝写入 ${path}：${error}`,
+  });
 }

@@ -22,7 +22,10 @@ export function listMappedBlobs(conf: Conf): MappedBlob[] {
 }
 
 export const blobMap: ConfRule = {
-  wants: 'a mapping such as {"KEY": {"localname": "NAME", "uncompress": false, "workerRestart": false}}',
+  wants: {
+    en: 'a mapping such as {"KEY": {"localname": "NAME", "uncompress": false, "workerRestart": false}}',
+    zh: '一个映射，比如 {"KEY": {"localname": "NAME", "uncompress": false, "workerRestart": false}}',
+  },
   isValid: (value) => mapping.isValid(value) && Object.values(value as object).every(isBlob),
 };
 

@@ -1,5 +1,7 @@
 /** Describes one key of storm.yaml. */
+
 import { isRecord } from "../../platform/base/index.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import type { ConfRule as Rule } from "../topology/index.ts";
 
 /**
@@ -12,10 +14,10 @@ export interface KeySpec {
   /** Undefined: Storm's defaults.yaml does not set it. */
   readonly default: unknown;
   readonly rule: Rule;
-  readonly meaning: string;
+  readonly meaning: Text;
   readonly honoured: KeySupport;
   /** Empty if the key is honoured. */
-  readonly why: string;
+  readonly why: Text;
   /** True: only the process that needs the value may know it. */
   readonly isSecret?: true;
   /** True: the key is not refused when a Java topology is submitted. */
@@ -26,27 +28,33 @@ export interface KeySpec {
 
 export type Keys = Readonly<Record<string, KeySpec>>;
 
-export function supported(byDefault: unknown, rule: Rule, meaning: string): KeySpec {
-  return { default: byDefault, rule, meaning, honoured: "yes", why: "" };
+export function supported(byDefault: unknown, rule: Rule, meaning: Text): KeySpec {
+  return { default: byDefault, rule, meaning, honoured: "yes", why: verbatim("") };
 }
 
-export function ignored(byDefault: unknown, rule: Rule, meaning: string, why: string): KeySpec {
+export function ignored(byDefault: unknown, rule: Rule, meaning: Text, why: Text): KeySpec {
   return { default: byDefault, rule, meaning, honoured: "no", why };
 }
 
-export function unsupported(byDefault: unknown, rule: Rule, meaning: string, why: string): KeySpec {
+export function unsupported(byDefault: unknown, rule: Rule, meaning: Text, why: Text): KeySpec {
   return { default: byDefault, rule, meaning, honoured: "refused", why };
 }
 
 /** Makes a key that only Apache Storm's own worker can honour. */
-export function javaOnly(rule: Rule, meaning: string): KeySpec {
-  const why = "only a Java topology can set it, and only when it is submitted";
+export function javaOnly(rule: Rule, meaning: Text): KeySpec {
+  const why = {
+    en: "only a Java topology can set it, and only when it is submitted",
+    zh: "只有 Java topology 可以设置它，而且只能在提交时设置",
+  };
   return { ...unsupported(null, nullable(rule), meaning, why), isForJava: true };
 }
 
 /** Makes a key that neither storm.yaml nor a rebalance may set. */
-export function submitOnly(rule: Rule, meaning: string): KeySpec {
-  const why = "only a topology can set it, and only when it is submitted";
+export function submitOnly(rule: Rule, meaning: Text): KeySpec {
+  const why = {
+    en: "only a topology can set it, and only when it is submitted",
+    zh: "只有 topology 可以设置它，而且只能在提交时设置",
+  };
   return { ...unsupported(null, nullable(rule), meaning, why), isForSubmit: true };
 }
 
@@ -55,59 +63,68 @@ export function secret(spec: KeySpec): KeySpec {
   return { ...spec, isSecret: true };
 }
 
-export const anything: Rule = { wants: "a value", isValid: () => true };
-export const text: Rule = { wants: "a string", isValid: (value) => typeof value === "string" };
+export const anything: Rule = { wants: { en: "a value", zh: "任意值" }, isValid: () => true };
+export const text: Rule = { wants: { en: "a string", zh: "字符串" }, isValid: (value) => typeof value === "string" };
 /** A user and a password, as ZooKeeper's digest scheme wants them. */
 export const userAndPassword: Rule = {
-  wants: "a string, user:password",
+  wants: { en: "a string, user:password", zh: "形如 user:password 的字符串" },
   isValid: (value) => typeof value === "string" && /^[^:\s]+:\S+$/.test(value),
 };
-export const boolean: Rule = { wants: "true or false", isValid: (value) => typeof value === "boolean" };
+export const boolean: Rule = {
+  wants: { en: "true or false", zh: "布尔值 true 或 false" },
+  isValid: (value) => typeof value === "boolean",
+};
 export const positive: Rule = {
-  wants: "a number above 0",
+  wants: { en: "a number above 0", zh: "大于 0 的数" },
   isValid: (value) => typeof value === "number" && Number.isFinite(value) && value > 0,
 };
 export const notNegative: Rule = {
-  wants: "a number, 0 or more",
+  wants: { en: "a number, 0 or more", zh: "不小于 0 的数" },
   isValid: (value) => typeof value === "number" && Number.isFinite(value) && value >= 0,
 };
 export const count: Rule = {
-  wants: "a whole number, 0 or more",
+  wants: { en: "a whole number, 0 or more", zh: "不小于 0 的整数" },
   isValid: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
 };
 export const atLeastOne: Rule = {
-  wants: "a whole number, 1 or more",
+  wants: { en: "a whole number, 1 or more", zh: "不小于 1 的整数" },
   isValid: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
 };
 const isPort = (value: unknown) => Number.isInteger(value) && (value as number) >= 0 && (value as number) <= 65_535;
 /** 0 chooses a free port. */
-export const port: Rule = { wants: "a port, 0 to 65535", isValid: isPort };
-export const portOrOff: Rule = { wants: "a port, or -1 for none", isValid: (value) => value === -1 || isPort(value) };
+export const port: Rule = { wants: { en: "a port, 0 to 65535", zh: "端口号（0 到 65535）" }, isValid: isPort };
+export const portOrOff: Rule = {
+  wants: { en: "a port, or -1 for none", zh: "端口号，或表示不使用的 -1" },
+  isValid: (value) => value === -1 || isPort(value),
+};
 /** A port that clients must know, so 0 cannot choose a free one. */
 export const fixedPortOrOff: Rule = {
-  wants: "a port, 1 to 65535, or -1 for none",
+  wants: { en: "a port, 1 to 65535, or -1 for none", zh: "端口号（1 到 65535），或表示不使用的 -1" },
   isValid: (value) => value !== 0 && portOrOff.isValid(value),
 };
 export const ports: Rule = {
-  wants: "a list of different ports",
+  wants: { en: "a list of different ports", zh: "由互不相同的端口号组成的列表" },
   isValid: (value) => Array.isArray(value) && value.every(isPort) && new Set(value).size === value.length,
 };
 export const texts: Rule = {
-  wants: "a list of strings",
+  wants: { en: "a list of strings", zh: "字符串列表" },
   isValid: (value) =>
     Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === "string" && one !== ""),
 };
 export const mapping: Rule = {
-  wants: "a mapping",
+  wants: { en: "a mapping", zh: "映射" },
   isValid: isRecord,
 };
 export const textOrTexts: Rule = {
-  wants: "a string or a list of strings",
+  wants: { en: "a string or a list of strings", zh: "字符串或字符串列表" },
   isValid: (value) => text.isValid(value) || texts.isValid(value),
 };
 
 export function nullable(rule: Rule): Rule {
-  return { wants: `${rule.wants}, or null`, isValid: (value) => value === null || rule.isValid(value) };
+  return {
+    wants: { en: `${rule.wants.en}, or null`, zh: `${rule.wants.zh}，或 null` },
+    isValid: (value) => value === null || rule.isValid(value),
+  };
 }
 
 /** Makes a rule for values of the same kind as the example. */
@@ -115,9 +132,12 @@ export function sameTypeAs(example: unknown): Rule {
   if (typeof example === "number") return notNegative;
   if (typeof example === "boolean") return boolean;
   if (typeof example === "string") return text;
-  return Array.isArray(example) ? { wants: "a list", isValid: Array.isArray } : mapping;
+  return Array.isArray(example) ? { wants: { en: "a list", zh: "列表" }, isValid: Array.isArray } : mapping;
 }
 
 export function oneOf(...choices: readonly string[]): Rule {
-  return { wants: `one of ${choices.join(", ")}`, isValid: (value) => choices.includes(value as string) };
+  return {
+    wants: { en: `one of ${choices.join(", ")}`, zh: `以下之一：${choices.join(", ")}` },
+    isValid: (value) => choices.includes(value as string),
+  };
 }

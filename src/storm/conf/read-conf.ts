@@ -5,6 +5,7 @@
 
 import { exitCodes, getErrorMessage, readJson, StormLabError } from "../../platform/base/index.ts";
 import { dirname, resolve } from "../../platform/base/paths.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import { FsError, type Runtime } from "../../runtime/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
@@ -49,12 +50,21 @@ export function parseStormYaml(text: string, file: string): CheckedConf & { read
   const yaml = parseYaml(text, "1.1");
   const [fault] = yaml.faults;
   if (fault !== undefined)
-    throw invalidYamlError(`${file}:${fault.line}:${fault.column} is not YAML: ${fault.message}`, fault.message);
+    throw invalidYamlError(
+      {
+        en: `${file}:${fault.line}:${fault.column} is not YAML: ${fault.message}`,
+        zh: `${file}:${fault.line}:${fault.column} 不是 YAML：${fault.message}`,
+      },
+      fault.message,
+    );
   const { value } = yaml;
   if (value === null) return { values: {}, ...noFindings };
   if (typeof value !== "object" || Array.isArray(value))
     throw invalidYamlError(
-      `${file} holds ${Array.isArray(value) ? "a list" : "one text"} instead of keys with values`,
+      {
+        en: `${file} holds ${Array.isArray(value) ? "a list" : "one text"} instead of keys with values`,
+        zh: `${file} 的内容是${Array.isArray(value) ? "一个列表" : "一段文本"}，而不是配置项和值`,
+      },
       "missing space after the colon",
     );
   const values = value as Conf;
@@ -107,30 +117,44 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
   } catch (error) {
     throw new StormLabError({
       code: "SL-CONF-FILE",
-      what: `the configuration ${file} cannot be read`,
+      what: { en: `the configuration ${file} cannot be read`, zh: `无法读取配置 ${file}` },
       why:
         error instanceof FsError
-          ? `it is not there, is a folder, or belongs to somebody else (${error.code})`
-          : getErrorMessage(error),
-      hint: "give the path of a storm.yaml with --config",
+          ? {
+              en: `it is not there, is a folder, or belongs to somebody else (${error.code})`,
+              zh: `它不存在、是个文件夹，或者属于别的用户（${error.code}）`,
+            }
+          : verbatim(getErrorMessage(error)),
+      hint: { en: "give the path of a storm.yaml with --config", zh: "用 --config 给出 storm.yaml 的路径" },
       exitCode: exitCodes.usage,
       cause: error,
     });
   }
 }
 
-function invalidYamlError(what: string, fault: string): StormLabError {
+function invalidYamlError(what: Text, fault: string): StormLabError {
   const tab = /tab/i.test(fault);
   const colon = /implicit (map )?key|missing space/i.test(fault);
   return new StormLabError({
     code: "SL-CONF-FILE",
     what,
     why: tab
-      ? "YAML is indented by spaces only"
+      ? { en: "YAML is indented by spaces only", zh: "YAML 只能用空格缩进" }
       : colon
-        ? "each key needs a colon, and the colon must be followed by a space"
-        : "the line, or the one before it, is not what YAML allows there",
-    hint: tab ? "replace the tabs in that line with spaces" : "write each key like this:   nimbus.thrift.port: 6627",
+        ? {
+            en: "each key needs a colon, and the colon must be followed by a space",
+            zh: "每个配置项后面要有冒号，冒号后面要有空格",
+          }
+        : {
+            en: "the line, or the one before it, is not what YAML allows there",
+            zh: "这一行或它的上一行不符合 YAML 的语法",
+          },
+    hint: tab
+      ? { en: "replace the tabs in that line with spaces", zh: "把那一行的制表符换成空格" }
+      : {
+          en: "write each key like this:   nimbus.thrift.port: 6627",
+          zh: "每个配置项都这样写：   nimbus.thrift.port: 6627",
+        },
     exitCode: exitCodes.usage,
   });
 }
@@ -138,9 +162,9 @@ function invalidYamlError(what: string, fault: string): StormLabError {
 function badOverrideError(arg: string): StormLabError {
   return new StormLabError({
     code: "SL-CONF-OVERRIDE",
-    what: `-c ${arg} has no key and value`,
-    why: "it must look like key=value",
-    hint: "write it like this: -c nimbus.thrift.port=6627",
+    what: { en: `-c ${arg} has no key and value`, zh: `-c ${arg} 缺少配置项和值` },
+    why: { en: "it must look like key=value", zh: "它必须写成 key=value" },
+    hint: { en: "write it like this: -c nimbus.thrift.port=6627", zh: "这样写：-c nimbus.thrift.port=6627" },
     exitCode: exitCodes.usage,
   });
 }

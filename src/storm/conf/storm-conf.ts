@@ -1,5 +1,7 @@
 /** Storm's configuration for a daemon or a client. All keys are checked once, then read by name. */
+
 import { assert, exitCodes, findNearest, StormLabError, truncateText, writeJson } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 import { redactConf } from "./secrets.ts";
@@ -77,9 +79,9 @@ function getFamily(key: string): string {
 
 export interface CheckedConf {
   /** One sentence for each key that is probably misspelt. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Text[];
   /** A sentence for each key that has no effect on storm-lab's own engine. Apache Storm may use it. */
-  readonly ignored: Readonly<Record<string, string>>;
+  readonly ignored: Readonly<Record<string, Text>>;
   /** SL-CONF-REFUSED for each key that storm-lab's own engine cannot honour. Apache Storm can. */
   readonly refusals: Readonly<Record<string, StormLabError>>;
 }
@@ -121,31 +123,30 @@ function isOfDaemons(key: string): boolean {
  * cluster.
  */
 export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
-  const warnings: string[] = [];
-  const ignored: Record<string, string> = {};
+  const warnings: Text[] = [];
+  const ignored: Record<string, Text> = {};
   const refusals: Record<string, StormLabError> = {};
   for (const [key, value] of Object.entries(values)) {
     const spec = Object.hasOwn(knownKeys, key) ? knownKeys[key] : undefined;
     if (spec === undefined) {
       const guess = suggestKey(key);
-      if (guess !== null) warnings.push(`${locate(key)} ${key} is not a Storm key; did you mean ${guess}?`);
-      else if (families.has(getFamily(key)))
-        ignored[key] = `${locate(key)} ${key} is ignored: storm-lab does not use it`;
+      if (guess !== null)
+        warnings.push({
+          en: `${locate(key)} ${key} is not a Storm key; did you mean ${guess}?`,
+          zh: `${locate(key)} ${key} 不是 Storm 的配置项；你是想写 ${guess} 吗？`,
+        });
+      else if (families.has(getFamily(key))) ignored[key] = describeIgnored(locate(key), key, unused);
       continue;
     }
     if (isSameValue(value, spec.default)) continue;
     if (!spec.rule.isValid(value))
-      throw badValueError(`${locate(key)} ${key} is ${formatRedacted(key, value)}`, key, spec.rule.wants, spec.default);
+      throw badValueError(describeValue(locate(key), key, value), key, spec.rule.wants, spec.default);
     if (spec.honoured === "refused") {
-      const refusal = refusedValueError(
-        `${locate(key)} ${key} is ${formatRedacted(key, value)}`,
-        spec.why,
-        spec.default,
-      );
+      const refusal = refusedValueError(describeValue(locate(key), key, value), spec.why, spec.default);
       if (ofConnections.has(key)) throw refusal;
       refusals[key] = refusal;
     }
-    if (spec.honoured === "no") ignored[key] = `${locate(key)} ${key} is ignored: ${spec.why}`;
+    if (spec.honoured === "no") ignored[key] = describeIgnored(locate(key), key, spec.why);
   }
   return { warnings, ignored, refusals };
 }
@@ -161,8 +162,15 @@ function isSameValue(a: unknown, b: unknown): boolean {
   return writeJson(a ?? null) === writeJson(b ?? null);
 }
 
-function formatRedacted(key: string, value: unknown): string {
-  return formatValue(redactConf({ [key]: value })[key]);
+const unused = { en: "storm-lab does not use it", zh: "storm-lab 不使用它" };
+
+function describeIgnored(location: string, key: string, why: Text): Text {
+  return { en: `${location} ${key} is ignored: ${why.en}`, zh: `${location} ${key} 被忽略：${why.zh}` };
+}
+
+function describeValue(location: string, key: string, value: unknown): Text {
+  const shown = formatValue(redactConf({ [key]: value })[key]);
+  return { en: `${location} ${key} is ${shown}`, zh: `${location} ${key} 是 ${shown}` };
 }
 
 function formatValue(value: unknown): string {
@@ -171,22 +179,28 @@ function formatValue(value: unknown): string {
 
 const shownMax = 100;
 
-function badValueError(what: string, key: string, wants: string, byDefault: unknown): StormLabError {
+function badValueError(what: Text, key: string, wants: Text, byDefault: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CONF-VALUE",
     what,
-    why: `${key} must be ${wants}`,
-    hint: `set it to ${wants}; ${byDefault === undefined ? "Storm does not set it" : `Storm's default is ${formatValue(byDefault)}`}`,
+    why: { en: `${key} must be ${wants.en}`, zh: `${key} 必须是${wants.zh}` },
+    hint: {
+      en: `set it to ${wants.en}; ${byDefault === undefined ? "Storm does not set it" : `Storm's default is ${formatValue(byDefault)}`}`,
+      zh: `把它设为${wants.zh}；${byDefault === undefined ? "Storm 不设置它" : `Storm 的默认值是 ${formatValue(byDefault)}`}`,
+    },
     exitCode: exitCodes.usage,
   });
 }
 
-function refusedValueError(what: string, why: string, byDefault: unknown): StormLabError {
+function refusedValueError(what: Text, why: Text, byDefault: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CONF-REFUSED",
-    what: `${what}, but storm-lab does not support this`,
+    what: { en: `${what.en}, but storm-lab does not support this`, zh: `${what.zh}，但 storm-lab 不支持` },
     why,
-    hint: `remove this setting${byDefault === undefined ? "" : `; storm-lab supports only ${formatValue(byDefault)}`}`,
+    hint: {
+      en: `remove this setting${byDefault === undefined ? "" : `; storm-lab supports only ${formatValue(byDefault)}`}`,
+      zh: `删掉这项设置${byDefault === undefined ? "" : `；storm-lab 只支持 ${formatValue(byDefault)}`}`,
+    },
     exitCode: exitCodes.unsupported,
   });
 }

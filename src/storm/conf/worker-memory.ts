@@ -41,9 +41,15 @@ export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): numb
   if (value === null || (typeof value === "number" && value > 0)) return value;
   throw new StormLabError({
     code: "SL-CONF-VALUE",
-    what: `${key} is ${JSON.stringify(value)} in the topology's conf`,
-    why: `${key} must be a number above 0`,
-    hint: "set it to the MB that a worker may use, such as 2048",
+    what: {
+      en: `${key} is ${JSON.stringify(value)} in the topology's conf`,
+      zh: `topology 的配置里 ${key} 是 ${JSON.stringify(value)}`,
+    },
+    why: { en: `${key} must be a number above 0`, zh: `${key} 必须是大于 0 的数` },
+    hint: {
+      en: "set it to the MB that a worker may use, such as 2048",
+      zh: "把它设为一个 worker 可以使用的 MB 数，比如 2048",
+    },
     exitCode: exitCodes.usage,
   });
 }

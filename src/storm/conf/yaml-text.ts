@@ -1,4 +1,5 @@
 /** Reads YAML and remembers the place of each value, so that an error can name the line. Only this file uses the YAML package. */
+
 import {
   Document,
   isMap,
@@ -14,6 +15,7 @@ import {
   type Tags,
   visit,
 } from "yaml";
+import type { Text } from "../../platform/i18n/index.ts";
 
 const mergeTag = "tag:yaml.org,2002:merge";
 
@@ -113,11 +115,11 @@ export function listRepeatedKeyWarnings(
   yaml: YamlText,
   file: string,
   toFileLine = (line: number): number => line,
-): string[] {
-  return yaml.repeated.map(
-    ({ key, line, earlierLine }) =>
-      `${file}:${toFileLine(line)} ${key} is in line ${toFileLine(earlierLine)}, too; the last one counts, as in Storm`,
-  );
+): Text[] {
+  return yaml.repeated.map(({ key, line, earlierLine }) => ({
+    en: `${file}:${toFileLine(line)} ${key} is in line ${toFileLine(earlierLine)}, too; the last one counts, as in Storm`,
+    zh: `${file}:${toFileLine(line)} ${key} 在第 ${toFileLine(earlierLine)} 行也出现了；和 Storm 一样，以最后一个为准`,
+  }));
 }
 
 /** The node is null when the path leads to none. The offset is then that of the nearest part that is there. */

@@ -2,10 +2,17 @@
  * The emit path of one task. It checks the values, asks each route for its target, makes the tuples, and puts them into queues or hands
  * them to the transport. It makes no promise and no closure for a tuple.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import { isSystemId, type TaskHook } from "../topology/index.ts";
+
+import type { TaskHook } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { Edges } from "./edges.ts";
+import {
+  directEmitError,
+  emitClosedError,
+  plainEmitError,
+  unknownStreamError,
+  wrongValuesError,
+} from "./emit-errors.ts";
 import type { LoadLookup, Route, Target } from "./groupings.ts";
 import type { Loop } from "./loop.ts";
 import type { StreamInfo } from "./plan.ts";
@@ -210,12 +217,12 @@ export class TaskOutputs {
   /** Throws SL-EMIT-DIRECT. */
   getDirectTarget(out: OutStream, taskId: number): Target {
     const target = out.directTargets.get(taskId);
-    if (target === undefined) throw directEmitError(out, taskId);
+    if (target === undefined) throw directEmitError(out.info, out.directTargets.keys(), taskId);
     return target;
   }
 
   #resolveStream(streamId: string): OutStream {
-    if (this.#closed) throw emitClosed(this.taskId);
+    if (this.#closed) throw emitClosedError(this.taskId);
     const stream = this.streams.get(streamId);
     if (stream === undefined) throw unknownStreamError(streamId, [...this.streams.keys()]);
     return stream;
@@ -313,69 +320,4 @@ export class TaskOutputs {
     const info = { values, stream: out.info.streamId, taskId: this.taskId, outTasks };
     for (const hook of this.#hooks) hook.emit?.(info);
   }
-}
-
-function wrongValuesError(stream: StreamInfo, values: unknown): StormLabError {
-  const fields = stream.fields.names;
-  const where = `stream "${stream.streamId}" of "${stream.componentId}"`;
-  const undefinedAt = Array.isArray(values) ? [...values].indexOf(undefined) : -1;
-  const what = !Array.isArray(values)
-    ? `${where} was given ${values === undefined ? "undefined" : `a ${typeof values}`} instead of a list of values`
-    : values.length !== fields.length
-      ? `${where} was given ${values.length} value(s) for ${fields.length} field(s)`
-      : `${where} was given undefined for its field "${fields[undefinedAt]}"`;
-  return new StormLabError({
-    code: "SL-EMIT-VALUES",
-    what,
-    why: fields.length === 0 ? "the stream declares no fields" : `the stream declares: ${fields.join(", ")}`,
-    hint: Array.isArray(values)
-      ? "emit one value for each declared field; null is a value, undefined is not"
-      : "put the values into one list: emit([a, b])",
-    exitCode: exitCodes.refused,
-  });
-}
-
-function unknownStreamError(streamId: string, known: readonly string[]): StormLabError {
-  const declared = known.filter((id) => !isSystemId(id)).join(", ") || "none";
-  return new StormLabError({
-    code: "SL-EMIT-STREAM",
-    what: `a tuple was emitted on stream "${streamId}", which the component does not declare`,
-    why: `it declares: ${declared}`,
-    hint: `if "${streamId}" is a value, put all values into one list: emit(["${streamId}", …]); else declare the stream, or correct its id`,
-    exitCode: exitCodes.refused,
-  });
-}
-
-function directEmitError(out: OutStream, taskId: number): StormLabError {
-  const { info } = out;
-  const why = info.direct
-    ? `the tasks that subscribe to it by direct grouping are: ${[...out.directTargets.keys()].join(", ") || "none"}`
-    : "the stream is not declared direct";
-  return new StormLabError({
-    code: "SL-EMIT-DIRECT",
-    what: `emitDirect on stream "${info.streamId}" of "${info.componentId}" cannot send to task ${taskId}`,
-    why,
-    hint: "declare the stream direct, subscribe with directGrouping, and take task ids from context.getComponentTasks",
-    exitCode: exitCodes.refused,
-  });
-}
-
-function plainEmitError({ streamId, componentId }: StreamInfo): StormLabError {
-  return new StormLabError({
-    code: "SL-EMIT-DIRECT",
-    what: `"${componentId}" called emit on its direct stream "${streamId}"`,
-    why: "the tuple of a direct stream must name its task, and only emitDirect does that",
-    hint: "call emitDirect with a task id from context.getComponentTasks, or subscribe by another grouping to a stream that is not direct",
-    exitCode: exitCodes.refused,
-  });
-}
-
-function emitClosed(taskId: number): StormLabError {
-  return new StormLabError({
-    code: "SL-EMIT-CLOSED",
-    what: `task ${taskId} emitted after it was closed`,
-    why: "a timer, a promise or a thread of the component still ran after cleanup or close",
-    hint: "stop them in cleanup (bolt) or close (spout)",
-    exitCode: exitCodes.refused,
-  });
 }

@@ -216,9 +216,15 @@ export class TaskContext implements SystemContext {
     if (component !== undefined) return component;
     throw new StormLabError({
       code: "SL-COMPONENT-UNKNOWN",
-      what: `component "${this.thisComponentId}" asked for "${componentId}", which does not exist`,
-      why: `the topology has: ${this.getComponentIds().join(", ")}`,
-      hint: "correct the id",
+      what: {
+        en: `component "${this.thisComponentId}" asked for "${componentId}", which does not exist`,
+        zh: `组件“${this.thisComponentId}”查询了“${componentId}”，但它不存在`,
+      },
+      why: {
+        en: `the topology has: ${this.getComponentIds().join(", ")}`,
+        zh: `这个 topology 的组件：${this.getComponentIds().join(", ")}`,
+      },
+      hint: { en: "correct the id", zh: "改正 id" },
       exitCode: exitCodes.refused,
     });
   }

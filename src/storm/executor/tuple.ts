@@ -2,6 +2,7 @@
  * The tuple in a worker's memory. There is one object for each delivery, since each has its own edge in the tree. The values are shared.
  * Ids have 64 bits, held as two 32-bit integers.
  */
+import type { Text } from "../../platform/i18n/index.ts";
 import { type Fields, isTick, NamedValues, type Tuple } from "../topology/index.ts";
 import type { StreamInfo } from "./plan.ts";
 import { isMarked } from "./root-mark.ts";
@@ -120,8 +121,8 @@ export class TaskTuple implements Tuple {
     return isTick(this);
   }
 
-  protected describe(): string {
-    return `a tuple of ${this.stream.componentId}`;
+  protected describe(): Text {
+    return { en: `a tuple of ${this.stream.componentId}`, zh: `${this.stream.componentId} 的一个 tuple` };
   }
 }
 Object.setPrototypeOf(TaskTuple.prototype, NamedValues.prototype);

@@ -1,6 +1,6 @@
 /** Builds a topology from a definition. It is called for each task, and makes every object anew. Source: Storm's FluxBuilder, 2.8. */
 import { isStormLabError } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import {
   Constants,
   type StormTopology,
@@ -64,7 +64,10 @@ function assembleDefinition(definition: TopologyDef, maker: ObjectFactory, locat
     const topology = assemble(used, streams, groupings);
     return withWarnings(
       topology,
-      leftOut.map(({ def }) => `${locations.get(def)} no stream leads to ${def.id}; it is left out, as in Flux`),
+      leftOut.map(({ def }) => ({
+        en: `${locations.get(def)} no stream leads to ${def.id}; it is left out, as in Flux`,
+        zh: `${locations.get(def)} 没有 stream 通向 ${def.id}；和 Flux 一样，它被略去了`,
+      })),
     );
   } catch (error) {
     if (!isStormLabError(error)) throw error;
@@ -72,7 +75,7 @@ function assembleDefinition(definition: TopologyDef, maker: ObjectFactory, locat
   }
 }
 
-function withWarnings(topology: StormTopology, warnings: readonly string[]): StormTopology {
+function withWarnings(topology: StormTopology, warnings: readonly Text[]): StormTopology {
   const { description } = topology;
   return { ...topology, description: { ...description, warnings: [...description.warnings, ...warnings] } };
 }
@@ -84,7 +87,7 @@ function resolveName(definition: TopologyDef, otherwise: string | undefined, loc
   if (name === undefined) {
     const what = { en: "the topology has no name", zh: "topology 没有名字" };
     const why = { en: "a cluster tells its topologies apart by their names", zh: "集群用名字来区分 topology" };
-    throw fluxFileError([{ location, what, why }], "name: word-count");
+    throw fluxFileError([{ location, what, why }], verbatim("name: word-count"));
   }
   try {
     validateTopologyName(name);

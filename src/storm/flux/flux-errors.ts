@@ -16,7 +16,7 @@ const correctIt: Text = { en: "correct the line", zh: "改正这一行" };
 /** The first fault is the error's message. The others are listed below it. */
 export function fluxFileError(
   [first, ...others]: readonly [Problem, ...Problem[]],
-  hint: string | Text = correctIt,
+  hint: Text = correctIt,
 ): StormLabError {
   return new StormLabError({
     code: "SL-FLUX-FILE",
@@ -29,7 +29,7 @@ export function fluxFileError(
 }
 
 /** The error for a class that does not exist, or that cannot be used in this way. */
-export function fluxClassError({ location, what, why }: Problem, hint: string | Text): StormLabError {
+export function fluxClassError({ location, what, why }: Problem, hint: Text): StormLabError {
   return new StormLabError({
     code: "SL-FLUX-CLASS",
     what: withLocation(location, what),
@@ -43,7 +43,7 @@ export function fluxClassError({ location, what, why }: Problem, hint: string | 
 export function locateError(location: string, error: StormLabError): StormLabError {
   const { what, why, hint } = error.messages;
   const { code, exitCode, trace, cause } = error;
-  const message = typeof what === "string" ? `${location} ${what}` : withLocation(location, what);
+  const message = withLocation(location, what);
   return new StormLabError({ code, what: message, why, hint, exitCode, trace, cause });
 }
 

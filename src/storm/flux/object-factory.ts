@@ -1,6 +1,6 @@
 /** Makes objects from their definitions, as Flux does. Source: Storm's FluxBuilder (buildObject, applyProperties and others), 2.8. */
 import { findNearest } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import { parseModuleClass } from "./class-names.ts";
 import type { BeanDef, ObjectDef } from "./definition.ts";
 import { fluxClassError, fluxFileError } from "./flux-errors.ts";
@@ -146,7 +146,7 @@ function unknownJavaClassError(location: string, className: string): Error {
   if (near !== null)
     return fluxClassError(
       { location, what, why: { en: "it is probably misspelt", zh: "可能是写错了" } },
-      `className: ${near}`,
+      verbatim(`className: ${near}`),
     );
   const why = {
     en: `storm-lab runs no Java classes for a YAML topology; of Storm's own classes it has ${shortNames}`,
@@ -168,7 +168,7 @@ function noSuchExportError(location: string, className: string, exports: Readonl
         zh: `${file} 导出的类：${classes.join("、") || "没有"}`,
       },
     },
-    `className: ${file}#${example}`,
+    verbatim(`className: ${file}#${example}`),
   );
 }
 

@@ -1,5 +1,7 @@
 /** Reads one Flux file: from its text to a definition with keys and values that Flux knows. */
+
 import type { StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { listRepeatedKeyWarnings, parseYaml, suggestKey } from "../conf/index.ts";
 import { type Conf, validateConf } from "../topology/index.ts";
 import {
@@ -34,7 +36,7 @@ export interface DefinitionText {
 export interface ReadDefinition {
   readonly definition: TopologyDef;
   /** One sentence for each warning. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Text[];
 }
 
 /** Throws SL-FLUX-FILE and SL-FLUX-VARIABLE with the line. */
@@ -179,14 +181,21 @@ function describeDuplicateId(location: string, id: string): Problem {
 }
 
 /** Returns one warning for each key that is probably misspelt. Throws SL-CONF-VALUE if a key has a value that is not permitted. */
-function listConfWarnings({ config = {}, spouts = [], bolts = [] }: TopologyDef, locations: SourceLocations): string[] {
+function listConfWarnings({ config = {}, spouts = [], bolts = [] }: TopologyDef, locations: SourceLocations): Text[] {
   const confs: Conf[] = [config, ...[...spouts, ...bolts].map((vertex) => vertex.config ?? {})];
   return confs.flatMap((conf) =>
     Object.entries(conf).flatMap(([key, value]) => {
       const location = locations.get(conf, key);
-      validateConf({ [key]: value }, location);
+      validateConf({ [key]: value }, { en: location, zh: `${location} ` });
       const guess = suggestKey(key);
-      return guess === null ? [] : [`${location} ${key} is not a Storm key; did you mean ${guess}?`];
+      return guess === null
+        ? []
+        : [
+            {
+              en: `${location} ${key} is not a Storm key; did you mean ${guess}?`,
+              zh: `${location} ${key} 不是 Storm 的配置项；你是想写 ${guess} 吗？`,
+            },
+          ];
     }),
   );
 }

@@ -45,9 +45,10 @@ export async function readFlux(runtime: Runtime, file: FluxFile): Promise<FluxTo
     const included = await readOne(files, found);
     pushAll(warnings, included.warnings);
     if (included.definition.includes !== undefined)
-      warnings.push(
-        `${locations.get(included.definition, "includes")} includes of an included file are not read, as in Flux`,
-      );
+      warnings.push({
+        en: `${locations.get(included.definition, "includes")} includes of an included file are not read, as in Flux`,
+        zh: `${locations.get(included.definition, "includes")} 和 Flux 一样，不读取被包含文件里的 includes`,
+      });
     definition = merge(definition, included.definition, include.override ?? false);
     locations.recordAs(definition, main.definition);
   }

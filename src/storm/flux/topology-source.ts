@@ -2,6 +2,7 @@
  * Handles `topologySource`: code that makes the whole topology and gets its name and conf from the YAML file. It is an object with a method
  * `getTopology(config)`, as in Flux, or a topology module such as `./topology.ts`, whose function gets the `constructorArgs`.
  */
+import { verbatim } from "../../platform/i18n/index.ts";
 import type { StormTopology, TopologyDefinition, TopologyFunction } from "../topology/index.ts";
 import type { TopologySourceDef } from "./definition.ts";
 import { fluxClassError } from "./flux-errors.ts";
@@ -47,7 +48,7 @@ function noMethodError(location: string, className: string, name: string): Error
     en: "a topology source makes the topology in a method that gets the config",
     zh: "topologySource 用一个接收 config 的方法来生成 topology",
   };
-  return fluxClassError({ location, what, why }, `${name}(config) { …; return builder.createTopology(); }`);
+  return fluxClassError({ location, what, why }, verbatim(`${name}(config) { …; return builder.createTopology(); }`));
 }
 
 function noTopologyError(location: string, className: string): Error {
@@ -56,5 +57,5 @@ function noTopologyError(location: string, className: string): Error {
     en: "a method returns what createTopology gives; a function returns { name, conf, topology }",
     zh: "方法应返回 createTopology 的结果；函数应返回 { name, conf, topology }",
   };
-  return fluxClassError({ location, what, why }, "return builder.createTopology();");
+  return fluxClassError({ location, what, why }, verbatim("return builder.createTopology();"));
 }

@@ -2,7 +2,9 @@
  * Handles variables without a value. With a filter they stay in the text, with a warning, as in Storm: `${HOME}` may be meant for a shell.
  * Without a filter nothing could have replaced them, so this is an error, also as in Storm.
  */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { YamlPath } from "../conf/index.ts";
 import type { Locate } from "./source-locations.ts";
 import { listVariables, type VariableSources } from "./variables.ts";
@@ -13,7 +15,7 @@ export function checkUnresolvedVariables(
   left: ReadonlySet<string>,
   locate: Locate,
   sources: VariableSources,
-): string[] {
+): Text[] {
   if (left.size === 0) return [];
   return findStrings(value, []).flatMap(({ text, path }) =>
     listVariables(text)
@@ -21,7 +23,10 @@ export function checkUnresolvedVariables(
       .map((name) => {
         const location = locate(path);
         if (!isFilterEnabled(name, sources)) throw unresolvedVariableError(location, name);
-        return `${location} \${${name}} has no value and stays as it is`;
+        return {
+          en: `${location} \${${name}} has no value and stays as it is`,
+          zh: `${location} \${${name}} 没有值，保持原样`,
+        };
       }),
   );
 }

@@ -121,7 +121,7 @@ function readFatalException(errors: string): JavaException[] {
 
 interface Advice {
   readonly why: Text;
-  readonly hint: Text | string;
+  readonly hint: Text;
 }
 
 /** Returns undefined for an exception that has no usual cause. */

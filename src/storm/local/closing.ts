@@ -1,5 +1,7 @@
 /** A run waits for its components to close, but only for a limited time, like a cluster's supervisor. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
 
 /** How long components may take to close. */
@@ -11,12 +13,18 @@ export function closeInTime(runtime: Runtime, closed: Promise<void>, late: () =>
 }
 
 /** `who`: what has not closed within `waitedMs`. */
-export function closeTimeoutError(who: string, waitedMs = closeMsMax): StormLabError {
+export function closeTimeoutError(who: Text, waitedMs = closeMsMax): StormLabError {
   return new StormLabError({
     code: "SL-CLOSE-LATE",
-    what: `${who} did not close within ${waitedMs / 1000} s after the end of the run, so the run ended without it`,
-    why: "its close, cleanup or execute does not return; on a cluster, the supervisor kills such a worker",
-    hint: "make close and cleanup return quickly",
+    what: {
+      en: `${who.en} did not close within ${waitedMs / 1000} s after the end of the run, so the run ended without it`,
+      zh: `运行结束 ${waitedMs / 1000} 秒后，${who.zh}仍未关闭，运行没有再等它`,
+    },
+    why: {
+      en: "its close, cleanup or execute does not return; on a cluster, the supervisor kills such a worker",
+      zh: "它的 close、cleanup 或 execute 不返回；在集群上，supervisor 会杀掉这样的 worker",
+    },
+    hint: { en: "make close and cleanup return quickly", zh: "让 close 和 cleanup 尽快返回" },
     exitCode: exitCodes.deadline,
   });
 }

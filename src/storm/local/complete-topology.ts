@@ -81,7 +81,7 @@ export async function completeTopology(
   const runtime = options.runtime ?? createRealRuntime({ name: "complete-topology", self: { command: [] } });
   const recorder = new Recorder();
   const conf = toConf(options.conf);
-  validateConf(conf, "the topology's conf");
+  validateConf(conf, { en: "the topology's conf", zh: "topology 的配置" });
   const running = await InProcessTopology.start({
     runtime,
     topologyId: "complete-topology",
@@ -172,9 +172,12 @@ function mockSpouts(topology: StormTopology, mockSources: CompleteTopologyOption
 function noSuchSpoutError(id: string, spouts: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-MOCK-SOURCE",
-    what: `mockSources names "${id}", but the topology has no such spout`,
-    why: `its spouts are: ${spouts.join(", ")}`,
-    hint: "correct the id",
+    what: {
+      en: `mockSources names "${id}", but the topology has no such spout`,
+      zh: `mockSources 里有“${id}”，但 topology 没有这个 spout`,
+    },
+    why: { en: `its spouts are: ${spouts.join(", ")}`, zh: `它的 spout：${spouts.join(", ")}` },
+    hint: { en: "correct the id", zh: "改正 id" },
     exitCode: exitCodes.usage,
   });
 }

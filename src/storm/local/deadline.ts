@@ -17,9 +17,18 @@ export function completeWithin(
 function deadlineError(name: string, deadlineMs: number): StormLabError {
   return new StormLabError({
     code: "SL-DEADLINE",
-    what: `topology "${name}" was not complete after ${deadlineMs} ms`,
-    why: "a spout has not called exhausted(), or a tracked tuple is neither acked nor failed",
-    hint: "check that every bolt acks or fails every tuple, or give a larger deadlineMs to waitForCompletion or completeTopology",
+    what: {
+      en: `topology "${name}" was not complete after ${deadlineMs} ms`,
+      zh: `topology“${name}”在 ${deadlineMs} ms 后仍未完成`,
+    },
+    why: {
+      en: "a spout has not called exhausted(), or a tracked tuple is neither acked nor failed",
+      zh: "有 spout 没有调用 exhausted()，或者有被跟踪的 tuple 既没 ack 也没 fail",
+    },
+    hint: {
+      en: "check that every bolt acks or fails every tuple, or give a larger deadlineMs to waitForCompletion or completeTopology",
+      zh: "检查每个 bolt 是否对每个 tuple 都 ack 或 fail，或给 waitForCompletion 或 completeTopology 更大的 deadlineMs",
+    },
     exitCode: exitCodes.deadline,
   });
 }

@@ -63,7 +63,7 @@ export class LocalCluster implements AsyncDisposable {
   async submitTopology(name: string, conf: ConfLike | null, topology: StormTopology): Promise<LocalTopology> {
     validateTopologyName(name);
     const plain = toConf(conf);
-    validateConf(plain, "the topology's conf");
+    validateConf(plain, { en: "the topology's conf", zh: "topology 的配置" });
     if (this.#running.has(name)) throw topologyExistsError(name);
     const started = await InProcessTopology.start({
       runtime: this.#runtime,
@@ -125,9 +125,15 @@ export class LocalCluster implements AsyncDisposable {
     if (topology !== undefined) return topology;
     throw new StormLabError({
       code: "SL-TOPOLOGY-UNKNOWN",
-      what: `this local cluster has no topology "${name}"`,
-      why: this.#running.size === 0 ? "it has no topologies" : `running: ${[...this.#running.keys()].join(", ")}`,
-      hint: "submit it first, or correct the name",
+      what: { en: `this local cluster has no topology "${name}"`, zh: `这个本地集群里没有 topology“${name}”` },
+      why:
+        this.#running.size === 0
+          ? { en: "it has no topologies", zh: "它没有任何 topology" }
+          : {
+              en: `running: ${[...this.#running.keys()].join(", ")}`,
+              zh: `正在运行的：${[...this.#running.keys()].join(", ")}`,
+            },
+      hint: { en: "submit it first, or correct the name", zh: "先提交它，或改正名字" },
       exitCode: exitCodes.noCluster,
     });
   }
@@ -136,9 +142,15 @@ export class LocalCluster implements AsyncDisposable {
 function topologyExistsError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-TOPOLOGY-EXISTS",
-    what: `this LocalCluster already runs a topology "${name}"`,
-    why: "names are unique in a cluster",
-    hint: `await cluster.killTopology("${name}") first, or choose another name`,
+    what: {
+      en: `this LocalCluster already runs a topology "${name}"`,
+      zh: `这个 LocalCluster 已经在运行 topology“${name}”`,
+    },
+    why: { en: "names are unique in a cluster", zh: "一个集群里的名字不能重复" },
+    hint: {
+      en: `await cluster.killTopology("${name}") first, or choose another name`,
+      zh: `先 await cluster.killTopology("${name}")，或换一个名字`,
+    },
     exitCode: exitCodes.conflict,
   });
 }

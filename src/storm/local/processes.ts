@@ -100,7 +100,12 @@ export class ProcessesTopology {
     await this.#spawned.catch(() => {});
     this.#broadcast({ type: "stop" });
     const killer = this.#options.runtime.timers.after(closeMsMax, () => {
-      this.#options.onError(closeTimeoutError(`worker process ${[...this.#alive].join(" and ")}`));
+      this.#options.onError(
+        closeTimeoutError({
+          en: `worker process ${[...this.#alive].join(" and ")}`,
+          zh: `${[...this.#alive].join("、")} 号 worker 进程`,
+        }),
+      );
       for (const child of this.#children) child.signal("SIGKILL");
     });
     await Promise.all(this.#children.map((child) => child.exited));
@@ -220,13 +225,25 @@ export class ProcessesTopology {
       this.#end(heapFullError(this.#warned.get(worker) ?? null, this.#options.order.memoryLimitMb, null));
       return;
     }
-    const how = signal === null ? `with exit code ${code}` : `by ${signal}`;
+    const how =
+      signal === null
+        ? { en: `with exit code ${code}`, zh: `退出码 ${code}` }
+        : { en: `by ${signal}`, zh: `收到 ${signal}` };
     this.#end(
       new StormLabError({
         code: "SL-WORKER-DIED",
-        what: `worker process ${worker + 1} of ${this.#options.order.workers} ended ${how}`,
-        why: "it was killed, ran out of memory, or the topology's code called process.exit",
-        hint: "read its output above; on a cluster, the supervisor starts it again",
+        what: {
+          en: `worker process ${worker + 1} of ${this.#options.order.workers} ended ${how.en}`,
+          zh: `第 ${worker + 1} 个 worker 进程（共 ${this.#options.order.workers} 个）结束了：${how.zh}`,
+        },
+        why: {
+          en: "it was killed, ran out of memory, or the topology's code called process.exit",
+          zh: "它被杀掉了、内存不够了，或者 topology 的代码调用了 process.exit",
+        },
+        hint: {
+          en: "read its output above; on a cluster, the supervisor starts it again",
+          zh: "查看上面它的输出；在集群上，supervisor 会重新启动它",
+        },
         exitCode: exitCodes.refused,
       }),
     );
@@ -249,9 +266,18 @@ export class ProcessesTopology {
 function workersTimeoutError(workers: readonly number[], afterMs: number): StormLabError {
   return new StormLabError({
     code: "SL-WORKER-SILENT",
-    what: `worker process ${workers.join(", ")} has not answered for ${afterMs / 1000} s, so its counts are missing here`,
-    why: "an execute or nextTuple does not return, and blocks its whole worker",
-    hint: "split long computations, or await between their parts",
+    what: {
+      en: `worker process ${workers.join(", ")} has not answered for ${afterMs / 1000} s, so its counts are missing here`,
+      zh: `worker 进程 ${workers.join(", ")} 已有 ${afterMs / 1000} 秒没有应答，所以这里缺少它的计数`,
+    },
+    why: {
+      en: "an execute or nextTuple does not return, and blocks its whole worker",
+      zh: "有一个 execute 或 nextTuple 不返回，阻塞了整个 worker",
+    },
+    hint: {
+      en: "split long computations, or await between their parts",
+      zh: "把长时间的计算拆开，或在各部分之间 await",
+    },
     exitCode: exitCodes.refused,
   });
 }

@@ -2,6 +2,7 @@
 
 import type { StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { type Conf, mergeConf, stateKeys, validateConf } from "../topology/index.ts";
@@ -36,7 +37,7 @@ export interface LocalRunOptions {
 export interface LocalRun {
   readonly name: string;
   readonly workers: number;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Text[];
   /** The topology's own conf. Default: none. */
   readonly conf?: Conf;
   /** True: the program makes its own LocalCluster, so `submit` would not bring its topology to a cluster. Default: false. */
@@ -48,7 +49,7 @@ export interface LocalRun {
   /** Opens the components and lets the spouts emit. Also resolves when the author's code fails; then `completed` rejects. */
   open(): Promise<void>;
   /** Describes what `open` waits for. */
-  describePending(): string;
+  describePending(): Text;
   /**
    * Reading `results` takes longer the more the topology has published. Without them they are empty. `entriesMax`: the most entries of a
    * task's large value. Default: all.
@@ -69,7 +70,7 @@ export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> 
   const topologyId = `${loaded.name}-1-${Math.floor(runtime.clock.nowMs() / 1000)}`;
   const generation = options.fresh === true ? { [stateKeys.generation]: Math.floor(runtime.clock.nowMs()) } : {};
   const overrides = { ...options.conf, ...generation };
-  validateConf(overrides, "--conf");
+  validateConf(overrides, { en: "--conf", zh: "--conf " });
   const conf = { ...overrides, "topology.workers": options.workers };
   const plan = planTopology(loaded.topology.description, mergeConf(loaded.conf, conf));
   const workers = assignTasks(plan, options.workers).size;
@@ -123,7 +124,8 @@ function runHere(
     await closeInTime(runtime, running.stop(), () => onError(closeTimeoutError(describePending())));
     return running.lateFailure;
   };
-  const describePending = (): string => (running.awaited === null ? "the components" : describeScope(running.awaited));
+  const describePending = (): Text =>
+    running.awaited === null ? { en: "the components", zh: "组件" } : describeScope(running.awaited);
   return {
     completed: running.completed,
     // If a component fails after opening, `completed` rejects.
@@ -144,7 +146,10 @@ function runInProcesses(options: LocalRunOptions, order: Omit<WorkerSpec, "worke
   return {
     completed: running.completed,
     open: () => running.open(),
-    describePending: () => `worker process ${running.absent.join(", ")}`,
+    describePending: () => ({
+      en: `worker process ${running.absent.join(", ")}`,
+      zh: `${running.absent.join("、")} 号 worker 进程`,
+    }),
     report: (results, entriesMax) => running.report(results, entriesMax),
     fail: (error) => running.fail(error),
     stop: async () => {

@@ -10,6 +10,7 @@ import {
   truncateText,
 } from "../../platform/base/index.ts";
 import { isAbsolute, join } from "../../platform/base/paths.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 /** The command and the process id, as people search for them. */
 export interface ProcessName {
@@ -158,12 +159,18 @@ export function noHandshakeError(name: ProcessName, got: string): StormLabError 
   });
 }
 
-export function wrongMessageError(name: ProcessName, what: string): StormLabError {
+export function wrongMessageError(name: ProcessName, what: Text): StormLabError {
   return new StormLabError({
     code: "SL-MULTILANG-MESSAGE",
-    what: `${formatProcess(name)} ${what}`,
-    why: "a component must ack or fail each tuple once, and anchor only to tuples that are not acked or failed yet",
-    hint: 'correct the component; the protocol is Storm\'s "Multi-Language Protocol"',
+    what: { en: `${formatProcess(name)} ${what.en}`, zh: `${formatProcess(name)} ${what.zh}` },
+    why: {
+      en: "a component must ack or fail each tuple once, and anchor only to tuples that are not acked or failed yet",
+      zh: "组件对每个 tuple 只能 ack 或 fail 一次，并且只能锚定到还没有 ack 或 fail 的 tuple",
+    },
+    hint: {
+      en: 'correct the component; the protocol is Storm\'s "Multi-Language Protocol"',
+      zh: "改正这个组件；协议见 Storm 的“Multi-Language Protocol”",
+    },
     exitCode: exitCodes.refused,
   });
 }
@@ -171,9 +178,18 @@ export function wrongMessageError(name: ProcessName, what: string): StormLabErro
 export function unknownSerializerError(className: string): StormLabError {
   return new StormLabError({
     code: "SL-MULTILANG-SERIALIZER",
-    what: `topology.multilang.serializer is ${className}, but storm-lab does not know this class`,
-    why: "storm-lab supports JSON, the default, and any class named MessagePackSerializer",
-    hint: "remove topology.multilang.serializer from the conf, and let the script speak JSON",
+    what: {
+      en: `topology.multilang.serializer is ${className}, but storm-lab does not know this class`,
+      zh: `topology.multilang.serializer 是 ${className}，但 storm-lab 不认识这个类`,
+    },
+    why: {
+      en: "storm-lab supports JSON, the default, and any class named MessagePackSerializer",
+      zh: "storm-lab 支持默认的 JSON，以及任何名为 MessagePackSerializer 的类",
+    },
+    hint: {
+      en: "remove topology.multilang.serializer from the conf, and let the script speak JSON",
+      zh: "从配置里删掉 topology.multilang.serializer，让脚本使用 JSON",
+    },
     exitCode: exitCodes.usage,
   });
 }

@@ -1,5 +1,6 @@
 /** A bolt in any language. Source: ShellBolt of Storm 2.8. */
 
+import type { Text } from "../../platform/i18n/index.ts";
 import { type ChildMessage, heartbeatStream, type TupleMessage } from "../../platform/wire/multilang/index.ts";
 import {
   BaseRichBolt,
@@ -138,20 +139,30 @@ export class ShellBolt extends BaseRichBolt {
   }
 
   private getAnchor(id: string): Tuple {
-    return this.inputs.get(id) ?? this.refuse(`anchored a tuple to ${id}, which is acked, failed or unknown`);
+    return (
+      this.inputs.get(id) ??
+      this.refuse({
+        en: `anchored a tuple to ${id}, which is acked, failed or unknown`,
+        zh: `把 tuple 锚定到了 ${id}，而它已经 ack、已经 fail 或不存在`,
+      })
+    );
   }
 
   private takeInput({ command, id }: ChildMessage): Tuple {
     const key = String(id);
     const tuple =
-      this.inputs.get(key) ?? this.refuse(`sent ${command} for the tuple ${key}, which is acked, failed or unknown`);
+      this.inputs.get(key) ??
+      this.refuse({
+        en: `sent ${command} for the tuple ${key}, which is acked, failed or unknown`,
+        zh: `对 tuple ${key} 发送了 ${command}，而它已经 ack、已经 fail 或不存在`,
+      });
     this.inputs.delete(key);
     this.hasMoved = true;
     if (Number(key) > this.finishedId) this.addUnfinished(-1);
     return tuple;
   }
 
-  private refuse(what: string): never {
+  private refuse(what: Text): never {
     throw wrongMessageError((this.process as ShellProcess).name, what);
   }
 

@@ -217,9 +217,18 @@ export class NimbusDaemon {
 function zooKeeperRefusedError(servers: string): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-LOST-AUTH",
-    what: `ZooKeeper at ${servers} refuses nimbus' credentials`,
-    why: "the user or password is not the one that ZooKeeper accepts",
-    hint: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload in nimbus' storm.yaml",
+    what: {
+      en: `ZooKeeper at ${servers} refuses nimbus' credentials`,
+      zh: `${servers} 上的 ZooKeeper 拒绝了 nimbus 的凭据`,
+    },
+    why: {
+      en: "the user or password is not the one that ZooKeeper accepts",
+      zh: "用户名或密码与 ZooKeeper 接受的不一致",
+    },
+    hint: {
+      en: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload in nimbus' storm.yaml",
+      zh: "检查 nimbus 的 storm.yaml 里的 storm.zookeeper.auth.scheme 和 storm.zookeeper.auth.payload",
+    },
     exitCode: exitCodes.access,
   });
 }

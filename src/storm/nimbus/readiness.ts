@@ -47,10 +47,16 @@ export class Readiness {
 function notReadyError(timeoutMs: number): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-NOT-READY",
-    what: `nimbus has been starting for more than ${timeoutMs} ms and cannot answer yet`,
-    why: "it waits for ZooKeeper, which keeps all its data",
+    what: {
+      en: `nimbus has been starting for more than ${timeoutMs} ms and cannot answer yet`,
+      zh: `nimbus 已经启动了 ${timeoutMs} ms 以上，还不能应答`,
+    },
+    why: { en: "it waits for ZooKeeper, which keeps all its data", zh: "它在等 ZooKeeper，它的所有数据都保存在那里" },
     hint: suggest(
-      "{0}   shows whether a majority of the ZooKeeper servers runs; {1}   shows more",
+      {
+        en: "{0}   shows whether a majority of the ZooKeeper servers runs; {1}   shows more",
+        zh: "{0}   显示是否有过半的 ZooKeeper 服务器在运行；{1}   显示更多信息",
+      },
       "storm-lab status",
       "storm-lab logs nimbus",
     ),

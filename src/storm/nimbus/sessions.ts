@@ -98,9 +98,15 @@ export class Sessions<T> {
 function tooManySessionsError(name: string, max: number, expiryMs: number): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-SESSIONS",
-    what: `nimbus has ${max} open ${name}s and accepts no more`,
-    why: `clients start ${name}s and do not finish them`,
-    hint: `try again later: nimbus closes an unfinished ${name} after ${expiryMs / 1000} s without data`,
+    what: {
+      en: `nimbus has ${max} open ${name}s and accepts no more`,
+      zh: `nimbus 已有 ${max} 个未完成的${name === "upload" ? "上传" : "下载"}，不再接受更多`,
+    },
+    why: { en: `clients start ${name}s and do not finish them`, zh: "客户端开始了传输，却没有完成" },
+    hint: {
+      en: `try again later: nimbus closes an unfinished ${name} after ${expiryMs / 1000} s without data`,
+      zh: `稍后再试：未完成的传输 ${expiryMs / 1000} 秒没有数据，nimbus 就会关闭它`,
+    },
     exitCode: exitCodes.refused,
     retriable: true,
   });

@@ -58,9 +58,12 @@ function readNumber(conf: Conf, key: string, missing: number): number {
 function unknownSchedulerError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-SCHEDULER",
-    what: `storm.scheduler is ${JSON.stringify(name)}`,
-    why: "storm-lab has no scheduler with this name",
-    hint: `remove storm.scheduler, or name one that docs/storm-yaml.md lists, such as ${defaultName}`,
+    what: { en: `storm.scheduler is ${JSON.stringify(name)}`, zh: `storm.scheduler 是 ${JSON.stringify(name)}` },
+    why: { en: "storm-lab has no scheduler with this name", zh: "storm-lab 没有叫这个名字的调度器" },
+    hint: {
+      en: `remove storm.scheduler, or name one that docs/storm-yaml.md lists, such as ${defaultName}`,
+      zh: `删掉 storm.scheduler，或从 docs/storm-yaml.zh.md 里选一个，比如 ${defaultName}`,
+    },
     exitCode: exitCodes.usage,
   });
 }

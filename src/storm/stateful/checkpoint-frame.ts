@@ -22,9 +22,15 @@ export const checkpointFrame: TopologyFrame = {
 function onCycle(cycle: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-CYCLE",
-    what: `a topology with stateful bolts has a cycle: ${cycle.join(" → ")}`,
-    why: "a bolt saves its state after all bolts before it; on a cycle it would wait for itself",
-    hint: "remove the cycle",
+    what: {
+      en: `a topology with stateful bolts has a cycle: ${cycle.join(" → ")}`,
+      zh: `带有状态 bolt 的 topology 里有环：${cycle.join(" → ")}`,
+    },
+    why: {
+      en: "a bolt saves its state after all bolts before it; on a cycle it would wait for itself",
+      zh: "bolt 要等它前面的所有 bolt 保存完状态才保存；在环上它会等待自己",
+    },
+    hint: { en: "remove the cycle", zh: "去掉这个环" },
     exitCode: exitCodes.usage,
   });
 }

@@ -150,9 +150,15 @@ export class CheckpointSpout extends BaseRichSpout {
 function noAckersError(): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-ACKERS",
-    what: "a topology with stateful bolts has no ackers",
-    why: "a checkpoint is done when all bolts have acked it, and only ackers can tell that",
-    hint: "remove topology.acker.executors from the topology's conf, or set it to 1 or more",
+    what: { en: "a topology with stateful bolts has no ackers", zh: "带有状态 bolt 的 topology 没有 acker" },
+    why: {
+      en: "a checkpoint is done when all bolts have acked it, and only ackers can tell that",
+      zh: "所有 bolt 都 ack 之后 checkpoint 才算完成，而只有 acker 能判断这一点",
+    },
+    hint: {
+      en: "remove topology.acker.executors from the topology's conf, or set it to 1 or more",
+      zh: "从 topology 的配置里删掉 topology.acker.executors，或把它设为 1 或更大",
+    },
     exitCode: exitCodes.usage,
   });
 }

@@ -1,13 +1,21 @@
 /** The errors of impossible windows. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 /** `what`: what is wrong with the window. */
-export function invalidWindowError(what: string): StormLabError {
+export function invalidWindowError(what: Text): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW",
     what,
-    why: "a windowed bolt needs a window; its length and slide are numbers of tuples or durations, and must be whole numbers above 0",
-    hint: "give the bolt a window such as .withWindow(Duration.seconds(10), Duration.seconds(5)), or .withTumblingWindow(Count.of(100))",
+    why: {
+      en: "a windowed bolt needs a window; its length and slide are numbers of tuples or durations, and must be whole numbers above 0",
+      zh: "窗口 bolt 需要一个窗口；窗口的长度和滑动间隔是 tuple 个数或时长，必须是大于 0 的整数",
+    },
+    hint: {
+      en: "give the bolt a window such as .withWindow(Duration.seconds(10), Duration.seconds(5)), or .withTumblingWindow(Count.of(100))",
+      zh: "给 bolt 一个窗口，比如 .withWindow(Duration.seconds(10), Duration.seconds(5)) 或 .withTumblingWindow(Count.of(100))",
+    },
     exitCode: exitCodes.usage,
   });
 }
@@ -35,9 +43,15 @@ export function windowLimitError(window: string, key: string, limit: string): St
 export function lateWithoutTimeError(): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW",
-    what: "a windowed bolt has a stream for late tuples, but its tuples have no time of their own",
-    why: "without such a time no tuple can be late",
-    hint: 'say which field has the tuple\'s time: .withTimestampField("ts")',
+    what: {
+      en: "a windowed bolt has a stream for late tuples, but its tuples have no time of their own",
+      zh: "窗口 bolt 设置了迟到 tuple 的 stream，但它的 tuple 没有自己的时间",
+    },
+    why: { en: "without such a time no tuple can be late", zh: "没有这样的时间，tuple 就不可能迟到" },
+    hint: {
+      en: 'say which field has the tuple\'s time: .withTimestampField("ts")',
+      zh: '指明哪个字段是 tuple 的时间：.withTimestampField("ts")',
+    },
     exitCode: exitCodes.usage,
   });
 }
@@ -45,9 +59,18 @@ export function lateWithoutTimeError(): StormLabError {
 export function invalidTimestampError(component: string, got: unknown): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW-TIMESTAMP",
-    what: `the time of a tuple of "${component}" is ${String(got)}`,
-    why: "a window by event time needs the time of each tuple in milliseconds, as Date.now() returns it",
-    hint: "name the right field in withTimestampField, or let withTimestampExtractor return a number",
+    what: {
+      en: `the time of a tuple of "${component}" is ${String(got)}`,
+      zh: `“${component}”的一个 tuple 的时间是 ${String(got)}`,
+    },
+    why: {
+      en: "a window by event time needs the time of each tuple in milliseconds, as Date.now() returns it",
+      zh: "按事件时间划分的窗口需要每个 tuple 的时间，单位是毫秒，和 Date.now() 的返回值一样",
+    },
+    hint: {
+      en: "name the right field in withTimestampField, or let withTimestampExtractor return a number",
+      zh: "在 withTimestampField 里写上正确的字段，或让 withTimestampExtractor 返回数字",
+    },
     exitCode: exitCodes.refused,
   });
 }

@@ -82,9 +82,15 @@ function parseConfig(config: string): unknown {
     // The text may hold a password, and the parser's own error quotes it.
     throw new StormLabError({
       code: "SL-STATEFUL-PROVIDER",
-      what: `${configKey} is not valid JSON`,
-      why: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
-      hint: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
+      what: { en: `${configKey} is not valid JSON`, zh: `${configKey} 不是合法的 JSON` },
+      why: {
+        en: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
+        zh: "它以 { 开头，所以被当作 Storm 的 Redis provider 的 JSON 来读取",
+      },
+      hint: {
+        en: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
+        zh: "改正这段 JSON，或改写成地址，比如 redis://localhost:6379/0",
+      },
       exitCode: exitCodes.usage,
     });
   }
@@ -93,9 +99,18 @@ function parseConfig(config: string): unknown {
 function oneServerOnlyError(key: string): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-PROVIDER",
-    what: `${configKey} has ${key}, which storm-lab does not support`,
-    why: "storm-lab keeps states on one Redis server, where one transaction can change all keys of a task",
-    hint: "name one server with jedisPoolConfig, or write an address such as redis://localhost:6379/0",
+    what: {
+      en: `${configKey} has ${key}, which storm-lab does not support`,
+      zh: `${configKey} 里有 ${key}，storm-lab 不支持它`,
+    },
+    why: {
+      en: "storm-lab keeps states on one Redis server, where one transaction can change all keys of a task",
+      zh: "storm-lab 把状态保存在一台 Redis 服务器上，这样一个事务就能修改一个 task 的所有 key",
+    },
+    hint: {
+      en: "name one server with jedisPoolConfig, or write an address such as redis://localhost:6379/0",
+      zh: "用 jedisPoolConfig 指定一台服务器，或写一个地址，比如 redis://localhost:6379/0",
+    },
     exitCode: exitCodes.usage,
   });
 }
@@ -103,9 +118,15 @@ function oneServerOnlyError(key: string): StormLabError {
 function unknownProviderError(named: string): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-PROVIDER",
-    what: `${providerKey} is ${named}, but storm-lab does not know this provider`,
-    why: "storm-lab can keep states in memory, in SQLite or in Redis",
-    hint: `set ${providerKey} to memory, sqlite or redis`,
+    what: {
+      en: `${providerKey} is ${named}, but storm-lab does not know this provider`,
+      zh: `${providerKey} 是 ${named}，但 storm-lab 不认识这个 provider`,
+    },
+    why: {
+      en: "storm-lab can keep states in memory, in SQLite or in Redis",
+      zh: "storm-lab 可以把状态保存在内存、SQLite 或 Redis 里",
+    },
+    hint: { en: `set ${providerKey} to memory, sqlite or redis`, zh: `把 ${providerKey} 设为 memory、sqlite 或 redis` },
     exitCode: exitCodes.usage,
   });
 }

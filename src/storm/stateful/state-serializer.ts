@@ -61,9 +61,21 @@ function refuseValue(value: unknown, path: string): never {
   const kind = value === undefined ? "is undefined" : `is a ${type}`;
   throw new StormLabError({
     code: "SL-STATEFUL-VALUE",
-    what: path === "" ? `a value of a state ${kind}` : `a value of a state has something at ${path} that ${kind}`,
-    why: "a state is saved as text, which cannot hold functions and instances of classes",
-    hint: "use plain data: strings, numbers, lists, plain objects, Map, Set, Date or bytes",
+    what:
+      path === ""
+        ? { en: `a value of a state ${kind}`, zh: `状态里的一个值是 ${value === undefined ? "undefined" : type}` }
+        : {
+            en: `a value of a state has something at ${path} that ${kind}`,
+            zh: `状态里的一个值在 ${path} 处是 ${value === undefined ? "undefined" : type}`,
+          },
+    why: {
+      en: "a state is saved as text, which cannot hold functions and instances of classes",
+      zh: "状态以文本形式保存，存不了函数和类的实例",
+    },
+    hint: {
+      en: "use plain data: strings, numbers, lists, plain objects, Map, Set, Date or bytes",
+      zh: "使用纯数据：字符串、数字、列表、普通对象、Map、Set、Date 或字节",
+    },
     exitCode: exitCodes.refused,
   });
 }

@@ -51,7 +51,10 @@ export async function prepareForApacheStorm(
   const blobs = key === null ? {} : { [blobsKey]: { ...(conf[blobsKey] as Conf | undefined), [key]: blob } };
   return {
     topology: topologyToThrift(toSubprocessDescription(description), packed.entry, { isBundled: key !== null }),
-    jsonConf: confToJson({ ...createZooKeeperAuth(context), ...conf, ...blobs }, "the topology's conf"),
+    jsonConf: confToJson(
+      { ...createZooKeeperAuth(context), ...conf, ...blobs },
+      { en: "the topology's conf", zh: "topology 的配置" },
+    ),
   };
 }
 

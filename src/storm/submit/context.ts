@@ -40,7 +40,7 @@ export type NameEvent = Extract<SubmitEvent, { readonly type: "killed" | "waitin
 
 export type SubmitEvent =
   /** The topology is valid, but probably not what its author meant. */
-  | { readonly type: "warning"; readonly text: string }
+  | { readonly type: "warning"; readonly text: Text }
   /** The code uses a feature that does less on Apache Storm. */
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
   /** The topology that had the name is killed, since the new one replaces it. */

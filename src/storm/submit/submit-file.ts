@@ -126,9 +126,9 @@ async function submitTopology(
   // The caller overrides the author's conf, as Storm's command line does.
   const conf = { ...toConf(submission.conf), ...pickTopologyKeys(options.conf ?? {}) };
   validateTopologyName(name);
-  validateConf(conf, "the topology's conf");
+  validateConf(conf, { en: "the topology's conf", zh: "topology 的配置" });
   const thrift = topologyToThrift(description, entry);
-  validateJsonConf(conf, "the topology's conf");
+  validateJsonConf(conf, { en: "the topology's conf", zh: "topology 的配置" });
   for (const text of description.warnings) onEvent({ type: "warning", text });
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
   const restore = createRestore(context, options, { name, description, conf });
@@ -154,7 +154,7 @@ async function submitTopology(
         conf: sentConf,
         executable,
       })
-    : { topology: thrift, jsonConf: confToJson(sentConf, "the topology's conf") };
+    : { topology: thrift, jsonConf: confToJson(sentConf, { en: "the topology's conf", zh: "topology 的配置" }) };
   const location = await uploadFile(client, archive, (sentBytes, totalBytes) =>
     onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
   );

@@ -1,5 +1,7 @@
 /** Waits until a new topology on Apache Storm shows that it works. Nimbus gives out slots whether the processes can start or not. */
+
 import { exitCodes, quoteTypedArg, StormLabError, suggestCommand } from "../../platform/base/index.ts";
+import { verbatim } from "../../platform/i18n/index.ts";
 import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { isSystemId } from "../topology/index.ts";
@@ -60,10 +62,12 @@ function checkStarted({ name, errors }: TopologyInfo): void {
       en: `${name} is submitted, but its component "${fatal.id}" has failed on ${fatal.host}`,
       zh: `${name} 已提交，但它的组件 "${fatal.id}" 在 ${fatal.host} 上失败了`,
     },
-    why: lines
-      .filter((line) => !line.startsWith("\t"))
-      .join("\n")
-      .trim(),
+    why: verbatim(
+      lines
+        .filter((line) => !line.startsWith("\t"))
+        .join("\n")
+        .trim(),
+    ),
     hint: suggestCommand(`storm-lab get-errors ${quoteTypedArg(name)}`),
     exitCode: exitCodes.refused,
   });

@@ -2,7 +2,9 @@
  * Keeps the code of topologies on this node, in `supervisor/stormdist/<topology id>/` as Storm does. Code is downloaded once, whole or not
  * at all: the folder gets its name when everything in it is on the disk.
  */
+
 import { exitCodes, getErrorMessage, must, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { downloadBlob, type NimbusClient } from "../client/index.ts";
@@ -175,13 +177,20 @@ export class CodeStore {
     try {
       let size = 0;
       for await (const chunk of chunks) {
-        if (size + chunk.length > blobBytesMax) throw damagedError(key, `it has more than ${blobBytesMax} bytes`);
+        if (size + chunk.length > blobBytesMax)
+          throw damagedError(key, {
+            en: `it has more than ${blobBytesMax} bytes`,
+            zh: `它超过了 ${blobBytesMax} 字节`,
+          });
         await file.write(chunk, size);
         size += chunk.length;
         checksum.update(chunk);
       }
       if (checksum.value !== version)
-        throw damagedError(key, `its checksum is ${checksum.value}, nimbus says ${version}`);
+        throw damagedError(key, {
+          en: `its checksum is ${checksum.value}, nimbus says ${version}`,
+          zh: `它的校验和是 ${checksum.value}，nimbus 说是 ${version}`,
+        });
       await file.sync();
     } catch (error) {
       await fs.remove(path);
@@ -192,12 +201,18 @@ export class CodeStore {
   }
 }
 
-function damagedError(key: string, why: string): StormLabError {
+function damagedError(key: string, why: Text): StormLabError {
   return new StormLabError({
     code: "SL-BLOB-DAMAGED",
-    what: `the blob ${key} differs from the one on nimbus: ${why}`,
-    why: "the download or the file on nimbus' disk is damaged",
-    hint: "the supervisor downloads it again; if that does not help, submit the topology again",
+    what: {
+      en: `the blob ${key} differs from the one on nimbus: ${why.en}`,
+      zh: `blob ${key} 与 nimbus 上的不一致：${why.zh}`,
+    },
+    why: { en: "the download or the file on nimbus' disk is damaged", zh: "下载的内容或 nimbus 磁盘上的文件损坏了" },
+    hint: {
+      en: "the supervisor downloads it again; if that does not help, submit the topology again",
+      zh: "supervisor 会重新下载；如果没有用，重新提交 topology",
+    },
     exitCode: exitCodes.refused,
     retriable: true,
   });

@@ -31,9 +31,18 @@ export async function requireUniqueId(
   if (other === null || (other.hostname === host && other.server_port === thriftPort)) return;
   throw new StormLabError({
     code: "SL-SUPERVISOR-ID",
-    what: `this supervisor has the same id, ${id}, as the supervisor at ${other.hostname}:${other.server_port}`,
-    why: `the id is kept in ${localDir}, which was copied from that supervisor or is shared with it`,
-    hint: "set storm.local.dir in this node's storm.yaml to a new, empty folder, and start the supervisor again",
+    what: {
+      en: `this supervisor has the same id, ${id}, as the supervisor at ${other.hostname}:${other.server_port}`,
+      zh: `这个 supervisor 的 id ${id} 与 ${other.hostname}:${other.server_port} 上的 supervisor 相同`,
+    },
+    why: {
+      en: `the id is kept in ${localDir}, which was copied from that supervisor or is shared with it`,
+      zh: `id 保存在 ${localDir} 里，而这个文件夹是从那个 supervisor 复制来的，或与它共用`,
+    },
+    hint: {
+      en: "set storm.local.dir in this node's storm.yaml to a new, empty folder, and start the supervisor again",
+      zh: "在这个节点的 storm.yaml 里把 storm.local.dir 设为一个新的空文件夹，再重新启动 supervisor",
+    },
     exitCode: exitCodes.conflict,
   });
 }

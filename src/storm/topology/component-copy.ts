@@ -2,7 +2,9 @@
  * Copies a component, so that each task gets its own object, as Storm's serialization does. A component that cannot be copied exactly is
  * refused, because two tasks that silently share a member would be worse.
  */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 /** Makes a deep copy that keeps prototypes. Throws SL-COMPONENT-COPY for functions, symbols, private members and handles. */
 export function copyComponent<T extends object>(component: T, owner: string): T {
@@ -10,7 +12,8 @@ export function copyComponent<T extends object>(component: T, owner: string): T 
 }
 
 function copyValue(value: unknown, path: string, seen: Map<object, unknown>): unknown {
-  if (typeof value === "function" || typeof value === "symbol") throw createCopyError(path, `it is a ${typeof value}`);
+  if (typeof value === "function" || typeof value === "symbol")
+    throw createCopyError(path, { en: `it is a ${typeof value}`, zh: `它是 ${typeof value}` });
   if (typeof value !== "object" || value === null) return value;
   const known = seen.get(value);
   if (known !== undefined) return known;
@@ -48,7 +51,8 @@ function copyObject(value: object, path: string, seen: Map<object, unknown>): un
   for (const key of Reflect.ownKeys(value)) {
     const property = Object.getOwnPropertyDescriptor(value, key) as PropertyDescriptor;
     const where = `${path}.${String(key)}`;
-    if (property.get !== undefined || property.set !== undefined) throw createCopyError(where, "it is an accessor");
+    if (property.get !== undefined || property.set !== undefined)
+      throw createCopyError(where, { en: "it is an accessor", zh: "它是访问器（getter 或 setter）" });
     Object.defineProperty(copy, key, { ...property, value: copyValue(property.value, where, seen) });
   }
   return copy;
@@ -64,20 +68,30 @@ function refuseHiddenState(value: object, path: string): void {
     const maker = prototype.constructor;
     const source = typeof maker === "function" ? Function.prototype.toString.call(maker) : "";
     const member = /(?:^|[\s;{])(?:static\s+)?(#[A-Za-z_$][\w$]*)\s*(?:[=;(}]|$)/m.exec(source)?.[1];
-    if (member !== undefined) throw createCopyError(`${path}.${member}`, "a private member cannot be copied");
+    if (member !== undefined)
+      throw createCopyError(`${path}.${member}`, { en: "a private member cannot be copied", zh: "私有成员无法复制" });
     if (source.endsWith("{ [native code] }") && prototype !== Array.prototype) {
-      throw createCopyError(path, `it is a ${maker.name}`);
+      throw createCopyError(path, { en: `it is a ${maker.name}`, zh: `它是 ${maker.name}` });
     }
     prototype = Object.getPrototypeOf(prototype);
   }
 }
 
-function createCopyError(path: string, reason: string): StormLabError {
+function createCopyError(path: string, reason: Text): StormLabError {
   return new StormLabError({
     code: "SL-COMPONENT-COPY",
-    what: `${path} cannot be copied for each task: ${reason}`,
-    why: "a component with more than one task is copied, as Storm serialises it; only data can be copied",
-    hint: "make it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
+    what: {
+      en: `${path} cannot be copied for each task: ${reason.en}`,
+      zh: `无法为每个 task 复制 ${path}：${reason.zh}`,
+    },
+    why: {
+      en: "a component with more than one task is copied, as Storm serialises it; only data can be copied",
+      zh: "有多个 task 的组件会被复制，就像 Storm 把它序列化一样；只有数据才能复制",
+    },
+    hint: {
+      en: "make it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
+      zh: "在 open 或 prepare 里创建它，或给 builder 一个函数：setBolt(id, () => new MyBolt(), 4)",
+    },
     exitCode: exitCodes.usage,
   });
 }

@@ -1,5 +1,7 @@
 /** Storm's conf keys for topologies: their defaults and their permitted values. Source: Storm's defaults.yaml, 2.8. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 /** Keys and values, as in storm.yaml. */
 export type Conf = Readonly<Record<string, unknown>>;
@@ -176,32 +178,38 @@ export function mergeConf(...confs: readonly Conf[]): Conf {
 
 export interface ConfRule {
   /** A text that follows "must be". */
-  readonly wants: string;
+  readonly wants: Text;
   isValid(value: unknown): boolean;
 }
 
 const positiveInteger: ConfRule = {
-  wants: "a whole number above 0",
+  wants: { en: "a whole number above 0", zh: "大于 0 的整数" },
   isValid: (v) => Number.isInteger(v) && (v as number) > 0,
 };
 const naturalNumber: ConfRule = {
-  wants: "a whole number, 0 or more",
+  wants: { en: "a whole number, 0 or more", zh: "不小于 0 的整数" },
   isValid: (v) => Number.isInteger(v) && (v as number) >= 0,
 };
-const positive: ConfRule = { wants: "a number above 0", isValid: (v) => Number.isFinite(v) && (v as number) > 0 };
+const positive: ConfRule = {
+  wants: { en: "a number above 0", zh: "大于 0 的数" },
+  isValid: (v) => Number.isFinite(v) && (v as number) > 0,
+};
 const fraction: ConfRule = {
-  wants: "a number above 0 and up to 1",
+  wants: { en: "a number above 0 and up to 1", zh: "大于 0 且不超过 1 的数" },
   isValid: (v) => positive.isValid(v) && (v as number) <= 1,
 };
-const yesOrNo: ConfRule = { wants: "true or false", isValid: (v) => typeof v === "boolean" };
-const className: ConfRule = { wants: "the name of a class", isValid: (v) => typeof v === "string" };
+const yesOrNo: ConfRule = {
+  wants: { en: "true or false", zh: "布尔值 true 或 false" },
+  isValid: (v) => typeof v === "boolean",
+};
+const className: ConfRule = { wants: { en: "the name of a class", zh: "类名" }, isValid: (v) => typeof v === "string" };
 
 /** The permitted values of these keys. Null is permitted too if it is the default. */
 export const topologyRules: Readonly<Record<string, ConfRule>> = {
   "topology.workers": positiveInteger,
   "topology.acker.executors": naturalNumber,
   "topology.eventlogger.executors": {
-    wants: `${naturalNumber.wants}, or null`,
+    wants: { en: `${naturalNumber.wants.en}, or null`, zh: `${naturalNumber.wants.zh}，或 null` },
     isValid: (v) => v === null || naturalNumber.isValid(v),
   },
   "topology.tasks": positiveInteger,
@@ -226,15 +234,15 @@ export const topologyRules: Readonly<Record<string, ConfRule>> = {
   "topology.trident.batch.emit.interval.millis": positive,
   "topology.state.checkpoint.interval.ms": positive,
   "topology.state.provider": className,
-  "topology.state.provider.config": { wants: "a string", isValid: (v) => typeof v === "string" },
+  "topology.state.provider.config": { wants: { en: "a string", zh: "字符串" }, isValid: (v) => typeof v === "string" },
   "storm-lab.state.changelog": yesOrNo,
-  "storm-lab.state.database": { wants: "a string", isValid: (v) => typeof v === "string" },
+  "storm-lab.state.database": { wants: { en: "a string", zh: "字符串" }, isValid: (v) => typeof v === "string" },
   "storm-lab.subprocess.memory.max.mb": positive,
   "storm-lab.task.execute.max.in.flight": positiveInteger,
   "storm-lab.worker.threads": positiveInteger,
   "storm-lab.worker.thread.memory.max.mb": positive,
   "storm-lab.executor.hang.secs": positive,
-  "storm-lab.topology.host": { wants: "a string", isValid: (v) => typeof v === "string" },
+  "storm-lab.topology.host": { wants: { en: "a string", zh: "字符串" }, isValid: (v) => typeof v === "string" },
 };
 
 /** These keys count in the conf of a single component, too. Source: Executor.normalizedComponentConf of Storm 2.8. */
@@ -256,16 +264,19 @@ export function isComponentKey(key: string): boolean {
 /**
  * Throws SL-CONF-VALUE if a key has a value that is not permitted. Keys that Storm does not know are the author's own, and are not checked.
  */
-export function validateConf(conf: Conf, where: string): void {
+export function validateConf(conf: Conf, where: Text): void {
   for (const [key, value] of Object.entries(conf)) {
     const rule = Object.hasOwn(topologyRules, key) ? topologyRules[key] : undefined;
     if (rule === undefined || (value === null && topologyDefaults[key] === null)) continue;
     if (rule.isValid(value)) continue;
     throw new StormLabError({
       code: "SL-CONF-VALUE",
-      what: `${key} is ${describe(value)} in ${where}`,
-      why: `${key} must be ${rule.wants}`,
-      hint: `set it to ${rule.wants}; Storm's default is ${describe(topologyDefaults[key])}`,
+      what: { en: `${key} is ${describe(value)} in ${where.en}`, zh: `${where.zh}里 ${key} 是 ${describe(value)}` },
+      why: { en: `${key} must be ${rule.wants.en}`, zh: `${key} 必须是${rule.wants.zh}` },
+      hint: {
+        en: `set it to ${rule.wants.en}; Storm's default is ${describe(topologyDefaults[key])}`,
+        zh: `把它设为${rule.wants.zh}；Storm 的默认值是 ${describe(topologyDefaults[key])}`,
+      },
       exitCode: exitCodes.usage,
     });
   }

@@ -1,5 +1,7 @@
 /** Getters for values with names. All kinds of tuples share them. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Fields } from "./fields.ts";
 
 /** Throws SL-TUPLE-FIELD for an unknown name or index, and SL-TUPLE-TYPE for a value of another type. */
@@ -9,7 +11,7 @@ export abstract class NamedValues {
   abstract getFields(): Fields;
 
   /** Says in an error whose values these are, such as `a tuple of split`. */
-  protected abstract describe(): string;
+  protected abstract describe(): Text;
 
   /** The number of values. */
   get size(): number {
@@ -24,13 +26,13 @@ export abstract class NamedValues {
   /** Returns the value at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index. */
   getValue(index: number): unknown {
     if (index >= 0 && index < this.values.length) return this.values[index];
-    throw this.noFieldError(`index ${index}`);
+    throw this.noFieldError({ en: `index ${index}`, zh: `下标 ${index}` });
   }
 
   /** Returns the value of a field, whatever its type. Throws SL-TUPLE-FIELD if there is no such field. */
   getValueByField(field: string): unknown {
     const index = this.getFields().indexOf(field);
-    if (index < 0) throw this.noFieldError(`field "${field}"`);
+    if (index < 0) throw this.noFieldError(describeField(field));
     return this.values[index];
   }
 
@@ -46,13 +48,13 @@ export abstract class NamedValues {
   getString(index: number): string {
     const value = this.values[index];
     if (typeof value === "string") return value;
-    throw this.wrongTypeError(`value ${index}`, "a string", this.getValue(index));
+    throw this.wrongTypeError(describeIndex(index), typeNames.string, this.getValue(index));
   }
 
   /** Returns the string in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
   getStringByField(field: string): string {
     const value = this.getValueByField(field);
-    if (typeof value !== "string") throw this.wrongTypeError(`field "${field}"`, "a string", value);
+    if (typeof value !== "string") throw this.wrongTypeError(describeField(field), typeNames.string, value);
     return value;
   }
 
@@ -63,7 +65,7 @@ export abstract class NamedValues {
   getNumber(index: number): number {
     const value = this.values[index];
     if (typeof value === "number") return value;
-    throw this.wrongTypeError(`value ${index}`, "a number", this.getValue(index));
+    throw this.wrongTypeError(describeIndex(index), typeNames.number, this.getValue(index));
   }
 
   /**
@@ -72,7 +74,7 @@ export abstract class NamedValues {
    */
   getNumberByField(field: string): number {
     const value = this.getValueByField(field);
-    if (typeof value !== "number") throw this.wrongTypeError(`field "${field}"`, "a number", value);
+    if (typeof value !== "number") throw this.wrongTypeError(describeField(field), typeNames.number, value);
     return value;
   }
 
@@ -83,13 +85,13 @@ export abstract class NamedValues {
   getBoolean(index: number): boolean {
     const value = this.values[index];
     if (typeof value === "boolean") return value;
-    throw this.wrongTypeError(`value ${index}`, "a boolean", this.getValue(index));
+    throw this.wrongTypeError(describeIndex(index), typeNames.boolean, this.getValue(index));
   }
 
   /** Returns the boolean in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
   getBooleanByField(field: string): boolean {
     const value = this.getValueByField(field);
-    if (typeof value !== "boolean") throw this.wrongTypeError(`field "${field}"`, "a boolean", value);
+    if (typeof value !== "boolean") throw this.wrongTypeError(describeField(field), typeNames.boolean, value);
     return value;
   }
 
@@ -99,14 +101,14 @@ export abstract class NamedValues {
    */
   getBinary(index: number): Uint8Array {
     const value = this.getValue(index);
-    if (!(value instanceof Uint8Array)) throw this.wrongTypeError(`value ${index}`, "bytes", value);
+    if (!(value instanceof Uint8Array)) throw this.wrongTypeError(describeIndex(index), typeNames.bytes, value);
     return value;
   }
 
   /** Returns the bytes in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
   getBinaryByField(field: string): Uint8Array {
     const value = this.getValueByField(field);
-    if (!(value instanceof Uint8Array)) throw this.wrongTypeError(`field "${field}"`, "bytes", value);
+    if (!(value instanceof Uint8Array)) throw this.wrongTypeError(describeField(field), typeNames.bytes, value);
     return value;
   }
 
@@ -120,25 +122,34 @@ export abstract class NamedValues {
     return false;
   }
 
-  private noFieldError(expected: string): StormLabError {
+  private noFieldError(expected: Text): StormLabError {
     if (this.isOfTick()) return tickReadError("SL-TUPLE-FIELD");
     return new StormLabError({
       code: "SL-TUPLE-FIELD",
-      what: `${this.describe()} has no ${expected}`,
-      why: `it has these fields: ${this.getFields().names.join(", ") || "none"}`,
-      hint: "correct the field's name or index",
+      what: { en: `${this.describe().en} has no ${expected.en}`, zh: `${this.describe().zh} 没有${expected.zh}` },
+      why: {
+        en: `it has these fields: ${this.getFields().names.join(", ") || "none"}`,
+        zh: `它的字段：${this.getFields().names.join(", ") || "无"}`,
+      },
+      hint: { en: "correct the field's name or index", zh: "改正字段的名字或下标" },
       exitCode: exitCodes.refused,
     });
   }
 
-  private wrongTypeError(where: string, expected: string, got: unknown): StormLabError {
+  private wrongTypeError(where: Text, expected: Text, got: unknown): StormLabError {
     if (this.isOfTick()) return tickReadError("SL-TUPLE-TYPE");
-    const kind = got === null ? "null" : Array.isArray(got) ? "a list" : `of type ${typeof got}`;
+    const kind = describeType(got);
     return new StormLabError({
       code: "SL-TUPLE-TYPE",
-      what: `${where} of ${this.describe()} is ${kind}, not ${expected}`,
-      why: "a typed getter returns only values of its type",
-      hint: "use getValue, or emit the value in the type that is read",
+      what: {
+        en: `${where.en} of ${this.describe().en} is ${kind.en}, not ${expected.en}`,
+        zh: `${this.describe().zh} 的${where.zh}是${kind.zh}，不是${expected.zh}`,
+      },
+      why: { en: "a typed getter returns only values of its type", zh: "带类型的 getter 只返回该类型的值" },
+      hint: {
+        en: "use getValue, or emit the value in the type that is read",
+        zh: "改用 getValue，或按读取时的类型发出这个值",
+      },
       exitCode: exitCodes.refused,
     });
   }
@@ -162,4 +173,25 @@ function tickReadError(code: "SL-TUPLE-FIELD" | "SL-TUPLE-TYPE"): StormLabError 
     },
     exitCode: exitCodes.refused,
   });
+}
+
+const typeNames = {
+  string: { en: "a string", zh: "字符串" },
+  number: { en: "a number", zh: "数字" },
+  boolean: { en: "a boolean", zh: "布尔值" },
+  bytes: { en: "bytes", zh: "字节" },
+};
+
+function describeField(field: string): Text {
+  return { en: `field "${field}"`, zh: `字段“${field}”` };
+}
+
+function describeIndex(index: number): Text {
+  return { en: `value ${index}`, zh: `下标 ${index} 处的值` };
+}
+
+function describeType(value: unknown): Text {
+  if (value === null) return { en: "null", zh: " null" };
+  if (Array.isArray(value)) return { en: "a list", zh: "列表" };
+  return { en: `of type ${typeof value}`, zh: ` ${typeof value} 类型` };
 }

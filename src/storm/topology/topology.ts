@@ -2,6 +2,7 @@
  * A topology as data, and the functions that make its components. The description is plain data, so that nimbus can store it and Storm's
  * Thrift can carry it. The components are made again wherever their tasks run.
  */
+import type { Text } from "../../platform/i18n/index.ts";
 import type { AnyComponent, ComponentKind } from "./components.ts";
 import type { Conf, ConfLike } from "./config.ts";
 import type { CustomStreamGrouping, GroupingSpec, StreamId } from "./groupings.ts";
@@ -29,7 +30,7 @@ export interface TopologyDescription {
   /** Sorted by id. Task ids are given in this order. */
   readonly components: readonly ComponentSpec[];
   /** One sentence for each thing that is permitted but probably not meant, such as a cycle. */
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Text[];
 }
 
 /** A checked topology, as `createTopology` returns it. */

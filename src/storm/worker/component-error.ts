@@ -1,4 +1,5 @@
 /** Turns what an author's code threw into the error that the author reads: which component, and which line of the author's file. */
+
 import {
   type ErrorParts,
   exitCodes,
@@ -6,6 +7,7 @@ import {
   isStormLabError,
   StormLabError,
 } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { toShortageError } from "../../runtime/index.ts";
 import { type ComponentFailure, getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
 import { findErrorOrigin, findMistakeHint, listUserFrames } from "../user-code/index.ts";
@@ -45,9 +47,15 @@ export function toWorkerError(thrown: unknown): StormLabError {
   const frames = thrown instanceof Error ? (thrown.stack ?? "").split("\n").slice(1, 6) : [];
   return new StormLabError({
     code: "SL-BUG",
-    what: `a worker process failed: ${getErrorMessage(thrown)}`,
-    why: "this is a mistake in storm-lab",
-    hint: "run the command again with --verbose, and report what it prints",
+    what: {
+      en: `a worker process failed: ${getErrorMessage(thrown)}`,
+      zh: `一个 worker 进程失败了：${getErrorMessage(thrown)}`,
+    },
+    why: { en: "this is a mistake in storm-lab", zh: "这是 storm-lab 的 bug" },
+    hint: {
+      en: "run the command again with --verbose, and report what it prints",
+      zh: "加上 --verbose 再运行一次，把输出报告给我们",
+    },
     trace: frames.map((line) => line.trim()),
     cause: thrown,
   });
@@ -57,7 +65,7 @@ export function toWorkerError(thrown: unknown): StormLabError {
 export function reportedError({ componentId, taskId, thrown }: ComponentFailure): StormLabError {
   return userCodeError({ componentId, taskIds: [taskId] }, thrown, (where, kind, message, trace) => ({
     code: "SL-COMPONENT-REPORTED",
-    what: { en: `${where} reported ${kind}: ${message}`, zh: `${where} 报告了 ${kind}：${message}` },
+    what: { en: `${where.en} reported ${kind}: ${message}`, zh: `${where.zh}报告了 ${kind}：${message}` },
     why: {
       en: trace.length > 0 ? `it was made ${trace[0]}` : "the component called reportError",
       zh: trace.length > 0 ? `产生的位置：${trace[0]}` : "组件调用了 reportError",
@@ -69,17 +77,17 @@ export function reportedError({ componentId, taskId, thrown }: ComponentFailure)
   }));
 }
 
-type DescribeError = (where: string, kind: string, message: string, trace: readonly string[]) => ErrorParts;
+type DescribeError = (where: Text, kind: string, message: string, trace: readonly string[]) => ErrorParts;
 
 function describeFailure(
-  where: string,
+  where: Text,
   kind: string,
   message: string,
   trace: readonly string[],
 ): Omit<ErrorParts, "hint"> {
   return {
     code: "SL-COMPONENT-FAILED",
-    what: { en: `${where} threw ${kind}: ${message}`, zh: `${where} 抛出了 ${kind}：${message}` },
+    what: { en: `${where.en} threw ${kind}: ${message}`, zh: `${where.zh}抛出了 ${kind}：${message}` },
     why: {
       en: trace.length > 0 ? `it was thrown ${trace[0]}` : "its stack trace has no line of your code",
       zh: trace.length > 0 ? `抛出的位置：${trace[0]}` : "调用栈里没有你的代码",
@@ -93,17 +101,20 @@ function userCodeError(scope: UserCodeScope, thrown: unknown, describe: Describe
   const details = scope !== "module" && scope.taskIds.length === 1 ? { taskId: String(scope.taskIds[0]) } : {};
   // Errors of storm-lab that the author's call caused, such as a wrong emit, already say what and why.
   if (isStormLabError(thrown)) {
-    const { code, why, messages, exitCode } = thrown;
-    const what = `${where}: ${thrown.message}`;
-    return new StormLabError({ code, what, why, hint: messages.hint, exitCode, trace, details, cause: thrown });
+    const { code, messages, exitCode } = thrown;
+    const what = { en: `${where.en}: ${thrown.message}`, zh: `${where.zh}：${messages.what.zh}` };
+    return new StormLabError({ code, ...messages, what, exitCode, trace, details, cause: thrown });
   }
   const kind = thrown instanceof Error ? thrown.name : typeof thrown;
   const parts = describe(where, kind, getErrorMessage(thrown), trace);
   return new StormLabError({ ...parts, exitCode: exitCodes.refused, trace, details, cause: thrown });
 }
 
-export function describeScope(scope: UserCodeScope): string {
-  if (scope === "module") return "code of the topology";
+export function describeScope(scope: UserCodeScope): Text {
+  if (scope === "module") return { en: "code of the topology", zh: "topology 的代码" };
   const { componentId, taskIds } = scope;
-  return `component "${componentId}" (${taskIds.length === 1 ? "task" : "one of tasks"} ${taskIds.join(", ")})`;
+  return {
+    en: `component "${componentId}" (${taskIds.length === 1 ? "task" : "one of tasks"} ${taskIds.join(", ")})`,
+    zh: `组件“${componentId}”（task ${taskIds.join(", ")}${taskIds.length === 1 ? "" : " 之一"}）`,
+  };
 }

@@ -79,8 +79,8 @@ function describeHang(scope: UserCodeScope, secs: number, frames: readonly strin
   const method = /([\w$]+) \(/.exec(frames.at(-1) ?? "")?.[1];
   const lines = frames.slice(0, framesShownMax).map((frame) => `\n    ${frame}`);
   const text = {
-    en: `${describeScope(scope)} has been in ${method ?? "one call"} for ${secs} s${lines.join("")}`,
-    zh: `${describeScope(scope)} 的 ${method ?? "一次调用"} 已经 ${secs} 秒没有返回${lines.join("")}`,
+    en: `${describeScope(scope).en} has been in ${method ?? "one call"} for ${secs} s${lines.join("")}`,
+    zh: `${describeScope(scope).zh}的 ${method ?? "一次调用"} 已经 ${secs} 秒没有返回${lines.join("")}`,
   };
   return { componentId: scope === "module" ? Constants.SYSTEM_COMPONENT_ID : scope.componentId, text };
 }

@@ -1,5 +1,7 @@
 /** Watches a worker's memory: it warns at 80 % of a limit, and tells when the worker must end. Both name the largest state. */
+
 import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { verbatim } from "../../platform/i18n/index.ts";
 import type { MemoryUsage, Runtime, Timer } from "../../runtime/index.ts";
 import type { LargestState, MemoryProblem } from "../conf/index.ts";
 import type { StateSize } from "../executor/index.ts";
@@ -94,7 +96,7 @@ export function explainFullMap(thrown: unknown): unknown {
   if (!(thrown instanceof RangeError) || !/^(Map|Set) maximum size exceeded$/.test(thrown.message)) return thrown;
   const error = new StormLabError({
     code: "SL-MAP-FULL",
-    what: `${thrown.name}: ${thrown.message}`,
+    what: verbatim(`${thrown.name}: ${thrown.message}`),
     why: {
       en: "a Map or Set of one task cannot have more than 16,777,216 keys",
       zh: "一个 task 的 Map 或 Set 最多只能有 16,777,216 个 key",

@@ -154,9 +154,18 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     this.onProblem(
       new StormLabError({
         code: "SL-FRAMES-LOST",
-        what: `${frames} frame(s) of tuples from worker ${peer} were lost`,
-        why: "the worker, or the network between the workers, failed before they arrived",
-        hint: "you need not do anything: tracked tuples time out, and their spout emits them again",
+        what: {
+          en: `${frames} frame(s) of tuples from worker ${peer} were lost`,
+          zh: `来自 worker ${peer} 的 ${frames} 帧 tuple 丢失了`,
+        },
+        why: {
+          en: "the worker, or the network between the workers, failed before they arrived",
+          zh: "它们到达之前，那个 worker 或 worker 之间的网络出了故障",
+        },
+        hint: {
+          en: "you need not do anything: tracked tuples time out, and their spout emits them again",
+          zh: "你什么都不用做：被跟踪的 tuple 会超时，spout 会重发它们",
+        },
       }),
     );
   }
@@ -247,9 +256,18 @@ function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, str
 function strayTuplesError(taskId: number, count: number): StormLabError {
   return new StormLabError({
     code: "SL-TUPLES-STRAY",
-    what: `${count} tuple(s) so far came for tasks that this worker does not run, the last one for task ${taskId}; they are dropped`,
-    why: "the task has moved, but the sending worker does not know the new assignment yet",
-    hint: "you need not do anything: tracked tuples time out, and their spout emits them again",
+    what: {
+      en: `${count} tuple(s) so far came for tasks that this worker does not run, the last one for task ${taskId}; they are dropped`,
+      zh: `到目前为止有 ${count} 个 tuple 发给了不在这个 worker 上的 task，最后一个是给 task ${taskId} 的；它们被丢弃了`,
+    },
+    why: {
+      en: "the task has moved, but the sending worker does not know the new assignment yet",
+      zh: "task 已经移走，但发送方的 worker 还不知道新的分配",
+    },
+    hint: {
+      en: "you need not do anything: tracked tuples time out, and their spout emits them again",
+      zh: "你什么都不用做：被跟踪的 tuple 会超时，spout 会重发它们",
+    },
   });
 }
 

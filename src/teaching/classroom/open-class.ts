@@ -1,5 +1,5 @@
 /** Opens the class that this machine serves or has joined, and reads the labs for its board. */
-import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type Lab, readLabTexts } from "../lab-engine/index.ts";
@@ -11,7 +11,10 @@ import { ClassMember, type MemberContext } from "./member.ts";
 export async function openServedClass(runtime: Runtime, folder: string): Promise<ClassStore> {
   const store = await ClassStore.open(runtime, folder);
   if (store !== null) return store;
-  throw noClassError({ en: "no class was served on this machine", zh: "本机没有开放过课堂" }, "storm-lab class serve");
+  throw noClassError(
+    { en: "no class was served on this machine", zh: "本机没有开放过课堂" },
+    suggestCommand("storm-lab class serve"),
+  );
 }
 
 /** Throws SL-CLASS-NONE. */
@@ -47,7 +50,7 @@ export function readBoardLabs(
   );
 }
 
-function noClassError(what: Text, hint: string | Text): StormLabError {
+function noClassError(what: Text, hint: Text): StormLabError {
   const why = {
     en: "the teacher's machine serves a class, the students' machines join it",
     zh: "老师的电脑开放课堂，学生的电脑加入课堂",

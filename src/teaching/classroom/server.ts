@@ -160,11 +160,24 @@ function listenError(host: string, port: number, cause: NetError): StormLabError
   const isBusy = cause.code === "EADDRINUSE";
   return new StormLabError({
     code: "SL-CLASS-PORT",
-    what: isBusy ? `port ${port} is taken` : `this machine cannot listen at ${host}:${port} (${cause.code})`,
-    why: isBusy ? "another program listens there" : "the address is not one of this machine, or the port needs root",
+    what: isBusy
+      ? { en: `port ${port} is taken`, zh: `端口 ${port} 已被占用` }
+      : {
+          en: `this machine cannot listen at ${host}:${port} (${cause.code})`,
+          zh: `本机无法在 ${host}:${port} 上监听（${cause.code}）`,
+        },
+    why: isBusy
+      ? { en: "another program listens there", zh: "另一个程序在那里监听" }
+      : {
+          en: "the address is not one of this machine, or the port needs root",
+          zh: "这个地址不属于本机，或者这个端口需要 root 权限",
+        },
     hint: isBusy
       ? suggestCommand(`storm-lab class serve --port ${port === 65_535 ? port - 1 : port + 1}`)
-      : suggest("{0}   finds an address and a port itself", "storm-lab class serve"),
+      : suggest(
+          { en: "{0}   finds an address and a port itself", zh: "{0}   会自己找地址和端口" },
+          "storm-lab class serve",
+        ),
     exitCode: exitCodes.conflict,
     cause,
   });

@@ -15,9 +15,15 @@ export function applyEdit(text: string, { edit: name, from, to }: EditAction): s
 export function actionFailedError(command: readonly string[], lines: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-LAB-VERIFY",
-    what: `${command.join(" ")} did not do what the lab's author says it does`,
-    why: lines.join(" · ") || "it printed nothing",
-    hint: "correct this action in the lab's definition (the step's proof), or the files that it uses",
+    what: {
+      en: `${command.join(" ")} did not do what the lab's author says it does`,
+      zh: `${command.join(" ")} 的结果与实验作者所写的不符`,
+    },
+    why: { en: lines.join(" · ") || "it printed nothing", zh: lines.join(" · ") || "它什么都没有打印" },
+    hint: {
+      en: "correct this action in the lab's definition (the step's proof), or the files that it uses",
+      zh: "改正实验定义里的这个操作（这一步的 proof），或它用到的文件",
+    },
     exitCode: exitCodes.labNotMet,
   });
 }

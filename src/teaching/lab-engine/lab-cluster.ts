@@ -190,8 +190,11 @@ function mergeCounts(reports: readonly WorkerCounts[]): WorkerCounts {
 function noUiError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-LAB-NEEDS",
-    what: `the cluster ${name} has no UI`,
-    why: "the lab's checks need the UI to see what happens on the cluster",
+    what: { en: `the cluster ${name} has no UI`, zh: `集群 ${name} 没有 UI` },
+    why: {
+      en: "the lab's checks need the UI to see what happens on the cluster",
+      zh: "实验的检查要通过 UI 来了解集群上发生了什么",
+    },
     hint: suggestCommand(`storm-lab scale ui=1 --cluster ${name}`),
     exitCode: exitCodes.preflight,
   });

@@ -76,12 +76,18 @@ function clusterTooSmallError(
 ): StormLabError {
   return new StormLabError({
     code: "SL-LAB-NEEDS",
-    what:
-      `lab ${number} needs ${needs.supervisors} supervisors and ${needs.freeSlots} free slots, ` +
-      `but the cluster ${name} has ${supervisors} and ${slots}`,
-    why: "other topologies have the slots, or supervisors are down",
+    what: {
+      en:
+        `lab ${number} needs ${needs.supervisors} supervisors and ${needs.freeSlots} free slots, ` +
+        `but the cluster ${name} has ${supervisors} and ${slots}`,
+      zh: `实验 ${number} 需要 ${needs.supervisors} 个 supervisor 和 ${needs.freeSlots} 个空闲 slot，但集群 ${name} 只有 ${supervisors} 个和 ${slots} 个`,
+    },
+    why: {
+      en: "other topologies have the slots, or supervisors are down",
+      zh: "slot 被其他 topology 占用了，或者有 supervisor 停止了",
+    },
     hint: suggest(
-      "{0}   makes room; or: {1}",
+      { en: "{0}   makes room; or: {1}", zh: "{0}   腾出位置；或者：{1}" },
       `storm-lab scale supervisor=+1 --cluster ${name}`,
       `storm-lab lab start ${number} --cluster another`,
     ),

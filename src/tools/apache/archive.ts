@@ -5,7 +5,7 @@
 
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
-import type { Text } from "../../platform/i18n/index.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { computeChecksum } from "../local-file.ts";
 import { runTool } from "../tool.ts";
@@ -35,7 +35,11 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
       location,
     ]);
     if (run === null)
-      throw archiveError(software, { en: "this machine has no curl", zh: "本机没有 curl" }, "sudo apt install curl");
+      throw archiveError(
+        software,
+        { en: "this machine has no curl", zh: "本机没有 curl" },
+        verbatim("sudo apt install curl"),
+      );
     if (run.code === 0) return file;
     if (run.code === refusedByServer) return null;
     throw archiveError(software, { en: run.output, zh: run.output });
@@ -103,7 +107,7 @@ async function checkSignature(
         en: "it is signed, but this machine has no gpg to check the signature",
         zh: "它有签名，而本机没有 gpg 来验证",
       },
-      "sudo apt install gnupg",
+      verbatim("sudo apt install gnupg"),
     );
   const verified = await runTool(runtime, "gpg", [...gpgArgs, "--verify", signature, archive]);
   if (verified?.code !== 0)
@@ -113,7 +117,7 @@ async function checkSignature(
     });
 }
 
-function archiveError(software: ApacheSoftware, why: Text, hint?: string): StormLabError {
+function archiveError(software: ApacheSoftware, why: Text, hint?: Text): StormLabError {
   const title = formatSoftwareTitle(software);
   return new StormLabError({
     code: "SL-APACHE-ARCHIVE",

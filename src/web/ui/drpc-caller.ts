@@ -30,9 +30,18 @@ export function createDrpcCaller(runtime: Runtime, conf: StormConf) {
 function busyError(): StormLabError {
   return new StormLabError({
     code: "SL-UI-BUSY",
-    what: `${waitingMax} DRPC calls from the UI are still waiting for their answers`,
-    why: "the UI is there to try functions out, not to call them by the thousand",
-    hint: suggest("wait until they end, or call the DRPC server itself: {0}", "storm-lab drpc call FUNCTION ARGUMENT"),
+    what: {
+      en: `${waitingMax} DRPC calls from the UI are still waiting for their answers`,
+      zh: `来自 UI 的 ${waitingMax} 个 DRPC 调用还在等待回答`,
+    },
+    why: {
+      en: "the UI is there to try functions out, not to call them by the thousand",
+      zh: "UI 是用来试用函数的，不是用来成千上万次地调用的",
+    },
+    hint: suggest(
+      { en: "wait until they end, or call the DRPC server itself: {0}", zh: "等它们结束，或直接调用 DRPC 服务器：{0}" },
+      "storm-lab drpc call FUNCTION ARGUMENT",
+    ),
     exitCode: exitCodes.conflict,
   });
 }

@@ -1,19 +1,32 @@
 /** Turns every error of a ZooKeeper client into a StormLabError: the protocol's error numbers, and the client's own errors. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { errorCode } from "../../platform/wire/zookeeper/index.ts";
 import { zooKeeperClientErrorCodes } from "./error-codes.ts";
 
 export type ClientErrorCode = keyof typeof zooKeeperClientErrorCodes;
 
-export function clientError(code: ClientErrorCode, what: string, cause?: unknown): StormLabError {
-  const { meaning, hint, zh: _, ...rest } = zooKeeperClientErrorCodes[code];
-  return new StormLabError({ code, what, why: meaning, hint, exitCode: exitCodes.refused, ...rest, cause });
+export function clientError(code: ClientErrorCode, what: Text, cause?: unknown): StormLabError {
+  const { meaning, hint, zh, ...rest } = zooKeeperClientErrorCodes[code];
+  return new StormLabError({
+    code,
+    what,
+    why: { en: meaning, zh: zh.meaning },
+    hint: { en: hint, zh: zh.hint },
+    exitCode: exitCodes.refused,
+    ...rest,
+    cause,
+  });
 }
 
 /** Returns the error for an `errorCode` of the server. `what` names the call: `create /a`. */
 export function serverError(error: number, what: string): StormLabError {
   const code = byNumber.get(error) ?? "SL-ZK-REFUSED";
-  return clientError(code, `ZooKeeper refused ${what}: ${getErrorName(error)} (${error})`);
+  return clientError(code, {
+    en: `ZooKeeper refused ${what}: ${getErrorName(error)} (${error})`,
+    zh: `ZooKeeper 拒绝了 ${what}：${getErrorName(error)}（${error}）`,
+  });
 }
 
 /** Returns the code for an `errorCode`, for results that contain errors as values. */

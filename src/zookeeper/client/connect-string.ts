@@ -1,5 +1,7 @@
 /** Reads ZooKeeper's connect string, and decides in which order the servers are tried. */
+
 import { pushAll } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { formatAddress, type Random } from "../../runtime/index.ts";
 import { clientError } from "./client-errors.ts";
 
@@ -18,7 +20,7 @@ export function parseConnectString(text: string): readonly Host[] {
     .split(",")
     .map((part) => part.trim())
     .filter((part) => part !== "");
-  if (parts.length === 0) throw connectStringError(text, "it names no server");
+  if (parts.length === 0) throw connectStringError(text, { en: "it names no server", zh: "它没有写任何服务器" });
   return parts.map((part) => parseHost(part, text));
 }
 
@@ -69,9 +71,10 @@ const backOffMaxMs = 1000;
 
 function parseHost(part: string, text: string): Host {
   const matched = /^(?:\[([0-9a-fA-F:.%]+)\]|([^:[\]\s]+))(?::(\d{1,5}))?$/.exec(part);
-  if (matched === null) throw connectStringError(text, `"${part}" is not host:port`);
+  if (matched === null)
+    throw connectStringError(text, { en: `"${part}" is not host:port`, zh: `“${part}”不是 host:port` });
   const port = matched[3] === undefined ? defaultClientPort : Number(matched[3]);
-  if (port < 1 || port > 65535) throw connectStringError(text, `${port} is not a port`);
+  if (port < 1 || port > 65535) throw connectStringError(text, { en: `${port} is not a port`, zh: `${port} 不是端口` });
   return { host: matched[1] ?? matched[2] ?? "", port };
 }
 
@@ -82,6 +85,9 @@ function shuffle(hosts: readonly Host[], random: Random): Host[] {
   return order;
 }
 
-function connectStringError(text: string, why: string): Error {
-  return clientError("SL-ZK-CONNECT-STRING", `"${text}" does not say where ZooKeeper is: ${why}`);
+function connectStringError(text: string, why: Text): Error {
+  return clientError("SL-ZK-CONNECT-STRING", {
+    en: `"${text}" does not say where ZooKeeper is: ${why.en}`,
+    zh: `“${text}”没有说明 ZooKeeper 在哪里：${why.zh}`,
+  });
 }

@@ -1,5 +1,7 @@
 /** Sends one of ZooKeeper's four-letter words to a server. The server answers with text and closes the connection. */
+
 import { getErrorMessage } from "../../platform/base/index.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import { type NetError, notAllowedError, parseRefusal, type Runtime, type Timer } from "../../runtime/index.ts";
 import { clientError } from "./client-errors.ts";
 import { formatHost, type Host } from "./connect-string.ts";
@@ -17,15 +19,22 @@ export async function sendFourLetterWord(
   word: string,
   deadlineMs: number,
 ): Promise<string> {
-  const unreachableError = (why: string, cause?: unknown) =>
-    clientError("SL-ZK-UNREACHABLE", `ZooKeeper at ${formatHost(host)} did not answer "${word}": ${why}`, cause);
+  const unreachableError = (why: Text, cause?: unknown) =>
+    clientError(
+      "SL-ZK-UNREACHABLE",
+      {
+        en: `ZooKeeper at ${formatHost(host)} did not answer "${word}": ${why.en}`,
+        zh: `${formatHost(host)} 上的 ZooKeeper 没有回答“${word}”：${why.zh}`,
+      },
+      cause,
+    );
   const socket = await runtime.net
     .connect({ host: host.host, port: host.port, timeoutMs: deadlineMs })
-    .catch((error: unknown) => Promise.reject(unreachableError(getErrorMessage(error), error)));
+    .catch((error: unknown) => Promise.reject(unreachableError(verbatim(getErrorMessage(error)), error)));
   return new Promise((resolve, reject) => {
     const chunks: Uint8Array[] = [];
     let bytes = 0;
-    const end = (why: string | null, error?: NetError) => {
+    const end = (why: Text | null, error?: NetError) => {
       deadline.cancel();
       socket.destroy();
       const answer = Buffer.concat(chunks).toString("utf8");
@@ -34,14 +43,17 @@ export async function sendFourLetterWord(
       else if (refusal !== null) reject(notAllowedError(`ZooKeeper at ${formatHost(host)}`, refusal));
       else resolve(answer);
     };
-    const deadline: Timer = runtime.timers.after(deadlineMs, () => end(`no end of it within ${deadlineMs} ms`));
+    const deadline: Timer = runtime.timers.after(deadlineMs, () =>
+      end({ en: `no end of it within ${deadlineMs} ms`, zh: `${deadlineMs} ms 内没有结束` }),
+    );
     socket.handle({
       data(part) {
         chunks.push(part);
         bytes += part.length;
-        if (bytes > responseBytesMax) end(`more than ${responseBytesMax} bytes`);
+        if (bytes > responseBytesMax)
+          end({ en: `more than ${responseBytesMax} bytes`, zh: `超过了 ${responseBytesMax} 字节` });
       },
-      close: (error) => end(error !== undefined && bytes === 0 ? error.code : null, error),
+      close: (error) => end(error !== undefined && bytes === 0 ? verbatim(error.code) : null, error),
     });
     socket.write(Buffer.from(word, "latin1"));
     // Apache's FourLetterWordMain does the same.

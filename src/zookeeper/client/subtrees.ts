@@ -53,9 +53,9 @@ export async function deleteNodes(
 export function noNodeError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-ZK-NO-NODE",
-    what: `there is no node ${path}`,
-    why: "nobody has created it, or it was deleted",
-    hint: suggest("{0}   lists all nodes", "storm-lab zk ls / -R"),
+    what: { en: `there is no node ${path}`, zh: `节点 ${path} 不存在` },
+    why: { en: "nobody has created it, or it was deleted", zh: "没有人创建过它，或者它已被删除" },
+    hint: suggest({ en: "{0}   lists all nodes", zh: "{0}   列出所有节点" }, "storm-lab zk ls / -R"),
     exitCode: exitCodes.refused,
   });
 }

@@ -124,7 +124,12 @@ class SessionLoop {
 
   async #close(): Promise<void> {
     const session = this.#session;
-    if (!this.#end("closed", () => clientError("SL-ZK-CLOSED", "the ZooKeeper client is closed"))) return;
+    if (
+      !this.#end("closed", () =>
+        clientError("SL-ZK-CLOSED", { en: "the ZooKeeper client is closed", zh: "ZooKeeper 客户端已关闭" }),
+      )
+    )
+      return;
     session?.end();
     await session?.protocol?.close(this.#closeDeadlineMs());
   }
@@ -217,7 +222,12 @@ class SessionLoop {
   #onAuthFailed(session: LiveSession): void {
     session.end();
     const schemes = this.#auth.map(({ scheme }) => scheme).join(", ");
-    this.#end("failed", () => clientError("SL-ZK-AUTH-FAILED", `ZooKeeper refuses the credentials (${schemes})`));
+    this.#end("failed", () =>
+      clientError("SL-ZK-AUTH-FAILED", {
+        en: `ZooKeeper refuses the credentials (${schemes})`,
+        zh: `ZooKeeper 拒绝了凭据（${schemes}）`,
+      }),
+    );
   }
 
   #call<R extends ClientRequest>(
@@ -244,7 +254,13 @@ class SessionLoop {
       }
       if (options.signal !== undefined) listenForAbort(pending, options.signal);
       if (!this.#queue.push(pending)) {
-        settle(pending, clientError("SL-ZK-QUEUE-FULL", `${this.#queue.size} ZooKeeper requests wait already`));
+        settle(
+          pending,
+          clientError("SL-ZK-QUEUE-FULL", {
+            en: `${this.#queue.size} ZooKeeper requests wait already`,
+            zh: `已经有 ${this.#queue.size} 个 ZooKeeper 请求在等待`,
+          }),
+        );
       } else this.#pump();
     });
   }
@@ -255,7 +271,10 @@ class SessionLoop {
     if (options.signal?.aborted === true) return abortedError(request.op);
     const bytes = countRequestBytes(request);
     return bytes > requestBytesMax
-      ? clientError("SL-ZK-TOO-LARGE", `a ${request.op} request of ${bytes} bytes is too large for ZooKeeper`)
+      ? clientError("SL-ZK-TOO-LARGE", {
+          en: `a ${request.op} request of ${bytes} bytes is too large for ZooKeeper`,
+          zh: `${bytes} 字节的 ${request.op} 请求对 ZooKeeper 来说太大了`,
+        })
       : null;
   }
 
@@ -284,10 +303,10 @@ class SessionLoop {
 
   #lossError(session: LiveSession, { request }: QueuedRequest): Error {
     if (this.#ended !== null) return this.#ended.error();
-    return clientError(
-      "SL-ZK-CONNECTION-LOSS",
-      `the connection to ZooKeeper broke before ${request.op} was answered (session 0x${session.id.toString(16)})`,
-    );
+    return clientError("SL-ZK-CONNECTION-LOSS", {
+      en: `the connection to ZooKeeper broke before ${request.op} was answered (session 0x${session.id.toString(16)})`,
+      zh: `${request.op} 还没有得到回答，到 ZooKeeper 的连接就断了（会话 0x${session.id.toString(16)}）`,
+    });
   }
 
   #onEvent(event: WatcherEvent): void {
@@ -327,10 +346,10 @@ class SessionLoop {
   }
 
   #unreachableError(): Error {
-    return clientError(
-      "SL-ZK-UNREACHABLE",
-      `no ZooKeeper server at ${this.#options.servers} served within ${this.#connectionTimeoutMs} ms (${this.#lastTrouble})`,
-    );
+    return clientError("SL-ZK-UNREACHABLE", {
+      en: `no ZooKeeper server at ${this.#options.servers} served within ${this.#connectionTimeoutMs} ms (${this.#lastTrouble})`,
+      zh: `${this.#options.servers} 上没有 ZooKeeper 服务器在 ${this.#connectionTimeoutMs} ms 内提供服务（${this.#lastTrouble}）`,
+    });
   }
 }
 
@@ -349,9 +368,15 @@ function listenForAbort(pending: QueuedRequest, signal: AbortSignal): void {
 }
 
 function abortedError(what: string): Error {
-  return clientError("SL-ZK-ABORTED", `a call to ZooKeeper was cancelled: ${what}`);
+  return clientError("SL-ZK-ABORTED", {
+    en: `a call to ZooKeeper was cancelled: ${what}`,
+    zh: `对 ZooKeeper 的一次调用被取消了：${what}`,
+  });
 }
 
 function expiredError(request: ClientRequest): Error {
-  return clientError("SL-ZK-SESSION-EXPIRED", `${request.op} belongs to a ZooKeeper session that has ended`);
+  return clientError("SL-ZK-SESSION-EXPIRED", {
+    en: `${request.op} belongs to a ZooKeeper session that has ended`,
+    zh: `${request.op} 属于一个已经结束的 ZooKeeper 会话`,
+  });
 }

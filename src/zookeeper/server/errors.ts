@@ -1,33 +1,44 @@
 /** The errors of a server that cannot go on: at its start, in its configuration, or on its disk. */
+
 import {
   type ErrorCode,
   type ExitCode,
   exitCodes,
   getErrorMessage,
-  type Hint,
   listPortsCommand,
   StormLabError,
 } from "../../platform/base/index.ts";
+import { type Text, verbatim } from "../../platform/i18n/index.ts";
 import { FsError, NetError, toShortageError } from "../../runtime/index.ts";
 
-export function configError(code: ErrorCode, what: string, why: string, hint: string | Hint): StormLabError {
+export function configError(code: ErrorCode, what: Text, why: Text, hint: Text): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: exitCodes.preflight });
 }
 
 /** A standalone server has no other copy of its data, so the hint must not suggest to empty anything. */
-function restoreOr(what: string): string {
-  return (
-    `nothing was changed: restore ${what} from a backup; or, while a majority of its ensemble works without this server, ` +
-    "move its version-2 folders away: the server then copies all data from the others"
-  );
+function restoreOr(files: Text): Text {
+  return {
+    en:
+      `nothing was changed: restore ${files.en} from a backup; or, while a majority of its ensemble works without this server, ` +
+      "move its version-2 folders away: the server then copies all data from the others",
+    zh:
+      `没有做任何改动：从备份恢复${files.zh}；或者，如果没有这个服务器时 ensemble 仍有过半在工作，` +
+      "把它的 version-2 文件夹移走：它会从其他服务器复制全部数据",
+  };
 }
 
 export function damagedLogError(path: string, offset: number, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-ZK-LOG-DAMAGED",
-    what: `transaction log ${path} is damaged at byte ${offset}: ${reason}`,
-    why: "valid transactions follow the damage, so the server would lose acknowledged writes if it started",
-    hint: restoreOr("the file"),
+    what: {
+      en: `transaction log ${path} is damaged at byte ${offset}: ${reason}`,
+      zh: `事务日志 ${path} 在第 ${offset} 字节处损坏：${reason}`,
+    },
+    why: {
+      en: "valid transactions follow the damage, so the server would lose acknowledged writes if it started",
+      zh: "损坏处之后还有有效的事务，如果服务器启动，就会丢失已确认的写入",
+    },
+    hint: restoreOr({ en: "the file", zh: "这个文件" }),
     exitCode: exitCodes.refused,
   });
 }
@@ -35,9 +46,15 @@ export function damagedLogError(path: string, offset: number, reason: string): S
 export function missingTransactionsError(path: string, after: string, next: string): StormLabError {
   return new StormLabError({
     code: "SL-ZK-LOG-DAMAGED",
-    what: `the transactions between ${after} and ${next} are missing; the log goes on in ${path}`,
-    why: "somebody removed or cut a log file, or removed the snapshot that covered it",
-    hint: restoreOr("the log.* and snapshot.* files"),
+    what: {
+      en: `the transactions between ${after} and ${next} are missing; the log goes on in ${path}`,
+      zh: `缺少 ${after} 和 ${next} 之间的事务；日志在 ${path} 里继续`,
+    },
+    why: {
+      en: "somebody removed or cut a log file, or removed the snapshot that covered it",
+      zh: "有人删除或截断了日志文件，或删除了涵盖它的快照",
+    },
+    hint: restoreOr({ en: "the log.* and snapshot.* files", zh: "所有 log.* 和 snapshot.* 文件" }),
     exitCode: exitCodes.refused,
   });
 }
@@ -45,9 +62,15 @@ export function missingTransactionsError(path: string, after: string, next: stri
 export function misplacedFileError(path: string, message: string, key: string): StormLabError {
   return new StormLabError({
     code: "SL-ZK-FOLDERS",
-    what: `${message}: ${path}`,
-    why: "dataLogDir or dataDir was changed after the server had run; without the files in the old folder, data would be lost",
-    hint: `set ${key} to where the files are, or move all files of this kind into ${key}/version-2`,
+    what: verbatim(`${message}: ${path}`),
+    why: {
+      en: "dataLogDir or dataDir was changed after the server had run; without the files in the old folder, data would be lost",
+      zh: "服务器运行过之后，dataLogDir 或 dataDir 被改了；没有旧文件夹里的文件，数据就会丢失",
+    },
+    hint: {
+      en: `set ${key} to where the files are, or move all files of this kind into ${key}/version-2`,
+      zh: `把 ${key} 设为这些文件所在的位置，或把这类文件全部移到 ${key}/version-2`,
+    },
     exitCode: exitCodes.preflight,
   });
 }
@@ -56,13 +79,28 @@ export function misplacedFileError(path: string, message: string, key: string): 
 export function noSnapshotError(dataDir: string, isComplete: boolean): StormLabError {
   return new StormLabError({
     code: "SL-ZK-NO-SNAPSHOT",
-    what: `No snapshot found in ${dataDir}, but there are log entries. Something is broken!`,
+    what: {
+      en: `No snapshot found in ${dataDir}, but there are log entries. Something is broken!`,
+      zh: `${dataDir} 里有日志，却没有快照（No snapshot found）`,
+    },
     why: isComplete
-      ? "every data folder has a snapshot from the start. This one is missing, but the logs hold all data"
-      : "every data folder has a snapshot from the start. Here all snapshots are missing, and with them all data older than the logs",
+      ? {
+          en: "every data folder has a snapshot from the start. This one is missing, but the logs hold all data",
+          zh: "每个数据文件夹从一开始就有快照。这个快照不见了，但日志里有全部数据",
+        }
+      : {
+          en: "every data folder has a snapshot from the start. Here all snapshots are missing, and with them all data older than the logs",
+          zh: "每个数据文件夹从一开始就有快照。这里所有快照都不见了，比日志更早的数据也随之丢失",
+        },
     hint: isComplete
-      ? "put the snapshot.* files back, or set snapshot.trust.empty=true for one start, to read only the logs"
-      : `nothing was changed: put the snapshot.* files back into ${dataDir}, for example from a backup`,
+      ? {
+          en: "put the snapshot.* files back, or set snapshot.trust.empty=true for one start, to read only the logs",
+          zh: "把 snapshot.* 文件放回去，或在一次启动时设置 snapshot.trust.empty=true，只读取日志",
+        }
+      : {
+          en: `nothing was changed: put the snapshot.* files back into ${dataDir}, for example from a backup`,
+          zh: `没有做任何改动：把 snapshot.* 文件放回 ${dataDir}，比如从备份恢复`,
+        },
     exitCode: exitCodes.refused,
   });
 }
@@ -70,11 +108,20 @@ export function noSnapshotError(dataDir: string, isComplete: boolean): StormLabE
 export function unreadableSnapshotsError(dataDir: string, names: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-ZK-NO-SNAPSHOT",
-    what: `no snapshot in ${dataDir} can be read: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
-    why: "they are damaged, or have a format that storm-lab does not know; without them data would be lost",
-    hint:
-      `nothing was changed. The log says what is wrong with each file. Put undamaged copies into ${dataDir}, ` +
-      "or start the ZooKeeper version that wrote them",
+    what: {
+      en: `no snapshot in ${dataDir} can be read: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
+      zh: `${dataDir} 里没有能读取的快照：${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
+    },
+    why: {
+      en: "they are damaged, or have a format that storm-lab does not know; without them data would be lost",
+      zh: "它们损坏了，或者 storm-lab 不认识它们的格式；没有它们，数据就会丢失",
+    },
+    hint: {
+      en:
+        `nothing was changed. The log says what is wrong with each file. Put undamaged copies into ${dataDir}, ` +
+        "or start the ZooKeeper version that wrote them",
+      zh: `没有做任何改动。日志里写了每个文件的问题。把完好的副本放进 ${dataDir}，或启动写下它们的那个 ZooKeeper 版本`,
+    },
     exitCode: exitCodes.refused,
   });
 }
@@ -82,23 +129,38 @@ export function unreadableSnapshotsError(dataDir: string, names: readonly string
 export function epochError(accepted: number, current: number): StormLabError {
   return new StormLabError({
     code: "SL-ZK-EPOCH",
-    what: `The accepted epoch, ${accepted} is less than the current epoch, ${current}`,
-    why: "the files acceptedEpoch and currentEpoch come from different servers or were edited",
-    hint: restoreOr("both"),
+    what: {
+      en: `The accepted epoch, ${accepted} is less than the current epoch, ${current}`,
+      zh: `已接受的 epoch ${accepted} 小于当前的 epoch ${current}`,
+    },
+    why: {
+      en: "the files acceptedEpoch and currentEpoch come from different servers or were edited",
+      zh: "文件 acceptedEpoch 和 currentEpoch 来自不同的服务器，或者被人编辑过",
+    },
+    hint: restoreOr({ en: "both", zh: "这两个文件" }),
     exitCode: exitCodes.refused,
   });
 }
 
 /** Explains an error of the disk, and returns every other error unchanged. */
-export function diskError(error: unknown, operation: string): unknown {
+export function diskError(error: unknown, operation: Text): unknown {
   if (!(error instanceof FsError)) return error;
   const { code, path } = error;
   if (code === "ENOSPC") {
     return new StormLabError({
       code: "SL-ZK-DISK-FULL",
-      what: `no space left on the disk of ${path} while ${operation}`,
-      why: "logs and snapshots are kept until they are purged, and something filled the disk",
-      hint: "free some space, set autopurge.purgeInterval=1, and start the server again; acknowledged writes are safe",
+      what: {
+        en: `no space left on the disk of ${path} while ${operation.en}`,
+        zh: `${operation.zh}时，${path} 所在的磁盘没有空间了`,
+      },
+      why: {
+        en: "logs and snapshots are kept until they are purged, and something filled the disk",
+        zh: "日志和快照在被清理之前会一直保留，而有东西占满了磁盘",
+      },
+      hint: {
+        en: "free some space, set autopurge.purgeInterval=1, and start the server again; acknowledged writes are safe",
+        zh: "腾出一些空间，设置 autopurge.purgeInterval=1，再重新启动服务器；已确认的写入是安全的",
+      },
       exitCode: exitCodes.refused,
       cause: error,
     });
@@ -106,9 +168,15 @@ export function diskError(error: unknown, operation: string): unknown {
   if (code === "EACCES" || code === "EPERM" || code === "EROFS") {
     return new StormLabError({
       code: "SL-ZK-DISK-ACCESS",
-      what: `cannot write ${path} while ${operation} (${code})`,
-      why: "the folder belongs to another user or is read-only",
-      hint: "start the server as the owner of dataDir and dataLogDir, or change their owner",
+      what: {
+        en: `cannot write ${path} while ${operation.en} (${code})`,
+        zh: `${operation.zh}时无法写入 ${path}（${code}）`,
+      },
+      why: { en: "the folder belongs to another user or is read-only", zh: "这个文件夹属于另一个用户，或者是只读的" },
+      hint: {
+        en: "start the server as the owner of dataDir and dataLogDir, or change their owner",
+        zh: "以 dataDir 和 dataLogDir 的所有者身份启动服务器，或修改它们的所有者",
+      },
       exitCode: exitCodes.preflight,
       cause: error,
     });
@@ -117,9 +185,15 @@ export function diskError(error: unknown, operation: string): unknown {
   if (shortage !== null) return shortage;
   return new StormLabError({
     code: "SL-ZK-DISK",
-    what: `the disk failed at ${path} while ${operation}: ${getErrorMessage(error)}`,
-    why: "the operating system refused the operation",
-    hint: "check the disk and its file system; acknowledged writes are on it",
+    what: {
+      en: `the disk failed at ${path} while ${operation.en}: ${getErrorMessage(error)}`,
+      zh: `${operation.zh}时，磁盘在 ${path} 处出错：${getErrorMessage(error)}`,
+    },
+    why: { en: "the operating system refused the operation", zh: "操作系统拒绝了这个操作" },
+    hint: {
+      en: "check the disk and its file system; acknowledged writes are on it",
+      zh: "检查磁盘和它的文件系统；已确认的写入都在上面",
+    },
     exitCode: exitCodes.refused,
     cause: error,
   });
@@ -131,21 +205,39 @@ export function portError(error: unknown, port: number, use: string, exitCode: E
   if (code === "EADDRINUSE") {
     return new StormLabError({
       code: "SL-ZK-PORT-BUSY",
-      what: `port ${port} (${use}) is in use: Address already in use`,
-      why: "another server, perhaps an earlier ZooKeeper, listens there",
-      hint: `stop it, or set another ${use} in zoo.cfg; \`${listPortsCommand}\` names the process`,
+      what: {
+        en: `port ${port} (${use}) is in use: Address already in use`,
+        zh: `端口 ${port}（${use}）已被占用：Address already in use`,
+      },
+      why: {
+        en: "another server, perhaps an earlier ZooKeeper, listens there",
+        zh: "另一个服务器在那里监听，可能是先前的 ZooKeeper",
+      },
+      hint: {
+        en: `stop it, or set another ${use} in zoo.cfg; \`${listPortsCommand}\` names the process`,
+        zh: `停止它，或在 zoo.cfg 里另设一个 ${use}；${listPortsCommand} 可以找到那个进程`,
+      },
       exitCode,
       cause: error,
     });
   }
   return new StormLabError({
     code: "SL-ZK-PORT",
-    what: `cannot listen on port ${port} (${use}): ${getErrorMessage(error)}`,
-    why: code === "EACCES" ? "ports below 1024 need privileges" : "the address does not belong to this machine",
+    what: {
+      en: `cannot listen on port ${port} (${use}): ${getErrorMessage(error)}`,
+      zh: `无法监听端口 ${port}（${use}）：${getErrorMessage(error)}`,
+    },
+    why:
+      code === "EACCES"
+        ? { en: "ports below 1024 need privileges", zh: "1024 以下的端口需要特权" }
+        : { en: "the address does not belong to this machine", zh: "这个地址不属于本机" },
     hint:
       code === "EACCES"
-        ? `set ${use} in zoo.cfg to 1024 or more`
-        : `set ${addressKeys[use] ?? "the host of its server line"} in zoo.cfg to an address of this machine, such as 127.0.0.1`,
+        ? { en: `set ${use} in zoo.cfg to 1024 or more`, zh: `在 zoo.cfg 里把 ${use} 设为 1024 或更大` }
+        : {
+            en: `set ${addressKeys[use] ?? "the host of its server line"} in zoo.cfg to an address of this machine, such as 127.0.0.1`,
+            zh: `在 zoo.cfg 里把 ${addressKeys[use] ?? "server 行的主机"} 设为本机的地址，比如 127.0.0.1`,
+          },
     exitCode,
     cause: error,
   });
@@ -164,14 +256,32 @@ export function electionPortError(error: unknown, host: string, port: number, se
   return new StormLabError({
     code: busy ? "SL-ZK-PORT-BUSY" : "SL-ZK-PORT",
     what: busy
-      ? `port ${port} (election port of server.${serverId}) is in use: Address already in use`
-      : `cannot listen on ${host}:${port} (election port of server.${serverId}): ${getErrorMessage(error)}`,
+      ? {
+          en: `port ${port} (election port of server.${serverId}) is in use: Address already in use`,
+          zh: `端口 ${port}（server.${serverId} 的选举端口）已被占用：Address already in use`,
+        }
+      : {
+          en: `cannot listen on ${host}:${port} (election port of server.${serverId}): ${getErrorMessage(error)}`,
+          zh: `无法在 ${host}:${port}（server.${serverId} 的选举端口）上监听：${getErrorMessage(error)}`,
+        },
     why: busy
-      ? `this server runs already, or another one also has ${serverId} in its myid`
-      : `myid says that this machine is server.${serverId}, but ${host} is not an address of this machine`,
+      ? {
+          en: `this server runs already, or another one also has ${serverId} in its myid`,
+          zh: `这个服务器已经在运行，或者另一个服务器的 myid 也是 ${serverId}`,
+        }
+      : {
+          en: `myid says that this machine is server.${serverId}, but ${host} is not an address of this machine`,
+          zh: `myid 说本机是 server.${serverId}，但 ${host} 不是本机的地址`,
+        },
     hint: busy
-      ? "stop the other one, or give each server its own number in dataDir/myid"
-      : "correct myid or the host; behind address translation set quorumListenOnAllIPs=true",
+      ? {
+          en: "stop the other one, or give each server its own number in dataDir/myid",
+          zh: "停止另一个，或在 dataDir/myid 里给每个服务器不同的编号",
+        }
+      : {
+          en: "correct myid or the host; behind address translation set quorumListenOnAllIPs=true",
+          zh: "改正 myid 或主机名；在地址转换之后运行时，设置 quorumListenOnAllIPs=true",
+        },
     exitCode: busy ? exitCodes.conflict : exitCodes.preflight,
     cause: error,
   });

@@ -64,22 +64,28 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
   if ((await runtime.fs.stat(path)) !== null) {
     return configError(
       "SL-ZK-CONFIG-READ",
-      `${path} cannot be read: ${getErrorMessage(error)}`,
-      "it is not a readable file",
-      "check that it is a file, and that you may read it",
+      { en: `${path} cannot be read: ${getErrorMessage(error)}`, zh: `无法读取 ${path}：${getErrorMessage(error)}` },
+      { en: "it is not a readable file", zh: "它不是可读的文件" },
+      { en: "check that it is a file, and that you may read it", zh: "检查它是不是文件，以及你是否有权读它" },
     );
   }
   const hasSample = (await runtime.fs.stat(sample)) !== null;
   return configError(
     "SL-ZK-CONFIG-READ",
-    `${path} does not exist`,
+    { en: `${path} does not exist`, zh: `${path} 不存在` },
     hasSample
-      ? "the folder has only zoo_sample.cfg, but ZooKeeper reads zoo.cfg. So no server starts, and clients are refused"
-      : "the server needs a configuration file",
+      ? {
+          en: "the folder has only zoo_sample.cfg, but ZooKeeper reads zoo.cfg. So no server starts, and clients are refused",
+          zh: "文件夹里只有 zoo_sample.cfg，而 ZooKeeper 读的是 zoo.cfg。所以服务器不会启动，客户端的连接会被拒绝",
+        }
+      : { en: "the server needs a configuration file", zh: "服务器需要一个配置文件" },
     hasSample
       ? suggestCommand(formatCopyCommand(sample, path))
       : suggest(
-          "name yours with --config; or: {0}   writes one and starts the server",
+          {
+            en: "name yours with --config; or: {0}   writes one and starts the server",
+            zh: "用 --config 指定你的文件；或者：{0}   写一个并启动服务器",
+          },
           "storm-lab zookeeper ensemble --servers 1",
         ),
   );

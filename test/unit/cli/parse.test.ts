@@ -247,7 +247,7 @@ describe("a usage error", () => {
         assert.match(error.hint, hint);
         assert.equal(error.exitCode, 2);
         const { what: actual } = error.messages;
-        assert.match(typeof actual === "string" ? "" : actual.zh, /^[^a-z]*\p{Script=Han}/u);
+        assert.match(actual.zh, /^[^a-z]*\p{Script=Han}/u);
         return true;
       });
     });

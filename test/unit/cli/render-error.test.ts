@@ -1,7 +1,8 @@
 /** Checks that every error has three lines: what, why, and what to try. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { getExitCode, loadExplanations, renderError } from "../../../src/cli/render-error.ts";
+import { getExitCode, renderError } from "../../../src/cli/render-error.ts";
 import {
   AssertionFailure,
   exitCodes,
@@ -11,13 +12,14 @@ import {
   suggest,
   toErrorData,
 } from "../../../src/platform/base/index.ts";
+import { verbatim } from "../../../src/platform/i18n/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const busy = new StormLabError({
   code: "SL-PORT-BUSY",
-  what: "port 6627 is used",
-  why: "another nimbus runs here",
-  hint: "storm-lab up --port-base 16000",
+  what: verbatim("port 6627 is used"),
+  why: verbatim("another nimbus runs here"),
+  hint: verbatim("storm-lab up --port-base 16000"),
   exitCode: exitCodes.conflict,
   cause: new Error("EADDRINUSE"),
 });
@@ -45,7 +47,7 @@ describe("a rendered error", () => {
       code: "SL-USAGE",
       what: { en: "port 1 is taken", zh: "端口 1 被占用" },
       why: { en: "a", zh: "甲" },
-      hint: "storm-lab ps",
+      hint: verbatim("storm-lab ps"),
     });
     assert.equal(both.message, "port 1 is taken");
     const crossed = fromErrorData(JSON.parse(JSON.stringify(toErrorData(both))));
@@ -56,28 +58,21 @@ describe("a rendered error", () => {
       );
   });
 
-  it("gets its code's explanation in the user's language when it has only English text", async () => {
-    await loadExplanations("zh");
+  it("shows a plain string, which user code without types may give, in every language", () => {
+    const plain = fromErrorData(JSON.parse('{ "code": "SL-USAGE", "what": "a", "why": "b", "hint": "c" }'));
     assert.equal(
-      renderError(busy, { ...quiet, language: "zh" }, createRecordedTerminal()),
-      "✗ SL-PORT-BUSY port 6627 is used\n" +
-        "  原因  守护进程需要的端口被别的程序占用了。\n" +
-        "  办法  用 storm-lab up --ports free 换端口，或结束那个程序。\n" +
-        "  原文  another nimbus runs here; storm-lab up --port-base 16000\n",
-    );
-  });
-
-  it("puts no semicolon after a complete sentence of the English original", async () => {
-    await loadExplanations("zh");
-    const sentences = new StormLabError({ code: "SL-ZK-CONNECT-STRING", what: "a", why: "It is b.", hint: "Try c." });
-    assert.match(
-      renderError(sentences, { ...quiet, language: "zh" }, createRecordedTerminal()),
-      /\n {2}原文 {2}It is b\. Try c\.\n$/,
+      renderError(plain, { ...quiet, language: "zh" }, createRecordedTerminal()),
+      "✗ SL-USAGE a\n  原因  b\n  办法  c\n",
     );
   });
 
   it("stays three lines when a message has several", () => {
-    const wordy = new StormLabError({ code: "SL-USAGE", what: "a\n  b", why: "c\nd", hint: "e" });
+    const wordy = new StormLabError({
+      code: "SL-USAGE",
+      what: verbatim("a\n  b"),
+      why: verbatim("c\nd"),
+      hint: verbatim("e"),
+    });
     assert.equal(renderError(wordy, quiet, createRecordedTerminal()), "✗ SL-USAGE a · b\n  why  c · d\n  try  e\n");
   });
 
@@ -107,7 +102,7 @@ describe("a rendered error", () => {
 describe("an error as JSON", () => {
   const json = { ...quiet, output: "json" } as const;
   const hint = suggest({ en: "{0}, or {1}; upgrade later", zh: "{0} 或 {1}" }, "storm-lab up", "storm-lab up --retain");
-  const error = new StormLabError({ code: "SL-PORT-BUSY", what: "a }} b", why: { en: "c", zh: "丙" }, hint });
+  const error = new StormLabError({ code: "SL-PORT-BUSY", what: verbatim("a }} b"), why: { en: "c", zh: "丙" }, hint });
   const line = renderError(error, json, createRecordedTerminal(), (command) => `${command} --cluster two`);
   const expected = {
     code: "SL-PORT-BUSY",

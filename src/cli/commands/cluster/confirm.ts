@@ -52,7 +52,7 @@ async function readAnswer(
 }
 
 export function notConfirmedError(
-  hint: string | Text = {
+  hint: Text = {
     en: "run the command again and answer y, or add --yes",
     zh: "再运行一次并回答 y，或加上 --yes",
   },

@@ -123,9 +123,15 @@ async function runPlainDashboard(
 function unsupportedFormatError(format: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
-    what: `the dashboard has no ${format} form`,
-    why: "it is a full-screen view for a person at a terminal",
-    hint: suggest("{0}   or   the event stream at /api/v1/events (docs/ui.md)", "storm-lab status -o json"),
+    what: { en: `the dashboard has no ${format} form`, zh: `仪表盘没有 ${format} 形式的输出` },
+    why: { en: "it is a full-screen view for a person at a terminal", zh: "它是给人在终端上看的全屏视图" },
+    hint: suggest(
+      {
+        en: "{0}   or   the event stream at /api/v1/events (docs/ui.md)",
+        zh: "{0}   或者用 /api/v1/events 的事件流（docs/ui.zh.md）",
+      },
+      "storm-lab status -o json",
+    ),
     exitCode: exitCodes.usage,
   });
 }

@@ -33,9 +33,9 @@ export async function applyFixes(
 function needsYesError(): StormLabError {
   return new StormLabError({
     code: "SL-CONFIRM",
-    what: "doctor --fix needs a terminal for its questions",
-    why: "storm-lab changes things only when you agree",
-    hint: "add --yes to the same command",
+    what: { en: "doctor --fix needs a terminal for its questions", zh: "doctor --fix 需要一个终端来提问" },
+    why: { en: "storm-lab changes things only when you agree", zh: "只有你同意，storm-lab 才会做改动" },
+    hint: { en: "add --yes to the same command", zh: "在同一条命令后面加上 --yes" },
     exitCode: exitCodes.usage,
   });
 }

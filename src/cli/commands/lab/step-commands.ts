@@ -147,18 +147,24 @@ function invalidAnswerError(answer: string, { step }: LabSession): StormLabError
     code: "SL-LAB-ANSWER",
     what:
       choices === ""
-        ? "this step asks for no prediction"
+        ? { en: "this step asks for no prediction", zh: "这一步不需要预测" }
         : answer === ""
-          ? "this step asks for your prediction"
-          : `"${answer}" is not one of the answers ${choices}`,
+          ? { en: "this step asks for your prediction", zh: "这一步需要你的预测" }
+          : { en: `"${answer}" is not one of the answers ${choices}`, zh: `“${answer}”不是可选的答案 ${choices} 之一` },
     why:
       choices === ""
-        ? "only some steps of a lab ask for one"
-        : "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
+        ? { en: "only some steps of a lab ask for one", zh: "实验里只有部分步骤需要预测" }
+        : {
+            en: "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
+            zh: "你先说出预期，实验再展示结果；猜错了也没关系",
+          },
     hint:
       choices === ""
         ? suggestCommand("storm-lab lab show")
-        : suggest(`{0}   or another of ${choices}`, `storm-lab lab predict ${step.choices?.[0]}`),
+        : suggest(
+            { en: `{0}   or another of ${choices}`, zh: `{0}   或 ${choices} 中的另一个` },
+            `storm-lab lab predict ${step.choices?.[0]}`,
+          ),
     exitCode: exitCodes.usage,
   });
 }

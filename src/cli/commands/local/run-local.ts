@@ -110,7 +110,9 @@ interface LocalRunContext {
 async function runToItsEnd(context: CommandContext, runContext: LocalRunContext): Promise<void> {
   const { globals, interrupted } = context;
   const { runtime, run, screen, localArgs } = runContext;
-  const slow = warnWhenSlow(runtime, screen, slowMs, () => screen.t("toOpen", { components: run.describePending() }));
+  const slow = warnWhenSlow(runtime, screen, slowMs, () =>
+    screen.t("toOpen", { components: run.describePending()[screen.t.language] }),
+  );
   void waitForAbort(interrupted).then(() => slow.cancel());
   const abandon = () => {
     slow.cancel();

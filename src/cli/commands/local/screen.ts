@@ -26,7 +26,7 @@ export class Screen {
 
   begin(run: LocalRun): void {
     const { globals, stdout } = this.#context;
-    for (const warning of run.warnings) this.printNote(`! ${escapeControls(warning)}`);
+    for (const warning of run.warnings) this.printNote(`! ${escapeControls(warning[globals.language])}`);
     if (globals.output !== "text") return;
     const { name, flow, workers } = run;
     this.printNote(this.t(workers === 1 ? "runsHere" : "runsInWorkers", { name: escapeControls(name), workers }));

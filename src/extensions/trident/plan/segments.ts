@@ -65,9 +65,15 @@ function cycleError({ nodes }: Segment): StormLabError {
   const names = nodes.flatMap(({ name }) => name ?? []).join(", ");
   return new StormLabError({
     code: "SL-TRIDENT-CYCLE",
-    what: `a stream writes to a state that it comes from${names === "" ? "" : ` (${names})`}`,
-    why: "all operations on a state run in the same tasks, so a batch would wait for itself",
-    hint: "read the state before you write it, or use a second state",
+    what: {
+      en: `a stream writes to a state that it comes from${names === "" ? "" : ` (${names})`}`,
+      zh: `一个 stream 在写它自己来源的状态${names === "" ? "" : `（${names}）`}`,
+    },
+    why: {
+      en: "all operations on a state run in the same tasks, so a batch would wait for itself",
+      zh: "对同一个状态的所有操作都在同一组 task 里运行，所以批次会等待自己",
+    },
+    hint: { en: "read the state before you write it, or use a second state", zh: "先读状态再写它，或使用第二个状态" },
     exitCode: exitCodes.usage,
   });
 }

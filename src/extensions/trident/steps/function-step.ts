@@ -85,9 +85,18 @@ function concatValues(values: Values, more: Values): Values {
 export function wrongValuesError(fields: readonly string[], values: unknown): StormLabError {
   return new StormLabError({
     code: "SL-EMIT-VALUES",
-    what: `an operation of a Trident stream emitted ${writeJson(values)}`,
-    why: `it must emit a list with one value for each of its fields: ${fields.join(", ") || "none"}`,
-    hint: "correct the emit, or the list of output fields that follows the function, as in each(…)",
+    what: {
+      en: `an operation of a Trident stream emitted ${writeJson(values)}`,
+      zh: `Trident stream 的一个操作发出了 ${writeJson(values)}`,
+    },
+    why: {
+      en: `it must emit a list with one value for each of its fields: ${fields.join(", ") || "none"}`,
+      zh: `它必须发出一个列表，每个字段对应一个值。它的字段：${fields.join(", ") || "无"}`,
+    },
+    hint: {
+      en: "correct the emit, or the list of output fields that follows the function, as in each(…)",
+      zh: "改正 emit，或改正函数后面的输出字段列表，比如 each(…) 里的那个",
+    },
     exitCode: exitCodes.refused,
   });
 }

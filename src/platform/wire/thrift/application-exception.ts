@@ -1,5 +1,7 @@
 /** A server answers with TApplicationException when it could not, or would not, run a call. */
+
 import { exitCodes, isStormLabError, StormLabError } from "../../base/index.ts";
+import type { Text } from "../../i18n/index.ts";
 import type { ThriftReader } from "./reader.ts";
 import { optional, struct } from "./struct.ts";
 import { i32, string } from "./types.ts";
@@ -26,9 +28,15 @@ export type ApplicationError = ReturnType<typeof applicationError>;
 export function applicationError(kind: ApplicationExceptionKind, message: string) {
   const error = new StormLabError({
     code,
-    what: `The server answers ${kind}: ${message === "" ? "without a message" : message}.`,
-    why: causes[kind] ?? "The server failed with an unexpected error.",
-    hint: kind === "UNKNOWN_METHOD" ? otherVersion : "Read the server's log at this time.",
+    what: {
+      en: `The server answers ${kind}: ${message === "" ? "without a message" : message}.`,
+      zh: `服务器返回了 ${kind}：${message === "" ? "没有说明" : message}`,
+    },
+    why: causes[kind] ?? { en: "The server failed with an unexpected error.", zh: "服务器遇到了意外的错误" },
+    hint:
+      kind === "UNKNOWN_METHOD"
+        ? otherVersion
+        : { en: "Read the server's log at this time.", zh: "查看服务器在这个时刻的日志" },
     exitCode: exitCodes.refused,
   });
   return Object.assign(error, { kind, serverMessage: message });
@@ -52,11 +60,17 @@ const kinds = Object.keys(numbers) as ApplicationExceptionKind[];
 const body = struct("TApplicationException", { message: optional(1, string), type: optional(2, i32) });
 
 /** The usual cause of each kind, where there is more to say than that the server has failed. */
-const causes: Partial<Record<ApplicationExceptionKind, string>> = {
-  UNKNOWN_METHOD: "This server, or its version, does not have this call.",
-  MISSING_RESULT: "The server has no result for this call.",
-  PROTOCOL_ERROR: "The server could not read the arguments.",
+const causes: Partial<Record<ApplicationExceptionKind, Text>> = {
+  UNKNOWN_METHOD: {
+    en: "This server, or its version, does not have this call.",
+    zh: "这个服务器或它的这个版本没有这个调用",
+  },
+  MISSING_RESULT: { en: "The server has no result for this call.", zh: "服务器没有给出这次调用的结果" },
+  PROTOCOL_ERROR: { en: "The server could not read the arguments.", zh: "服务器无法读取参数" },
 };
 
 /** Source: Nimbus in storm.thrift. It has had every call that clients need since 2.3. */
-const otherVersion = "Check the version of the server. Apache Storm must be 2.3 or later.";
+const otherVersion = {
+  en: "Check the version of the server. Apache Storm must be 2.3 or later.",
+  zh: "检查服务器的版本。Apache Storm 必须是 2.3 或更新的版本",
+};

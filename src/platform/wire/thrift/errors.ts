@@ -5,18 +5,36 @@ import { StormLabError, truncateText } from "../../base/index.ts";
 export function thriftBytesError(where: string, detail: string): StormLabError {
   return new StormLabError({
     code: "SL-THRIFT-BYTES",
-    what: `Bytes cannot be read as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
-    why: "The data is not in Thrift's binary protocol, or is incomplete.",
-    hint: "Check which program wrote it. It must be compatible with Storm 2.8.",
+    what: {
+      en: `Bytes cannot be read as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
+      zh: `无法把这些字节读成 Thrift：${where === "" ? "" : `${where}: `}${detail}`,
+    },
+    why: {
+      en: "The data is not in Thrift's binary protocol, or is incomplete.",
+      zh: "数据不是 Thrift 的二进制协议，或者不完整",
+    },
+    hint: {
+      en: "Check which program wrote it. It must be compatible with Storm 2.8.",
+      zh: "检查是哪个程序写的。它必须与 Storm 2.8 兼容",
+    },
   });
 }
 
 export function thriftValueError(where: string, detail: string): StormLabError {
   return new StormLabError({
     code: "SL-THRIFT-VALUE",
-    what: `A value cannot be written as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
-    why: "The program made a value that its own description of Storm's structs does not allow.",
-    hint: "This is a mistake in storm-lab. Report it with the command that led to it.",
+    what: {
+      en: `A value cannot be written as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
+      zh: `无法把一个值写成 Thrift：${where === "" ? "" : `${where}: `}${detail}`,
+    },
+    why: {
+      en: "The program made a value that its own description of Storm's structs does not allow.",
+      zh: "程序生成的值不符合它自己对 Storm 结构体的描述",
+    },
+    hint: {
+      en: "This is a mistake in storm-lab. Report it with the command that led to it.",
+      zh: "这是 storm-lab 的 bug。请连同引发它的命令一起报告给我们",
+    },
   });
 }
 

@@ -5,7 +5,9 @@
  *   throw NotAliveException.error({ msg: "wc is not alive" });
  *   if (NotAliveException.is(error)) …error.value.msg
  */
+
 import { type ErrorCode, type ErrorParts, isStormLabError, StormLabError } from "../../base/index.ts";
+import { verbatim } from "../../i18n/index.ts";
 import { type Fields, StructType, type StructValue } from "./struct.ts";
 
 /** What the error says besides the exception's own message. */
@@ -37,7 +39,7 @@ export class ExceptionType<V extends Message> extends StructType<V> {
    * Makes the error to throw. `messages` replaces the usual reason and hint. Only this process sees them: the wire carries only the value.
    */
   error(value: V, overrides: Partial<Pick<ErrorParts, "why" | "hint" | "cause">> = {}): ThriftException<V> {
-    return new ThriftException({ ...this.#messages, what: value.msg, ...overrides }, value);
+    return new ThriftException({ ...this.#messages, what: verbatim(value.msg), ...overrides }, value);
   }
 
   is(error: unknown): error is ThriftException<V> {

@@ -1,5 +1,7 @@
 /** After the writer has refused a tuple, this finds the offending value. The fast path keeps no paths for it. */
+
 import type { StormLabError } from "../../base/index.ts";
+import { type Text, verbatim } from "../../i18n/index.ts";
 import { tupleValueError } from "./errors.ts";
 import { maxBigintBytes, maxDepth } from "./value-tags.ts";
 
@@ -13,31 +15,52 @@ export function explainRefusal(values: readonly unknown[], refusal: UnsupportedV
   for (const [index, value] of values.entries()) {
     const found = search(value, "", 0);
     if (found !== null) {
-      const where = found.path === "" ? `value ${index}` : `value ${index} at ${found.path}`;
+      const where =
+        found.path === ""
+          ? { en: `value ${index}`, zh: `第 ${index} 个值` }
+          : { en: `value ${index} at ${found.path}`, zh: `第 ${index} 个值的 ${found.path} ` };
       return tupleValueError(where, found.kind);
     }
   }
-  return tupleValueError("the whole of its values", refusal.message);
+  return tupleValueError({ en: "the whole of its values", zh: "它的全部值" }, verbatim(refusal.message));
 }
 
 interface UnsupportedPart {
   readonly path: string;
-  readonly kind: string;
+  readonly kind: Text;
 }
 
 function search(value: unknown, path: string, depth: number): UnsupportedPart | null {
-  if (typeof value === "function") return { path, kind: `a function${value.name === "" ? "" : ` (${value.name})`}` };
-  if (typeof value === "symbol") return { path, kind: `a symbol (${String(value)})` };
+  if (typeof value === "function") {
+    const name = value.name === "" ? "" : ` (${value.name})`;
+    return { path, kind: { en: `a function${name}`, zh: `函数${name}` } };
+  }
+  if (typeof value === "symbol")
+    return { path, kind: { en: `a symbol (${String(value)})`, zh: `一个 symbol（${String(value)}）` } };
   if (typeof value === "bigint")
-    return isHuge(value) ? { path, kind: `a bigint of more than ${maxBigintBytes} bytes` } : null;
+    return isHuge(value)
+      ? {
+          path,
+          kind: { en: `a bigint of more than ${maxBigintBytes} bytes`, zh: `超过 ${maxBigintBytes} 字节的 bigint` },
+        }
+      : null;
   if (typeof value !== "object" || value === null) return null;
   if (isLeaf(value)) return null;
-  if (depth >= maxDepth) return { path: shorten(path), kind: `nested more than ${maxDepth} deep, or contains itself` };
+  if (depth >= maxDepth)
+    return {
+      path: shorten(path),
+      kind: {
+        en: `nested more than ${maxDepth} deep, or contains itself`,
+        zh: `嵌套超过 ${maxDepth} 层或包含自己的值`,
+      },
+    };
   for (const [step, inner] of listEntries(value)) {
     const found = search(inner, path + step, depth + 1);
     if (found !== null) return found;
   }
-  return isContainer(value) ? null : { path, kind: `an instance of ${getClassName(value)}` };
+  return isContainer(value)
+    ? null
+    : { path, kind: { en: `an instance of ${getClassName(value)}`, zh: `类 ${getClassName(value)} 的实例` } };
 }
 
 function* listEntries(value: object): Generator<[string, unknown]> {

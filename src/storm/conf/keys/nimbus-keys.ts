@@ -15,99 +15,160 @@ import {
   unsupported,
 } from "../key.ts";
 
-const noJvm = "storm-lab's daemons are not Java processes";
-const openCluster = "storm-lab does not check users and permissions; Apache Storm can";
+const noJvm = { en: "storm-lab's daemons are not Java processes", zh: "storm-lab 的守护进程不是 Java 进程" };
+const openCluster = {
+  en: "storm-lab does not check users and permissions; Apache Storm can",
+  zh: "storm-lab 不检查用户和权限；Apache Storm 可以",
+};
 
 export const nimbusKeys: Keys = {
-  "nimbus.seeds": supported(["localhost"], texts, "hosts where nimbus runs; clients ask any of them for the leader"),
-  "storm-lab.cluster.id": supported(
-    null,
-    nullable(text),
-    "storm-lab only: the id that up gives a cluster; a client with an id refuses a nimbus with another one",
+  "nimbus.seeds": supported(["localhost"], texts, {
+    en: "hosts where nimbus runs; clients ask any of them for the leader",
+    zh: "运行 nimbus 的主机；客户端向其中任意一台询问 leader",
+  }),
+  "storm-lab.cluster.id": supported(null, nullable(text), {
+    en: "storm-lab only: the id that up gives a cluster; a client with an id refuses a nimbus with another one",
+    zh: "仅 storm-lab：up 给集群的 id；带 id 的客户端会拒绝 id 不同的 nimbus",
+  }),
+  "storm-lab.client.hosts": supported({}, mapping, {
+    en: "storm-lab only: name of a nimbus → its address, for clients that cannot resolve the name",
+    zh: "仅 storm-lab：nimbus 的名字 → 它的地址，供无法解析名字的客户端使用",
+  }),
+  "nimbus.thrift.port": supported(6627, port, { en: "port of nimbus", zh: "nimbus 的端口" }),
+  "storm-lab.nimbus.metrics.port": supported(-1, fixedPortOrOff, {
+    en: "storm-lab only: port where nimbus serves `/metrics` to Prometheus; -1: none",
+    zh: "仅 storm-lab：nimbus 向 Prometheus 提供 `/metrics` 的端口；-1：不提供",
+  }),
+  "nimbus.thrift.tls.port": unsupported(
+    0,
+    port,
+    { en: "port of nimbus for TLS", zh: "nimbus 的 TLS 端口" },
+    openCluster,
   ),
-  "storm-lab.client.hosts": supported(
-    {},
-    mapping,
-    "storm-lab only: name of a nimbus → its address, for clients that cannot resolve the name",
-  ),
-  "nimbus.thrift.port": supported(6627, port, "port of nimbus"),
-  "storm-lab.nimbus.metrics.port": supported(
-    -1,
-    fixedPortOrOff,
-    "storm-lab only: port where nimbus serves `/metrics` to Prometheus; -1: none",
-  ),
-  "nimbus.thrift.tls.port": unsupported(0, port, "port of nimbus for TLS", openCluster),
   "nimbus.thrift.threads": ignored(
     64,
     atLeastOne,
-    "threads that answer calls",
-    "storm-lab answers calls without threads, and limits connections instead",
+    { en: "threads that answer calls", zh: "回答调用的线程数" },
+    {
+      en: "storm-lab answers calls without threads, and limits connections instead",
+      zh: "storm-lab 回答调用时不用线程，而是限制连接数",
+    },
   ),
-  "nimbus.thrift.max_buffer_size": supported(1_048_576, atLeastOne, "largest message, in bytes"),
+  "nimbus.thrift.max_buffer_size": supported(1_048_576, atLeastOne, {
+    en: "largest message, in bytes",
+    zh: "最大的消息，单位字节",
+  }),
   "nimbus.queue.size": ignored(
     100_000,
     atLeastOne,
-    "calls that may wait for a thread",
-    "storm-lab answers calls without threads, and limits connections instead",
+    { en: "calls that may wait for a thread", zh: "可以等待线程的调用数" },
+    {
+      en: "storm-lab answers calls without threads, and limits connections instead",
+      zh: "storm-lab 回答调用时不用线程，而是限制连接数",
+    },
   ),
-  "nimbus.task.timeout.secs": supported(
-    30,
-    positive,
-    "after this time without a heartbeat, nimbus takes an executor for dead",
-  ),
+  "nimbus.task.timeout.secs": supported(30, positive, {
+    en: "after this time without a heartbeat, nimbus takes an executor for dead",
+    zh: "这么久没有心跳，nimbus 就认为 executor 已经死掉",
+  }),
   "nimbus.supervisor.timeout.secs": ignored(
     60,
     positive,
-    "after this time without a heartbeat, nimbus takes a supervisor for dead",
-    "as in Storm 2.8, the supervisor's ZooKeeper session decides",
+    {
+      en: "after this time without a heartbeat, nimbus takes a supervisor for dead",
+      zh: "这么久没有心跳，nimbus 就认为 supervisor 已经死掉",
+    },
+    {
+      en: "as in Storm 2.8, the supervisor's ZooKeeper session decides",
+      zh: "和 Storm 2.8 一样，由 supervisor 的 ZooKeeper 会话决定",
+    },
   ),
-  "nimbus.task.launch.secs": supported(120, positive, "a new executor may take this long until its first heartbeat"),
-  "nimbus.monitor.freq.secs": supported(10, positive, "how often nimbus checks heartbeats and assigns executors again"),
-  "nimbus.cleanup.inbox.freq.secs": supported(600, positive, "how often nimbus deletes old uploads"),
-  "nimbus.inbox.jar.expiration.secs": supported(3600, positive, "nimbus deletes an upload after this time"),
-  "nimbus.file.copy.expiration.secs": supported(
-    600,
-    positive,
-    "nimbus gives up an upload or download after this time without data",
+  "nimbus.task.launch.secs": supported(120, positive, {
+    en: "a new executor may take this long until its first heartbeat",
+    zh: "新的 executor 发出第一次心跳之前可以用这么久",
+  }),
+  "nimbus.monitor.freq.secs": supported(10, positive, {
+    en: "how often nimbus checks heartbeats and assigns executors again",
+    zh: "nimbus 多久检查一次心跳并重新分配 executor",
+  }),
+  "nimbus.cleanup.inbox.freq.secs": supported(600, positive, {
+    en: "how often nimbus deletes old uploads",
+    zh: "nimbus 多久删除一次旧的上传",
+  }),
+  "nimbus.inbox.jar.expiration.secs": supported(3600, positive, {
+    en: "nimbus deletes an upload after this time",
+    zh: "上传的文件过了这么久就被 nimbus 删除",
+  }),
+  "nimbus.file.copy.expiration.secs": supported(600, positive, {
+    en: "nimbus gives up an upload or download after this time without data",
+    zh: "上传或下载这么久没有数据，nimbus 就放弃它",
+  }),
+  "nimbus.code.sync.freq.secs": supported(120, positive, {
+    en: "how often nimbus copies missing code from other nimbuses",
+    zh: "nimbus 多久从其他 nimbus 复制一次缺少的代码",
+  }),
+  "nimbus.topology.blobstore.deletion.delay.ms": supported(300_000, count, {
+    en: "ms until nimbus deletes the blobs of a killed topology",
+    zh: "topology 被终止后，过多少毫秒 nimbus 删除它的 blob",
+  }),
+  "nimbus.host": unsupported(
+    null,
+    nullable(text),
+    { en: "host of nimbus, before Storm 1.0", zh: "nimbus 的主机，用于 Storm 1.0 之前" },
+    { en: "use nimbus.seeds instead", zh: "请改用 nimbus.seeds" },
   ),
-  "nimbus.code.sync.freq.secs": supported(120, positive, "how often nimbus copies missing code from other nimbuses"),
-  "nimbus.topology.blobstore.deletion.delay.ms": supported(
-    300_000,
-    count,
-    "ms until nimbus deletes the blobs of a killed topology",
-  ),
-  "nimbus.host": unsupported(null, nullable(text), "host of nimbus, before Storm 1.0", "use nimbus.seeds instead"),
-  "nimbus.childopts": ignored("-Xmx1024m", text, "options of the Java process", noJvm),
+  "nimbus.childopts": ignored("-Xmx1024m", text, { en: "options of the Java process", zh: "Java 进程的选项" }, noJvm),
   "nimbus.impersonation.authorizer": ignored(
     "org.apache.storm.security.auth.authorizer.ImpersonationAuthorizer",
     text,
-    "which users may act for others",
+    { en: "which users may act for others", zh: "哪些用户可以代表别人操作" },
     openCluster,
   ),
-  "nimbus.authorizer": unsupported(null, nullable(text), "what each user may do", openCluster),
-  "nimbus.admins": ignored([], { wants: "a list", isValid: Array.isArray }, "users who may do everything", openCluster),
+  "nimbus.authorizer": unsupported(
+    null,
+    nullable(text),
+    { en: "what each user may do", zh: "每个用户可以做什么" },
+    openCluster,
+  ),
+  "nimbus.admins": ignored(
+    [],
+    { wants: { en: "a list", zh: "列表" }, isValid: Array.isArray },
+    { en: "users who may do everything", zh: "可以做任何事的用户" },
+    openCluster,
+  ),
   "nimbus.topology.validator": ignored(
     "org.apache.storm.nimbus.DefaultTopologyValidator",
     text,
-    "class that checks a topology when it is submitted",
+    { en: "class that checks a topology when it is submitted", zh: "提交时检查 topology 的类" },
     noJvm,
   ),
   "nimbus.assignments.service.threads": ignored(
     10,
     atLeastOne,
-    "threads that send assignments to supervisors",
-    "storm-lab sends assignments without threads",
+    { en: "threads that send assignments to supervisors", zh: "把分配发给 supervisor 的线程数" },
+    { en: "storm-lab sends assignments without threads", zh: "storm-lab 发送分配时不用线程" },
   ),
-  "nimbus.slots.perTopology": supported(null, nullable(atLeastOne), "how many workers a topology may have"),
-  "nimbus.executors.perTopology": supported(null, nullable(atLeastOne), "how many executors a topology may have"),
-  "topology.min.replication.count": supported(
-    1,
-    atLeastOne,
-    "how many nimbuses must have a topology's code before it starts",
-  ),
+  "nimbus.slots.perTopology": supported(null, nullable(atLeastOne), {
+    en: "how many workers a topology may have",
+    zh: "一个 topology 最多可以有多少个 worker",
+  }),
+  "nimbus.executors.perTopology": supported(null, nullable(atLeastOne), {
+    en: "how many executors a topology may have",
+    zh: "一个 topology 最多可以有多少个 executor",
+  }),
+  "topology.min.replication.count": supported(1, atLeastOne, {
+    en: "how many nimbuses must have a topology's code before it starts",
+    zh: "topology 启动之前，必须有多少个 nimbus 持有它的代码",
+  }),
   "topology.max.replication.wait.time.sec": supported(
     60,
-    { wants: "a number, or -1 for no limit", isValid: (value) => typeof value === "number" && value >= -1 },
-    "how long a submit waits for topology.min.replication.count; -1: forever",
+    {
+      wants: { en: "a number, or -1 for no limit", zh: "数字，或表示不限制的 -1" },
+      isValid: (value) => typeof value === "number" && value >= -1,
+    },
+    {
+      en: "how long a submit waits for topology.min.replication.count; -1: forever",
+      zh: "提交时等待 topology.min.replication.count 多久；-1：一直等",
+    },
   ),
 };

@@ -19,15 +19,15 @@ import {
 import { findSchedulerFile } from "../scheduler-file.ts";
 
 const machines: Rule = {
-  wants: "a mapping of names to whole numbers, 1 or more",
+  wants: { en: "a mapping of names to whole numbers, 1 or more", zh: "从名字到不小于 1 的整数的映射" },
   isValid: (value) => mapping.isValid(value) && Object.values(value as object).every((one) => atLeastOne.isValid(one)),
 };
 const amounts: Rule = {
-  wants: "a mapping of names to numbers, 0 or more",
+  wants: { en: "a mapping of names to numbers, 0 or more", zh: "从名字到不小于 0 的数的映射" },
   isValid: (value) => mapping.isValid(value) && Object.values(value as object).every((one) => notNegative.isValid(one)),
 };
 const pools: Rule = {
-  wants: "a mapping of users to { cpu: …, memory: … }",
+  wants: { en: "a mapping of users to { cpu: …, memory: … }", zh: "从用户到 { cpu: …, memory: … } 的映射" },
   isValid: (value) => mapping.isValid(value) && Object.values(value as object).every((one) => amounts.isValid(one)),
 };
 
@@ -38,213 +38,223 @@ const stormsOwn = oneOf(
   "org.apache.storm.scheduler.resource.ResourceAwareScheduler",
 );
 
-const byResources = "resource-aware scheduler: ";
+const byResources = { en: "resource-aware scheduler: ", zh: "资源感知调度器：" };
 
 export const schedulerKeys: Keys = {
   "storm.scheduler": supported(
     "org.apache.storm.scheduler.DefaultScheduler",
     {
-      wants: `${stormsOwn.wants}, or the path of a .ts or .js file`,
+      wants: {
+        en: `${stormsOwn.wants.en}, or the path of a .ts or .js file`,
+        zh: `${stormsOwn.wants.zh}，或一个 .ts 或 .js 文件的路径`,
+      },
       isValid: (value) => stormsOwn.isValid(value) || findSchedulerFile({ "storm.scheduler": value }) !== null,
     },
-    "class that assigns executors to slots, or a file with [a scheduler of your own](cluster.md#a-scheduler-of-your-own)",
+    {
+      en: "class that assigns executors to slots, or a file with [a scheduler of your own](cluster.md#a-scheduler-of-your-own)",
+      zh: "把 executor 分配到 slot 的类，或者一个文件，里面是[你自己的调度器](cluster.zh.md#你自己的调度器)",
+    },
   ),
-  "isolation.scheduler.machines": supported(
-    {},
-    machines,
-    "isolation scheduler: topology name → how many machines it has for itself",
-  ),
+  "isolation.scheduler.machines": supported({}, machines, {
+    en: "isolation scheduler: topology name → how many machines it has for itself",
+    zh: "隔离调度器：topology 的名字 → 它独占多少台机器",
+  }),
   "multitenant.scheduler.user.pools": unsupported(
     {},
     machines,
-    "how many machines each user has",
-    "storm-lab has no multitenant scheduler",
+    { en: "how many machines each user has", zh: "每个用户有多少台机器" },
+    { en: "storm-lab has no multitenant scheduler", zh: "storm-lab 没有多租户调度器" },
   ),
-  "blacklist.scheduler.tolerance.time.secs": supported(
-    300,
-    positive,
-    "time over which the blacklist counts a supervisor's failures",
-  ),
-  "blacklist.scheduler.tolerance.count": supported(
-    3,
-    atLeastOne,
-    "a supervisor that failed in this many rounds of scheduling is blacklisted",
-  ),
-  "blacklist.scheduler.resume.time.secs": supported(
-    1800,
-    positive,
-    "how long a supervisor stays blacklisted, unless its slots are needed",
-  ),
-  "blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot": supported(
-    true,
-    boolean,
-    "a dead worker counts as a failure of its supervisor",
-  ),
+  "blacklist.scheduler.tolerance.time.secs": supported(300, positive, {
+    en: "time over which the blacklist counts a supervisor's failures",
+    zh: "黑名单统计 supervisor 故障的时间范围",
+  }),
+  "blacklist.scheduler.tolerance.count": supported(3, atLeastOne, {
+    en: "a supervisor that failed in this many rounds of scheduling is blacklisted",
+    zh: "supervisor 在这么多轮调度中出故障，就被列入黑名单",
+  }),
+  "blacklist.scheduler.resume.time.secs": supported(1800, positive, {
+    en: "how long a supervisor stays blacklisted, unless its slots are needed",
+    zh: "supervisor 在黑名单里待多久，除非需要它的 slot",
+  }),
+  "blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot": supported(true, boolean, {
+    en: "a dead worker counts as a failure of its supervisor",
+    zh: "死掉的 worker 算作它的 supervisor 的一次故障",
+  }),
   "blacklist.scheduler.strategy": unsupported(
     "org.apache.storm.scheduler.blacklist.strategies.DefaultBlacklistStrategy",
     text,
-    "class that decides which supervisors are blacklisted",
-    "storm-lab has only the default",
+    { en: "class that decides which supervisors are blacklisted", zh: "决定哪些 supervisor 列入黑名单的类" },
+    { en: "storm-lab has only the default", zh: "storm-lab 只有默认的那个" },
   ),
   "blacklist.scheduler.reporter": ignored(
     "org.apache.storm.scheduler.blacklist.reporters.LogReporter",
     text,
-    "class that reports blacklisted supervisors",
-    "nimbus writes them to its log",
+    { en: "class that reports blacklisted supervisors", zh: "报告黑名单里的 supervisor 的类" },
+    { en: "nimbus writes them to its log", zh: "nimbus 把它们写进自己的日志" },
   ),
   "blacklist.scheduler.enable.send.assignment.failures": ignored(
     undefined,
     boolean,
-    "a failure to send assignments counts as a failure of the supervisor",
-    "storm-lab counts only missing znodes and heartbeats",
+    {
+      en: "a failure to send assignments counts as a failure of the supervisor",
+      zh: "发送分配失败算作 supervisor 的一次故障",
+    },
+    { en: "storm-lab counts only missing znodes and heartbeats", zh: "storm-lab 只统计缺失的 znode 和心跳" },
   ),
-  "resource.aware.scheduler.user.pools": supported(
-    undefined,
-    pools,
-    `${byResources}CPU and memory that each user is guaranteed`,
-  ),
+  "resource.aware.scheduler.user.pools": supported(undefined, pools, {
+    en: `${byResources.en}CPU and memory that each user is guaranteed`,
+    zh: `${byResources.zh}保证给每个用户的 CPU 和内存`,
+  }),
   "resource.aware.scheduler.priority.strategy": unsupported(
     "org.apache.storm.scheduler.resource.strategies.priority.DefaultSchedulingPriorityStrategy",
     text,
-    `${byResources}class that decides which topology comes first`,
-    "storm-lab has only the default",
+    {
+      en: `${byResources.en}class that decides which topology comes first`,
+      zh: `${byResources.zh}决定哪个 topology 优先的类`,
+    },
+    { en: "storm-lab has only the default", zh: "storm-lab 只有默认的那个" },
   ),
-  "resource.aware.scheduler.max.topology.scheduling.attempts": supported(
-    undefined,
-    atLeastOne,
-    `${byResources}how often it tries to place a topology; each time it evicts topologies of lower priority; default 5`,
-  ),
-  "resource.aware.scheduler.constraint.max.state.search": supported(
-    100_000,
-    atLeastOne,
-    `${byResources}how many placements it tries for one topology at most, for all topologies`,
-  ),
-  "topology.ras.constraint.max.state.search": supported(
-    10_000,
-    atLeastOne,
-    `${byResources}how many placements it tries for this topology at most`,
-  ),
+  "resource.aware.scheduler.max.topology.scheduling.attempts": supported(undefined, atLeastOne, {
+    en: `${byResources.en}how often it tries to place a topology; each time it evicts topologies of lower priority; default 5`,
+    zh: `${byResources.zh}尝试放置一个 topology 的次数；每次都会驱逐优先级更低的 topology；默认 5`,
+  }),
+  "resource.aware.scheduler.constraint.max.state.search": supported(100_000, atLeastOne, {
+    en: `${byResources.en}how many placements it tries for one topology at most, for all topologies`,
+    zh: `${byResources.zh}为一个 topology 最多尝试多少种放置，对所有 topology 生效`,
+  }),
+  "topology.ras.constraint.max.state.search": supported(10_000, atLeastOne, {
+    en: `${byResources.en}how many placements it tries for this topology at most`,
+    zh: `${byResources.zh}为这个 topology 最多尝试多少种放置`,
+  }),
   "scheduling.timeout.seconds.per.topology": ignored(
     undefined,
     positive,
-    "how long the scheduler may search for one topology",
-    "storm-lab limits the number of placements, not the time",
+    { en: "how long the scheduler may search for one topology", zh: "调度器为一个 topology 可以搜索多久" },
+    { en: "storm-lab limits the number of placements, not the time", zh: "storm-lab 限制的是放置的数量，而不是时间" },
   ),
   "topology.ras.constraint.max.time.secs": ignored(
     undefined,
     positive,
-    "how long the scheduler may search for this topology",
-    "storm-lab limits the number of placements, not the time",
+    { en: "how long the scheduler may search for this topology", zh: "调度器为这个 topology 可以搜索多久" },
+    { en: "storm-lab limits the number of placements, not the time", zh: "storm-lab 限制的是放置的数量，而不是时间" },
   ),
-  "storm.worker.min.cpu.pcore.percent": supported(
-    0,
-    notNegative,
-    "least CPU that a worker is counted with; 100 is one core",
-  ),
-  "topology.ras.acker.executors.per.worker": supported(1, count, `${byResources}ackers for each worker`),
-  "topology.ras.one.executor.per.worker": supported(
-    false,
-    boolean,
-    `${byResources}each executor gets a worker of its own`,
-  ),
-  "topology.ras.one.component.per.worker": supported(
-    false,
-    boolean,
-    `${byResources}a worker runs executors of one component only`,
-  ),
-  "topology.ras.order.executors.by.proximity.needs": supported(
-    undefined,
-    boolean,
-    `${byResources}it places components in order from the spouts on`,
-  ),
+  "storm.worker.min.cpu.pcore.percent": supported(0, notNegative, {
+    en: "least CPU that a worker is counted with; 100 is one core",
+    zh: "一个 worker 至少按多少 CPU 计算；100 是一个核",
+  }),
+  "topology.ras.acker.executors.per.worker": supported(1, count, {
+    en: `${byResources.en}ackers for each worker`,
+    zh: `${byResources.zh}每个 worker 的 acker 数`,
+  }),
+  "topology.ras.one.executor.per.worker": supported(false, boolean, {
+    en: `${byResources.en}each executor gets a worker of its own`,
+    zh: `${byResources.zh}每个 executor 独占一个 worker`,
+  }),
+  "topology.ras.one.component.per.worker": supported(false, boolean, {
+    en: `${byResources.en}a worker runs executors of one component only`,
+    zh: `${byResources.zh}一个 worker 只运行一个组件的 executor`,
+  }),
+  "topology.ras.order.executors.by.proximity.needs": supported(undefined, boolean, {
+    en: `${byResources.en}it places components in order from the spouts on`,
+    zh: `${byResources.zh}从 spout 开始按顺序放置组件`,
+  }),
   "topology.ras.constraints": unsupported(
     undefined,
     mapping,
-    "components that must not share a worker or node",
-    "storm-lab has no constraint solver",
+    { en: "components that must not share a worker or node", zh: "不能共用 worker 或节点的组件" },
+    { en: "storm-lab has no constraint solver", zh: "storm-lab 没有约束求解器" },
   ),
   "topology.spread.components": unsupported(
     undefined,
     texts,
-    "components whose executors must run on different nodes",
-    "storm-lab has no constraint solver",
+    { en: "components whose executors must run on different nodes", zh: "executor 必须运行在不同节点上的组件" },
+    { en: "storm-lab has no constraint solver", zh: "storm-lab 没有约束求解器" },
   ),
-  "topology.scheduler.favored.nodes": supported(undefined, texts, `${byResources}hosts to use first`),
-  "topology.scheduler.unfavored.nodes": supported(undefined, texts, `${byResources}hosts to use last`),
+  "topology.scheduler.favored.nodes": supported(undefined, texts, {
+    en: `${byResources.en}hosts to use first`,
+    zh: `${byResources.zh}优先使用的主机`,
+  }),
+  "topology.scheduler.unfavored.nodes": supported(undefined, texts, {
+    en: `${byResources.en}hosts to use last`,
+    zh: `${byResources.zh}最后才使用的主机`,
+  }),
   "topology.isolate.machines": ignored(
     undefined,
     atLeastOne,
-    "how many machines the topology has for itself",
-    "set isolation.scheduler.machines instead",
+    { en: "how many machines the topology has for itself", zh: "这个 topology 独占多少台机器" },
+    { en: "set isolation.scheduler.machines instead", zh: "请改为设置 isolation.scheduler.machines" },
   ),
-  "topology.component.resources.map": supported(
-    undefined,
-    amounts,
-    `${byResources}other resources that an executor needs: name → amount`,
-  ),
-  "topology.component.resources.onheap.memory.mb": supported(
-    128,
-    notNegative,
-    `${byResources}heap memory that an executor needs, in MB`,
-  ),
-  "topology.component.resources.offheap.memory.mb": supported(
-    0,
-    notNegative,
-    `${byResources}memory outside the heap that an executor needs, in MB`,
-  ),
-  "topology.component.cpu.pcore.percent": supported(
-    10,
-    notNegative,
-    `${byResources}CPU that an executor needs; 100 is one core`,
-  ),
-  "topology.acker.resources.onheap.memory.mb": supported(undefined, notNegative, "heap memory of an acker, in MB"),
-  "topology.acker.resources.offheap.memory.mb": supported(
-    undefined,
-    notNegative,
-    "memory of an acker outside the heap, in MB",
-  ),
-  "topology.acker.cpu.pcore.percent": supported(undefined, notNegative, "CPU of an acker; 100 is one core"),
-  "topology.metrics.consumer.resources.onheap.memory.mb": supported(
-    undefined,
-    notNegative,
-    "heap memory of a metrics consumer, in MB",
-  ),
-  "topology.metrics.consumer.resources.offheap.memory.mb": supported(
-    undefined,
-    notNegative,
-    "memory of a metrics consumer outside the heap, in MB",
-  ),
-  "topology.metrics.consumer.cpu.pcore.percent": supported(
-    undefined,
-    notNegative,
-    "CPU of a metrics consumer; 100 is one core",
-  ),
-  "topology.worker.max.heap.size.mb": supported(
-    768,
-    positive,
-    `${byResources}most memory for all executors of a worker, in MB`,
-  ),
-  "topology.priority": supported(29, count, `${byResources}priority among the topologies of a user; 0 comes first`),
+  "topology.component.resources.map": supported(undefined, amounts, {
+    en: `${byResources.en}other resources that an executor needs: name → amount`,
+    zh: `${byResources.zh}一个 executor 需要的其他资源：名字 → 数量`,
+  }),
+  "topology.component.resources.onheap.memory.mb": supported(128, notNegative, {
+    en: `${byResources.en}heap memory that an executor needs, in MB`,
+    zh: `${byResources.zh}一个 executor 需要的堆内存，单位 MB`,
+  }),
+  "topology.component.resources.offheap.memory.mb": supported(0, notNegative, {
+    en: `${byResources.en}memory outside the heap that an executor needs, in MB`,
+    zh: `${byResources.zh}一个 executor 需要的堆外内存，单位 MB`,
+  }),
+  "topology.component.cpu.pcore.percent": supported(10, notNegative, {
+    en: `${byResources.en}CPU that an executor needs; 100 is one core`,
+    zh: `${byResources.zh}一个 executor 需要的 CPU；100 是一个核`,
+  }),
+  "topology.acker.resources.onheap.memory.mb": supported(undefined, notNegative, {
+    en: "heap memory of an acker, in MB",
+    zh: "一个 acker 的堆内存，单位 MB",
+  }),
+  "topology.acker.resources.offheap.memory.mb": supported(undefined, notNegative, {
+    en: "memory of an acker outside the heap, in MB",
+    zh: "一个 acker 的堆外内存，单位 MB",
+  }),
+  "topology.acker.cpu.pcore.percent": supported(undefined, notNegative, {
+    en: "CPU of an acker; 100 is one core",
+    zh: "一个 acker 的 CPU；100 是一个核",
+  }),
+  "topology.metrics.consumer.resources.onheap.memory.mb": supported(undefined, notNegative, {
+    en: "heap memory of a metrics consumer, in MB",
+    zh: "一个指标消费者的堆内存，单位 MB",
+  }),
+  "topology.metrics.consumer.resources.offheap.memory.mb": supported(undefined, notNegative, {
+    en: "memory of a metrics consumer outside the heap, in MB",
+    zh: "一个指标消费者的堆外内存，单位 MB",
+  }),
+  "topology.metrics.consumer.cpu.pcore.percent": supported(undefined, notNegative, {
+    en: "CPU of a metrics consumer; 100 is one core",
+    zh: "一个指标消费者的 CPU；100 是一个核",
+  }),
+  "topology.worker.max.heap.size.mb": supported(768, positive, {
+    en: `${byResources.en}most memory for all executors of a worker, in MB`,
+    zh: `${byResources.zh}一个 worker 的所有 executor 最多用多少内存，单位 MB`,
+  }),
+  "topology.priority": supported(29, count, {
+    en: `${byResources.en}priority among the topologies of a user; 0 comes first`,
+    zh: `${byResources.zh}在同一用户的 topology 中的优先级；0 最优先`,
+  }),
   "topology.scheduler.strategy": supported(
     "org.apache.storm.scheduler.resource.strategies.scheduling.DefaultResourceAwareStrategy",
     text,
-    `${byResources}class that places executors; GenericResourceAwareStrategy does the same`,
+    {
+      en: `${byResources.en}class that places executors; GenericResourceAwareStrategy does the same`,
+      zh: `${byResources.zh}放置 executor 的类；GenericResourceAwareStrategy 的效果相同`,
+    },
   ),
   "nimbus.scheduler.strategy.class.whitelist": ignored(
     undefined,
     nullable(texts),
-    "scheduling strategies that a topology may choose",
-    "storm-lab has only one",
+    { en: "scheduling strategies that a topology may choose", zh: "topology 可以选择的调度策略" },
+    { en: "storm-lab has only one", zh: "storm-lab 只有一种" },
   ),
   "storm.network.topography.plugin": unsupported(
     "org.apache.storm.networktopography.DefaultRackDNSToSwitchMapping",
     text,
-    "class that tells which rack a host is in",
-    "storm-lab treats all hosts as one rack",
+    { en: "class that tells which rack a host is in", zh: "判断主机在哪个机架的类" },
+    { en: "storm-lab treats all hosts as one rack", zh: "storm-lab 把所有主机看作同一个机架" },
   ),
-  "scheduler.display.resource": supported(
-    false,
-    boolean,
-    "the UI shows resources also when the scheduler ignores them",
-  ),
+  "scheduler.display.resource": supported(false, boolean, {
+    en: "the UI shows resources also when the scheduler ignores them",
+    zh: "即使调度器不考虑资源，UI 也显示资源",
+  }),
 };

@@ -17,191 +17,219 @@ import {
   userAndPassword,
 } from "../key.ts";
 
-const noJvm = "storm-lab loads no Java classes";
-const openCluster = "storm-lab does not check users and permissions; Apache Storm can";
+const noJvm = { en: "storm-lab loads no Java classes", zh: "storm-lab 不加载 Java 类" };
+const openCluster = {
+  en: "storm-lab does not check users and permissions; Apache Storm can",
+  zh: "storm-lab 不检查用户和权限；Apache Storm 可以",
+};
 
 export const stormKeys: Keys = {
-  "storm.zookeeper.servers": supported(
-    ["localhost"],
-    texts,
-    "hosts of the ZooKeeper servers; write `host:port` if the ports differ",
-  ),
-  "storm.zookeeper.port": supported(2181, port, "client port of the ZooKeeper servers"),
-  "storm.zookeeper.root": supported("/storm", text, "znode below which Storm keeps its data"),
-  "storm.zookeeper.session.timeout": supported(
-    20_000,
-    positive,
-    "ZooKeeper ends the session of a daemon that is silent for this many ms",
-  ),
-  "storm.zookeeper.connection.timeout": supported(
-    15_000,
-    positive,
-    "how many ms a request waits for a connection to ZooKeeper",
-  ),
+  "storm.zookeeper.servers": supported(["localhost"], texts, {
+    en: "hosts of the ZooKeeper servers; write `host:port` if the ports differ",
+    zh: "ZooKeeper 服务器的主机；端口不同时写成 `host:port`",
+  }),
+  "storm.zookeeper.port": supported(2181, port, {
+    en: "client port of the ZooKeeper servers",
+    zh: "ZooKeeper 服务器的客户端端口",
+  }),
+  "storm.zookeeper.root": supported("/storm", text, {
+    en: "znode below which Storm keeps its data",
+    zh: "Storm 在这个 znode 下面保存数据",
+  }),
+  "storm.zookeeper.session.timeout": supported(20_000, positive, {
+    en: "ZooKeeper ends the session of a daemon that is silent for this many ms",
+    zh: "守护进程沉默这么多毫秒，ZooKeeper 就结束它的会话",
+  }),
+  "storm.zookeeper.connection.timeout": supported(15_000, positive, {
+    en: "how many ms a request waits for a connection to ZooKeeper",
+    zh: "一个请求等待连接 ZooKeeper 的毫秒数",
+  }),
   "storm.zookeeper.retry.times": ignored(
     5,
     count,
-    "how often a request to ZooKeeper is repeated",
-    "requests wait for a connection instead, up to storm.zookeeper.connection.timeout",
+    { en: "how often a request to ZooKeeper is repeated", zh: "对 ZooKeeper 的请求重试多少次" },
+    {
+      en: "requests wait for a connection instead, up to storm.zookeeper.connection.timeout",
+      zh: "请求改为等待连接，最多等 storm.zookeeper.connection.timeout",
+    },
   ),
   "storm.zookeeper.retry.interval": ignored(
     1000,
     count,
-    "ms until a request is repeated",
-    "see storm.zookeeper.retry.times",
+    { en: "ms until a request is repeated", zh: "过多少毫秒重试请求" },
+    { en: "see storm.zookeeper.retry.times", zh: "见 storm.zookeeper.retry.times" },
   ),
   "storm.zookeeper.retry.intervalceiling.millis": ignored(
     30_000,
     count,
-    "longest time until a request is repeated, in ms",
-    "see storm.zookeeper.retry.times",
+    { en: "longest time until a request is repeated, in ms", zh: "重试请求之前最长等多少毫秒" },
+    { en: "see storm.zookeeper.retry.times", zh: "见 storm.zookeeper.retry.times" },
   ),
-  "storm.zookeeper.auth.scheme": supported(
-    null,
-    nullable(oneOf("digest")),
-    "digest: daemons log in to ZooKeeper with a password, and only they can change Storm's data there",
-  ),
+  "storm.zookeeper.auth.scheme": supported(null, nullable(oneOf("digest")), {
+    en: "digest: daemons log in to ZooKeeper with a password, and only they can change Storm's data there",
+    zh: "digest：守护进程用密码登录 ZooKeeper，只有它们能修改那里的 Storm 数据",
+  }),
   "storm.zookeeper.auth.payload": secret(
-    supported(null, nullable(userAndPassword), "user:password with which daemons log in to ZooKeeper"),
+    supported(null, nullable(userAndPassword), {
+      en: "user:password with which daemons log in to ZooKeeper",
+      zh: "守护进程登录 ZooKeeper 用的 user:password",
+    }),
   ),
-  "storm.local.dir": supported(
-    "storm-local",
-    text,
-    "folder for a daemon's state, code and blobs; relative to its working folder",
-  ),
-  "storm.log.dir": supported(
-    "logs",
-    text,
-    "folder for the logs of daemons and workers; relative to the working folder",
-  ),
-  "storm.local.hostname": supported(
-    null,
-    nullable(text),
-    "name by which other machines reach this one; null: its host name",
-  ),
+  "storm.local.dir": supported("storm-local", text, {
+    en: "folder for a daemon's state, code and blobs; relative to its working folder",
+    zh: "存放守护进程的状态、代码和 blob 的文件夹；相对于它的工作目录",
+  }),
+  "storm.log.dir": supported("logs", text, {
+    en: "folder for the logs of daemons and workers; relative to the working folder",
+    zh: "存放守护进程和 worker 日志的文件夹；相对于工作目录",
+  }),
+  "storm.local.hostname": supported(null, nullable(text), {
+    en: "name by which other machines reach this one; null: its host name",
+    zh: "其他机器访问本机所用的名字；null：本机的主机名",
+  }),
   "storm.cluster.mode": unsupported(
     "distributed",
     oneOf("distributed", "local"),
-    "distributed: a cluster; local: one process",
-    "use storm-lab local to run a topology in one process",
+    { en: "distributed: a cluster; local: one process", zh: "distributed：集群；local：单个进程" },
+    {
+      en: "use storm-lab local to run a topology in one process",
+      zh: "要在单个进程里运行 topology，请用 storm-lab local",
+    },
   ),
   "storm.thrift.transport": unsupported(
     "org.apache.storm.security.auth.SimpleTransportPlugin",
     text,
-    "class that makes Thrift connections",
+    { en: "class that makes Thrift connections", zh: "建立 Thrift 连接的类" },
     openCluster,
   ),
-  "storm.thrift.socket.timeout.ms": supported(
-    600_000,
-    positive,
-    "how many ms a client waits for an answer from nimbus",
-  ),
+  "storm.thrift.socket.timeout.ms": supported(600_000, positive, {
+    en: "how many ms a client waits for an answer from nimbus",
+    zh: "客户端等待 nimbus 回答的毫秒数",
+  }),
   "storm.principal.tolocal": ignored(
     "org.apache.storm.security.auth.DefaultPrincipalToLocal",
     text,
-    "class that finds the user of a principal",
+    { en: "class that finds the user of a principal", zh: "根据 principal 查找用户的类" },
     openCluster,
   ),
   "storm.group.mapping.service": ignored(
     "org.apache.storm.security.auth.ShellBasedGroupsMapping",
     text,
-    "class that finds the groups of a user",
+    { en: "class that finds the groups of a user", zh: "查找用户所属组的类" },
     openCluster,
   ),
-  "storm.nimbus.retry.times": supported(5, count, "how often a client tries again to reach nimbus"),
-  "storm.nimbus.retry.interval.millis": supported(
-    2000,
-    count,
-    "ms until the first new try; the time doubles with each try",
-  ),
-  "storm.nimbus.retry.intervalceiling.millis": supported(60_000, count, "longest time between two tries, in ms"),
-  "storm.health.check.dir": supported(
-    "healthchecks",
-    text,
-    "folder with scripts that check the health of the node; relative to the working folder",
-  ),
-  "storm.health.check.timeout.ms": supported(5000, positive, "how many ms a health check may take"),
+  "storm.nimbus.retry.times": supported(5, count, {
+    en: "how often a client tries again to reach nimbus",
+    zh: "客户端重试连接 nimbus 的次数",
+  }),
+  "storm.nimbus.retry.interval.millis": supported(2000, count, {
+    en: "ms until the first new try; the time doubles with each try",
+    zh: "过多少毫秒第一次重试；之后每次加倍",
+  }),
+  "storm.nimbus.retry.intervalceiling.millis": supported(60_000, count, {
+    en: "longest time between two tries, in ms",
+    zh: "两次尝试之间最长隔多少毫秒",
+  }),
+  "storm.health.check.dir": supported("healthchecks", text, {
+    en: "folder with scripts that check the health of the node; relative to the working folder",
+    zh: "存放节点健康检查脚本的文件夹；相对于工作目录",
+  }),
+  "storm.health.check.timeout.ms": supported(5000, positive, {
+    en: "how many ms a health check may take",
+    zh: "一次健康检查可以用多少毫秒",
+  }),
   "storm.messaging.transport": ignored(
     "org.apache.storm.messaging.netty.Context",
     text,
-    "class that sends tuples between workers",
-    "storm-lab's workers use ZeroMQ",
+    { en: "class that sends tuples between workers", zh: "在 worker 之间发送 tuple 的类" },
+    { en: "storm-lab's workers use ZeroMQ", zh: "storm-lab 的 worker 使用 ZeroMQ" },
   ),
   "storm.messaging.netty.buffer_size": ignored(
     5_242_880,
     count,
-    "bytes of Netty's buffers",
-    "storm-lab's workers use ZeroMQ",
+    { en: "bytes of Netty's buffers", zh: "Netty 缓冲区的字节数" },
+    { en: "storm-lab's workers use ZeroMQ", zh: "storm-lab 的 worker 使用 ZeroMQ" },
   ),
   "storm.messaging.netty.transfer.batch.size": ignored(
     262_144,
     count,
-    "bytes that Netty sends at once",
-    "storm-lab's workers use ZeroMQ",
+    { en: "bytes that Netty sends at once", zh: "Netty 一次发送的字节数" },
+    { en: "storm-lab's workers use ZeroMQ", zh: "storm-lab 的 worker 使用 ZeroMQ" },
   ),
   "storm.messaging.netty.buffer.high.watermark": ignored(
     16_777_216,
     count,
-    "a worker stops sending when this many bytes wait",
-    "storm-lab's workers stop at 2 MiB",
+    { en: "a worker stops sending when this many bytes wait", zh: "有这么多字节在等待时，worker 停止发送" },
+    { en: "storm-lab's workers stop at 2 MiB", zh: "storm-lab 的 worker 在 2 MiB 时停止" },
   ),
   "storm.messaging.netty.buffer.low.watermark": ignored(
     8_388_608,
     count,
-    "it sends again when only this many bytes wait",
-    "storm-lab's workers send again at 1 MiB",
+    { en: "it sends again when only this many bytes wait", zh: "只剩这么多字节在等待时，它恢复发送" },
+    { en: "storm-lab's workers send again at 1 MiB", zh: "storm-lab 的 worker 在 1 MiB 时恢复发送" },
   ),
-  "storm.exhibitor.port": ignored(8080, port, "port of Exhibitor", "storm-lab connects to ZooKeeper directly"),
-  "transactional.zookeeper.root": supported(
-    "/transactional",
-    text,
-    "znode below which Trident keeps the state of its batches",
+  "storm.exhibitor.port": ignored(
+    8080,
+    port,
+    { en: "port of Exhibitor", zh: "Exhibitor 的端口" },
+    { en: "storm-lab connects to ZooKeeper directly", zh: "storm-lab 直接连接 ZooKeeper" },
   ),
-  "transactional.zookeeper.servers": supported(
-    null,
-    nullable(texts),
-    "ZooKeeper servers for Trident; null: storm.zookeeper.servers",
-  ),
-  "transactional.zookeeper.port": supported(
-    null,
-    nullable(port),
-    "client port of these servers; null: storm.zookeeper.port",
-  ),
+  "transactional.zookeeper.root": supported("/transactional", text, {
+    en: "znode below which Trident keeps the state of its batches",
+    zh: "Trident 在这个 znode 下面保存批次的状态",
+  }),
+  "transactional.zookeeper.servers": supported(null, nullable(texts), {
+    en: "ZooKeeper servers for Trident; null: storm.zookeeper.servers",
+    zh: "Trident 用的 ZooKeeper 服务器；null：storm.zookeeper.servers",
+  }),
+  "transactional.zookeeper.port": supported(null, nullable(port), {
+    en: "client port of these servers; null: storm.zookeeper.port",
+    zh: "这些服务器的客户端端口；null：storm.zookeeper.port",
+  }),
   "dev.zookeeper.path": ignored(
     "/tmp/dev-storm-zookeeper",
     text,
-    "data folder of storm dev-zookeeper",
-    "name the folder with storm-lab zookeeper ensemble --dir",
+    { en: "data folder of storm dev-zookeeper", zh: "storm dev-zookeeper 的数据文件夹" },
+    {
+      en: "name the folder with storm-lab zookeeper ensemble --dir",
+      zh: "请用 storm-lab zookeeper ensemble --dir 指定文件夹",
+    },
   ),
-  "num.stat.buckets": supported(20, atLeastOne, "parts into which each time window of the statistics is divided"),
+  "num.stat.buckets": supported(20, atLeastOne, {
+    en: "parts into which each time window of the statistics is divided",
+    zh: "统计的每个时间窗口分成多少份",
+  }),
   "java.library.path": ignored(
     "/usr/local/lib:/opt/local/lib:/usr/lib:/usr/lib64",
     text,
-    "folders with native libraries",
+    { en: "folders with native libraries", zh: "存放原生库的文件夹" },
     noJvm,
   ),
   "storm.codedistributor.class": ignored(
     "org.apache.storm.codedistributor.LocalFileSystemCodeDistributor",
     text,
-    "class that copies code between nimbuses",
+    { en: "class that copies code between nimbuses", zh: "在 nimbus 之间复制代码的类" },
     noJvm,
   ),
   "storm.daemon.metrics.reporter.plugins": ignored(
     ["org.apache.storm.daemon.metrics.reporters.JmxPreparableReporter"],
-    { wants: "a list", isValid: Array.isArray },
-    "classes that report the metrics of daemons",
+    { wants: { en: "a list", zh: "列表" }, isValid: Array.isArray },
+    { en: "classes that report the metrics of daemons", zh: "报告守护进程指标的类" },
     noJvm,
   ),
   "storm.meta.serialization.delegate": unsupported(
     "org.apache.storm.serialization.GzipThriftSerializationDelegate",
     text,
-    "class that serializes znodes and blobs",
-    "storm-lab's daemons write only this format",
+    { en: "class that serializes znodes and blobs", zh: "序列化 znode 和 blob 的类" },
+    { en: "storm-lab's daemons write only this format", zh: "storm-lab 的守护进程只写这种格式" },
   ),
   "storm.disable.symlinks": ignored(
     false,
     boolean,
-    "true: workers get no symbolic links to blobs",
-    "workers of Java topologies always get links, and the others need none",
+    { en: "true: workers get no symbolic links to blobs", zh: "true：不给 worker 创建指向 blob 的符号链接" },
+    {
+      en: "workers of Java topologies always get links, and the others need none",
+      zh: "Java topology 的 worker 总是有链接，其他 worker 不需要",
+    },
   ),
 };

@@ -2,6 +2,7 @@
  * The keys `topology.*` that `src/storm/topology` does not declare itself. In storm.yaml they are the defaults of all topologies. Source:
  * Storm's defaults.yaml and Config, 2.8.
  */
+import type { Text } from "../../../platform/i18n/index.ts";
 import { type Conf, topologyDefaults, topologyRules } from "../../topology/index.ts";
 import { blobMap } from "../blob-map.ts";
 import {
@@ -20,27 +21,53 @@ import {
   textOrTexts,
 } from "../key.ts";
 
-const noJvm = "only workers of Java topologies are Java processes";
-const noThreads = "executors take turns in their thread, and rings join the threads";
+const noJvm = {
+  en: "only workers of Java topologies are Java processes",
+  zh: "只有 Java topology 的 worker 才是 Java 进程",
+};
+const noThreads = {
+  en: "executors take turns in their thread, and rings join the threads",
+  zh: "executor 在各自的线程里轮流运行，线程之间用环形缓冲区连接",
+};
 
-const own: Readonly<Record<string, string>> = {
-  "storm-lab.task.execute.max.in.flight": "storm-lab only: how many tuples a task may work on at once",
-  "storm-lab.state.changelog": "storm-lab only: stateful bolts save their states as changelogs, not as rows",
-  "storm-lab.state.database":
-    "storm-lab only: this database, such as a Redis, takes the place of each SQLite file of a state",
-  "storm-lab.subprocess.memory.max.mb": "storm-lab only: a multilang process that uses more memory than this is killed",
-  "storm-lab.worker.threads":
-    "storm-lab only: the threads of each worker; without a value, bolts that compute get the cores",
-  "storm-lab.worker.thread.memory.max.mb":
-    "storm-lab only: a further thread whose objects need more memory ends its worker",
-  "storm-lab.executor.hang.secs": "storm-lab only: a call of a component that lasts this long ends its worker",
-  "storm-lab.topology.host":
-    "storm-lab only: all workers run on this host; it is set by itself when a task finds its files there",
+const own: Readonly<Record<string, Text>> = {
+  "storm-lab.task.execute.max.in.flight": {
+    en: "storm-lab only: how many tuples a task may work on at once",
+    zh: "仅 storm-lab：一个 task 可以同时处理多少个 tuple",
+  },
+  "storm-lab.state.changelog": {
+    en: "storm-lab only: stateful bolts save their states as changelogs, not as rows",
+    zh: "仅 storm-lab：有状态 bolt 把状态保存为 changelog，而不是一行一行的记录",
+  },
+  "storm-lab.state.database": {
+    en: "storm-lab only: this database, such as a Redis, takes the place of each SQLite file of a state",
+    zh: "仅 storm-lab：用这个数据库（比如 Redis）代替状态的每个 SQLite 文件",
+  },
+  "storm-lab.subprocess.memory.max.mb": {
+    en: "storm-lab only: a multilang process that uses more memory than this is killed",
+    zh: "仅 storm-lab：multilang 进程用的内存超过这个值就被杀掉",
+  },
+  "storm-lab.worker.threads": {
+    en: "storm-lab only: the threads of each worker; without a value, bolts that compute get the cores",
+    zh: "仅 storm-lab：每个 worker 的线程数；不设置时，把各个核分给计算量大的 bolt",
+  },
+  "storm-lab.worker.thread.memory.max.mb": {
+    en: "storm-lab only: a further thread whose objects need more memory ends its worker",
+    zh: "仅 storm-lab：额外线程的对象需要的内存超过这个值，它的 worker 就结束",
+  },
+  "storm-lab.executor.hang.secs": {
+    en: "storm-lab only: a call of a component that lasts this long ends its worker",
+    zh: "仅 storm-lab：组件的一次调用持续这么久，它的 worker 就结束",
+  },
+  "storm-lab.topology.host": {
+    en: "storm-lab only: all workers run on this host; it is set by itself when a task finds its files there",
+    zh: "仅 storm-lab：所有 worker 都在这台主机上运行；task 在那里找到自己的文件时会自动设置",
+  },
 };
 
 const known: Keys = Object.fromEntries(
   Object.entries(topologyDefaults satisfies Conf).map(([key, value]) => {
-    const rule = topologyRules[key] ?? { wants: "a value", isValid: () => true };
+    const rule = topologyRules[key] ?? { wants: { en: "a value", zh: "任意值" }, isValid: () => true };
     return [key, supported(value, value === null ? nullable(rule) : rule, describeKey(key))];
   }),
 );
@@ -50,98 +77,136 @@ export const topologyKeys: Keys = {
   "topology.debug": ignored(
     false,
     boolean,
-    "whether workers log every tuple",
-    "only Apache Storm's workers, which also run Java topologies, do so; see Debugging in docs/topologies.md",
+    { en: "whether workers log every tuple", zh: "worker 是否把每个 tuple 写进日志" },
+    {
+      en: "only Apache Storm's workers, which also run Java topologies, do so; see Debugging in docs/topologies.md",
+      zh: "只有 Apache Storm 的 worker（Java topology 也由它运行）会这样做；见 docs/topologies.zh.md 的“调试”",
+    },
   ),
-  "topology.eventlogger.rotation.size.mb": supported(100, positive, "at this size, in MB, a new events.log begins"),
-  "topology.eventlogger.max.retained.files": supported(5, count, "how many old events.log files are kept"),
+  "topology.eventlogger.rotation.size.mb": supported(100, positive, {
+    en: "at this size, in MB, a new events.log begins",
+    zh: "达到这个大小（MB）就开始新的 events.log",
+  }),
+  "topology.eventlogger.max.retained.files": supported(5, count, {
+    en: "how many old events.log files are kept",
+    zh: "保留多少个旧的 events.log 文件",
+  }),
   "topology.builtin.metrics.bucket.size.secs": ignored(
     60,
     positive,
-    "how often built-in metrics are reported",
-    "set executor.metrics.frequency.secs instead",
+    { en: "how often built-in metrics are reported", zh: "内置指标多久报告一次" },
+    { en: "set executor.metrics.frequency.secs instead", zh: "请改为设置 executor.metrics.frequency.secs" },
   ),
   "topology.transfer.buffer.size": ignored(
     1000,
     atLeastOne,
-    "how many tuples may wait to be sent to other workers",
-    "storm-lab limits the bytes that wait, not the tuples",
+    { en: "how many tuples may wait to be sent to other workers", zh: "可以有多少个 tuple 等待发给其他 worker" },
+    {
+      en: "storm-lab limits the bytes that wait, not the tuples",
+      zh: "storm-lab 限制的是等待的字节数，而不是 tuple 数",
+    },
   ),
   "topology.transfer.batch.size": ignored(
     1,
     atLeastOne,
-    "how many tuples are sent to another worker at once",
-    "storm-lab sends together all that is ready",
+    { en: "how many tuples are sent to another worker at once", zh: "一次向另一个 worker 发送多少个 tuple" },
+    { en: "storm-lab sends together all that is ready", zh: "storm-lab 把所有准备好的一起发送" },
   ),
-  "topology.producer.batch.size": ignored(1, atLeastOne, "how many tuples are put into a queue at once", noThreads),
+  "topology.producer.batch.size": ignored(
+    1,
+    atLeastOne,
+    { en: "how many tuples are put into a queue at once", zh: "一次往队列里放多少个 tuple" },
+    noThreads,
+  ),
   "topology.batch.flush.interval.millis": ignored(
     1,
     positive,
-    "how many ms a batch waits for more tuples",
-    "storm-lab sends batches without waiting",
+    { en: "how many ms a batch waits for more tuples", zh: "一批 tuple 等待更多 tuple 的毫秒数" },
+    { en: "storm-lab sends batches without waiting", zh: "storm-lab 发送时不等待" },
   ),
   "topology.executor.overflow.limit": ignored(
     0,
     count,
-    "how many tuples may wait beside a full queue",
-    "a full queue stops those who send to it",
+    { en: "how many tuples may wait beside a full queue", zh: "队列满了之后，还可以有多少个 tuple 在旁边等待" },
+    { en: "a full queue stops those who send to it", zh: "队列满了会让发送方停下来" },
   ),
   "topology.spout.wait.strategy": ignored(
     "org.apache.storm.policy.WaitStrategyProgressive",
     text,
-    "how a spout waits when it has nothing to emit",
+    { en: "how a spout waits when it has nothing to emit", zh: "spout 没有东西可发时如何等待" },
     noThreads,
   ),
   "topology.bolt.wait.strategy": ignored(
     "org.apache.storm.policy.WaitStrategyProgressive",
     text,
-    "how a bolt waits when its queue is empty",
+    { en: "how a bolt waits when its queue is empty", zh: "bolt 的队列为空时如何等待" },
     noThreads,
   ),
   "topology.backpressure.wait.strategy": ignored(
     "org.apache.storm.policy.WaitStrategyProgressive",
     text,
-    "how a component waits when the next queue is full",
+    { en: "how a component waits when the next queue is full", zh: "下一个队列满了时组件如何等待" },
     noThreads,
   ),
-  "topology.worker.childopts": ignored(null, nullable(textOrTexts), "options of the Java process", noJvm),
-  "topology.classpath": ignored(null, nullable(textOrTexts), "Java's class path", noJvm),
-  "topology.environment": supported(null, nullable(mapping), "environment variables of the workers"),
-  "topology.worker.timeout.secs": supported(
+  "topology.worker.childopts": ignored(
     null,
-    nullable(positive),
-    "after this time without a heartbeat, the supervisor restarts a worker; at most worker.max.timeout.secs",
+    nullable(textOrTexts),
+    { en: "options of the Java process", zh: "Java 进程的选项" },
+    noJvm,
   ),
+  "topology.classpath": ignored(null, nullable(textOrTexts), { en: "Java's class path", zh: "Java 的类路径" }, noJvm),
+  "topology.environment": supported(null, nullable(mapping), {
+    en: "environment variables of the workers",
+    zh: "worker 的环境变量",
+  }),
+  "topology.worker.timeout.secs": supported(null, nullable(positive), {
+    en: "after this time without a heartbeat, the supervisor restarts a worker; at most worker.max.timeout.secs",
+    zh: "这么久没有心跳，supervisor 就重启 worker；最大为 worker.max.timeout.secs",
+  }),
   "topology.fall.back.on.java.serialization": ignored(
     false,
     boolean,
-    "true: Java serializes classes that Kryo does not know",
-    "storm-lab has its own format for tuples",
+    { en: "true: Java serializes classes that Kryo does not know", zh: "true：Kryo 不认识的类由 Java 序列化" },
+    { en: "storm-lab has its own format for tuples", zh: "storm-lab 有自己的 tuple 格式" },
   ),
   "topology.kryo.register": ignored(
     null,
-    { wants: "a list, or null", isValid: (value) => value === null || Array.isArray(value) },
-    "classes that Kryo serializes",
-    "storm-lab has its own format for tuples",
+    {
+      wants: { en: "a list, or null", zh: "列表，或 null" },
+      isValid: (value) => value === null || Array.isArray(value),
+    },
+    { en: "classes that Kryo serializes", zh: "由 Kryo 序列化的类" },
+    { en: "storm-lab has its own format for tuples", zh: "storm-lab 有自己的 tuple 格式" },
   ),
   "topology.metrics.reporters": supported(
     null,
-    nullable({ wants: 'a list such as [{"class": "NAME"}]', isValid: Array.isArray }),
-    "reporters of the workers' metrics; workers that are not Java know only PrometheusStormReporter, see docs/monitoring.md",
+    nullable({
+      wants: { en: 'a list such as [{"class": "NAME"}]', zh: '列表，比如 [{"class": "NAME"}]' },
+      isValid: Array.isArray,
+    }),
+    {
+      en: "reporters of the workers' metrics; workers that are not Java know only PrometheusStormReporter, see docs/monitoring.md",
+      zh: "worker 指标的 reporter；非 Java 的 worker 只认识 PrometheusStormReporter，见 docs/monitoring.zh.md",
+    },
   ),
-  "topology.tracing.tracer": supported(
-    null,
-    nullable(text),
-    "Storm 3.2: the class that traces tuples; workers that are not Java know only OpenTelemetryTupleTracer, see docs/monitoring.md",
+  "topology.tracing.tracer": supported(null, nullable(text), {
+    en: "Storm 3.2: the class that traces tuples; workers that are not Java know only OpenTelemetryTupleTracer, see docs/monitoring.md",
+    zh: "Storm 3.2：追踪 tuple 的类；非 Java 的 worker 只认识 OpenTelemetryTupleTracer，见 docs/monitoring.zh.md",
+  }),
+  "topology.blobstore.map": submitOnly(blobMap, { en: "blobs that the workers need", zh: "worker 需要的 blob" }),
+  "topology.auto-credentials": javaOnly(
+    { wants: { en: "a list", zh: "列表" }, isValid: Array.isArray },
+    { en: "classes that fetch credentials", zh: "获取凭据的类" },
   ),
-  "topology.blobstore.map": submitOnly(blobMap, "blobs that the workers need"),
-  "topology.auto-credentials": javaOnly({ wants: "a list", isValid: Array.isArray }, "classes that fetch credentials"),
   "topology.metrics.consumer.register": javaOnly(
     {
-      wants: 'a list such as [{"class": "NAME", "parallelism.hint": 1}]',
+      wants: {
+        en: 'a list such as [{"class": "NAME", "parallelism.hint": 1}]',
+        zh: '列表，比如 [{"class": "NAME", "parallelism.hint": 1}]',
+      },
       isValid: (value) => Array.isArray(value) && value.every(isConsumer),
     },
-    "classes that get the topology's metrics",
+    { en: "classes that get the topology's metrics", zh: "接收 topology 指标的类" },
   ),
 };
 
@@ -150,6 +215,6 @@ function isConsumer(consumer: Conf | null): boolean {
 }
 
 /** Explains a key in a few words. docs/topologies.md tells more. */
-function describeKey(key: string): string {
-  return own[key] ?? "see docs/topologies.md";
+function describeKey(key: string): Text {
+  return own[key] ?? { en: "see docs/topologies.md", zh: "见 docs/topologies.zh.md" };
 }

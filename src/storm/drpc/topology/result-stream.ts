@@ -27,9 +27,12 @@ export function getResultStream(functionName: string, lastBolt: IRichBolt | unde
 function noBoltError(functionName: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-EMPTY",
-    what: `the DRPC function "${functionName}" has no bolt`,
-    why: "without a bolt nobody answers its calls",
-    hint: "add your bolt before you create the topology: builder.addBolt(new MyBolt())",
+    what: { en: `the DRPC function "${functionName}" has no bolt`, zh: `DRPC 函数“${functionName}”没有 bolt` },
+    why: { en: "without a bolt nobody answers its calls", zh: "没有 bolt 就没人回答它的调用" },
+    hint: {
+      en: "add your bolt before you create the topology: builder.addBolt(new MyBolt())",
+      zh: "创建 topology 之前先添加你的 bolt：builder.addBolt(new MyBolt())",
+    },
     exitCode: exitCodes.usage,
   });
 }
@@ -38,9 +41,18 @@ function noResultError(functionName: string, declared: readonly DeclaredStream[]
   const found = declared.map(({ id, fields }) => `${id} (${fields.join(", ")})`).join(", ");
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-RESULT",
-    what: `the last bolt of the DRPC function "${functionName}" declares ${found === "" ? "no stream" : found}`,
-    why: "it must declare exactly one stream with two fields: the request id, then the result",
-    hint: 'write in its declareOutputFields: declarer.declare(["id", "result"])',
+    what: {
+      en: `the last bolt of the DRPC function "${functionName}" declares ${found === "" ? "no stream" : found}`,
+      zh: `DRPC 函数“${functionName}”的最后一个 bolt ${found === "" ? "没有声明 stream" : `声明的是 ${found}`}`,
+    },
+    why: {
+      en: "it must declare exactly one stream with two fields: the request id, then the result",
+      zh: "它必须恰好声明一个 stream，有两个字段：先是请求 id，然后是结果",
+    },
+    hint: {
+      en: 'write in its declareOutputFields: declarer.declare(["id", "result"])',
+      zh: '在它的 declareOutputFields 里写：declarer.declare(["id", "result"])',
+    },
     exitCode: exitCodes.usage,
   });
 }
@@ -48,9 +60,18 @@ function noResultError(functionName: string, declared: readonly DeclaredStream[]
 export function notABoltError(functionName: string, given: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-BOLT",
-    what: `addBolt of the DRPC function "${functionName}" got ${given}`,
-    why: "a bolt must extend BaseBasicBolt, BaseRichBolt or BaseBatchBolt",
-    hint: "pass an object, new MyBolt(), or a function that makes one",
+    what: {
+      en: `addBolt of the DRPC function "${functionName}" got ${given}`,
+      zh: `DRPC 函数“${functionName}”的 addBolt 收到的是 ${given}`,
+    },
+    why: {
+      en: "a bolt must extend BaseBasicBolt, BaseRichBolt or BaseBatchBolt",
+      zh: "bolt 必须继承 BaseBasicBolt、BaseRichBolt 或 BaseBatchBolt",
+    },
+    hint: {
+      en: "pass an object, new MyBolt(), or a function that makes one",
+      zh: "传入一个对象 new MyBolt()，或一个创建它的函数",
+    },
     exitCode: exitCodes.usage,
   });
 }

@@ -14,9 +14,18 @@ export function readSettings(conf: Conf) {
 export function noServersError(functionName: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-SERVERS",
-    what: `the spout of the DRPC function "${functionName}" has no server to fetch calls from`,
-    why: "No DRPC servers configured for topology: drpc.servers is set neither in its conf nor in storm.yaml",
-    hint: 'list them in storm.yaml, or in the conf: conf.put("drpc.servers", ["127.0.0.1"]); without a cluster, use a LocalDRPC',
+    what: {
+      en: `the spout of the DRPC function "${functionName}" has no server to fetch calls from`,
+      zh: `DRPC 函数“${functionName}”的 spout 没有可以取调用的服务器`,
+    },
+    why: {
+      en: "No DRPC servers configured for topology: drpc.servers is set neither in its conf nor in storm.yaml",
+      zh: "No DRPC servers configured for topology：topology 的配置和 storm.yaml 里都没有设置 drpc.servers",
+    },
+    hint: {
+      en: 'list them in storm.yaml, or in the conf: conf.put("drpc.servers", ["127.0.0.1"]); without a cluster, use a LocalDRPC',
+      zh: '在 storm.yaml 或配置里列出它们：conf.put("drpc.servers", ["127.0.0.1"])；没有集群时用 LocalDRPC',
+    },
     exitCode: exitCodes.usage,
   });
 }

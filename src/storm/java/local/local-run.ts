@@ -77,7 +77,7 @@ function createLocalRun(program: JavaProgram, { id, topology, conf }: FoundTopol
     flow: sortByFlow(components),
     completed: program.waitForCompletion(),
     open: async () => {},
-    describePending: () => "the Java program",
+    describePending: () => ({ en: "the Java program", zh: "Java 程序" }),
     report: () => program.report,
     fail: () => {},
     stop: () => program.stop(),
@@ -273,7 +273,9 @@ export class JavaProgram {
     const { fs, timers } = this.#options.runtime;
     await fs.writeFile(`${this.#folder}/stop`, empty);
     const closed = this.#child.exited.then((): StormLabError | null => null);
-    return withTimeout(timers, closeMs, closed, () => closeTimeoutError("a Java spout or bolt", closeMs));
+    return withTimeout(timers, closeMs, closed, () =>
+      closeTimeoutError({ en: "a Java spout or bolt", zh: "一个 Java 组件" }, closeMs),
+    );
   }
 
   /** Throws when the program has failed. */

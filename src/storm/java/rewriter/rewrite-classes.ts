@@ -5,6 +5,7 @@
 
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { basename, delimiter } from "../../../platform/base/paths.ts";
+import { verbatim } from "../../../platform/i18n/index.ts";
 import { createTemporaryFolder, type FileSystem, type Runtime } from "../../../runtime/index.ts";
 import { runTool } from "../../../tools/index.ts";
 import { ClassFile, type Reference } from "../link/class-file.ts";
@@ -116,7 +117,7 @@ function rewriteFailedError(output: string): StormLabError {
   return new StormLabError({
     code: "SL-JAR",
     what: { en: "storm-lab could not adapt the classes of a jar", zh: "storm-lab 无法改写 jar 里的类" },
-    why: lines.find((line) => line.startsWith("Exception in thread")) ?? lines.join("\n"),
+    why: verbatim(lines.find((line) => line.startsWith("Exception in thread")) ?? lines.join("\n")),
     hint: {
       en: "build the jar again, or name the folder of its sources",
       zh: "重新构建这个 jar，或指定它的源码文件夹",

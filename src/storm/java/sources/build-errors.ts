@@ -2,7 +2,7 @@
 
 import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
 import { basename, relative } from "../../../platform/base/paths.ts";
-import type { Text } from "../../../platform/i18n/index.ts";
+import { type Text, verbatim } from "../../../platform/i18n/index.ts";
 import { describeMavenFailure, type ToolRun } from "../../../tools/index.ts";
 import type { CompileError } from "./javac.ts";
 import type { ProgramName } from "./program.ts";
@@ -44,10 +44,10 @@ export function mainClassError(path: string, isAmbiguous: boolean, commands: rea
   });
 }
 
-function adviseCommands(commands: readonly string[]): Text | string {
+function adviseCommands(commands: readonly string[]): Text {
   if (commands.length > commandsInHintMax)
     return { en: "type one of the commands above", zh: "输入上面的其中一条命令" };
-  if (commands.length > 0) return commands.join("\n");
+  if (commands.length > 0) return verbatim(commands.join("\n"));
   return {
     en: "name the file with public static void main(String[] args)",
     zh: "请指定含有 public static void main(String[] args) 的文件",
@@ -100,7 +100,7 @@ export function compileFailedError(folder: string, errors: readonly CompileError
   return new StormLabError({
     code: "SL-JAVA-COMPILE",
     what: { en: `${file} does not compile${count.en}`, zh: `${file} 无法编译${count.zh}` },
-    why: said.join("\n"),
+    why: verbatim(said.join("\n")),
     hint: advise(errors),
     exitCode: exitCodes.usage,
   });

@@ -2,7 +2,9 @@
  * The `TopologyContext` of a component in its own process. It knows what Storm tells such a process, and throws a clear error for
  * everything else.
  */
+
 import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import type { HandshakeContext } from "../../../platform/wire/multilang/index.ts";
 import { TaskContext, type TaskSystem, type TopologyPlan, type WorkerIdentity } from "../../executor/index.ts";
 import { type Fields, type GroupingSpec, MemoryTransactionalState } from "../../topology/index.ts";
@@ -36,8 +38,10 @@ export class ChildContext extends TaskContext {
       system,
     );
     this.#handshakeContext = handshakeContext;
-    if (worker.port === undefined) this.#refuse("thisWorkerPort", "the port of its worker");
-    if (worker.tasks === undefined) this.#refuse("thisWorkerTasks", "the other tasks of its worker");
+    if (worker.port === undefined)
+      this.#refuse("thisWorkerPort", { en: "the port of its worker", zh: "它的 worker 的端口" });
+    if (worker.tasks === undefined)
+      this.#refuse("thisWorkerTasks", { en: "the other tasks of its worker", zh: "它的 worker 的其他 task" });
   }
 
   override getComponentStreams(componentId: string): readonly string[] {
@@ -68,29 +72,38 @@ export class ChildContext extends TaskContext {
   /** For a component that does not exist, the topology itself throws. */
   #checkOwn(componentId: string, what: string): void {
     if (componentId === this.thisComponentId || this.getComponentTasks(componentId).length === 0) return;
-    throw this.#notInHandshakeError(`the ${what} of "${componentId}"`);
+    throw this.#notInHandshakeError({ en: `the ${what} of "${componentId}"`, zh: `“${componentId}”的 ${what}` });
   }
 
-  #refuse(key: "thisWorkerPort" | "thisWorkerTasks", what: string): void {
+  #refuse(key: "thisWorkerPort" | "thisWorkerTasks", what: Text): void {
     const get = (): never => {
       throw this.#notInHandshakeError(what);
     };
     Object.defineProperty(this, key, { get });
   }
 
-  #notInHandshakeError(what: string): StormLabError {
-    return notInHandshakeError(`component "${this.thisComponentId}" asked for ${what}`);
+  #notInHandshakeError(what: Text): StormLabError {
+    return notInHandshakeError({
+      en: `component "${this.thisComponentId}" asked for ${what.en}`,
+      zh: `组件“${this.thisComponentId}”查询了${what.zh}`,
+    });
   }
 }
 
 /** `what`: who asked for what. */
-export function notInHandshakeError(what: string): StormLabError {
+export function notInHandshakeError(what: Text): StormLabError {
   return new StormLabError({
     code: "SL-CHILD-UNTOLD",
     what,
-    why: "it runs as a separate process, and Storm's multilang protocol does not give such processes this information",
+    why: {
+      en: "it runs as a separate process, and Storm's multilang protocol does not give such processes this information",
+      zh: "它作为单独的进程运行，而 Storm 的 multilang 协议不向这种进程提供这项信息",
+    },
     hint: suggest(
-      "do without it here, or run the topology on storm-lab, where the component gets it: {0}",
+      {
+        en: "do without it here, or run the topology on storm-lab, where the component gets it: {0}",
+        zh: "在这里不要用它，或在 storm-lab 上运行 topology，那里组件可以得到它：{0}",
+      },
       "storm-lab submit FILE",
     ),
     exitCode: exitCodes.refused,

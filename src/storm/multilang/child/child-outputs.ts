@@ -12,7 +12,10 @@ export class ChildTuple extends TaskTuple {
   id = "";
 
   override getMessageId(): never {
-    throw notInHandshakeError("a bolt asked for the ids of a tuple's trees");
+    throw notInHandshakeError({
+      en: "a bolt asked for the ids of a tuple's trees",
+      zh: "一个 bolt 查询了 tuple 所属的树的 id",
+    });
   }
 }
 
@@ -198,7 +201,10 @@ function createUnknownTaskList(componentId: string): readonly number[] {
     get: (_list, key) => {
       // Code that awaits or prints the list asks for these.
       if (key === "then" || (typeof key === "symbol" && key !== Symbol.iterator)) return undefined;
-      throw notInHandshakeError(`component "${componentId}" asked to which tasks its tuple went`);
+      throw notInHandshakeError({
+        en: `component "${componentId}" asked to which tasks its tuple went`,
+        zh: `组件“${componentId}”查询了它的 tuple 发给了哪些 task`,
+      });
     },
   });
 }

@@ -123,9 +123,18 @@ export class ChildSpout implements ChildTask {
 function unknownCommandError(command: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CHILD-TALK",
-    what: `a spout received the command ${JSON.stringify(command)}`,
-    why: "Storm's multilang protocol has next, ack, fail, activate and deactivate for spouts",
-    hint: "start a spout by ShellSpout, and a bolt by ShellBolt",
+    what: {
+      en: `a spout received the command ${JSON.stringify(command)}`,
+      zh: `spout 收到了命令 ${JSON.stringify(command)}`,
+    },
+    why: {
+      en: "Storm's multilang protocol has next, ack, fail, activate and deactivate for spouts",
+      zh: "Storm 的 multilang 协议里，spout 的命令只有 next、ack、fail、activate 和 deactivate",
+    },
+    hint: {
+      en: "start a spout by ShellSpout, and a bolt by ShellBolt",
+      zh: "用 ShellSpout 启动 spout，用 ShellBolt 启动 bolt",
+    },
     exitCode: exitCodes.usage,
   });
 }

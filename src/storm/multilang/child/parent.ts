@@ -1,5 +1,7 @@
 /** Talks to the worker that has started this process, in messages over standard input and output. */
+
 import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import {
   type ChildMessage,
   type Handshake,
@@ -158,21 +160,36 @@ function parseHandshake(message: unknown): Handshake {
   const { conf, context, pidDir } = (message ?? {}) as Partial<Handshake>;
   const isValid = typeof pidDir === "string" && typeof conf === "object" && typeof context?.componentid === "string";
   if (isValid) return message as Handshake;
-  throw protocolError(`the first message is not a handshake: ${JSON.stringify(message)?.slice(0, shownMax)}`);
+  throw protocolError({
+    en: `the first message is not a handshake: ${JSON.stringify(message)?.slice(0, shownMax)}`,
+    zh: `第一条消息不是握手：${JSON.stringify(message)?.slice(0, shownMax)}`,
+  });
 }
 
 const shownMax = 200;
 
 function notAMessageError({ message, text }: MalformedMessageError): StormLabError {
-  return protocolError(`standard input had text that is not a message (${message}): ${text.slice(0, shownMax)}`);
+  return protocolError({
+    en: `standard input had text that is not a message (${message}): ${text.slice(0, shownMax)}`,
+    zh: `标准输入里有不是消息的文本（${message}）：${text.slice(0, shownMax)}`,
+  });
 }
 
-function protocolError(what: string): StormLabError {
+function protocolError(what: Text): StormLabError {
   return new StormLabError({
     code: "SL-CHILD-TALK",
     what,
-    why: "standard input must have messages of Storm's multilang protocol: JSON, then a line with the word end",
-    hint: suggest("let Storm's ShellBolt or ShellSpout start it; to run a topology: {0}", "storm-lab local FILE"),
+    why: {
+      en: "standard input must have messages of Storm's multilang protocol: JSON, then a line with the word end",
+      zh: "标准输入必须是 Storm multilang 协议的消息：先是 JSON，再是只有 end 的一行",
+    },
+    hint: suggest(
+      {
+        en: "let Storm's ShellBolt or ShellSpout start it; to run a topology: {0}",
+        zh: "让 Storm 的 ShellBolt 或 ShellSpout 来启动它；要运行 topology：{0}",
+      },
+      "storm-lab local FILE",
+    ),
     exitCode: exitCodes.usage,
   });
 }

@@ -2,6 +2,7 @@
 
 import { connectThrift } from "../../../network/rpc/index.ts";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { Nimbus, type SettableBlobMeta } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { BlobChecksum, parseNimbusInfo } from "../../cluster-state/index.ts";
@@ -26,7 +27,10 @@ export async function withPeerBlob<T>(
 ): Promise<T> {
   const peer = parseNimbusInfo(nimbusId);
   if (peer === null)
-    throw damagedError(`a blob cannot be copied from "${nimbusId}": this is not the address of a nimbus`);
+    throw damagedError({
+      en: `a blob cannot be copied from "${nimbusId}": this is not the address of a nimbus`,
+      zh: `无法从“${nimbusId}”复制 blob：这不是 nimbus 的地址`,
+    });
   const { host, port } = peer;
   await using client = await connectThrift({
     runtime,
@@ -47,18 +51,24 @@ export async function withPeerBlob<T>(
       yield chunk;
     }
     if (checksum.value !== version)
-      throw damagedError(`the blob ${key} from ${nimbusId} came with checksum ${checksum.value}, not ${version}`);
+      throw damagedError({
+        en: `the blob ${key} from ${nimbusId} came with checksum ${checksum.value}, not ${version}`,
+        zh: `来自 ${nimbusId} 的 blob ${key} 的校验和是 ${checksum.value}，而不是 ${version}`,
+      });
   }
   // The connection closes when this function returns, so `use` is awaited here.
   return await use({ meta: settable, checksum: version, chunks: readChunks() });
 }
 
-function damagedError(what: string): StormLabError {
+function damagedError(what: Text): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-BLOB-DAMAGED",
     what,
-    why: "The bytes changed on the way, or the blob was replaced while it was copied.",
-    hint: "Nothing needs to be done: it is copied again.",
+    why: {
+      en: "The bytes changed on the way, or the blob was replaced while it was copied.",
+      zh: "字节在传输中变了，或者 blob 在复制期间被替换了",
+    },
+    hint: { en: "Nothing needs to be done: it is copied again.", zh: "什么都不用做：它会被重新复制" },
     exitCode: exitCodes.refused,
     retriable: true,
   });

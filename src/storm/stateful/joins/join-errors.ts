@@ -1,5 +1,7 @@
 /** The errors of joins that cannot work. */
+
 import { type ErrorParts, exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { verbatim } from "../../../platform/i18n/index.ts";
 
 export function invalidFieldError(got: unknown): StormLabError {
   const shown = typeof got === "string" ? `"${got}"` : String(got);
@@ -9,7 +11,7 @@ export function invalidFieldError(got: unknown): StormLabError {
       en: "a field is one text: a name, or outer.inner for a nested value; only select takes input:name",
       zh: "字段是一个字符串：字段名，或表示嵌套值的 outer.inner；只有 select 接受 输入:字段名",
     },
-    'new JoinBolt("orders", "userId").join("users", "id", "orders").select("item, users:name")',
+    verbatim('new JoinBolt("orders", "userId").join("users", "id", "orders").select("item, users:name")'),
   );
 }
 
@@ -20,7 +22,7 @@ export function invalidSelectorError(got: unknown): StormLabError {
       en: "the first of three arguments says whether the inputs are named by their components or by their streams",
       zh: "三个参数中的第一个说明输入是按组件命名，还是按 stream 命名",
     },
-    'new JoinBolt(JoinBolt.Selector.STREAM, "orders", "userId")',
+    verbatim('new JoinBolt(JoinBolt.Selector.STREAM, "orders", "userId")'),
   );
 }
 
@@ -56,7 +58,7 @@ export function noSelectError(): StormLabError {
       en: "select names them in one text, with commas between them",
       zh: "输出字段由 select 给出：写在一个字符串里，用逗号分隔",
     },
-    '.select("item, users:name")',
+    verbatim('.select("item, users:name")'),
   );
 }
 

@@ -16,7 +16,10 @@ export class Count {
   /** Throws SL-WINDOW for anything but a whole number above 0. */
   constructor(tuples: number) {
     if (!Number.isInteger(tuples) || tuples < 1)
-      throw invalidWindowError(`a window cannot have ${String(tuples)} tuples`);
+      throw invalidWindowError({
+        en: `a window cannot have ${String(tuples)} tuples`,
+        zh: `窗口不能有 ${String(tuples)} 个 tuple`,
+      });
     this.value = tuples;
   }
 
@@ -46,7 +49,10 @@ export class Duration {
   /** Throws SL-WINDOW for anything but whole milliseconds, 0 or more. */
   constructor(milliseconds: number) {
     if (!Number.isSafeInteger(milliseconds) || milliseconds < 0)
-      throw invalidWindowError(`a window cannot last ${String(milliseconds)} ms`);
+      throw invalidWindowError({
+        en: `a window cannot last ${String(milliseconds)} ms`,
+        zh: `窗口不能持续 ${String(milliseconds)} ms`,
+      });
     this.value = milliseconds;
   }
 

@@ -20,7 +20,7 @@ export function nothingToSaveError(name: string, isJava: boolean): StormLabError
   });
 }
 
-export function unwritableFileError(path: string, why: Text | string): StormLabError {
+export function unwritableFileError(path: string, why: Text): StormLabError {
   return new StormLabError({
     code: "SL-SAVEPOINT-FILE",
     what: { en: `the savepoint cannot be written to ${path}`, zh: `无法把 savepoint 写到 ${path}` },

@@ -1,6 +1,8 @@
 /** Takes a savepoint of a running topology, on either engine. `src/storm/savepoint/protocol.ts` describes the exchange with its tasks. */
+
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
+import { verbatim } from "../../../platform/i18n/index.ts";
 import { isJavaTopology, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { FsError } from "../../../runtime/index.ts";
 import { downloadBlob } from "../../client/index.ts";
@@ -111,7 +113,7 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
 async function requireNewFile({ runtime: { fs } }: SavepointContext, path: string): Promise<void> {
   if ((await fs.stat(path)) !== null) throw unwritableFileError(path, { en: "it exists already", zh: "它已经存在" });
   await fs.checkWritable(dirname(path)).catch((error: unknown) => {
-    throw unwritableFileError(path, getErrorMessage(error));
+    throw unwritableFileError(path, verbatim(getErrorMessage(error)));
   });
 }
 
@@ -251,7 +253,7 @@ async function download(
   }
   const header = { topologyName: name, createdAtMs: Math.floor(runtime.clock.nowMs()), sections };
   return writeSavepointFile(runtime.fs, path, header, readSection).catch((error: unknown) => {
-    throw error instanceof FsError ? unwritableFileError(path, error.message) : error;
+    throw error instanceof FsError ? unwritableFileError(path, verbatim(error.message)) : error;
   });
 }
 

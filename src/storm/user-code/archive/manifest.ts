@@ -54,12 +54,20 @@ export function readManifest(text: string): Manifest {
   try {
     value = JSON.parse(text) as typeof value;
   } catch (error) {
-    throw invalidArchiveError(`its ${manifestFile} is not JSON: ${getErrorMessage(error)}`);
+    throw invalidArchiveError({
+      en: `its ${manifestFile} is not JSON: ${getErrorMessage(error)}`,
+      zh: `它的 ${manifestFile} 不是 JSON：${getErrorMessage(error)}`,
+    });
   }
-  if (typeof value !== "object" || value === null) throw invalidArchiveError(`its ${manifestFile} is not an object`);
+  if (typeof value !== "object" || value === null)
+    throw invalidArchiveError({ en: `its ${manifestFile} is not an object`, zh: `它的 ${manifestFile} 不是对象` });
   if (value.version !== formVersion) throw manifestVersionError(value.version, value.packedBy);
   const wrong = Object.entries(shape).find(([key, holds]) => !holds(value[key as keyof Manifest]));
-  if (wrong !== undefined) throw invalidArchiveError(`its ${manifestFile} has a wrong "${wrong[0]}"`);
+  if (wrong !== undefined)
+    throw invalidArchiveError({
+      en: `its ${manifestFile} has a wrong "${wrong[0]}"`,
+      zh: `它的 ${manifestFile} 里“${wrong[0]}”不正确`,
+    });
   return value as unknown as Manifest;
 }
 

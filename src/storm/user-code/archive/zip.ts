@@ -2,6 +2,7 @@
 
 import { getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import { Unzip, UnzipInflate, UnzipPassThrough, unzipSync } from "../../../platform/base/zip.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { invalidArchiveError } from "../errors/code-errors.ts";
 
 export { zip } from "../../../platform/base/zip.ts";
@@ -29,7 +30,10 @@ export function unzip(
       unzipper.push(archive.subarray(at, at + chunkBytes), at + chunkBytes >= archive.length);
   } catch (error) {
     if (isStormLabError(error)) throw error;
-    throw invalidArchiveError(`it is broken: ${getErrorMessage(error)}`);
+    throw invalidArchiveError({
+      en: `it is broken: ${getErrorMessage(error)}`,
+      zh: `它损坏了：${getErrorMessage(error)}`,
+    });
   }
   return unpacked.complete();
 }
@@ -60,15 +64,17 @@ class Extractor {
     const { filesMax } = this.#bounds;
     const path = file.name;
     if (path.endsWith("/") || !this.#shouldExtract(path)) return;
-    if (this.#files.size >= filesMax) this.#refuse(`it has more than ${filesMax} files`);
-    if (this.#files.has(path)) this.#refuse(`${path} is in it twice`);
+    if (this.#files.size >= filesMax)
+      this.#refuse({ en: `it has more than ${filesMax} files`, zh: `它的文件超过了 ${filesMax} 个` });
+    if (this.#files.has(path)) this.#refuse({ en: `${path} is in it twice`, zh: `${path} 出现了两次` });
     const pieces: Uint8Array[] = [];
     this.#files.set(path, pieces);
     file.ondata = (error, piece, final) => {
       if (error !== null) throw this.#refusal ?? error;
       this.#bytes += piece.length;
       const { bytesMax } = this.#bounds;
-      if (this.#bytes > bytesMax) this.#refuse(`it unpacks to more than ${bytesMax} bytes`);
+      if (this.#bytes > bytesMax)
+        this.#refuse({ en: `it unpacks to more than ${bytesMax} bytes`, zh: `它解压后超过 ${bytesMax} 字节` });
       pieces.push(piece);
       if (final) this.#files.set(path, Buffer.concat(pieces));
     };
@@ -78,13 +84,14 @@ class Extractor {
   complete(): Map<string, Uint8Array> {
     const files = new Map<string, Uint8Array>();
     for (const [path, bytes] of this.#files) {
-      if (Array.isArray(bytes)) throw invalidArchiveError(`it ends in the middle of ${path}`);
+      if (Array.isArray(bytes))
+        throw invalidArchiveError({ en: `it ends in the middle of ${path}`, zh: `它在 ${path} 的中间就结束了` });
       files.set(path, bytes);
     }
     return files;
   }
 
-  #refuse(reason: string): never {
+  #refuse(reason: Text): never {
     this.#refusal = invalidArchiveError(reason);
     throw this.#refusal;
   }

@@ -2,18 +2,20 @@
  * Checks that the code still makes the submitted topology. Nimbus may change conf and parallelism, but not components, streams and
  * groupings: workers that disagree on them would send tuples to the wrong tasks.
  */
+import type { Text } from "../../../platform/i18n/index.ts";
 import { type ComponentSpec, isSystemId, type TopologyDescription } from "../../topology/index.ts";
 
 /** Describes the first difference. Null: there is none. */
-export function findDifference(submitted: TopologyDescription, made: TopologyDescription): string | null {
+export function findDifference(submitted: TopologyDescription, made: TopologyDescription): Text | null {
   const before = indexById(submitted);
   const after = indexById(made);
-  for (const id of before.keys()) if (!after.has(id)) return `component "${id}" is missing`;
+  for (const id of before.keys())
+    if (!after.has(id)) return { en: `component "${id}" is missing`, zh: `缺少组件“${id}”` };
   for (const [id, spec] of after) {
     const expected = before.get(id);
-    if (expected === undefined) return `component "${id}" is new`;
+    if (expected === undefined) return { en: `component "${id}" is new`, zh: `多了组件“${id}”` };
     const changed = compareComponents(expected, spec);
-    if (changed !== null) return `component "${id}" has other ${changed}`;
+    if (changed !== null) return { en: `component "${id}" has other ${changed.en}`, zh: `组件“${id}”的${changed.zh}` };
   }
   return null;
 }
@@ -23,11 +25,13 @@ function indexById({ components }: TopologyDescription): Map<string, ComponentSp
   return new Map(components.filter(({ id }) => !isSystemId(id)).map((spec) => [spec.id, spec]));
 }
 
-function compareComponents(a: ComponentSpec, b: ComponentSpec): string | null {
-  if ((a.kind === "spout") !== (b.kind === "spout")) return "work: one is a spout, one a bolt";
-  if (formatStreams(a) !== formatStreams(b)) return "streams";
-  if (a.shell?.join(" ") !== b.shell?.join(" ")) return "words by which its process is started";
-  return formatInputs(a) === formatInputs(b) ? null : "groupings";
+function compareComponents(a: ComponentSpec, b: ComponentSpec): Text | null {
+  if ((a.kind === "spout") !== (b.kind === "spout"))
+    return { en: "work: one is a spout, one a bolt", zh: "种类变了：一个是 spout，一个是 bolt" };
+  if (formatStreams(a) !== formatStreams(b)) return { en: "streams", zh: "输出 stream 变了" };
+  if (a.shell?.join(" ") !== b.shell?.join(" "))
+    return { en: "words by which its process is started", zh: "进程的启动命令变了" };
+  return formatInputs(a) === formatInputs(b) ? null : { en: "groupings", zh: "输入 grouping 变了" };
 }
 
 function formatStreams({ streams }: ComponentSpec): string {

@@ -2,6 +2,7 @@
 
 import { type ErrorData, fromErrorData, isStormLabError, must, toErrorData } from "../../../platform/base/index.ts";
 import { dirname, join, resolve } from "../../../platform/base/paths.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import type { StormTopology as ThriftTopology } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { ShellBolt, ShellSpout } from "../../multilang/index.ts";
@@ -76,7 +77,10 @@ function createShellTopology(description: TopologyDescription): StormTopology {
   const commands = new Map(description.components.map(({ id, kind, shell }) => [id, { kind, shell }]));
   for (const [id, { shell }] of commands)
     if (shell === undefined)
-      throw invalidArchiveError(`it has no ${manifestFile}, which says what component "${id}" is made from`);
+      throw invalidArchiveError({
+        en: `it has no ${manifestFile}, which says what component "${id}" is made from`,
+        zh: `它没有 ${manifestFile}，而这个文件说明组件“${id}”从何而来`,
+      });
   return {
     description,
     makeComponent: (id) => {
@@ -84,9 +88,10 @@ function createShellTopology(description: TopologyDescription): StormTopology {
       return kind === "spout" ? new ShellSpout(...shell) : new ShellBolt(...shell);
     },
     makeGrouping: (id) => {
-      throw invalidArchiveError(
-        `it has no ${manifestFile}, which says what a grouping of component "${id}" is made from`,
-      );
+      throw invalidArchiveError({
+        en: `it has no ${manifestFile}, which says what a grouping of component "${id}" is made from`,
+        zh: `它没有 ${manifestFile}，而这个文件说明组件“${id}”的 grouping 从何而来`,
+      });
     },
   };
 }
@@ -110,7 +115,6 @@ function withSubmittedDescription(given: TopologyDescription, made: StormTopolog
 
 function mapErrorTexts(data: ErrorData, mapPaths: (text: string) => string): ErrorData {
   const { what, why, hint, trace } = data;
-  const mapText = (text: ErrorData["what"]): ErrorData["what"] =>
-    typeof text === "string" ? mapPaths(text) : { en: mapPaths(text.en), zh: mapPaths(text.zh) };
+  const mapText = ({ en, zh }: Text): Text => ({ en: mapPaths(en), zh: mapPaths(zh) });
   return { ...data, what: mapText(what), why: mapText(why), hint: mapText(hint), trace: (trace ?? []).map(mapPaths) };
 }

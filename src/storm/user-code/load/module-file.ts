@@ -1,4 +1,5 @@
 /** Checks and imports an author's module, and explains in words what is wrong with it. */
+
 import { stripTypeScriptTypes } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
@@ -13,6 +14,7 @@ import {
   suggest,
 } from "../../../platform/base/index.ts";
 import { extname } from "../../../platform/base/paths.ts";
+import { verbatim } from "../../../platform/i18n/index.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
 import { missingExportError } from "../errors/missing-export.ts";
 import { findMistakeHint } from "../errors/mistake-hints.ts";
@@ -123,13 +125,14 @@ export function loadError(path: string, thrown: unknown, what: string): StormLab
 }
 
 function unreadableModuleError(path: string, error: unknown): StormLabError {
-  const why = error instanceof FsError ? `the system says ${error.code}` : getErrorMessage(error);
-  return usageError(
-    "SL-FILE-UNREADABLE",
-    `${path} cannot be read`,
-    why,
-    `check its permissions: ${formatPermissionsCommand(path)}`,
-  );
+  const why =
+    error instanceof FsError
+      ? { en: `the system says ${error.code}`, zh: `系统报告 ${error.code}` }
+      : verbatim(getErrorMessage(error));
+  return usageError("SL-FILE-UNREADABLE", { en: `${path} cannot be read`, zh: `无法读取 ${path}` }, why, {
+    en: `check its permissions: ${formatPermissionsCommand(path)}`,
+    zh: `检查它的权限：${formatPermissionsCommand(path)}`,
+  });
 }
 
 function isSyntaxError(thrown: unknown): thrown is Error {

@@ -2,7 +2,9 @@
  * Imports a topology's module. It either exports a function that makes the topology, or it is a program that submits it, like Storm's own
  * drivers. A YAML file counts as a function.
  */
+
 import { exitCodes, isStormLabError, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
@@ -93,8 +95,8 @@ function checkDefinition(path: string, definition: TopologyDefinition): Topology
   const topology = (definition as Partial<TopologyDefinition> | null | undefined)?.topology;
   if (typeof topology?.makeComponent === "function") return definition;
   throw noTopologyError(
-    `the default export of ${path} did not return a topology`,
-    "it must return { name, conf, topology }",
+    { en: `the default export of ${path} did not return a topology`, zh: `${path} 的默认导出没有返回 topology` },
+    { en: "it must return { name, conf, topology }", zh: "它必须返回 { name, conf, topology }" },
   );
 }
 
@@ -103,11 +105,19 @@ function getTopologyFunction(path: string, module: ModuleExports): TopologyFunct
   // Node treats a file without import and export as CommonJS. The default export is then the empty `module.exports`.
   const isEmpty = isObject(module.default) && Object.keys(module.default).length === 0;
   const exported = Object.keys(module).filter((name) => name !== "default" && name !== "module.exports");
-  const why =
-    module.default === undefined || isEmpty
-      ? `it exports ${exported.join(", ") || "nothing"}`
-      : `its default export is ${isObject(module.default) ? "an object" : `of type ${typeof module.default}`}, not a function`;
-  throw noTopologyError(`${path} has no default export that makes a topology`, why);
+  const what = {
+    en: `${path} has no default export that makes a topology`,
+    zh: `${path} 没有生成 topology 的默认导出`,
+  };
+  if (module.default === undefined || isEmpty) {
+    const names = exported.join(", ");
+    throw noTopologyError(what, { en: `it exports ${names || "nothing"}`, zh: `它导出的内容：${names || "无"}` });
+  }
+  const kind = isObject(module.default) ? "an object" : `of type ${typeof module.default}`;
+  throw noTopologyError(what, {
+    en: `its default export is ${kind}, not a function`,
+    zh: `它的默认导出是 ${typeof module.default}，不是函数`,
+  });
 }
 
 /** A program that never names the submitter lacks a default export. One that does may still be reading its data. */
@@ -161,9 +171,12 @@ function ranItselfError(path: string): StormLabError {
   });
 }
 
-function noTopologyError(what: string, why: string): StormLabError {
-  const hint =
-    'give the file one default export, such as: export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
+function noTopologyError(what: Text, why: Text): StormLabError {
+  const example = 'export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
+  const hint = {
+    en: `give the file one default export, such as: ${example}`,
+    zh: `给文件一个默认导出，比如：${example}`,
+  };
   return new StormLabError({ code: "SL-TOPOLOGY-EXPORT", what, why, hint, exitCode: exitCodes.usage });
 }
 

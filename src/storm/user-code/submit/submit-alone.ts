@@ -28,9 +28,15 @@ export async function submitAlone(name: string): Promise<void> {
 function notInFileError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-PROGRAM-ALONE",
-    what: `"${name}" is not submitted: the program is not in a file`,
-    why: "its code must be packed for the workers, which load it again",
-    hint: suggest("write it into a file: node driver.ts, or {0}", "storm-lab submit driver.ts"),
+    what: { en: `"${name}" is not submitted: the program is not in a file`, zh: `没有提交“${name}”：程序不在文件里` },
+    why: {
+      en: "its code must be packed for the workers, which load it again",
+      zh: "它的代码必须打包发给 worker，由 worker 重新加载",
+    },
+    hint: suggest(
+      { en: "write it into a file: node driver.ts, or {0}", zh: "把它写进文件：node driver.ts，或 {0}" },
+      "storm-lab submit driver.ts",
+    ),
     exitCode: exitCodes.usage,
   });
 }
@@ -38,11 +44,19 @@ function notInFileError(name: string): StormLabError {
 function submitFailedError(name: string, file: string, code: number | null): StormLabError {
   return new StormLabError({
     code: "SL-PROGRAM-SUBMIT",
-    what: `"${name}" is not submitted`,
+    what: { en: `"${name}" is not submitted`, zh: `没有提交“${name}”` },
     why:
-      code === null ? `a signal ended storm-lab submit ${file}` : `storm-lab submit ${file} failed; its error is above`,
+      code === null
+        ? { en: `a signal ended storm-lab submit ${file}`, zh: `storm-lab submit ${file} 被信号终止了` }
+        : {
+            en: `storm-lab submit ${file} failed; its error is above`,
+            zh: `storm-lab submit ${file} 失败了；错误见上`,
+          },
     hint: suggest(
-      "correct what the message names; to run without a cluster: {0}",
+      {
+        en: "correct what the message names; to run without a cluster: {0}",
+        zh: "改正消息里指出的问题；不用集群运行：{0}",
+      },
       `storm-lab local ${quoteTypedArg(file)}`,
     ),
     exitCode: exitCodes.refused,

@@ -36,7 +36,10 @@ export function topologyFromThrift(topology: StormTopology): TopologyDescription
     toComponentSpec(id, "rich-bolt", bolt_object, common, all),
   );
   const components = [...spouts, ...bolts].map(restoreGroupings).sort((a, b) => (a.id < b.id ? -1 : 1));
-  const warnings = findCycles(components).map((cycle) => `the components ${cycle.join(" → ")} form a cycle`);
+  const warnings = findCycles(components).map((cycle) => ({
+    en: `the components ${cycle.join(" → ")} form a cycle`,
+    zh: `组件 ${cycle.join(" → ")} 构成了一个环`,
+  }));
   return Object.freeze({ components: Object.freeze(components), warnings });
 }
 
@@ -70,14 +73,20 @@ function toComponentSpec(
 }
 
 function parseConf(id: string, { json_conf }: ComponentCommon): Conf {
-  return json_conf === undefined || json_conf === "" ? {} : confFromJson(json_conf, `the conf of component "${id}"`);
+  return json_conf === undefined || json_conf === ""
+    ? {}
+    : confFromJson(json_conf, { en: `the conf of component "${id}"`, zh: `组件“${id}”的配置` });
 }
 
 /** Undefined: the archive's module makes the component. */
 function toShellSpec(id: string, object: ComponentObject): ComponentSpec["shell"] {
-  if (object.serialized_java !== undefined) throw foreignComponentError(id, "a serialised Java object");
+  if (object.serialized_java !== undefined)
+    throw foreignComponentError(id, { en: "a serialised Java object", zh: "序列化的 Java 对象" });
   if (object.java_object !== undefined)
-    throw foreignComponentError(id, `the Java class ${object.java_object.full_class_name}`);
+    throw foreignComponentError(id, {
+      en: `the Java class ${object.java_object.full_class_name}`,
+      zh: `一个 Java 类 ${object.java_object.full_class_name}`,
+    });
   const { shell } = object;
   return isOurComponent(shell, id) ? undefined : [shell.execution_command ?? "", shell.script ?? ""];
 }

@@ -56,7 +56,8 @@ export function groupingFromThrift(
   if (grouping.none !== undefined) return { type: "none" };
   if (grouping.direct !== undefined) return { type: "direct" };
   if (grouping.local_or_shuffle !== undefined) return { type: "local-or-shuffle" };
-  if (grouping.custom_serialized !== undefined) throw foreignGroupingError(componentId, "a serialised Java object");
+  if (grouping.custom_serialized !== undefined)
+    throw foreignGroupingError(componentId, { en: "a serialised Java object", zh: "序列化的 Java 对象" });
   return fromJavaObject(grouping.custom_object, sourceFields, componentId);
 }
 
@@ -65,7 +66,10 @@ function fromJavaObject(object: JavaObject, sourceFields: readonly string[], com
   if (object.full_class_name === customClass) return { type: "custom", className: args[0] ?? "" };
   if (object.full_class_name === partialKeyClass)
     return { type: "partial-key", fields: args.length === 0 ? sourceFields.slice(0, 1) : args };
-  throw foreignGroupingError(componentId, `the Java class ${object.full_class_name}`);
+  throw foreignGroupingError(componentId, {
+    en: `the Java class ${object.full_class_name}`,
+    zh: `一个 Java 类 ${object.full_class_name}`,
+  });
 }
 
 function toJavaObject(full_class_name: string, args: readonly string[]): JavaObject {

@@ -76,7 +76,7 @@ function toComponentCommon(spec: ComponentSpec, byId: ReadonlyMap<string, Compon
     inputs: toThriftInputs(spec, byId),
     streams: new Map(streams),
     parallelism_hint: spec.parallelismHint,
-    json_conf: confToJson(spec.conf, `the conf of component "${spec.id}"`),
+    json_conf: confToJson(spec.conf, { en: `the conf of component "${spec.id}"`, zh: `组件“${spec.id}”的配置` }),
   };
 }
 

@@ -363,12 +363,24 @@ export class ClusterWorker {
     return new StormLabError({
       code: "SL-WORKER-PORT",
       what: isTaken
-        ? `port ${port} is taken by ${holder ?? "another program"}`
-        : `the worker cannot listen on port ${port}: ${error.code}`,
-      why: "a worker listens on the port of its slot",
+        ? {
+            en: `port ${port} is taken by ${holder ?? "another program"}`,
+            zh: `端口 ${port} 被${holder === null ? "另一个程序" : ` ${holder} `}占用了`,
+          }
+        : {
+            en: `the worker cannot listen on port ${port}: ${error.code}`,
+            zh: `worker 无法监听端口 ${port}：${error.code}`,
+          },
+      why: { en: "a worker listens on the port of its slot", zh: "worker 监听它的 slot 的端口" },
       hint: isTaken
-        ? "end that program; the supervisor then starts the worker again"
-        : "in storm.yaml, storm.local.hostname must name this machine, and supervisor.slots.ports must be above 1023",
+        ? {
+            en: "end that program; the supervisor then starts the worker again",
+            zh: "结束那个程序；之后 supervisor 会重新启动 worker",
+          }
+        : {
+            en: "in storm.yaml, storm.local.hostname must name this machine, and supervisor.slots.ports must be above 1023",
+            zh: "storm.yaml 里的 storm.local.hostname 必须是本机，supervisor.slots.ports 必须大于 1023",
+          },
       retriable: true,
       cause: error,
     });

@@ -74,9 +74,18 @@ export function toTcpAddress(host: string, port: number): string {
 function peerNumberClashError(slot: string, other: string): StormLabError {
   return new StormLabError({
     code: "SL-PEER-NUMBER",
-    what: `the workers at ${slot} and ${other} have the same number`,
-    why: "the number of a worker is a hash of its node and port, and these two hashes are equal",
-    hint: "change a slot port of one of the two supervisors, or rebalance the topology",
+    what: {
+      en: `the workers at ${slot} and ${other} have the same number`,
+      zh: `${slot} 和 ${other} 上的 worker 编号相同`,
+    },
+    why: {
+      en: "the number of a worker is a hash of its node and port, and these two hashes are equal",
+      zh: "worker 的编号是它的节点和端口的哈希值，而这两个哈希值相等",
+    },
+    hint: {
+      en: "change a slot port of one of the two supervisors, or rebalance the topology",
+      zh: "改掉其中一个 supervisor 的一个 slot 端口，或对 topology 做 rebalance",
+    },
     exitCode: exitCodes.conflict,
   });
 }

@@ -56,9 +56,18 @@ function formatWorkerYaml({ topologyId, node, port, workerId }: WorkerSlot): str
 export function unwantedWorkerError({ workerId, topologyId, port }: WorkerSlot): StormLabError {
   return new StormLabError({
     code: "SL-WORKER-UNWANTED",
-    what: `worker ${workerId} of ${topologyId} on port ${port} has no folder below storm.local.dir`,
-    why: "its supervisor has removed it, or somebody started it by hand",
-    hint: "you need not do anything: the supervisor starts all assigned workers",
+    what: {
+      en: `worker ${workerId} of ${topologyId} on port ${port} has no folder below storm.local.dir`,
+      zh: `${topologyId} 在端口 ${port} 上的 worker ${workerId} 在 storm.local.dir 下没有文件夹`,
+    },
+    why: {
+      en: "its supervisor has removed it, or somebody started it by hand",
+      zh: "它的 supervisor 删除了这个文件夹，或者它是被人手动启动的",
+    },
+    hint: {
+      en: "you need not do anything: the supervisor starts all assigned workers",
+      zh: "你什么都不用做：supervisor 会启动所有已分配的 worker",
+    },
     exitCode: exitCodes.conflict,
   });
 }

@@ -24,13 +24,25 @@ export async function readTopologyFiles(runtime: Runtime, directory: string): Pr
       runtime.fs.readFile(`${directory}/${stormDistFiles.conf}`),
     ]);
     const text = gunzipSync(conf, { maxOutputLength: confBytesMax }).toString("utf8");
-    return { topology: gzipThrift(StormTopology).decode(code), conf: confFromJson(text, stormDistFiles.conf) };
+    return {
+      topology: gzipThrift(StormTopology).decode(code),
+      conf: confFromJson(text, { en: stormDistFiles.conf, zh: `${stormDistFiles.conf} ` }),
+    };
   } catch (error) {
     throw new StormLabError({
       code: "SL-WORKER-CODE",
-      what: `the topology's files in ${directory} cannot be read: ${getErrorMessage(error)}`,
-      why: "the supervisor has not downloaded them, or somebody has changed them",
-      hint: `stop the supervisor, remove the folder ${directory}, and start the supervisor: it downloads the files again`,
+      what: {
+        en: `the topology's files in ${directory} cannot be read: ${getErrorMessage(error)}`,
+        zh: `无法读取 ${directory} 里的 topology 文件：${getErrorMessage(error)}`,
+      },
+      why: {
+        en: "the supervisor has not downloaded them, or somebody has changed them",
+        zh: "supervisor 还没有下载它们，或者有人改动了它们",
+      },
+      hint: {
+        en: `stop the supervisor, remove the folder ${directory}, and start the supervisor: it downloads the files again`,
+        zh: `停止 supervisor，删除文件夹 ${directory}，再启动 supervisor：它会重新下载这些文件`,
+      },
       exitCode: exitCodes.refused,
       cause: error,
     });

@@ -2,7 +2,9 @@
  * Finds out whether a bolt computes. A task cannot move once it is prepared, since its memory would be lost. So one executor begins and is
  * timed, while the tuples for the bolt's other executors wait.
  */
+
 import { isStormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { FrameWriter } from "../../../platform/wire/tuple/index.ts";
 import type { Clock } from "../../../runtime/index.ts";
 import type { BoltExecutor } from "../../executor/index.ts";
@@ -33,7 +35,7 @@ export class BoltProfiler {
   }
 
   /** Says why a tuple of the bolt cannot cross threads. Null: those that were seen can. */
-  get refusal(): string | null {
+  get refusal(): Text | null {
     const writer = new FrameWriter({ topology: 0, session: 0, sender: 0 });
     const header = { targetTask: 0, sourceTask: 0, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };
     try {
@@ -41,7 +43,7 @@ export class BoltProfiler {
       return null;
     } catch (thrown) {
       if (!isStormLabError(thrown, "SL-TUPLE-VALUE")) throw thrown;
-      return thrown.message;
+      return thrown.messages.what;
     }
   }
 

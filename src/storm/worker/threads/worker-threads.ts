@@ -2,7 +2,9 @@
  * Gives executors of a worker to further threads, before they are prepared (docs/decisions/058). `storm-lab.worker.threads` spreads all of
  * them. Without it, only bolts that compute are spread, and a worker whose components are light keeps its one thread.
  */
+
 import { findMin, getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { type Timer, withTimeout } from "../../../runtime/index.ts";
 import {
   BoltExecutor,
@@ -188,7 +190,10 @@ export class WorkerThreads {
     const { runtime, runner, peers, plan, listener, identity, sightings, threads } = this.#options;
     const plans = this.#createPlans(dealt);
     const { memory, assignment } = (plans[0] as ThreadPlan).order;
-    let trouble = `a thread has not loaded the topology within ${loadMsMax / 1000} s`;
+    let trouble = {
+      en: `a thread has not loaded the topology within ${loadMsMax / 1000} s`,
+      zh: `一个线程在 ${loadMsMax / 1000} 秒内没有加载完 topology`,
+    };
     const pool: ThreadPool = new ThreadPool(
       {
         runtime,
@@ -197,7 +202,11 @@ export class WorkerThreads {
         sightings,
         onFailure: (taskId, thrown) => {
           if (this.pool === pool || this.#configuredThreads !== null) this.#fail(taskId, thrown);
-          else trouble = `a further thread cannot load the topology: ${getErrorMessage(thrown)}`;
+          else
+            trouble = {
+              en: `a further thread cannot load the topology: ${getErrorMessage(thrown)}`,
+              zh: `额外的线程无法加载 topology：${getErrorMessage(thrown)}`,
+            };
         },
         onReportedError: (taskId, thrown) =>
           listener.onReportedError({ componentId: plan.componentOfTask[taskId - 1] ?? "", taskId, thrown }),
@@ -224,7 +233,7 @@ export class WorkerThreads {
   }
 
   /** The author's own number counts in spite of a variable. A number that storm-lab has chosen must not change what a program does. */
-  #canUseThreads(executors: readonly Executor[], trouble: string | null, pool: ThreadPool): boolean {
+  #canUseThreads(executors: readonly Executor[], trouble: Text | null, pool: ThreadPool): boolean {
     const { variable } = pool;
     const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);
     if (this.#configuredThreads === null) {
@@ -234,7 +243,7 @@ export class WorkerThreads {
       if (why !== null) reportProblem(threadsUnusedError(listComponentIds(executors), why));
       return why === null;
     }
-    if (trouble !== null) this.#fail(executors[0]?.taskIds[0] ?? 0, new Error(trouble));
+    if (trouble !== null) this.#fail(executors[0]?.taskIds[0] ?? 0, new Error(trouble.en));
     else if (variable !== null) reportProblem(moduleVariableError(variable));
     return trouble === null;
   }

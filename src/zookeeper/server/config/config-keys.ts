@@ -3,7 +3,9 @@
  * effect, or refuses it; the last two with a reason. Any other key is refused as a mistake, with the nearest known key. Source:
  * QuorumPeerConfig.parseProperties and the administrator's guide of ZooKeeper 3.8.
  */
+
 import { findNearest } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 
 /** Keys without the optional prefix `zookeeper.`. */
 export const honouredKeys: readonly string[] = [
@@ -146,72 +148,106 @@ export const prefixesWithoutEffect: readonly (readonly [prefix: string, why: str
   ["watcherClean", "the server removes the watches of a closed connection at once"],
 ];
 
+const fewSchemes = {
+  en: "this server supports only the schemes world, auth, digest and ip",
+  zh: "这个服务器只支持 world、auth、digest 和 ip 这几种 scheme",
+};
+const noEncryption = { en: "this server does not encrypt connections", zh: "这个服务器不加密连接" };
+const noSasl = { en: "this server does not support SASL", zh: "这个服务器不支持 SASL" };
+const noAuditLog = { en: "this server writes no audit log", zh: "这个服务器不写审计日志" };
+const noReconfig = {
+  en: "zoo.cfg lists the servers; the ensemble cannot be reconfigured at run time",
+  zh: "服务器都列在 zoo.cfg 里；ensemble 不能在运行时重新配置",
+};
+const globalSessions = { en: "this server has only global sessions", zh: "这个服务器只有全局会话" };
+const noQuorumAuth = { en: "servers cannot authenticate each other", zh: "服务器之间不能互相认证" };
+const noRequiredAuth = { en: "this server cannot require authentication", zh: "这个服务器不能强制要求认证" };
+const majorityOnly = { en: "this server supports only majority quorums", zh: "这个服务器只支持过半的 quorum" };
+
 /** These keys are refused unless they have the given value. */
-export const refusedKeys: Readonly<Record<string, { readonly unless: string | null; readonly reason: string }>> = {
+export const refusedKeys: Readonly<Record<string, { readonly unless: string | null; readonly reason: Text }>> = {
   "DigestAuthenticationProvider.enabled": {
     unless: "true",
-    reason: "this server supports only the schemes world, auth, digest and ip",
+    reason: fewSchemes,
   },
-  "admin.forceHttps": { unless: "false", reason: "this server does not encrypt connections" },
-  "admin.needClientAuth": { unless: "false", reason: "this server does not encrypt connections" },
-  "admin.restore.enabled": { unless: "false", reason: "the admin server has no command restore" },
-  "admin.snapshot.enabled": { unless: "false", reason: "the admin server has no command snapshot" },
-  "admin.portUnification": { unless: "false", reason: "this server does not encrypt connections" },
-  allowSaslFailedClients: { unless: "false", reason: "this server does not support SASL" },
-  "audit.enable": { unless: "false", reason: "this server writes no audit log" },
-  "audit.impl.class": { unless: null, reason: "this server writes no audit log" },
-  authProvider: { unless: null, reason: "this server supports only the schemes world, auth, digest and ip" },
-  "db.autocreate": { unless: "true", reason: "a server without data can always join" },
+  "admin.forceHttps": { unless: "false", reason: noEncryption },
+  "admin.needClientAuth": { unless: "false", reason: noEncryption },
+  "admin.restore.enabled": {
+    unless: "false",
+    reason: { en: "the admin server has no command restore", zh: "管理服务器没有 restore 命令" },
+  },
+  "admin.snapshot.enabled": {
+    unless: "false",
+    reason: { en: "the admin server has no command snapshot", zh: "管理服务器没有 snapshot 命令" },
+  },
+  "admin.portUnification": { unless: "false", reason: noEncryption },
+  allowSaslFailedClients: { unless: "false", reason: noSasl },
+  "audit.enable": { unless: "false", reason: noAuditLog },
+  "audit.impl.class": { unless: null, reason: noAuditLog },
+  authProvider: { unless: null, reason: fewSchemes },
+  "db.autocreate": {
+    unless: "true",
+    reason: { en: "a server without data can always join", zh: "没有数据的服务器总是可以加入" },
+  },
   "IPAuthenticationProvider.usexforwardedfor": {
     unless: "false",
-    reason: "the scheme ip always uses the address of the connection",
+    reason: { en: "the scheme ip always uses the address of the connection", zh: "ip 这种 scheme 总是使用连接的地址" },
   },
   dynamicConfigFile: {
     unless: null,
-    reason: "zoo.cfg lists the servers; the ensemble cannot be reconfigured at run time",
+    reason: noReconfig,
   },
   emulate353TTLNodes: {
     unless: "false",
-    reason: "this server supports only the TTL nodes of ZooKeeper 3.5.4 and later",
+    reason: {
+      en: "this server supports only the TTL nodes of ZooKeeper 3.5.4 and later",
+      zh: "这个服务器只支持 ZooKeeper 3.5.4 及以后的 TTL 节点",
+    },
   },
-  ensembleAuthName: { unless: null, reason: "this server supports only the schemes world, auth, digest and ip" },
-  localSessionsEnabled: { unless: "false", reason: "this server has only global sessions" },
-  localSessionsUpgradingEnabled: { unless: "false", reason: "this server has only global sessions" },
-  "multiAddress.enabled": { unless: "false", reason: "a server can have only one address" },
-  observerMasterPort: { unless: "0", reason: "observers can follow only the leader" },
-  portUnification: { unless: "false", reason: "this server does not encrypt connections" },
-  "quorum.auth.enableSasl": { unless: "false", reason: "servers cannot authenticate each other" },
-  "client.certReload": { unless: "false", reason: "this server does not encrypt connections" },
-  "client.portUnification": { unless: "false", reason: "this server does not encrypt connections" },
+  ensembleAuthName: { unless: null, reason: fewSchemes },
+  localSessionsEnabled: { unless: "false", reason: globalSessions },
+  localSessionsUpgradingEnabled: { unless: "false", reason: globalSessions },
+  "multiAddress.enabled": {
+    unless: "false",
+    reason: { en: "a server can have only one address", zh: "一个服务器只能有一个地址" },
+  },
+  observerMasterPort: {
+    unless: "0",
+    reason: { en: "observers can follow only the leader", zh: "observer 只能跟随 leader" },
+  },
+  portUnification: { unless: "false", reason: noEncryption },
+  "quorum.auth.enableSasl": { unless: "false", reason: noQuorumAuth },
+  "client.certReload": { unless: "false", reason: noEncryption },
+  "client.portUnification": { unless: "false", reason: noEncryption },
   reconfigEnabled: {
     unless: "false",
-    reason: "zoo.cfg lists the servers; the ensemble cannot be reconfigured at run time",
+    reason: noReconfig,
   },
-  secureClientPort: { unless: null, reason: "this server does not encrypt connections" },
-  secureClientPortAddress: { unless: null, reason: "this server does not encrypt connections" },
-  sslQuorum: { unless: "false", reason: "this server does not encrypt connections" },
-  sslQuorumReloadCertFiles: { unless: "false", reason: "this server does not encrypt connections" },
-  enforceAuthEnabled: { unless: "false", reason: "this server cannot require authentication" },
-  "enforce.auth.enabled": { unless: "false", reason: "this server cannot require authentication" },
-  "enforce.auth.schemes": { unless: null, reason: "this server cannot require authentication" },
-  sessionRequireClientSASLAuth: { unless: "false", reason: "this server does not support SASL" },
-  superUser: { unless: null, reason: "this server does not encrypt connections" },
-  letAnySaslUserDoX: { unless: null, reason: "this server does not support SASL" },
-  oraclePath: { unless: null, reason: "this server supports only majority quorums" },
+  secureClientPort: { unless: null, reason: noEncryption },
+  secureClientPortAddress: { unless: null, reason: noEncryption },
+  sslQuorum: { unless: "false", reason: noEncryption },
+  sslQuorumReloadCertFiles: { unless: "false", reason: noEncryption },
+  enforceAuthEnabled: { unless: "false", reason: noRequiredAuth },
+  "enforce.auth.enabled": { unless: "false", reason: noRequiredAuth },
+  "enforce.auth.schemes": { unless: null, reason: noRequiredAuth },
+  sessionRequireClientSASLAuth: { unless: "false", reason: noSasl },
+  superUser: { unless: null, reason: noEncryption },
+  letAnySaslUserDoX: { unless: null, reason: noSasl },
+  oraclePath: { unless: null, reason: majorityOnly },
 };
 
 /** Keys with these beginnings are refused. */
-export const refusedPrefixes: readonly (readonly [prefix: string, reason: string])[] = [
-  ["ssl.", "this server does not encrypt connections"],
-  ["quorum.auth.", "servers cannot authenticate each other"],
-  ["authProvider.", "this server supports only the schemes world, auth, digest and ip"],
-  ["X509AuthenticationProvider.", "this server does not encrypt connections"],
-  ["SASLAuthenticationProvider.", "this server does not support SASL"],
-  ["sasl.", "this server does not support SASL"],
-  ["kerberos.", "this server does not support SASL"],
-  ["security.", "this server does not support SASL"],
-  ["group.", "this server supports only majority quorums"],
-  ["weight.", "this server supports only majority quorums"],
+export const refusedPrefixes: readonly (readonly [prefix: string, reason: Text])[] = [
+  ["ssl.", noEncryption],
+  ["quorum.auth.", noQuorumAuth],
+  ["authProvider.", fewSchemes],
+  ["X509AuthenticationProvider.", noEncryption],
+  ["SASLAuthenticationProvider.", noSasl],
+  ["sasl.", noSasl],
+  ["kerberos.", noSasl],
+  ["security.", noSasl],
+  ["group.", majorityOnly],
+  ["weight.", majorityOnly],
 ];
 
 /** The keys that list the ensemble's servers. */

@@ -2,7 +2,9 @@
  * Reads zoo.cfg into a frozen object with types. Mistakes are reported at the start, with their line and a hint. Source: QuorumPeerConfig
  * of ZooKeeper 3.8, which also gives the defaults.
  */
+
 import { type Property, parseProperties } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { defaultMaxBufferBytes } from "../../../platform/wire/zookeeper/index.ts";
 import { databaseDefaults } from "../disk/file-database.ts";
 import { configError } from "../errors.ts";
@@ -17,6 +19,7 @@ import {
   serverKey,
   stripPrefix,
 } from "./config-keys.ts";
+import { ConfigReader } from "./config-reader.ts";
 import { parseServer, requireDistinctServers, type ServerSpec } from "./server-spec.ts";
 
 export interface ZooConfig {
@@ -86,72 +89,6 @@ export interface ZooConfig {
   readonly warnings: readonly string[];
 }
 
-/** Reads values by their keys without the prefix, and throws for wrong ones. */
-class ConfigReader {
-  readonly source: string;
-  readonly #byKey = new Map<string, Property>();
-  /** Start scripts append lines, so a key may be set twice. The last line counts, as in ZooKeeper. */
-  readonly repeated: string[] = [];
-
-  constructor(source: string, properties: readonly Property[]) {
-    this.source = source;
-    for (const property of properties) {
-      const key = stripPrefix(property.key);
-      const before = this.#byKey.get(key);
-      if (before !== undefined && before.value !== property.value) {
-        this.repeated.push(
-          `${source}: ${key} is set to "${before.value}" in line ${before.line} and to "${property.value}" in line ` +
-            `${property.line}; the last one counts`,
-        );
-      }
-      this.#byKey.set(key, property);
-    }
-  }
-
-  keys(): Iterable<readonly [string, Property]> {
-    return this.#byKey;
-  }
-
-  string(key: string): string | null {
-    const value = this.#byKey.get(key)?.value.trim();
-    return value === undefined || value === "" ? null : value;
-  }
-
-  badValueError(key: string, expected: string): Error {
-    const property = this.#byKey.get(key);
-    return configError(
-      "SL-ZK-CONFIG-VALUE",
-      `${this.source}, line ${property?.line ?? 0}: ${key}=${property?.value ?? ""} is not ${expected}`,
-      "this key needs another kind of value",
-      `write ${key}= followed by ${expected}`,
-    );
-  }
-
-  integer(key: string, fallback: number, min: number, max = 2 ** 31 - 1): number {
-    const text = this.string(key);
-    if (text === null) return fallback;
-    const value = Number(text);
-    if (!/^-?\d+$/.test(text) || value < min || value > max)
-      throw this.badValueError(key, `a whole number from ${min} to ${max}`);
-    return value;
-  }
-
-  decimal(key: string, fallback: number): number {
-    const text = this.string(key);
-    if (text === null) return fallback;
-    if (!/^-?\d+(\.\d+)?$/.test(text)) throw this.badValueError(key, "a number");
-    return Number(text);
-  }
-
-  boolean(key: string, fallback: boolean): boolean {
-    const text = this.string(key)?.toLowerCase();
-    if (text === undefined) return fallback;
-    if (text === "true" || text === "yes") return true;
-    if (text === "false" || text === "no") return false;
-    throw this.badValueError(key, "true or false");
-  }
-}
-
 /** `source`: the file's name for messages. `windows`: true when this machine has drive letters. */
 export function parseZooConfig(text: string, source: string, windows = false): ZooConfig {
   const values = new ConfigReader(source, parseProperties(text));
@@ -162,16 +99,34 @@ export function parseZooConfig(text: string, source: string, windows = false): Z
   if (minSessionTimeoutMs > maxSessionTimeoutMs) {
     throw configError(
       "SL-ZK-CONFIG-VALUE",
-      `${source}: minSessionTimeout ${minSessionTimeoutMs} is above maxSessionTimeout ${maxSessionTimeoutMs}`,
-      "no session timeout fits between them (defaults: 2 and 20 times tickTime)",
-      "raise maxSessionTimeout or lower minSessionTimeout",
+      {
+        en: `${source}: minSessionTimeout ${minSessionTimeoutMs} is above maxSessionTimeout ${maxSessionTimeoutMs}`,
+        zh: `${source}：minSessionTimeout ${minSessionTimeoutMs} 大于 maxSessionTimeout ${maxSessionTimeoutMs}`,
+      },
+      {
+        en: "no session timeout fits between them (defaults: 2 and 20 times tickTime)",
+        zh: "没有会话超时能落在两者之间（默认分别是 tickTime 的 2 倍和 20 倍）",
+      },
+      {
+        en: "raise maxSessionTimeout or lower minSessionTimeout",
+        zh: "调大 maxSessionTimeout，或调小 minSessionTimeout",
+      },
     );
   }
   const dataDir = readFolder(values, "dataDir", windows);
   if (dataDir === null)
-    throw missingKeyError(values, "dataDir", "the folder of snapshots and myid", "dataDir=./zk-data");
+    throw missingKeyError(
+      values,
+      "dataDir",
+      { en: "the folder of snapshots and myid", zh: "存放快照和 myid 的文件夹" },
+      "dataDir=./zk-data",
+    );
   const electionAlg = values.integer("electionAlg", 3, 0);
-  if (electionAlg !== 3) throw values.badValueError("electionAlg", "3, the only algorithm since ZooKeeper 3.6");
+  if (electionAlg !== 3)
+    throw values.badValueError("electionAlg", {
+      en: "3, the only algorithm since ZooKeeper 3.6",
+      zh: "数字 3（ZooKeeper 3.6 起唯一的算法）",
+    });
   const servers = parseServers(values);
   const initLimit = values.integer("initLimit", 0, 1);
   const config: ZooConfig = {
@@ -205,7 +160,7 @@ function resolveSessionTimeout(givenMs: number, fallbackMs: number): number {
 function readEnsembleConfig(values: ConfigReader) {
   const peerType = values.string("peerType") ?? "participant";
   if (peerType !== "participant" && peerType !== "observer")
-    throw values.badValueError("peerType", "participant or observer");
+    throw values.badValueError("peerType", { en: "participant or observer", zh: "以下之一：participant、observer" });
   return {
     peerType,
     quorumListenOnAllIps: values.boolean("quorumListenOnAllIPs", false),
@@ -277,7 +232,10 @@ const prometheusProvider = `${metricsPackage}.prometheus.PrometheusMetricsProvid
 function readMetricsConfig(values: ConfigReader): ZooConfig["metrics"] {
   const provider = values.string("metricsProvider.className") ?? defaultProvider;
   if (provider !== defaultProvider && provider !== prometheusProvider)
-    throw values.badValueError("metricsProvider.className", `${prometheusProvider} or ${defaultProvider}`);
+    throw values.badValueError("metricsProvider.className", {
+      en: `${prometheusProvider} or ${defaultProvider}`,
+      zh: `以下之一：${prometheusProvider}、${defaultProvider}`,
+    });
   const port = values.integer("metricsProvider.httpPort", 7000, 0, 65_535);
   const host = values.string("metricsProvider.httpHost") ?? "0.0.0.0";
   return provider === defaultProvider ? null : { host: host === "0.0.0.0" ? null : host, port };
@@ -299,20 +257,23 @@ function checkKeys(values: ConfigReader): string[] {
     if (property.value.trim().toLowerCase() === refusal.unless) continue;
     throw configError(
       "SL-ZK-CONFIG-REFUSED",
-      `${values.source}, line ${property.line}: ${key}=${property.value} is not supported`,
-      `${refusal.reason}`,
+      {
+        en: `${values.source}, line ${property.line}: ${key}=${property.value} is not supported`,
+        zh: `${values.source} 第 ${property.line} 行：不支持 ${key}=${property.value}`,
+      },
+      refusal.reason,
       refusal.unless === null
-        ? `remove the line, or use Apache ZooKeeper for it`
-        : `set ${key}=${refusal.unless} or remove the line`,
+        ? { en: `remove the line, or use Apache ZooKeeper for it`, zh: "删掉这一行，或改用 Apache ZooKeeper" }
+        : { en: `set ${key}=${refusal.unless} or remove the line`, zh: `设置 ${key}=${refusal.unless}，或删掉这一行` },
     );
   }
   return warnings;
 }
 
-function findReasonByPrefix(
-  reasons: readonly (readonly [prefix: string, reason: string])[],
+function findReasonByPrefix<Reason>(
+  reasons: readonly (readonly [prefix: string, reason: Reason])[],
   key: string,
-): string | null {
+): Reason | null {
   return reasons.find(([prefix]) => key.startsWith(prefix))?.[1] ?? null;
 }
 
@@ -320,18 +281,23 @@ function unknownKeyError(source: string, property: Property): Error {
   const near = findNearestKey(stripPrefix(property.key));
   return configError(
     "SL-ZK-CONFIG-UNKNOWN",
-    `${source}, line ${property.line}: "${property.key}" is not a key of ZooKeeper`,
-    "ZooKeeper would ignore it without a warning",
-    near === null ? "remove the line" : `did you mean ${near}? correct or remove the line`,
+    {
+      en: `${source}, line ${property.line}: "${property.key}" is not a key of ZooKeeper`,
+      zh: `${source} 第 ${property.line} 行：“${property.key}”不是 ZooKeeper 的配置项`,
+    },
+    { en: "ZooKeeper would ignore it without a warning", zh: "ZooKeeper 会忽略它，而且不给任何警告" },
+    near === null
+      ? { en: "remove the line", zh: "删掉这一行" }
+      : { en: `did you mean ${near}? correct or remove the line`, zh: `你是想写 ${near} 吗？改正或删掉这一行` },
   );
 }
 
-function missingKeyError(values: ConfigReader, key: string, what: string, example: string): Error {
+function missingKeyError(values: ConfigReader, key: string, what: Text, example: string): Error {
   return configError(
     "SL-ZK-CONFIG-MISSING",
-    `${values.source}: ${key} is not set`,
-    `it names ${what}`,
-    `add a line such as ${example}`,
+    { en: `${values.source}: ${key} is not set`, zh: `${values.source}：没有设置 ${key}` },
+    { en: `it names ${what.en}`, zh: `它指定${what.zh}` },
+    { en: `add a line such as ${example}`, zh: `添加一行，比如 ${example}` },
   );
 }
 
@@ -345,9 +311,18 @@ function readFolder(values: ConfigReader, key: string, windows: boolean): string
   if (!windows && (/^[A-Za-z]:/.test(path) || path.includes("\\"))) {
     throw configError(
       "SL-ZK-CONFIG-WINDOWS-PATH",
-      `${values.source}: ${key}=${path} is a Windows path, and this machine is not Windows`,
-      "the file was written for Windows, as in many tutorials; on this machine it would become a strange folder name",
-      `write a path for this machine, such as ${key}=./zk-data`,
+      {
+        en: `${values.source}: ${key}=${path} is a Windows path, and this machine is not Windows`,
+        zh: `${values.source}：${key}=${path} 是 Windows 路径，而本机不是 Windows`,
+      },
+      {
+        en: "the file was written for Windows, as in many tutorials; on this machine it would become a strange folder name",
+        zh: "这个文件是为 Windows 写的，很多教程都这样；在本机上它会变成一个奇怪的文件夹名",
+      },
+      {
+        en: `write a path for this machine, such as ${key}=./zk-data`,
+        zh: `写一个适合本机的路径，比如 ${key}=./zk-data`,
+      },
     );
   }
   return path.length > 1 ? path.replace(/\/+$/, "") : path;
@@ -374,21 +349,39 @@ function checkEnsemble(values: ConfigReader, config: ZooConfig): void {
   if (!isEnsemble(config)) {
     const own = [...config.servers.values()][0]?.client ?? null;
     if (config.clientPort === null && own === null) {
-      throw missingKeyError(values, "clientPort", "the port that clients connect to", "clientPort=2181");
+      throw missingKeyError(
+        values,
+        "clientPort",
+        { en: "the port that clients connect to", zh: "客户端连接的端口" },
+        "clientPort=2181",
+      );
     }
     return;
   }
   if (config.initLimit === 0)
-    throw missingKeyError(values, "initLimit", "the ticks a follower has to connect and synchronise", "initLimit=10");
+    throw missingKeyError(
+      values,
+      "initLimit",
+      { en: "the ticks a follower has to connect and synchronise", zh: "允许 follower 用多少个 tick 来连接和同步" },
+      "initLimit=10",
+    );
   if (config.syncLimit === 0)
-    throw missingKeyError(values, "syncLimit", "the ticks a follower may lag behind", "syncLimit=5");
+    throw missingKeyError(
+      values,
+      "syncLimit",
+      { en: "the ticks a follower may lag behind", zh: "允许 follower 落后多少个 tick" },
+      "syncLimit=5",
+    );
   const voters = [...config.servers.values()].filter((server) => server.type === "participant");
   if (voters.length === 0) {
     throw configError(
       "SL-ZK-CONFIG-VALUE",
-      `${values.source}: every server line ends in :observer`,
-      "observers do not vote, so no leader could ever be elected",
-      "remove :observer from at least one of them",
+      {
+        en: `${values.source}: every server line ends in :observer`,
+        zh: `${values.source}：每个 server 行都以 :observer 结尾`,
+      },
+      { en: "observers do not vote, so no leader could ever be elected", zh: "observer 不投票，所以永远选不出 leader" },
+      { en: "remove :observer from at least one of them", zh: "至少从其中一行去掉 :observer" },
     );
   }
 }

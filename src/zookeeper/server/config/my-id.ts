@@ -1,5 +1,7 @@
 /** Reads `dataDir/myid`, which says which of the configured servers this one is. Source: QuorumPeerConfig.setupMyId of ZooKeeper 3.8. */
+
 import { formatMoveCommand, formatWriteCommand } from "../../../platform/base/index.ts";
+import { verbatim } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { configError } from "../errors.ts";
 import type { ZooConfig } from "./config.ts";
@@ -8,25 +10,37 @@ import type { ZooConfig } from "./config.ts";
 export async function readMyId(runtime: Runtime, config: ZooConfig): Promise<number> {
   const path = `${config.dataDir}/myid`;
   const known = [...config.servers.keys()].join(", ");
-  const writeHint = `${formatWriteCommand("N", path)}   with this server's number out of ${known}`;
+  const writeHint = {
+    en: `${formatWriteCommand("N", path)}   with this server's number out of ${known}`,
+    zh: `${formatWriteCommand("N", path)}   N 是这个服务器的编号，从 ${known} 中选`,
+  };
   if ((await runtime.fs.stat(path)) === null) {
     const misplaced =
       config.dataLogDir !== config.dataDir && (await runtime.fs.stat(`${config.dataLogDir}/myid`)) !== null;
     throw configError(
       "SL-ZK-MYID",
-      `${path} file is missing`,
+      { en: `${path} file is missing`, zh: `缺少文件 ${path}` },
       misplaced
-        ? `dataLogDir has one, but ZooKeeper looks in dataDir`
-        : `with ${config.servers.size} server lines each server must know which one it is`,
-      misplaced ? formatMoveCommand(`${config.dataLogDir}/myid`, path) : writeHint,
+        ? {
+            en: `dataLogDir has one, but ZooKeeper looks in dataDir`,
+            zh: "dataLogDir 里有一个，但 ZooKeeper 只在 dataDir 里找",
+          }
+        : {
+            en: `with ${config.servers.size} server lines each server must know which one it is`,
+            zh: `有 ${config.servers.size} 个 server 行时，每个服务器都必须知道自己是哪一个`,
+          },
+      misplaced ? verbatim(formatMoveCommand(`${config.dataLogDir}/myid`, path)) : writeHint,
     );
   }
   const bytes = Buffer.from(await runtime.fs.readFile(path));
   if (bytes[0] === 0xff && bytes[1] === 0xfe)
     throw configError(
       "SL-ZK-MYID",
-      `${path} is written in UTF-16`,
-      "the > of Windows PowerShell writes that, and ZooKeeper cannot read it",
+      { en: `${path} is written in UTF-16`, zh: `${path} 是 UTF-16 编码的` },
+      {
+        en: "the > of Windows PowerShell writes that, and ZooKeeper cannot read it",
+        zh: "Windows PowerShell 的 > 会写出这种编码，而 ZooKeeper 读不了",
+      },
       writeHint,
     );
   const text = bytes.toString("utf8").trim();
@@ -34,9 +48,18 @@ export async function readMyId(runtime: Runtime, config: ZooConfig): Promise<num
   if (!/^\d+$/.test(text) || !config.servers.has(id)) {
     throw configError(
       "SL-ZK-MYID",
-      `${path} holds "${text.slice(0, 40)}", which no server line has`,
-      `${config.source} lists server ${known}; the number in myid must be one of them`,
-      `correct ${path}, or add the line server.${/^\d+$/.test(text) ? text : "N"}=host:quorumPort:electionPort to every zoo.cfg`,
+      {
+        en: `${path} holds "${text.slice(0, 40)}", which no server line has`,
+        zh: `${path} 的内容是“${text.slice(0, 40)}”，没有哪个 server 行是这个编号`,
+      },
+      {
+        en: `${config.source} lists server ${known}; the number in myid must be one of them`,
+        zh: `${config.source} 列出了服务器 ${known}；myid 里的编号必须是其中之一`,
+      },
+      {
+        en: `correct ${path}, or add the line server.${/^\d+$/.test(text) ? text : "N"}=host:quorumPort:electionPort to every zoo.cfg`,
+        zh: `改正 ${path}，或在每个 zoo.cfg 里加上一行 server.${/^\d+$/.test(text) ? text : "N"}=host:quorumPort:electionPort`,
+      },
     );
   }
   return id;

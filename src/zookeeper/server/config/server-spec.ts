@@ -1,5 +1,7 @@
 /** Reads `server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort]` of zoo.cfg. */
+
 import type { Property } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { configError } from "../errors.ts";
 
 export interface ServerSpec {
@@ -17,27 +19,41 @@ export interface ServerSpec {
 const serverIdMax = 254;
 
 export function parseServer(source: string, property: Property, id: number): ServerSpec {
-  const badSpecError = (why: string): Error =>
+  const badSpecError = (why: Text): Error =>
     configError(
       "SL-ZK-CONFIG-SERVER",
-      `${source}, line ${property.line}: ${property.key}=${property.value} is not an address of a server: ${why}`,
-      "the form is server.N=host:quorumPort:electionPort, as in server.1=127.0.0.1:8001:9001",
-      "write the host, the port for followers, and the port for elections, in this order",
+      {
+        en: `${source}, line ${property.line}: ${property.key}=${property.value} is not an address of a server: ${why.en}`,
+        zh: `${source} 第 ${property.line} 行：${property.key}=${property.value} 不是服务器的地址：${why.zh}`,
+      },
+      {
+        en: "the form is server.N=host:quorumPort:electionPort, as in server.1=127.0.0.1:8001:9001",
+        zh: "格式是 server.N=host:quorumPort:electionPort，比如 server.1=127.0.0.1:8001:9001",
+      },
+      {
+        en: "write the host, the port for followers, and the port for elections, in this order",
+        zh: "依次写上主机、供 follower 连接的端口和选举端口",
+      },
     );
-  if (id < 0 || id > serverIdMax) throw badSpecError(`N must be 0 to ${serverIdMax}`);
+  if (id < 0 || id > serverIdMax)
+    throw badSpecError({ en: `N must be 0 to ${serverIdMax}`, zh: `N 必须在 0 到 ${serverIdMax} 之间` });
   const [servers, clientText] = property.value.trim().split(";");
-  if (servers === undefined || servers.includes("|")) throw badSpecError("it may have only one address");
+  if (servers === undefined || servers.includes("|"))
+    throw badSpecError({ en: "it may have only one address", zh: "它只能有一个地址" });
   const parts = splitAddress(servers.trim());
   const [host, quorumText, electionText, typeText] = parts;
   if (host === undefined || host === "" || parts.length < 3 || parts.length > 4)
-    throw badSpecError("it needs a host and two ports");
+    throw badSpecError({ en: "it needs a host and two ports", zh: "它需要一个主机和两个端口" });
   const quorumPort = parsePort(quorumText);
   const electionPort = parsePort(electionText);
-  if (quorumPort === null || electionPort === null) throw badSpecError("a port is a number from 1 to 65535");
+  if (quorumPort === null || electionPort === null)
+    throw badSpecError({ en: "a port is a number from 1 to 65535", zh: "端口是 1 到 65535 的数" });
   const type = (typeText ?? "participant").toLowerCase();
-  if (type !== "participant" && type !== "observer") throw badSpecError("it ends in participant or observer");
+  if (type !== "participant" && type !== "observer")
+    throw badSpecError({ en: "it ends in participant or observer", zh: "它只能以 participant 或 observer 结尾" });
   const client = clientText === undefined ? null : parseClientAddress(clientText.trim());
-  if (clientText !== undefined && client === null) throw badSpecError("after ; comes the client port, or host:port");
+  if (clientText !== undefined && client === null)
+    throw badSpecError({ en: "after ; comes the client port, or host:port", zh: "; 后面是客户端端口，或 host:port" });
   return { id, host, quorumPort, electionPort, type, client };
 }
 
@@ -65,23 +81,32 @@ function parseClientAddress(text: string): ServerSpec["client"] {
 
 /** Two servers cannot listen at the same address. This is the usual copy-and-paste mistake. */
 export function requireDistinctServers(source: string, servers: readonly ServerSpec[]): void {
-  const users = new Map<string, string>();
+  const users = new Map<string, Text>();
   for (const server of servers) {
     for (const [port, use] of [
-      [server.quorumPort, "quorum port"],
-      [server.electionPort, "election port"],
-      [server.client?.port ?? null, "client port"],
+      [server.quorumPort, { en: "quorum port", zh: "quorum 端口" }],
+      [server.electionPort, { en: "election port", zh: "选举端口" }],
+      [server.client?.port ?? null, { en: "client port", zh: "客户端端口" }],
     ] as const) {
       if (port === null) continue;
-      const name = `the ${use} of server.${server.id}`;
+      const name = { en: `the ${use.en} of server.${server.id}`, zh: `server.${server.id} 的 ${use.zh}` };
       const address = `${server.host}:${port}`;
       const other = users.get(address);
       if (other !== undefined) {
         throw configError(
           "SL-ZK-CONFIG-SERVER",
-          `${source}: ${address} is both ${other} and ${name}`,
-          "each server needs its own ports when several run on one machine",
-          "give every server line different ports; all zoo.cfg need the same list",
+          {
+            en: `${source}: ${address} is both ${other.en} and ${name.en}`,
+            zh: `${source}：${address} 既是 ${other.zh}，又是 ${name.zh}`,
+          },
+          {
+            en: "each server needs its own ports when several run on one machine",
+            zh: "多个服务器在同一台机器上运行时，每个都需要自己的端口",
+          },
+          {
+            en: "give every server line different ports; all zoo.cfg need the same list",
+            zh: "给每个 server 行不同的端口；所有 zoo.cfg 里的列表必须相同",
+          },
         );
       }
       users.set(address, name);

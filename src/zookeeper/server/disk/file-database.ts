@@ -109,7 +109,7 @@ export class FileDatabase implements Database {
       if (this.newestSnapshotBytes === 0 || (isAlone && this.#txnsSinceSnapshot > 0)) await this.takeSnapshot();
       this.#drawSnapshotTime();
     } catch (error) {
-      throw diskError(error, "loading the database");
+      throw diskError(error, { en: "loading the database", zh: "加载数据库" });
     }
   }
 
@@ -147,7 +147,7 @@ export class FileDatabase implements Database {
       await this.#forgetLogAfter(zxid);
       await this.#recover(zxid);
     } catch (error) {
-      throw diskError(error, "truncating the transaction log");
+      throw diskError(error, { en: "truncating the transaction log", zh: "截断事务日志" });
     }
   }
 
@@ -303,7 +303,7 @@ export class FileDatabase implements Database {
       if (bytes !== null) this.newestSnapshotBytes = bytes;
       this.snapshotTimes.add(this.#runtime.clock.monotonicMs() - startMs);
     } catch (error) {
-      throw diskError(error, "writing a snapshot");
+      throw diskError(error, { en: "writing a snapshot", zh: "写快照" });
     }
   }
 

@@ -105,7 +105,7 @@ export class TxnLog {
         await this.#flush(batches);
         waiter.resolve();
       } catch (error) {
-        this.#failure = diskError(error, "writing the transaction log");
+        this.#failure = diskError(error, { en: "writing the transaction log", zh: "写事务日志" });
         waiter.reject(this.#failure);
         this.#refuseNext();
       }

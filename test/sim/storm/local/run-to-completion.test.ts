@@ -1,18 +1,20 @@
 /** Tests the life of a local run in virtual time, with a run that the test scripts. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { verbatim } from "../../../../src/platform/i18n/index.ts";
 import { pause } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { closeTimeoutError, type LocalRun, runToCompletion } from "../../../../src/storm/local/index.ts";
 
-const closeError = closeTimeoutError("a bolt", 1000);
+const closeError = closeTimeoutError(verbatim("a bolt"), 1000);
 
 function setUp(script: (after: (ms: number) => Promise<void>) => Partial<LocalRun>) {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "a" });
   const steps: string[] = [];
   const run: LocalRun = {
-    ...{ name: "a", workers: 1, warnings: [], flow: [], describePending: () => "", fail: () => {} },
+    ...{ name: "a", workers: 1, warnings: [], flow: [], describePending: () => verbatim(""), fail: () => {} },
     completed: new Promise(() => {}),
     open: async () => {},
     report: () => ({ results: {}, components: {} }),

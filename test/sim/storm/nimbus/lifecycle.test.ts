@@ -1,7 +1,9 @@
 /** Follows a topology from its submission to its last trace, with the calls that Storm's commands make. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { must, StormLabError } from "../../../../src/platform/base/index.ts";
+import { verbatim } from "../../../../src/platform/i18n/index.ts";
 import type { LeaderWrites } from "../../../../src/storm/cluster-state/index.ts";
 import { buildWordCountThrift as wordCount } from "../../../kit/word-count-thrift.ts";
 import { NimbusFixture, paceConf, submit } from "./nimbus-fixture.ts";
@@ -146,9 +148,9 @@ describe("a topology", () => {
         await replaceStorm.apply(this, args);
         throw new StormLabError({
           code: "SL-ZK-CONNECTION-LOSS",
-          what: "the answer was lost",
-          why: "test",
-          hint: "none",
+          what: verbatim("the answer was lost"),
+          why: verbatim("test"),
+          hint: verbatim("none"),
         });
       };
       await assert.rejects(fixture.call(call), /the answer was lost/);

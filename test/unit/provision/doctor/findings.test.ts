@@ -2,6 +2,7 @@
  * Checks that each problem gives its finding and no other, that each finding has texts in both languages, and that only safe fixes are
  * applied without a question.
  */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterFacts, checkCluster } from "../../../../provision/doctor/cluster-checks.ts";
@@ -18,6 +19,7 @@ import { checkPeers } from "../../../../provision/doctor/zookeeper/peer-checks.t
 import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
 import type { ServerResponse } from "../../../../provision/doctor/zookeeper/server-facts.ts";
 import { StormLabError } from "../../../../src/platform/base/index.ts";
+import { verbatim } from "../../../../src/platform/i18n/index.ts";
 import * as good from "./good-facts.ts";
 
 type TopologyCode = Finding["code"];
@@ -231,7 +233,7 @@ describe("the doctor", () => {
   it("checks each host, and merges a finding that several hosts share", () => {
     const off = {
       ...good.createHostFacts("node1"),
-      found: new StormLabError({ code: "SL-HOST-LOST", what: "", why: "", hint: "" }),
+      found: new StormLabError({ code: "SL-HOST-LOST", what: verbatim(""), why: verbatim(""), hint: verbatim("") }),
     };
     const changes = { away: "node1/10.0.0.1/6627 no answer", taken: "6700 12", libc: "glibc 2.17" };
     const looks = [off, good.createHostFacts("node2", changes), good.createHostFacts("node3", { libc: "glibc 2.17" })];

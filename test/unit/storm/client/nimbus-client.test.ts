@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isStormLabError, StormLabError } from "../../../../src/platform/base/index.ts";
+import { verbatim } from "../../../../src/platform/i18n/index.ts";
 import { NotAliveException } from "../../../../src/platform/wire/thrift/index.ts";
 import { downloadBlob, uploadFile } from "../../../../src/storm/client/index.ts";
 import { assertEvery } from "../../../kit/index.ts";
@@ -122,7 +123,12 @@ describe("a nimbus client that finds no leader", () => {
   it("does not retry when port forwarding to every seed is refused", async () => {
     const world = new Nimbuses("n1");
     const { name, clock, timers, random, net, links, fs, databases, processes, threads, log } = world.client.runtime;
-    const closed = new StormLabError({ code: "SL-HOST-FORWARD", what: "closed", why: "it says so", hint: "open it" });
+    const closed = new StormLabError({
+      code: "SL-HOST-FORWARD",
+      what: verbatim("closed"),
+      why: verbatim("it says so"),
+      hint: verbatim("open it"),
+    });
     const behind = { listen: net.listen, connect: () => Promise.reject(closed) };
     const runtime = { name, clock, timers, random, net: behind, links, fs, databases, processes, threads, log };
     const client = world.open(["n1", "n2"], { runtime, onRetry: () => assert.fail("it is closed") });

@@ -30,7 +30,7 @@ describe("the known keys", () => {
   });
 
   it("have a reason exactly when they are not fully honoured", () => {
-    for (const [key, spec] of Object.entries(knownKeys)) assert.equal(spec.why === "", spec.honoured === "yes", key);
+    for (const [key, spec] of Object.entries(knownKeys)) assert.equal(spec.why.en === "", spec.honoured === "yes", key);
   });
 
   it("list topology.debug as ignored, because storm-lab's workers do not read it", () => {
@@ -121,11 +121,14 @@ describe("storm.yaml", () => {
   it("may repeat a key: the last value counts, and a warning names the lines", () => {
     const { values, warnings } = parseStormYaml("a: 1\nb: {c: 1, c: 2}\na: 2\nui.port: 1\na: 3\n", "storm.yaml");
     assert.deepEqual(values, { a: 3, b: { c: 2 }, "ui.port": 1 });
-    assert.deepEqual(warnings, [
-      "storm.yaml:2 c is in line 2, too; the last one counts, as in Storm",
-      "storm.yaml:3 a is in line 1, too; the last one counts, as in Storm",
-      "storm.yaml:5 a is in line 3, too; the last one counts, as in Storm",
-    ]);
+    assert.deepEqual(
+      warnings.map(({ en }) => en),
+      [
+        "storm.yaml:2 c is in line 2, too; the last one counts, as in Storm",
+        "storm.yaml:3 a is in line 1, too; the last one counts, as in Storm",
+        "storm.yaml:5 a is in line 3, too; the last one counts, as in Storm",
+      ],
+    );
     const wrong = "ui.port: 8080\nui.port: all\n";
     assert.match(catchError(wrong).message, /storm.yaml:2 ui.port is "all"/);
     const merged = "x: &x {a: 1}\ny: &y {b: 2}\nz:\n  <<: *x\n  <<: *y\n";
@@ -160,12 +163,19 @@ describe("storm.yaml", () => {
   it("warns of keys that are probably misspelt, and of keys that are ignored", () => {
     const text = "nimbus.thrift.prot: 1\nnimbus.childopts: -Xmx1g\nmine: 1\nstorm.quantum.leaps: 1\nui.users: null\n";
     const { warnings, ignored } = parseStormYaml(text, "storm.yaml");
-    assert.deepEqual(warnings, [
-      "storm.yaml:1 nimbus.thrift.prot is not a Storm key; did you mean nimbus.thrift.port?",
-    ]);
+    assert.deepEqual(
+      warnings.map(({ en }) => en),
+      ["storm.yaml:1 nimbus.thrift.prot is not a Storm key; did you mean nimbus.thrift.port?"],
+    );
     assert.deepEqual(ignored, {
-      "nimbus.childopts": "storm.yaml:2 nimbus.childopts is ignored: storm-lab's daemons are not Java processes",
-      "storm.quantum.leaps": "storm.yaml:4 storm.quantum.leaps is ignored: storm-lab does not use it",
+      "nimbus.childopts": {
+        en: "storm.yaml:2 nimbus.childopts is ignored: storm-lab's daemons are not Java processes",
+        zh: "storm.yaml:2 nimbus.childopts 被忽略：storm-lab 的守护进程不是 Java 进程",
+      },
+      "storm.quantum.leaps": {
+        en: "storm.yaml:4 storm.quantum.leaps is ignored: storm-lab does not use it",
+        zh: "storm.yaml:4 storm.quantum.leaps 被忽略：storm-lab 不使用它",
+      },
     });
   });
 });

@@ -224,7 +224,10 @@ streams:
       components.map(({ id }) => id),
       ["b", "s"],
     );
-    assert.deepEqual(warnings, ["topology.yaml:7 no stream leads to alone; it is left out, as in Flux"]);
+    assert.deepEqual(
+      warnings.map(({ en }) => en),
+      ["topology.yaml:7 no stream leads to alone; it is left out, as in Flux"],
+    );
   });
 });
 

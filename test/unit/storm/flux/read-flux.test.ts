@@ -64,10 +64,13 @@ streams:
       "name: a\nspouts:\n  - id: s\n    className: a.S\n    parallelism: 1\n    parallelism: 2\nname: 1.10\n";
     const { definition, warnings } = await readFiles({ "topology.yaml": text });
     assert.deepEqual([definition.name, definition.spouts?.[0]?.parallelism], ["1.10", 2]);
-    assert.deepEqual(warnings, [
-      "topology.yaml:6 parallelism is in line 5, too; the last one counts, as in Storm",
-      "topology.yaml:7 name is in line 1, too; the last one counts, as in Storm",
-    ]);
+    assert.deepEqual(
+      warnings.map(({ en }) => en),
+      [
+        "topology.yaml:6 parallelism is in line 5, too; the last one counts, as in Storm",
+        "topology.yaml:7 name is in line 1, too; the last one counts, as in Storm",
+      ],
+    );
   });
 
   it("is refused when it is not YAML, or not a mapping", async () => {
@@ -83,9 +86,10 @@ streams:
 
   it("has its conf validated with line numbers, and gets a warning for a misspelt conf key", async () => {
     const text = "name: a\nconfig:\n  topology.wokers: 2\n  my.own: 1\n";
-    assert.deepEqual((await readFiles({ "topology.yaml": text })).warnings, [
-      "topology.yaml:3 topology.wokers is not a Storm key; did you mean topology.workers?",
-    ]);
+    assert.deepEqual(
+      (await readFiles({ "topology.yaml": text })).warnings.map(({ en }) => en),
+      ["topology.yaml:3 topology.wokers is not a Storm key; did you mean topology.workers?"],
+    );
     const wrong = "name: a\nspouts:\n  - id: s\n    className: a.S\n    config:\n      topology.debug: 3\n";
     assert.match(
       (await catchErrorLines(readFiles({ "topology.yaml": wrong }))).join(),
@@ -118,7 +122,10 @@ includes: [{ file: never.yaml }]
       { id: "t", className: "./parts/t.ts#T" },
     ]);
     assert.deepEqual(streams, [{ from: "s", to: "x", grouping: { type: "ALL" } }]);
-    assert.deepEqual(warnings, ["parts/more.yaml:6 includes of an included file are not read, as in Flux"]);
+    assert.deepEqual(
+      warnings.map(({ en }) => en),
+      ["parts/more.yaml:6 includes of an included file are not read, as in Flux"],
+    );
   });
 
   it("replace the including file's values with override: true", async () => {

@@ -60,7 +60,10 @@ describe("variables of a Flux file", () => {
     const files = { "topology.yaml": `name: a\nconfig:\n  b: echo \${HOME}`, "f.properties": "" };
     const { definition, warnings } = await readFiles(files, { args: ["--filter=f.properties"] });
     assert.deepEqual(definition.config, { b: `echo \${HOME}` });
-    assert.deepEqual(warnings, [`topology.yaml:3 \${HOME} has no value and stays as it is`]);
+    assert.deepEqual(
+      warnings.map(({ en }) => en),
+      [`topology.yaml:3 \${HOME} has no value and stays as it is`],
+    );
   });
 
   it("are the only use of args: unknown args and a missing filter file are refused", async () => {

@@ -1,14 +1,22 @@
 /** Tests alone how a bolt handles the checkpoint markers that it gets. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { StormLabError } from "../../../../src/platform/base/index.ts";
+import { verbatim } from "../../../../src/platform/i18n/index.ts";
 import { StreamInfo, TaskTuple } from "../../../../src/storm/executor/index.ts";
 import { CheckpointMarkers, checkpointStreamId } from "../../../../src/storm/stateful/checkpoint-markers.ts";
 import type { CheckpointAction } from "../../../../src/storm/stateful/checkpoint-steps.ts";
 import type { OutputCollector, TopologyContext } from "../../../../src/storm/topology/index.ts";
 
 const stream = new StreamInfo(0, "source", checkpointStreamId, ["txid", "action"], false);
-const down = new StormLabError({ code: "SL-DATABASE-AWAY", what: "away", why: "", hint: "", retriable: true });
+const down = new StormLabError({
+  code: "SL-DATABASE-AWAY",
+  what: verbatim("away"),
+  why: verbatim(""),
+  hint: verbatim(""),
+  retriable: true,
+});
 
 /** Runs a bolt that reads from tasks 1 and 2, and records what it does. */
 class Bench {

@@ -113,9 +113,10 @@ test("the last grouping of a stream wins, as in Storm, with a warning", () => {
       .globalGrouping("spout");
   });
   assert.deepEqual(getComponent(description, "sink").inputs.map(formatInput), ["default global", "errors shuffle"]);
-  assert.deepEqual(description.warnings, [
-    'bolt "sink" subscribes twice to stream "default" of "spout": the last grouping counts',
-  ]);
+  assert.deepEqual(
+    description.warnings.map(({ en }) => en),
+    ['bolt "sink" subscribes twice to stream "default" of "spout": the last grouping counts'],
+  );
 });
 
 test("a handle exposes its id, and a bolt may subscribe to a component that is declared later", () => {
@@ -165,9 +166,10 @@ test("a topology-wide key in a component's conf gets a warning that it has no ef
     const spout = builder.setSpout("spout", new LineSpout()).setNumTasks(2).setMaxSpoutPending(7);
     spout.addConfiguration("topology.message.timeout.secs", 7).addConfiguration("own.key", 7);
   });
-  assert.deepEqual(warnings, [
-    'topology.message.timeout.secs has no effect in the conf of component "spout": it counts for the whole topology',
-  ]);
+  assert.deepEqual(
+    warnings.map(({ en }) => en),
+    ['topology.message.timeout.secs has no effect in the conf of component "spout": it counts for the whole topology'],
+  );
 });
 
 test("a created topology's description is unaffected by later builder calls", () => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { verbatim } from "../../../../src/platform/i18n/index.ts";
 import {
   type Conf,
   Config,
@@ -83,7 +84,7 @@ const good: Readonly<Record<keyof typeof wants, readonly unknown[]>> = {
 
 test("every default conf key has a validation rule, and its default value passes it", () => {
   assert.deepEqual(Object.keys(topologyDefaults).sort(), Object.keys(ruled).sort());
-  validateConf(topologyDefaults, "the defaults");
+  validateConf(topologyDefaults, verbatim("the defaults"));
 });
 
 const formatValue = (value: unknown) => (typeof value === "string" ? JSON.stringify(value) : String(value));
@@ -91,20 +92,20 @@ const formatValue = (value: unknown) => (typeof value === "string" ? JSON.string
 test("SL-CONF-VALUE names the key, the value, the conf, the rule and Storm's default", () => {
   for (const [key, rule] of Object.entries(ruled)) {
     for (const value of bad[rule]) {
-      assertRefused(() => validateConf({ [key]: value }, "the topology's conf"), {
+      assertRefused(() => validateConf({ [key]: value }, verbatim("the topology's conf")), {
         code: "SL-CONF-VALUE",
         what: `${key} is ${formatValue(value)} in the topology's conf`,
         why: `${key} must be ${wants[rule]}`,
         hint: `set it to ${wants[rule]}; Storm's default is ${formatValue(topologyDefaults[key])}`,
       });
     }
-    for (const value of good[rule]) validateConf({ [key]: value }, "the topology's conf");
+    for (const value of good[rule]) validateConf({ [key]: value }, verbatim("the topology's conf"));
   }
 });
 
 test("null is valid only where it is the default or means one executor for each worker", () => {
   for (const key of Object.keys(ruled)) {
-    const check = () => validateConf({ [key]: null }, "the topology's conf");
+    const check = () => validateConf({ [key]: null }, verbatim("the topology's conf"));
     if (topologyDefaults[key] === null || ruled[key] === "naturalOrNull") assert.doesNotThrow(check);
     else assert.throws(check, { code: "SL-CONF-VALUE" });
   }
@@ -112,7 +113,7 @@ test("null is valid only where it is the default or means one executor for each 
 
 test("user-defined conf keys are accepted with any value", () => {
   const own = { "word.count.minimum": -1, constructor: 1, toString: "x", nested: { a: undefined } };
-  validateConf(own as unknown as Conf, "the topology's conf");
+  validateConf(own as unknown as Conf, verbatim("the topology's conf"));
 });
 
 test("later confs win, and the result is frozen", () => {

@@ -34,7 +34,10 @@ test("a cycle is legal and warned about, as in Storm", () => {
   builder.setSpout("spout", new LineSpout());
   builder.setBolt("a", new SplitBolt()).shuffleGrouping("spout").shuffleGrouping("b");
   builder.setBolt("b", new SplitBolt()).shuffleGrouping("a");
-  assert.deepEqual(builder.createTopology().description.warnings, ["the components a → b form a cycle"]);
+  assert.deepEqual(
+    builder.createTopology().description.warnings.map(({ en }) => en),
+    ["the components a → b form a cycle"],
+  );
 });
 
 test("components are on one cycle exactly when each reaches the other", () => {

@@ -1,7 +1,9 @@
 /** Tests which lines of a stack belong to the author, and whose code has caused an error. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { StormLabError } from "../../../../src/platform/base/index.ts";
+import { verbatim } from "../../../../src/platform/i18n/index.ts";
 import { findErrorOrigin, listUserFrames } from "../../../../src/storm/user-code/index.ts";
 
 const program = new URL("../../../../src/", import.meta.url).href;
@@ -34,7 +36,8 @@ describe("the stack frames of user code", () => {
 });
 
 describe("an error is attributed to", () => {
-  const createError = () => new StormLabError({ code: "SL-USAGE", what: "w", why: "y", hint: "h" });
+  const createError = () =>
+    new StormLabError({ code: "SL-USAGE", what: verbatim("w"), why: verbatim("y"), hint: verbatim("h") });
   const cases: ReadonlyArray<readonly [what: string, error: unknown, by: ReturnType<typeof findErrorOrigin>]> = [
     ["the author, whose line is uppermost", withStack([...nodes, userFrame, ours]), "author"],
     ["the author, who calls a package", withStack([packaged, userFrame, ours]), "author"],

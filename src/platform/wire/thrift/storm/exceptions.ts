@@ -8,50 +8,62 @@ const message = { msg: required(1, string) };
 
 export const AlreadyAliveException = exception("AlreadyAliveException", message, {
   code: "SL-STORM-ALREADY-ALIVE",
-  why: "Two topologies of one cluster cannot have the same name.",
-  hint: "Kill the running topology first, or submit with another name.",
+  why: { en: "Two topologies of one cluster cannot have the same name.", zh: "同一个集群里的两个 topology 不能同名" },
+  hint: {
+    en: "Kill the running topology first, or submit with another name.",
+    zh: "先终止正在运行的 topology，或换一个名字提交",
+  },
   exitCode: exitCodes.conflict,
 });
 
 export const NotAliveException = exception("NotAliveException", message, {
   code: "SL-STORM-NOT-ALIVE",
-  why: "It was killed, or never submitted to this cluster.",
-  hint: suggest("{0}   shows the names of the topologies", "storm-lab list"),
+  why: { en: "It was killed, or never submitted to this cluster.", zh: "它已被终止，或者从未提交到这个集群" },
+  hint: suggest({ en: "{0}   shows the names of the topologies", zh: "{0}   列出 topology 的名字" }, "storm-lab list"),
   exitCode: exitCodes.refused,
 });
 
 export const AuthorizationException = exception("AuthorizationException", message, {
   code: "SL-STORM-AUTHORIZATION",
-  why: "This user does not have the permission.",
-  hint: "Log in as the owner of the topology, or as an administrator of the cluster.",
+  why: { en: "This user does not have the permission.", zh: "这个用户没有权限" },
+  hint: {
+    en: "Log in as the owner of the topology, or as an administrator of the cluster.",
+    zh: "以 topology 的所有者或集群管理员的身份登录",
+  },
   exitCode: exitCodes.access,
 });
 
 export const InvalidTopologyException = exception("InvalidTopologyException", message, {
   code: "SL-STORM-INVALID-TOPOLOGY",
-  why: "Nimbus checks each topology and its configuration, and found a mistake.",
-  hint: "Correct what the message names, and run the command again.",
+  why: {
+    en: "Nimbus checks each topology and its configuration, and found a mistake.",
+    zh: "nimbus 会检查每个 topology 和它的配置，这次发现了错误",
+  },
+  hint: {
+    en: "Correct what the message names, and run the command again.",
+    zh: "改正消息里指出的问题，再运行一次命令",
+  },
   exitCode: exitCodes.refused,
 });
 
 export const KeyNotFoundException = exception("KeyNotFoundException", message, {
   code: "SL-STORM-KEY-NOT-FOUND",
-  why: "The blob store has no such key.",
-  hint: suggest("{0}   shows the keys", "storm-lab blobstore list"),
+  why: { en: "The blob store has no such key.", zh: "blob 存储里没有这个 key" },
+  hint: suggest({ en: "{0}   shows the keys", zh: "{0}   列出所有 key" }, "storm-lab blobstore list"),
   exitCode: exitCodes.refused,
 });
 
 export const IllegalStateException = exception("IllegalStateException", message, {
   code: "SL-STORM-ILLEGAL-STATE",
-  why: "This is not possible in the cluster's current state.",
-  hint: "First do what the message says.",
+  why: { en: "This is not possible in the cluster's current state.", zh: "集群当前的状态不允许这样做" },
+  hint: { en: "First do what the message says.", zh: "先按消息里说的做" },
   exitCode: exitCodes.conflict,
 });
 
 export const KeyAlreadyExistsException = exception("KeyAlreadyExistsException", message, {
   code: "SL-STORM-KEY-ALREADY-EXISTS",
-  why: "The blob store has this key already.",
-  hint: "Update the blob, delete it first, or use another key.",
+  why: { en: "The blob store has this key already.", zh: "blob 存储里已经有这个 key" },
+  hint: { en: "Update the blob, delete it first, or use another key.", zh: "更新这个 blob，先删除它，或换一个 key" },
   exitCode: exitCodes.conflict,
 });
 
@@ -68,9 +80,15 @@ export const DRPCExecutionException = exception(
   { ...message, type: optional(2, DRPCExceptionType) },
   {
     code: "SL-STORM-DRPC-EXECUTION",
-    why: "The topology failed the call, or did not answer in time.",
+    why: {
+      en: "The topology failed the call, or did not answer in time.",
+      zh: "topology 让这次调用失败了，或者没有及时回答",
+    },
     hint: suggest(
-      "{0}   shows whether the function's topology runs; {1}   shows what it threw",
+      {
+        en: "{0}   shows whether the function's topology runs; {1}   shows what it threw",
+        zh: "{0}   显示这个函数的 topology 是否在运行；{1}   显示它抛出了什么",
+      },
       "storm-lab list",
       "storm-lab logs --level error",
     ),

@@ -1,0 +1,115 @@
+/** The errors for an emit that a task may not make. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { isSystemId } from "../topology/index.ts";
+import type { StreamInfo } from "./plan.ts";
+
+export function wrongValuesError(stream: StreamInfo, values: unknown): StormLabError {
+  const fields = stream.fields.names;
+  const given = describeWrongValues(values, fields);
+  const what = {
+    en: `stream "${stream.streamId}" of "${stream.componentId}" was given ${given.en}`,
+    zh: `“${stream.componentId}”的 stream“${stream.streamId}”${given.zh}`,
+  };
+  return new StormLabError({
+    code: "SL-EMIT-VALUES",
+    what,
+    why:
+      fields.length === 0
+        ? { en: "the stream declares no fields", zh: "这个 stream 没有声明字段" }
+        : { en: `the stream declares: ${fields.join(", ")}`, zh: `这个 stream 声明的字段：${fields.join(", ")}` },
+    hint: Array.isArray(values)
+      ? {
+          en: "emit one value for each declared field; null is a value, undefined is not",
+          zh: "为每个声明的字段发出一个值；null 算一个值，undefined 不算",
+        }
+      : { en: "put the values into one list: emit([a, b])", zh: "把值放进一个列表：emit([a, b])" },
+    exitCode: exitCodes.refused,
+  });
+}
+
+function describeWrongValues(values: unknown, fields: readonly string[]): Text {
+  if (!Array.isArray(values)) {
+    const kind = values === undefined ? "undefined" : `a ${typeof values}`;
+    return { en: `${kind} instead of a list of values`, zh: `收到的是 ${typeof values}，而不是值的列表` };
+  }
+  if (values.length !== fields.length)
+    return {
+      en: `${values.length} value(s) for ${fields.length} field(s)`,
+      zh: `有 ${fields.length} 个字段，却收到了 ${values.length} 个值`,
+    };
+  const field = fields[[...values].indexOf(undefined)];
+  return { en: `undefined for its field "${field}"`, zh: `的字段“${field}”收到的是 undefined` };
+}
+
+export function unknownStreamError(streamId: string, known: readonly string[]): StormLabError {
+  const declared = known.filter((id) => !isSystemId(id)).join(", ");
+  return new StormLabError({
+    code: "SL-EMIT-STREAM",
+    what: {
+      en: `a tuple was emitted on stream "${streamId}", which the component does not declare`,
+      zh: `在 stream“${streamId}”上发出了 tuple，但组件没有声明这个 stream`,
+    },
+    why: { en: `it declares: ${declared || "none"}`, zh: `它声明的 stream：${declared || "无"}` },
+    hint: {
+      en: `if "${streamId}" is a value, put all values into one list: emit(["${streamId}", …]); else declare the stream, or correct its id`,
+      zh: `如果“${streamId}”是一个值，把所有值放进一个列表：emit(["${streamId}", …])；否则声明这个 stream，或改正它的 id`,
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function directEmitError(info: StreamInfo, targets: Iterable<number>, taskId: number): StormLabError {
+  const tasks = [...targets].join(", ");
+  const why = info.direct
+    ? {
+        en: `the tasks that subscribe to it by direct grouping are: ${tasks || "none"}`,
+        zh: `用 direct grouping 订阅它的 task：${tasks || "无"}`,
+      }
+    : { en: "the stream is not declared direct", zh: "这个 stream 没有声明为 direct" };
+  return new StormLabError({
+    code: "SL-EMIT-DIRECT",
+    what: {
+      en: `emitDirect on stream "${info.streamId}" of "${info.componentId}" cannot send to task ${taskId}`,
+      zh: `“${info.componentId}”的 stream“${info.streamId}”上的 emitDirect 无法发给 task ${taskId}`,
+    },
+    why,
+    hint: {
+      en: "declare the stream direct, subscribe with directGrouping, and take task ids from context.getComponentTasks",
+      zh: "把 stream 声明为 direct，用 directGrouping 订阅，并从 context.getComponentTasks 获取 task id",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function plainEmitError({ streamId, componentId }: StreamInfo): StormLabError {
+  return new StormLabError({
+    code: "SL-EMIT-DIRECT",
+    what: {
+      en: `"${componentId}" called emit on its direct stream "${streamId}"`,
+      zh: `“${componentId}”在它的 direct stream“${streamId}”上调用了 emit`,
+    },
+    why: {
+      en: "the tuple of a direct stream must name its task, and only emitDirect does that",
+      zh: "direct stream 的 tuple 必须指明 task，只有 emitDirect 能做到",
+    },
+    hint: {
+      en: "call emitDirect with a task id from context.getComponentTasks, or subscribe by another grouping to a stream that is not direct",
+      zh: "用 context.getComponentTasks 给出的 task id 调用 emitDirect，或用别的 grouping 订阅一个非 direct 的 stream",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function emitClosedError(taskId: number): StormLabError {
+  return new StormLabError({
+    code: "SL-EMIT-CLOSED",
+    what: { en: `task ${taskId} emitted after it was closed`, zh: `task ${taskId} 在关闭之后发出了 tuple` },
+    why: {
+      en: "a timer, a promise or a thread of the component still ran after cleanup or close",
+      zh: "cleanup 或 close 之后，组件的定时器、promise 或线程还在运行",
+    },
+    hint: { en: "stop them in cleanup (bolt) or close (spout)", zh: "在 cleanup（bolt）或 close（spout）里停止它们" },
+    exitCode: exitCodes.refused,
+  });
+}

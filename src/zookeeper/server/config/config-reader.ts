@@ -1,0 +1,76 @@
+/** Reads the values of zoo.cfg by their keys without the prefix, and throws for wrong ones. */
+import type { Property } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { configError } from "../errors.ts";
+import { stripPrefix } from "./config-keys.ts";
+
+export class ConfigReader {
+  readonly source: string;
+  readonly #byKey = new Map<string, Property>();
+  /** Start scripts append lines, so a key may be set twice. The last line counts, as in ZooKeeper. */
+  readonly repeated: string[] = [];
+
+  constructor(source: string, properties: readonly Property[]) {
+    this.source = source;
+    for (const property of properties) {
+      const key = stripPrefix(property.key);
+      const before = this.#byKey.get(key);
+      if (before !== undefined && before.value !== property.value) {
+        this.repeated.push(
+          `${source}: ${key} is set to "${before.value}" in line ${before.line} and to "${property.value}" in line ` +
+            `${property.line}; the last one counts`,
+        );
+      }
+      this.#byKey.set(key, property);
+    }
+  }
+
+  keys(): Iterable<readonly [string, Property]> {
+    return this.#byKey;
+  }
+
+  string(key: string): string | null {
+    const value = this.#byKey.get(key)?.value.trim();
+    return value === undefined || value === "" ? null : value;
+  }
+
+  badValueError(key: string, expected: Text): Error {
+    const property = this.#byKey.get(key);
+    return configError(
+      "SL-ZK-CONFIG-VALUE",
+      {
+        en: `${this.source}, line ${property?.line ?? 0}: ${key}=${property?.value ?? ""} is not ${expected.en}`,
+        zh: `${this.source} 第 ${property?.line ?? 0} 行：${key}=${property?.value ?? ""} 不是${expected.zh}`,
+      },
+      { en: "this key needs another kind of value", zh: "这个配置项需要另一种值" },
+      { en: `write ${key}= followed by ${expected.en}`, zh: `在 ${key}= 后面写上${expected.zh}` },
+    );
+  }
+
+  integer(key: string, fallback: number, min: number, max = 2 ** 31 - 1): number {
+    const text = this.string(key);
+    if (text === null) return fallback;
+    const value = Number(text);
+    if (!/^-?\d+$/.test(text) || value < min || value > max)
+      throw this.badValueError(key, {
+        en: `a whole number from ${min} to ${max}`,
+        zh: `介于 ${min} 和 ${max} 之间的整数`,
+      });
+    return value;
+  }
+
+  decimal(key: string, fallback: number): number {
+    const text = this.string(key);
+    if (text === null) return fallback;
+    if (!/^-?\d+(\.\d+)?$/.test(text)) throw this.badValueError(key, { en: "a number", zh: "数字" });
+    return Number(text);
+  }
+
+  boolean(key: string, fallback: boolean): boolean {
+    const text = this.string(key)?.toLowerCase();
+    if (text === undefined) return fallback;
+    if (text === "true" || text === "yes") return true;
+    if (text === "false" || text === "no") return false;
+    throw this.badValueError(key, { en: "true or false", zh: "布尔值 true 或 false" });
+  }
+}
