@@ -1,4 +1,4 @@
-/** Writes the API reference with TypeDoc: one Markdown page for each entry point. Decision 071 gives the reasons. */
+/** Writes the API reference with TypeDoc: one Markdown page for each class, type and function. Decision 071 gives the reasons. */
 
 import { Application, Converter, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
@@ -18,7 +18,7 @@ export async function writeApiReference(folder: string): Promise<void> {
     out: folder,
     name: "API reference",
     readme: "none",
-    router: "module",
+    router: "member",
     logLevel: "Warn",
     // `npm run lint` checks the types, and test/tidy/examples.test.ts finds missing comments.
     skipErrorChecking: true,
@@ -30,6 +30,8 @@ export async function writeApiReference(folder: string): Promise<void> {
     hidePageHeader: true,
     hideBreadcrumbs: true,
     useCodeBlocks: true,
+    indexFormat: "table",
+    pageTitleTemplates: { member: "{name}" },
     parametersFormat: "table",
     interfacePropertiesFormat: "table",
     classPropertiesFormat: "table",
