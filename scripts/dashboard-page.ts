@@ -55,8 +55,8 @@ The wheel scrolls. \`M\` turns the mouse off, so that you can select text.
 rows of the view as text or JSON, in the folder where you started the dashboard. \`x\` can also record the screen as an asciicast
 (\`asciinema play FILE\`). Press \`x\` again to stop recording.
 
-\`o\` shows the [results](topologies.md#results) of the selected topology: what its tasks publish, as tables or bars, and the last lines
-that they have printed.
+\`o\` shows the [results](topologies/03-results.md#results) of the selected topology: what its tasks publish, as tables or bars,
+and the last lines that they have printed.
 
 View 7 shows your current [lab](labs.md), and checks its step every two seconds. \`enter\` puts the step's command on the command line,
 \`h\` shows a hint, and \`n\` goes on. Type a digit to make your prediction. In other views, \`7✓\` shows that the step is done. Commands

@@ -90,13 +90,14 @@ web page mark such workers with \`(Java)\`.
 - Workers find the blobs of \`topology.blobstore.map\` in their working folder, each under its \`localname\`. \`uncompress\` unpacks a
   blob whose key ends in \`.zip\`, \`.jar\`, \`.tar\`, \`.tar.gz\` or \`.tgz\`. A zip or jar may hold 10,000 files and 128 MB. A new version
   replaces the old one while the workers run; \`workerRestart\` starts them again. Nimbus refuses a submit whose blob is missing.
-  \`storm-lab blobstore\` stores blobs. All this holds for workers in TypeScript, too ([blobs](topologies.md#blobs)).
+  \`storm-lab blobstore\` stores blobs. All this holds for workers in TypeScript, too ([blobs](topologies/09-files.md#blobs)).
 - A worker has 10 seconds to end, for \`cleanup()\` and worker hooks. Raise \`supervisor.worker.shutdown.sleep.secs\` on the nodes for more.
   Storm's worker skips the hooks if it notices by itself that it has lost its tasks.
 - \`storm-lab migrate\` moves Java topologies to Apache Storm and back, with their blobs and credentials.
 - \`rebalance\`, \`kill\`, \`activate\`, \`deactivate\`, \`set_log_level\`, \`get-errors\`, \`fault kill\`, \`fault pause\`
   and \`upgrade\` work.
-- \`storm-lab results\`, the page and the dashboard show [the last lines](topologies.md#results) that each task has printed or logged.
+- \`storm-lab results\`, the page and the dashboard show [the last lines](topologies/03-results.md#results)
+  that each task has printed or logged.
 - With \`conf.setNumEventLoggers(1)\`, the \`debug\` call of [the REST API](ui.md) writes tuples into \`events.log\`. The web page cannot
   follow a tuple through Java workers.
 - Nimbus refuses keys for users, TLS and the constraint solver at the submit, and says why ([storm.yaml](storm-yaml.md)).

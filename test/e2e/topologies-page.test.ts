@@ -78,7 +78,7 @@ class Split(storm.BasicBolt):
             storm.emit([word])
 Split().run()`;
     await using lab = await createHome({
-      "topology.yaml": getExample("In YAML"),
+      "topology.yaml": getExample("Write it in YAML"),
       "dev.properties": "workers=1\n",
       "lines.ts": 'export { LineSpout } from "./components.ts";',
       "count.ts": 'export { CountBolt } from "./components.ts";',

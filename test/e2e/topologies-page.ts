@@ -1,6 +1,6 @@
-/** Reads the examples of docs/topologies.md, and has the code that its fragments take for granted. */
+/** Reads the examples of docs/topologies.md and of its tasks, and has the code that their fragments take for granted. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as trident from "../../src/extensions/trident/index.ts";
 import * as stormLab from "../../src/index.ts";
@@ -11,7 +11,8 @@ export const testedExamples = [
   "Writing a topology",
   "The module",
   "A program that submits",
-  "In YAML",
+  "Results",
+  "Results 2",
   "Windows",
   "Joins",
   "Joins 2",
@@ -20,15 +21,23 @@ export const testedExamples = [
   "Each tuple once: Trident 2",
   "Files and databases",
   "Blobs",
-  "Results",
-  "Results 2",
+  "Write it in YAML",
 ] as const;
 
 export type ExampleName = (typeof testedExamples)[number];
 
-/** Returns the page's code blocks by name. A tidy test checks that the Chinese page has the same ones. */
+/** The English pages, in the order of reading. */
+export const topologyPages = [
+  "docs/topologies.md",
+  ...readdirSync(join(repositoryRoot, "docs", "topologies"))
+    .filter((name) => !name.endsWith(".zh.md"))
+    .sort()
+    .map((name) => `docs/topologies/${name}`),
+];
+
+/** Returns the pages' code blocks by name. A tidy test checks that the Chinese pages have the same ones. */
 export function readExamples(): Map<string, string> {
-  const page = readFileSync(join(repositoryRoot, "docs", "topologies.md"), "utf8");
+  const page = topologyPages.map((path) => readFileSync(join(repositoryRoot, path), "utf8")).join("\n");
   const examples = new Map<string, string>();
   let heading = "";
   let count = 0;

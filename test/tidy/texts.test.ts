@@ -26,7 +26,7 @@ const fragment = /^of (?!type)/g;
 
 /** Pages that people write. The others are made from texts in the code, or are printed by commands. */
 const pages =
-  /^(README.*|labs\/[^/]+\/(java\.)?(en|zh)|docs\/(?!commands|dashboard|engines|errors|soak|storm-yaml)[^/]+)\.md$/;
+  /^(README.*|labs\/[^/]+\/(java\.)?(en|zh)|docs\/(?!commands|dashboard|engines|errors|soak|storm-yaml)[^/]+|docs\/topologies\/[^/]+)\.md$/;
 
 describe("texts for users", () => {
   it("begin with their subject, not with Of …, By …, As …, Its …, and are plain", () => {

@@ -79,8 +79,8 @@ export const topologyKeys: Keys = {
     boolean,
     { en: "whether workers log every tuple", zh: "worker 是否把每个 tuple 写进日志" },
     {
-      en: "only Apache Storm's workers, which also run Java topologies, do so; see Debugging in docs/topologies.md",
-      zh: "只有 Apache Storm 的 worker（Java topology 也由它运行）会这样做；见 docs/topologies.zh.md 的“调试”",
+      en: "only Apache Storm's workers, which also run Java topologies, do so; see docs/topologies/04-debugging.md",
+      zh: "只有 Apache Storm 的 worker（Java topology 也由它运行）会这样做；见 docs/topologies/04-debugging.zh.md",
     },
   ),
   "topology.eventlogger.rotation.size.mb": supported(100, positive, {
