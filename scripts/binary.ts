@@ -9,7 +9,8 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { findCarriedNode } from "../bin/modern-node.mjs";
 import { dirname, join, toSlashes } from "../src/platform/base/paths.ts";
-import { joinFiles, thisSystem } from "../src/runtime/index.ts";
+import { joinFiles, realFileSystem, thisSystem } from "../src/runtime/index.ts";
+import { collectDocumentFiles } from "../src/web/docs/index.ts";
 import { collectLicences } from "./binary/licences.ts";
 import { type Architecture, architectures, readZeromqAddon, resolveNode } from "./binary/native-files.ts";
 import { buildProgramFiles, startScript } from "./binary/program-files.ts";
@@ -49,6 +50,7 @@ async function buildExecutable(folder: string, arch: Architecture): Promise<stri
         ["LICENSES", collectLicences([...packages.map((folder) => join(root, folder)), dirname(dirname(node))])],
       ]),
     ),
+    docs: joinFiles(await collectDocumentFiles(realFileSystem, root)),
     "zeromq.node": readZeromqAddon(root, arch),
     // Further threads begin with this script, too.
     "start.cjs": await startScript(root),

@@ -37,9 +37,18 @@ export const wasmInside: Plugin = {
 /**
  * @platformatic/kafka runs on every supported Node, but tells npm that it needs a newer one. Users would get a warning or a refusal when
  * they install storm-lab. So it is no dependency, and is bundled into dist/ with everything it needs.
- * The others are bundled because every command loads a small part of them.
+ * The others are bundled because every command loads a small part of them, or because only `storm-lab docs` needs a few of their files.
  */
-export const carriedPackages: readonly string[] = ["@platformatic/kafka", "cross-spawn", "get-east-asian-width", "tar"];
+export const carriedPackages: readonly string[] = [
+  "@platformatic/kafka",
+  "cross-spawn",
+  "get-east-asian-width",
+  "github-slugger",
+  "marked",
+  "minisearch",
+  "sugar-high",
+  "tar",
+];
 
 /** These dependencies are bundled, too. Almost every command would load their 174 files, which took a third of the time of `ps`. */
 const loadedByAll = ["commander", "yaml", "zod"];

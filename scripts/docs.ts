@@ -1,4 +1,5 @@
 /** `npm run docs` writes the pages of docs/ that are made from the sources. */
+
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -11,6 +12,7 @@ import { differenceGroups } from "../test/differential/differences/index.ts";
 import { writeApiReference } from "./api-reference.ts";
 import { renderCommandsPage } from "./commands-page.ts";
 import { renderDashboardPage } from "./dashboard-page.ts";
+import { renderDecisionsPage } from "./decisions-page.ts";
 import { renderDifferencesPage } from "./differences-page.ts";
 import { renderEnginesPage } from "./engines-page.ts";
 import { renderErrorCodeType, renderErrorsPage } from "./errors-page.ts";
@@ -31,4 +33,5 @@ for (const language of languages) {
   writeFileSync(join(docs, `differences.${ending}`), renderDifferencesPage(differenceGroups, language));
   writeFileSync(join(docs, `commands.${ending}`), renderCommandsPage(commandTable, globalOptionSpecs, language));
 }
+writeFileSync(join(docs, "decisions", "README.md"), renderDecisionsPage(join(docs, "decisions")));
 await writeApiReference(join(docs, "api"));

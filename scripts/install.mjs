@@ -20,8 +20,12 @@ export const buildPackages = [
   "es-module-lexer",
   "esbuild",
   "get-east-asian-width",
+  "github-slugger",
+  "marked",
+  "minisearch",
   "path-browserify",
   "preact",
+  "sugar-high",
   "tar",
   "typescript-7",
 ];

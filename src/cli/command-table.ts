@@ -1,4 +1,6 @@
-/** The table of all commands, in the order in which help lists them. */
+/** The table of all commands, in the groups and the order in which `help --all` lists them. */
+
+import type { Text } from "../platform/i18n/index.ts";
 import type { CommandSpec } from "./command.ts";
 import { blobstoreCommand } from "./commands/blobstore.ts";
 import { bundleCommand } from "./commands/bundle.ts";
@@ -23,6 +25,7 @@ import { completeCommand, completionCommand } from "./commands/completion.ts";
 import { componentCommand } from "./commands/component.ts";
 import { localConfValueCommand } from "./commands/conf-value.ts";
 import { devCommand, devRunCommand } from "./commands/dev.ts";
+import { docsCommand } from "./commands/docs.ts";
 import { doctorCommand } from "./commands/doctor.ts";
 import { drpcCommand } from "./commands/drpc.ts";
 import { explainCommand } from "./commands/explain.ts";
@@ -55,71 +58,87 @@ import { versionCommand } from "./commands/version.ts";
 import { workerCommand } from "./commands/worker.ts";
 import { zkCommand } from "./commands/zk.ts";
 import { zookeeperCommand } from "./commands/zookeeper.ts";
+import { helpGroups } from "./help-texts.ts";
 
 export const commandTable: readonly CommandSpec[] = [
-  quickstartCommand,
-  initCommand,
-  upCommand,
-  downCommand,
-  ...lifecycleCommands,
-  doctorCommand,
-  statusCommand,
-  psCommand,
-  clustersCommand,
-  logsCommand,
-  openCommand,
-  sshCommand,
-  dashboardCommand,
-  faultCommand,
-  allowCommand,
-  scaleCommand,
-  reloadCommand,
-  upgradeCommand,
-  migrateCommand,
-  submitCommand,
-  resultsCommand,
-  listCommand,
-  killCommand,
-  activateCommand,
-  deactivateCommand,
-  rebalanceCommand,
-  getErrorsCommand,
-  monitorCommand,
-  plotCommand,
-  setLogLevelCommand,
-  savepointCommand,
-  blobstoreCommand,
-  newCommand,
-  localCommand,
-  checkCommand,
-  localWorkerCommand,
-  checkWorkerCommand,
-  devCommand,
-  devRunCommand,
-  runCommand,
-  componentCommand,
-  labCommand,
-  classCommand,
-  gradeCommand,
-  simulateCommand,
-  playgroundCommand,
-  nimbusCommand,
-  supervisorCommand,
-  drpcCommand,
-  uiCommand,
-  prometheusCommand,
-  workerCommand,
-  nodeCommand,
-  zookeeperCommand,
-  zkCommand,
-  killWorkersCommand,
-  nodeHealthCheckCommand,
-  localConfValueCommand,
-  remoteConfValueCommand,
-  explainCommand,
-  bundleCommand,
-  pathCommand,
-  completionCommand,
-  completeCommand,
-  versionCommand,
+  ...assignGroup(helpGroups.students, [
+    quickstartCommand,
+    labCommand,
+    docsCommand,
+    playgroundCommand,
+    simulateCommand,
+    explainCommand,
+  ]),
+  ...assignGroup(helpGroups.topology, [
+    newCommand,
+    devCommand,
+    devRunCommand,
+    localCommand,
+    localWorkerCommand,
+    checkCommand,
+    checkWorkerCommand,
+    runCommand,
+    submitCommand,
+    resultsCommand,
+    listCommand,
+    killCommand,
+    savepointCommand,
+    plotCommand,
+  ]),
+  ...assignGroup(helpGroups.cluster, [
+    initCommand,
+    upCommand,
+    downCommand,
+    statusCommand,
+    openCommand,
+    dashboardCommand,
+    logsCommand,
+    faultCommand,
+    doctorCommand,
+    psCommand,
+    clustersCommand,
+    ...lifecycleCommands,
+    zkCommand,
+  ]),
+  ...assignGroup(helpGroups.teachers, [classCommand, gradeCommand, bundleCommand]),
+  ...assignGroup(helpGroups.administrators, [
+    allowCommand,
+    sshCommand,
+    scaleCommand,
+    reloadCommand,
+    upgradeCommand,
+    migrateCommand,
+    pathCommand,
+    completionCommand,
+    completeCommand,
+    versionCommand,
+  ]),
+  ...assignGroup(helpGroups.storm, [
+    activateCommand,
+    deactivateCommand,
+    rebalanceCommand,
+    getErrorsCommand,
+    monitorCommand,
+    setLogLevelCommand,
+    blobstoreCommand,
+    killWorkersCommand,
+    nodeHealthCheckCommand,
+    localConfValueCommand,
+    remoteConfValueCommand,
+  ]),
+  ...assignGroup(helpGroups.daemons, [
+    zookeeperCommand,
+    nimbusCommand,
+    supervisorCommand,
+    drpcCommand,
+    uiCommand,
+    prometheusCommand,
+    workerCommand,
+    nodeCommand,
+    componentCommand,
+  ]),
 ];
+
+function assignGroup(helpGroup: Text, commands: readonly CommandSpec[]): CommandSpec[] {
+  return commands.map((command) => ({ ...command, helpGroup }));
+}

@@ -13,6 +13,8 @@ export interface CommandSpec {
   readonly summary: Text;
   /** More lines for `storm-lab help NAME`. */
   readonly description?: Text;
+  /** The heading under which `help --all` lists it. `command-table.ts` sets it. */
+  readonly helpGroup?: Text;
   /** True: the command is not in the list, because only the program itself starts it. */
   readonly hidden?: boolean;
   /** Help and docs/commands.md show them, and a test parses each. Hidden commands and commands without `run` may have none. */

@@ -5,10 +5,10 @@ export const cliErrorCodes: ErrorCodes = {
   "SL-USAGE": {
     meaning:
       "The words after storm-lab are not a command that it knows, or an argument or option is missing, unknown or not allowed.",
-    hint: "`storm-lab help` lists the commands. `storm-lab help COMMAND` shows the arguments and options of one.",
+    hint: "`storm-lab help --all` lists the commands. `storm-lab help COMMAND` shows the arguments and options of one.",
     zh: {
       meaning: "命令不存在、缺少参数，或选项有误。",
-      hint: "storm-lab help 或 storm-lab help COMMAND 会显示用法。",
+      hint: "storm-lab help --all 或 storm-lab help COMMAND 会显示用法。",
     },
   },
   "SL-EXPLAIN-UNKNOWN": {

@@ -40,6 +40,7 @@ import { labErrorCodes } from "../teaching/lab-engine/error-codes.ts";
 import { simulateErrorCodes } from "../teaching/simulation/error-codes.ts";
 import { checkErrorCodes } from "../teaching/topology-check/error-codes.ts";
 import { toolsErrorCodes } from "../tools/error-codes.ts";
+import { docsErrorCodes } from "../web/docs/error-codes.ts";
 import { plotErrorCodes } from "../web/plot/error-codes.ts";
 import { uiErrorCodes } from "../web/ui/error-codes.ts";
 import { zooKeeperClientErrorCodes } from "../zookeeper/client/error-codes.ts";
@@ -91,6 +92,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     homeworkErrorCodes,
     checkErrorCodes,
     plotErrorCodes,
+    docsErrorCodes,
   ]
     .flatMap((codes) => Object.entries(codes))
     .sort(([a], [b]) => (a < b ? -1 : 1)),

@@ -5,6 +5,7 @@ export const helpTexts = {
   about: { en: "A Storm cluster for a classroom, on this machine.", zh: "在本机运行一个课堂用的 Storm 集群。" },
   versionOption: { en: "print the version", zh: "打印版本" },
   helpCommand: { en: "show the help of a command", zh: "显示一个命令的作用和用法" },
+  allOption: { en: "list all commands and options", zh: "列出所有命令和选项" },
   helpOption: { en: "show this help", zh: "显示作用和用法" },
   usage: { en: "Usage:", zh: "用法：" },
   arguments: { en: "Arguments:", zh: "参数：" },
@@ -15,4 +16,15 @@ export const helpTexts = {
   choices: { en: "one of {choices}", zh: "可选 {choices}" },
   preset: { en: "default: {preset}", zh: "默认 {preset}" },
   variable: { en: "env: {variable}", zh: "环境变量 {variable}" },
+} satisfies Catalogue<string>;
+
+/** The headings in the list of commands. They say who needs the commands. */
+export const helpGroups = {
+  students: { en: "Students:", zh: "学生：" },
+  topology: { en: "Your own topology:", zh: "你自己的 topology：" },
+  cluster: { en: "Your cluster:", zh: "你的集群：" },
+  teachers: { en: "Teachers:", zh: "教师：" },
+  administrators: { en: "Administrators:", zh: "管理员：" },
+  storm: { en: "More commands of Storm:", zh: "Storm 的其他命令：" },
+  daemons: { en: "Daemons, which storm-lab up starts for you:", zh: "守护进程（storm-lab up 会替你启动）：" },
 } satisfies Catalogue<string>;

@@ -1,4 +1,5 @@
 /** Imports an exported bundle into an empty folder, without a network, npm or the machine's Node, and runs it there. */
+import { assertServesDocs, docsArgs } from "./served-docs.ts";
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
@@ -60,6 +61,8 @@ describe("a bundle for a classroom without a network", () => {
     });
     await counting.assertExit(0, timeouts.cluster);
     assert.match(counting.stdout, /"a":3/);
+    await using docs = startProcess(program, docsArgs, { cwd, env });
+    await assertServesDocs(docs);
   });
 
   const skip =

@@ -1,4 +1,5 @@
 /** Tests what a shell sees of the command: output, exit codes, pipes and colours. */
+
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
@@ -10,6 +11,7 @@ import {
   startStormLab,
   timeouts,
 } from "../kit/index.ts";
+import { assertServesDocs, docsArgs } from "./served-docs.ts";
 
 const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
 
@@ -19,6 +21,11 @@ describe("the command in a shell", () => {
     await child.assertExit(0, timeouts.process);
     assert.match(child.stdout, /Usage: storm-lab/);
     assert.equal(child.stderr, "");
+  });
+
+  it("serves the documents", async () => {
+    await using child = startStormLab(docsArgs);
+    await assertServesDocs(child);
   });
 
   it("exits quietly when the reader closes the pipe early", { skip: posixOnly("bash") }, async () => {

@@ -16,7 +16,7 @@ import { dirname, join } from "../../src/platform/base/paths.ts";
 import { knownKeys } from "../../src/storm/conf/index.ts";
 import { features } from "../../src/storm/user-code/index.ts";
 import { differenceGroups } from "../differential/differences/index.ts";
-import { readExamples, testedExamples } from "../e2e/topologies-page.ts";
+import { readExamples, testedExamples, topologyPages } from "../e2e/topologies-page.ts";
 import { assertEvery, repositoryRoot } from "../kit/index.ts";
 import { modules } from "./modules.ts";
 import { codeFiles, read, textFiles } from "./repository.ts";
@@ -187,7 +187,7 @@ describe("documents", () => {
   });
 
   it("in docs/decisions have a unique number, a well-formed name and at most 40 lines", () => {
-    const names = readdirSync(join(repositoryRoot, "docs", "decisions"));
+    const names = readdirSync(join(repositoryRoot, "docs", "decisions")).filter((name) => name !== "README.md");
     assert.deepEqual(
       names.filter((name) => !/^\d{3}-[a-z0-9-]+\.md$/.test(name)),
       [],
@@ -214,9 +214,9 @@ describe("docs/topologies.zh.md", () => {
     [...read(path).matchAll(/^```[\s\S]*?^```|^#+(?= )/gm)].map(([part]) => part.replace(/(^| )\/\/ .*$/gm, "$1//"));
 
   it("has the headings and code blocks of docs/topologies.md, in the same order", () => {
-    const english = readOutline("docs/topologies.md");
-    assert.ok(english.length > 20);
-    assert.deepEqual(readOutline("docs/topologies.zh.md"), english);
+    assert.ok(topologyPages.flatMap(readOutline).length > 40);
+    for (const path of topologyPages)
+      assert.deepEqual(readOutline(path.replace(/md$/, "zh.md")), readOutline(path), path);
   });
 });
 

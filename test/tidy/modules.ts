@@ -250,6 +250,7 @@ export const modules: readonly Module[] = [
     entryPoints: ["index.ts"],
   },
   { path: "src/web/page", mayImport: ["client", "i18n", "simulation"], entryPoints: [] },
+  { path: "src/web/docs", mayImport: ["base", "runtime", "i18n", "http"], entryPoints: ["index.ts"] },
   { path: "src/web/plot", mayImport: ["base", "i18n", "client", "tui"], entryPoints: ["index.ts"] },
   {
     path: "provision/migrate",
@@ -415,6 +416,7 @@ export const modules: readonly Module[] = [
       "i18n",
       "tui",
       "plot",
+      "docs",
       "lab-engine",
       "homework",
       "classroom",

@@ -77,6 +77,7 @@ export type ErrorCode =
   | "SL-DATABASE-REFUSED"
   | "SL-DEADLINE"
   | "SL-DISK-FULL"
+  | "SL-DOCS-PAGE"
   | "SL-DOCTOR-ADMIN-PORT"
   | "SL-DOCTOR-CLOCK"
   | "SL-DOCTOR-CLUSTER-FILE"

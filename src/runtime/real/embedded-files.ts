@@ -4,7 +4,7 @@
  */
 import { getRawAsset } from "node:sea";
 
-export type EmbeddedGroup = "program" | "source-maps" | "package";
+export type EmbeddedGroup = "program" | "source-maps" | "package" | "docs";
 
 export function readEmbeddedFiles(group: EmbeddedGroup): ReadonlyMap<string, Buffer> {
   return splitFiles(Buffer.from(getRawAsset(group)));

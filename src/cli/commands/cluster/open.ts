@@ -2,9 +2,10 @@
 
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
 import { exitCodes, getErrorMessage, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
-import { loopbackAddress, platform, type Runtime, waitForAbort } from "../../../runtime/index.ts";
+import { loopbackAddress, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
+import { openBrowser } from "../open-browser.ts";
 import { getCommandTranslator, printResult, warn } from "../texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
@@ -51,24 +52,6 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
   // Some browsers end only when their window is closed.
   void show(`http://${loopbackAddress}:${forward.port}/`);
   await waitForAbort(context.interrupted);
-}
-
-const browserCommands: Partial<Record<NodeJS.Platform, readonly string[]>> = {
-  darwin: ["open"],
-  win32: ["rundll32", "url.dll,FileProtocolHandler"],
-};
-
-/** Returns what went wrong. Null: nothing did. */
-async function openBrowser(runtime: Runtime, url: string): Promise<string | null> {
-  const { BROWSER: own = "" } = process.env;
-  const [program = "", ...args] = own !== "" ? [own] : (browserCommands[platform] ?? ["xdg-open"]);
-  try {
-    const child = await runtime.processes.spawn({ program, args: [...args, url], detached: true, output: "pipe" });
-    const { code } = await child.exited;
-    return code === 0 ? null : `${program} ended with ${code}`;
-  } catch (error) {
-    return getErrorMessage(error);
-  }
 }
 
 /** Returns the URL of the cluster's first UI. Throws SL-CLUSTER-TARGET and SL-CLUSTER-OTHER. */

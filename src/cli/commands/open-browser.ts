@@ -1,0 +1,21 @@
+/** Starts the user's browser. */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { platform, type Runtime } from "../../runtime/index.ts";
+
+const browserCommands: Partial<Record<NodeJS.Platform, readonly string[]>> = {
+  darwin: ["open"],
+  win32: ["rundll32", "url.dll,FileProtocolHandler"],
+};
+
+/** Returns what went wrong. Null: nothing did. */
+export async function openBrowser(runtime: Runtime, url: string): Promise<string | null> {
+  const { BROWSER: own = "" } = process.env;
+  const [program = "", ...args] = own !== "" ? [own] : (browserCommands[platform] ?? ["xdg-open"]);
+  try {
+    const child = await runtime.processes.spawn({ program, args: [...args, url], detached: true, output: "pipe" });
+    const { code } = await child.exited;
+    return code === 0 ? null : `${program} ended with ${code}`;
+  } catch (error) {
+    return getErrorMessage(error);
+  }
+}

@@ -1,0 +1,86 @@
+/** Holds the files of the web site, and knows which page a reader gets in each language. A page is parsed when it is first needed. */
+import { must } from "../../platform/base/index.ts";
+import { dirname } from "../../platform/base/paths.ts";
+import type { Language } from "../../platform/i18n/index.ts";
+import { type LinkResolver, type Page, parsePage } from "./markdown.ts";
+import {
+  formatUrl,
+  getPageLanguage,
+  isPage,
+  isSourcePath,
+  type LinkTarget,
+  parseLink,
+  translatePath,
+} from "./page-paths.ts";
+
+export class Documents {
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  readonly #pages = new Map<string, Page>();
+
+  /** `files` is the result of `collectDocumentFiles`. */
+  constructor(files: ReadonlyMap<string, Uint8Array>) {
+    this.files = files;
+  }
+
+  getText(path: string): string {
+    return new TextDecoder().decode(must(this.files.get(path), path)).replaceAll("\r\n", "\n");
+  }
+
+  getPage(path: string): Page {
+    const page = this.#pages.get(path) ?? parsePage(this.getText(path));
+    this.#pages.set(path, page);
+    return page;
+  }
+
+  /** Returns the translation of a page, or its original if there is none. */
+  selectTranslation(path: string, language: Language): string {
+    const candidates = [translatePath(path, language), translatePath(path, "en")];
+    return candidates.find((candidate) => this.files.has(candidate)) ?? path;
+  }
+
+  /** Returns the paths of the files directly in a folder. */
+  listFolder(folder: string): string[] {
+    return [...this.files.keys()].filter((path) => dirname(path) === folder);
+  }
+
+  /** Returns the file or folder that is shown for `path`. A folder with a README shows that. Null: there is nothing. */
+  findPath(path: string): string | null {
+    const file = [path, `${path}/README.md`].find((candidate) => this.files.has(candidate));
+    return file ?? (this.listFolder(path).length > 0 ? path : null);
+  }
+
+  /** Resolves the links of the page `from`, so that the reader stays in `language`. */
+  createLinkResolver(from: string, language: Language): LinkResolver {
+    const isTranslation = (path: string) => path !== from && translatePath(path, "en") === translatePath(from, "en");
+    return {
+      resolveLink: (href) => {
+        const target = parseLink(from, href);
+        if (target === null) return href;
+        const path = this.findPath(target.path);
+        if (path === null) return null;
+        return this.#formatLinkUrl({ ...target, path }, isTranslation(path) ? getPageLanguage(path) : language);
+      },
+      resolveCode: (path) =>
+        isSourcePath(path) && this.files.has(path) ? formatUrl(language, { path, anchor: "" }) : null,
+      isTranslation: (href) => isTranslation(parseLink(from, href)?.path ?? from),
+    };
+  }
+
+  #formatLinkUrl({ path, anchor }: LinkTarget, language: Language): string {
+    // GitHub marks a range of lines. Here the link leads to its first line.
+    if (!isPage(path)) return formatUrl(language, { path, anchor: anchor.replace(/-L\d+$/, "") });
+    const shown = this.selectTranslation(path, language);
+    if (shown === path || anchor === "") return formatUrl(language, { path, anchor });
+    const translated = this.#translateAnchor(anchor, path, shown);
+    if (translated === undefined) return formatUrl(getPageLanguage(path), { path, anchor });
+    return formatUrl(language, { path, anchor: translated });
+  }
+
+  /** A translation has the headings of its original in the same order. Undefined: this one has not. */
+  #translateAnchor(anchor: string, from: string, to: string): string | undefined {
+    const original = this.getPage(from).sections;
+    const translated = this.getPage(to).sections;
+    if (original.length !== translated.length) return undefined;
+    return translated[original.findIndex((section) => section.anchor === anchor)]?.anchor;
+  }
+}

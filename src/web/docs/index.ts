@@ -1,0 +1,5 @@
+/** Shows the Markdown documents as a web site with navigation and search (docs/decisions/106). */
+export { collectDocumentFiles } from "./collect-files.ts";
+export { Documents } from "./documents.ts";
+export { listNavigationPaths } from "./navigation.ts";
+export { findPageUrl, serveDocuments } from "./serve.ts";

@@ -1,0 +1,56 @@
+/** The rules for the paths of documents. Each path starts at the root of the repository, such as `docs/book/03-acking.md`. Pure. */
+import { dirname, join } from "../../platform/base/paths.ts";
+import type { Language } from "../../platform/i18n/index.ts";
+
+/** This page lists all others. The navigation is made from it. */
+export const contentsPath = "docs/README.md";
+export const stylesheetPath = "src/web/docs/docs.css";
+
+export interface LinkTarget {
+  readonly path: string;
+  /** Without `#`. Empty: the link leads to the top. */
+  readonly anchor: string;
+}
+
+export function isPage(path: string): boolean {
+  return path.endsWith(".md");
+}
+
+export function getPageLanguage(path: string): Language {
+  return /[./]zh\.md$/.test(path) ? "zh" : "en";
+}
+
+/** Returns where the page would be in `language`. A document is `NAME.md` and `NAME.zh.md`; a lab is `en.md` and `zh.md`. */
+export function translatePath(path: string, language: Language): string {
+  if (!isPage(path)) return path;
+  if (/^labs\/.*[./](en|zh)\.md$/.test(path) && !path.includes("README"))
+    return path.replace(/\w+\.md$/, `${language}.md`);
+  return path.replace(/(\.zh)?\.md$/, language === "zh" ? ".zh.md" : ".md");
+}
+
+/** `href` is a link in the page `from`. Null: it leads out of the repository. */
+export function parseLink(from: string, href: string): LinkTarget | null {
+  if (/^([a-z][a-z+.-]*:|\/)/i.test(href)) return null;
+  const [file = "", anchor = ""] = href.split("#").map(decodeUrlPart);
+  const path = file === "" ? from : join(dirname(from), file).replace(/\/$/, "");
+  return path.startsWith("..") ? null : { path, anchor };
+}
+
+/** True for code such as `src/storm/executor/acker.ts`, which becomes a link to that file. */
+export function isSourcePath(code: string): boolean {
+  return /^(src|provision)(\/[\w-]+)+\.ts$/.test(code);
+}
+
+/** Both languages of a page have the same path in their URL. */
+export function formatUrl(language: Language, { path, anchor }: LinkTarget): string {
+  return encodeURI(`/${language}/${translatePath(path, "en")}${anchor === "" ? "" : `#${anchor}`}`);
+}
+
+/** Text that is no valid percent-encoding stays as it is. */
+export function decodeUrlPart(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

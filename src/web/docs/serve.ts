@@ -1,0 +1,151 @@
+/** Serves the documents to a browser on this machine. A URL is `/LANGUAGE/PATH`, with the path that the file has in the repository. */
+
+import {
+  errorResponse,
+  type HttpBytes,
+  type HttpResponse,
+  type HttpServer,
+  serveHttp,
+} from "../../network/http/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, suggestCommand } from "../../platform/base/index.ts";
+import { extname } from "../../platform/base/paths.ts";
+import { type Language, languages } from "../../platform/i18n/index.ts";
+import { loopbackAddress, type Runtime } from "../../runtime/index.ts";
+import { renderFolder, renderNotFound, renderPage, renderSearchResults, renderSourceFile } from "./articles.ts";
+import type { Documents } from "./documents.ts";
+import { type Article, type PageRequest, renderLayout } from "./layout.ts";
+import { buildNavigation, listNavigationPaths, type NavigationGroup } from "./navigation.ts";
+import { contentsPath, decodeUrlPart, formatUrl, getPageLanguage, isPage, translatePath } from "./page-paths.ts";
+import { SearchIndex } from "./search.ts";
+
+export interface DocumentServerOptions {
+  /** 0: any free port. */
+  readonly port: number;
+  /** The language for a URL that names none. */
+  readonly language: Language;
+}
+
+const frontPagePath = "docs/book/README.md";
+const connectionsMax = 100;
+const queryLengthMax = 200;
+/** The browser may run no script, and load nothing from elsewhere. Source: Content Security Policy Level 3. */
+const policy =
+  "default-src 'none'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; form-action 'self'; base-uri 'none'";
+/** These files are sent as they are. Any other is shown as source. */
+const contentTypes = new Map([
+  [".css", "text/css;charset=utf-8"],
+  [".png", "image/png"],
+  [".svg", "image/svg+xml"],
+]);
+
+/** Listens on loopback. Rejects with SL-HTTP-LISTEN. */
+export function serveDocuments(
+  runtime: Runtime,
+  documents: Documents,
+  options: DocumentServerOptions,
+): Promise<HttpServer> {
+  const router = new Router(documents, options.language);
+  return serveHttp(runtime, {
+    name: "storm-lab docs",
+    portKey: "--port",
+    host: loopbackAddress,
+    port: options.port,
+    names: [],
+    bodyBytesMax: 0,
+    connectionsMax,
+    headers: { "Content-Security-Policy": policy, "X-Content-Type-Options": "nosniff" },
+    handler: ({ target }, answer) => {
+      try {
+        answer(router.respond(target));
+      } catch (error) {
+        answer(errorResponse(500, getErrorMessage(error), "Internal Error"));
+      }
+      return null;
+    },
+  });
+}
+
+/**
+ * Returns the path of the URL for what a user has typed, such as `book/03-acking`, `docs/install.md#on-windows` or `acking`. An empty name
+ * means the front page. Throws SL-DOCS-PAGE.
+ */
+export function findPageUrl(documents: Documents, name: string, language: Language): string {
+  if (name === "") return `/${language}/`;
+  const [typed = "", anchor = ""] = name.replaceAll("\\", "/").split("#");
+  const stem = typed.replace(/\/$/, "");
+  const exact = [`docs/${stem}.md`, `docs/${stem}`, `${stem}.md`, stem].map((path) => documents.findPath(path));
+  const numbered = [...documents.files.keys()].filter((path) => path.replace(/^.*\/\d+-/, "") === `${stem}.md`);
+  const path = [...exact, ...numbered].find((candidate) => candidate !== null);
+  if (path === undefined) throw unknownPageError(name);
+  const url = documents.createLinkResolver("index", language).resolveLink(`${path}#${anchor}`);
+  return url === null || getPageLanguage(path) === "zh" ? formatUrl(getPageLanguage(path), { path, anchor }) : url;
+}
+
+class Router {
+  readonly #documents: Documents;
+  readonly #defaultLanguage: Language;
+  readonly #navigations: Partial<Record<Language, NavigationGroup[]>> = {};
+  readonly #indexes: Partial<Record<Language, SearchIndex>> = {};
+
+  constructor(documents: Documents, defaultLanguage: Language) {
+    this.#documents = documents;
+    this.#defaultLanguage = defaultLanguage;
+  }
+
+  respond(target: string): HttpResponse | HttpBytes {
+    const { pathname, searchParams } = new URL(target, "http://localhost");
+    const [, first, ...rest] = decodeUrlPart(pathname).split("/");
+    const language = languages.find((each) => each === first) ?? this.#defaultLanguage;
+    const named = rest.join("/") || (this.#documents.findPath(frontPagePath) ?? contentsPath);
+    if (named === "search") return this.#search(language, (searchParams.get("q") ?? "").slice(0, queryLengthMax));
+    const path = this.#documents.findPath(named);
+    if (path === null) return this.#show(renderNotFound(language), { language, path: contentsPath, query: "" }, 404);
+    const bytes = this.#documents.files.get(path);
+    const contentType = contentTypes.get(extname(path));
+    if (bytes !== undefined && contentType !== undefined) return createBytesResponse(bytes, contentType);
+    return this.#show(this.#renderArticle(path, language), { language, path: translatePath(path, "en"), query: "" });
+  }
+
+  #renderArticle(path: string, language: Language): Article {
+    if (!this.#documents.files.has(path)) return renderFolder(this.#documents, path, language);
+    return isPage(path) ? renderPage(this.#documents, path, language) : renderSourceFile(this.#documents, path);
+  }
+
+  #search(language: Language, query: string): HttpResponse {
+    this.#indexes[language] ??= new SearchIndex(
+      this.#documents,
+      listNavigationPaths(this.#documents, language),
+      language,
+    );
+    const article = renderSearchResults(query, this.#indexes[language].search(query), language);
+    return this.#show(article, { language, path: "search", query });
+  }
+
+  #show(article: Article, request: PageRequest, status = 200): HttpResponse {
+    const body = renderLayout(article, request, this.#getNavigation(request.language));
+    return { status, contentType: "text/html;charset=utf-8", body };
+  }
+
+  #getNavigation(language: Language): NavigationGroup[] {
+    this.#navigations[language] ??= buildNavigation(this.#documents, language);
+    return this.#navigations[language];
+  }
+}
+
+function createBytesResponse(bytes: Uint8Array, contentType: string): HttpBytes {
+  const read = async (position: number, max: number) => bytes.subarray(position, position + max);
+  return { status: 200, contentType, length: bytes.length, read, close: () => {} };
+}
+
+function unknownPageError(name: string): StormLabError {
+  return new StormLabError({
+    code: "SL-DOCS-PAGE",
+    what: { en: `there is no page ${JSON.stringify(name)}`, zh: `没有 ${JSON.stringify(name)} 这一页` },
+    why: {
+      en: "a page has the name of its file in docs/, such as install or book/03-acking",
+      zh: "页面的名字就是它在 docs/ 里的文件名，例如 install 或 book/03-acking",
+    },
+    hint: suggestCommand("storm-lab docs"),
+    exitCode: exitCodes.usage,
+  });
+}

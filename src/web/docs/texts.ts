@@ -1,0 +1,18 @@
+/** The texts around the pages. */
+import type { Catalogue } from "../../platform/i18n/index.ts";
+
+export const texts = {
+  search: { en: "Search", zh: "搜索" },
+  contents: { en: "Contents", zh: "目录" },
+  allDocuments: { en: "All documents", zh: "全部文档" },
+  onThisPage: { en: "On this page", zh: "本页内容" },
+  previous: { en: "Previous", zh: "上一页" },
+  next: { en: "Next", zh: "下一页" },
+  neighbours: { en: "Previous and next page", zh: "上一页和下一页" },
+  otherLanguage: { en: "中文", zh: "English" },
+  untranslated: { en: "This page exists only in Chinese.", zh: "这一页只有英文版。" },
+  results: { en: "Results for “{query}”", zh: "“{query}”的搜索结果" },
+  noResults: { en: "No page has these words. Try other words.", zh: "没有页面包含这些词。请换几个词试试。" },
+  notFound: { en: "There is no such page", zh: "没有这一页" },
+  notFoundHint: { en: "Search for it, or look into the contents.", zh: "请搜索，或者查看目录。" },
+} satisfies Catalogue<string>;

@@ -1,0 +1,59 @@
+/** Checks that the web site of the documents reaches every page, and that links lead to headings that exist. */
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { describe, it } from "node:test";
+import { renderDecisionsPage } from "../../scripts/decisions-page.ts";
+import { dirname, join } from "../../src/platform/base/paths.ts";
+import type { Language } from "../../src/platform/i18n/index.ts";
+import { realFileSystem } from "../../src/runtime/index.ts";
+import { collectDocumentFiles, Documents, listNavigationPaths } from "../../src/web/docs/index.ts";
+import { repositoryRoot } from "../kit/index.ts";
+import { read, textFiles } from "./repository.ts";
+
+const documents = new Documents(await collectDocumentFiles(realFileSystem, repositoryRoot));
+const listPaths = (language: Language) => listNavigationPaths(documents, language);
+
+describe("the navigation of storm-lab docs", () => {
+  it("has every page of docs/ once; add a new one to docs/README.md", () => {
+    const pages = textFiles.map(({ path }) => path).filter((path) => /^docs\/.*(?<!\.zh)\.md$/.test(path));
+    const listed = ["docs/README.md", ...listPaths("en").filter((path) => path.startsWith("docs/"))];
+    assert.deepEqual(listed.sort(), pages.sort());
+  });
+
+  it("is the same in Chinese; add a new page to docs/README.zh.md, too", () => {
+    assert.deepEqual(listPaths("zh"), listPaths("en"));
+  });
+
+  it("has the titles of the decisions in their index (npm run docs)", () => {
+    assert.equal(read("docs/decisions/README.md"), renderDecisionsPage(join(repositoryRoot, "docs", "decisions")));
+  });
+});
+
+describe("links between pages", () => {
+  const hasAnchor = (path: string, anchor: string) =>
+    documents.getPage(path).sections.some((section) => section.anchor === anchor) ||
+    documents.getText(path).includes(`<a id="${anchor}">`);
+
+  it("name only anchors that exist", () => {
+    const links = [...documents.files.keys()]
+      .filter((path) => path.endsWith(".md"))
+      .flatMap((from) =>
+        documents.getPage(from).sections.flatMap(({ links }) => links.map(({ href }) => ({ from, href }))),
+      )
+      .filter(({ href }) => /^([\w./-]+\.md)?#/.test(href));
+    const broken = links.filter(({ from, href }) => {
+      const [file = "", anchor = ""] = href.split("#");
+      return !hasAnchor(file === "" ? from : join(dirname(from), file), decodeURIComponent(anchor));
+    });
+    assert.deepEqual(broken, []);
+    assert.ok(links.length > 100);
+  });
+});
+
+describe("the README", () => {
+  it("names the number of labs", () => {
+    const count = readdirSync(join(repositoryRoot, "labs")).filter((name) => /^\d\d-/.test(name)).length;
+    assert.deepEqual(read("README.md").match(/\d+ labs/g), [`${count} labs`]);
+    assert.deepEqual(read("README.zh.md").match(/\d+ 个实验/g), [`${count} 个实验`]);
+  });
+});

@@ -1,0 +1,138 @@
+/** Tests `storm-lab docs` in a browser that can reach nothing else. */
+import assert from "node:assert/strict";
+import { after, before, describe, it } from "node:test";
+import { assertEvery, type RunningProcess, startStormLab, timeouts } from "../kit/index.ts";
+import { assertAccessible, type Page, TestBrowser, webSkipped } from "./browser.ts";
+
+const phone = { viewport: { width: 360, height: 720 } };
+/** Nothing listens on this port, so each request that is not for this machine fails. */
+const withoutNetwork = { proxy: { server: "http://127.0.0.1:1", bypass: "127.0.0.1" } };
+const samples = [
+  "en/",
+  "zh/",
+  "en/docs/architecture.md",
+  "zh/docs/topologies/02-groupings.md",
+  "zh/docs/api/storm-lab/classes/TopologyBuilder.md",
+  "en/src/storm/executor/acker.ts",
+  "zh/search?q=窗口",
+  "en/no-such-page",
+];
+
+describe("storm-lab docs", { skip: webSkipped }, () => {
+  let server: RunningProcess;
+  let browser: TestBrowser;
+  let origin = "";
+  const open = (path: string, options = {}) => browser.open(`${origin}/${path}`, { ...withoutNetwork, ...options });
+
+  before(async () => {
+    server = startStormLab(["docs", "--no-open"]);
+    const [url] = await server.waitForLine(/^http:.*/, timeouts.command);
+    origin = new URL(url).origin;
+    browser = await TestBrowser.launch();
+  });
+
+  after(async () => {
+    await server[Symbol.asyncDispose]();
+    // A request for another machine would be among the complaints, as a breach of the pages' policy.
+    await browser[Symbol.asyncDispose]();
+  });
+
+  it("finds English words, and leads to their section", async () => {
+    const page = await open("en/");
+    await search(page, "last tick exhausted");
+    await page.locator(".results a").first().click();
+    assert.equal(await readText(page, ":target"), "The end, and results");
+  });
+
+  it("finds Chinese words inside a sentence, and leads to their section", async () => {
+    const page = await open("zh/");
+    await search(page, "状态会丢失");
+    assert.match(await readText(page, ".results"), /替换运行中的 topology › 状态会丢失的时候/);
+    await page.getByRole("link", { name: "› 状态会丢失的时候" }).click();
+    assert.equal(await readText(page, ":target"), "状态会丢失的时候");
+  });
+
+  it("switches the language, and stays on the page", async () => {
+    const page = await open("en/docs/topologies/02-groupings.md");
+    await page.getByRole("link", { name: "中文" }).click();
+    await page.getByRole("heading", { name: "选择 grouping", level: 1 }).waitFor();
+    await page.getByRole("link", { name: "下一页" }).click();
+    await page.getByRole("heading", { name: "查看结果", level: 1 }).waitFor();
+  });
+
+  it("shows the source file that a page names", async () => {
+    const page = await open("en/docs/architecture.md");
+    await page.getByRole("link", { name: "src/storm/executor/acker.ts" }).first().click();
+    assert.match(await readText(page, "pre.source"), /export class Acker/);
+  });
+
+  it("has no broken link, image or anchor in either language", async () => {
+    const page = await open("en/");
+    const idsByUrl = new Map<string, readonly string[]>();
+    const sourceByLink = new Map([[`${origin}/en/`, "the start"]]);
+    const broken: string[] = [];
+    for (const [link, source] of sourceByLink) {
+      const [url = "", anchor] = link.split("#");
+      if (!idsByUrl.has(url)) {
+        const { ids, links } = await readLinks(page, url, source);
+        idsByUrl.set(url, ids);
+        for (const found of links)
+          if (found.startsWith(origin) && !sourceByLink.has(found)) sourceByLink.set(found, url);
+      }
+      if (anchor !== undefined && !idsByUrl.get(url)?.includes(decodeURIComponent(anchor)))
+        broken.push(`${source}: ${link}`);
+    }
+    assert.deepEqual(broken, []);
+    assertEvery(["zh/docs/decisions/084-the-first-install-is-small.md", "en/docs/architecture.svg"], (path) =>
+      idsByUrl.has(`${origin}/${path}`),
+    );
+  });
+
+  it("fits a phone, where a link leads to the contents", async () => {
+    const page = await open("en/", phone);
+    await page.getByRole("link", { name: "Contents", exact: true }).click();
+    assert.ok(((await page.locator("#site-contents").boundingBox())?.y ?? Infinity) < phone.viewport.height);
+    for (const path of [...samples, "en/docs/commands.md", "en/docs/storm-yaml.md"]) {
+      await page.goto(`${origin}/${path}`);
+      assert.equal(await page.evaluate("document.documentElement.scrollWidth"), phone.viewport.width, path);
+    }
+    await page.goto(`${origin}/zh/`);
+    await assertAccessible(page);
+  });
+
+  for (const colorScheme of ["light", "dark"]) {
+    it(`is accessible in ${colorScheme} colours`, async () => {
+      const page = await open("en/", { colorScheme });
+      for (const path of samples) {
+        await page.goto(`${origin}/${path}`);
+        await assertAccessible(page);
+      }
+    });
+  }
+});
+
+async function readText(page: Page, selector: string): Promise<string> {
+  return (await page.locator(selector).textContent()) ?? "";
+}
+
+async function search(page: Page, words: string): Promise<void> {
+  await page.getByRole("searchbox").fill(words);
+  await page.keyboard.press("Enter");
+  await page.locator(".results").waitFor();
+}
+
+/** The browser parses the page without drawing it, which is much faster for a thousand pages. */
+async function readLinks(page: Page, url: string, source: string): Promise<{ ids: string[]; links: string[] }> {
+  const response = await fetch(url);
+  const html = await response.text();
+  assert.equal(response.status, 200, `${source}: ${url}`);
+  if (!response.headers.get("content-type")?.startsWith("text/html")) return { ids: [], links: [] };
+  return page.evaluate(`{
+    const parsed = new DOMParser().parseFromString(${JSON.stringify(html)}, "text/html");
+    const getTarget = (element) => element.getAttribute("href") ?? element.getAttribute("src");
+    ({
+      ids: [...parsed.querySelectorAll("[id]")].map(({ id }) => id),
+      links: [...parsed.querySelectorAll("[href], [src]")].map((element) => new URL(getTarget(element), ${JSON.stringify(url)}).href),
+    });
+  }`);
+}
