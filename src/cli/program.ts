@@ -21,9 +21,10 @@ import type {
   Terminal,
 } from "./command.ts";
 import { type GlobalOptionSpec, globalOptionSpecs } from "./global-options.ts";
-import { helpTexts } from "./help-texts.ts";
+import { helpGroups, helpTexts } from "./help-texts.ts";
 import { parseArguments, parseOptions, type RawValue } from "./parse-input.ts";
 import { reorderArgs } from "./reorder-args.ts";
+import { renderShortHelp } from "./short-help.ts";
 import { normalizeScriptArgs } from "./storm-script.ts";
 import { usageError } from "./usage-error.ts";
 
@@ -51,7 +52,9 @@ export async function parseCommandLine(
     .description(help.t("about"))
     .usage("[options] <command>")
     .version(`storm-lab ${version}`, "-V, --version", help.t("versionOption"))
+    .commandsGroup(helpGroups.students[language])
     .helpCommand("help [command]", help.t("helpCommand"));
+  if (!argv.includes("--all")) program.helpInformation = () => renderShortHelp(language);
   for (const spec of globalOptionSpecs) program.addOption(buildOption(spec, help));
   const onSelect = (spec: CommandSpec, input: ParsedInput): void => {
     invocation = { spec, input, globals: toGlobalOptions(program.opts(), env) };
@@ -173,6 +176,7 @@ function buildCommand(spec: CommandSpec, chosen: SelectHandler, help: HelpContex
   const command = createCommand(spec.name, help, passedOn)
     .summary(spec.summary[language])
     .description((spec.description ?? spec.summary)[language]);
+  if (spec.helpGroup !== undefined) command.helpGroup(spec.helpGroup[language]);
   for (const { name, summary } of args) command.addArgument(new Argument(name, summary[language]));
   for (const option of options) if (option.passedOn !== true) command.addOption(buildOption(option, help));
   if (spec.subcommands !== undefined) command.helpCommand("help [command]", help.t("helpCommand"));

@@ -99,7 +99,13 @@ function listCommands({ specs }: Position, table: readonly CommandSpec[]): reado
 }
 
 function createHelpSpec(table: readonly CommandSpec[]): CommandSpec {
-  return { name: "help", summary: helpTexts.helpCommand, hidden: true, subcommands: table };
+  return {
+    name: "help",
+    summary: helpTexts.helpCommand,
+    hidden: true,
+    subcommands: table,
+    options: [{ flags: "--all", summary: helpTexts.allOption }],
+  };
 }
 
 function listOptions({ specs }: Position): readonly OptionSpec[] {

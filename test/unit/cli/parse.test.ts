@@ -1,11 +1,14 @@
 /** Checks that words become a command, its input and the global options, or a usage error. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { CommandSpec } from "../../../src/cli/command.ts";
+import { commandTable } from "../../../src/cli/command-table.ts";
 import { parseCommandLine, parseGlobalsForError } from "../../../src/cli/program.ts";
 import { findMisplacedShortOptions } from "../../../src/cli/reorder-args.ts";
 import { type ErrorCode, isStormLabError, StormLabError } from "../../../src/platform/base/index.ts";
 import { displayWidth } from "../../../src/platform/i18n/index.ts";
+import { assertEvery } from "../../kit/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const run = async (): Promise<number> => 0;
@@ -177,13 +180,42 @@ describe("the command-line parser", () => {
 });
 
 describe("help", () => {
-  it("lists the commands, without internal ones", async () => {
-    for (const args of [[], ["--help"], ["help"], ["--ascii"]]) {
+  for (const language of ["en", "zh"]) {
+    it(`fits one screen in ${language}, begins with the students, and names only commands that exist`, async () => {
+      for (const args of [[], ["--help"], ["help"], ["--ascii"]]) {
+        const terminal = createRecordedTerminal();
+        assert.equal(
+          await parseCommandLine(args, commandTable, "1.2.3", terminal, { STORM_LAB_LANG: language }),
+          undefined,
+        );
+        // The last line is for the prompt.
+        const lines = terminal.text.split("\n");
+        assert.ok(lines.length <= 24, terminal.text);
+        assertEvery(lines, (line) => displayWidth(line) < 80);
+        assert.match(lines[2] ?? "", /^(Students:|学生：)$/);
+        const named = lines.flatMap((line) => /^ {2}(\w+(?:, \w+)*)/.exec(line)?.[1]?.split(", ") ?? []);
+        assertEvery(named, (name) => commandTable.some((spec) => spec.name === name));
+      }
+    });
+  }
+
+  it("lists all commands with --all, without internal ones", async () => {
+    for (const args of [
+      ["help", "--all"],
+      ["--help", "--all"],
+    ]) {
       const terminal = createRecordedTerminal();
       assert.equal(await parseCommandLine(args, table, "1.2.3", terminal, {}), undefined);
       assert.match(terminal.text, /local .*run a topology/);
       assert.doesNotMatch(terminal.text, /secret/);
     }
+  });
+
+  it("has a group for each command with --all, students first and daemons last", async () => {
+    const terminal = createRecordedTerminal();
+    await parseCommandLine(["help", "--all"], commandTable, "1.2.3", terminal, {});
+    assert.match(terminal.text, /\nStudents:\n {2}quickstart [\s\S]*\nDaemons.*:\n {2}zookeeper /);
+    assert.doesNotMatch(terminal.text, /^Commands:/m);
   });
 
   it("explains one command", async () => {
