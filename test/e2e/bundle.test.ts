@@ -1,10 +1,11 @@
 /** Imports an exported bundle into an empty folder, without a network, npm or the machine's Node, and runs it there. */
-import { assertServesDocs, docsArgs } from "./served-docs.ts";
+
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, startProcess, startStormLab, timeouts } from "../kit/index.ts";
+import { assertServesDocs, docsArgs } from "./served-docs.ts";
 
 describe("a bundle for a classroom without a network", () => {
   it("is exported, verified and imported, and the imported copy runs a word count", async () => {

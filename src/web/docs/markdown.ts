@@ -15,7 +15,7 @@ export interface Section {
   /** 1 for the title, up to 6. */
   readonly depth: number;
   readonly anchor: string;
-  /** Without markup. */
+  /** Without markup, and without paragraphs that are only a link. */
   readonly text: string;
   readonly links: readonly { readonly href: string; readonly text: string }[];
 }
@@ -41,7 +41,12 @@ export function parsePage(markdown: string): Page {
   const sections = headings.map(({ token, index }, position): Section => {
     const body = tokens.slice(index + 1, headings[position + 1]?.index);
     const heading = toPlainText(token);
-    const text = body.map(toPlainText).join(" ").replaceAll(/\s+/g, " ");
+    const text = body
+      .filter((block) => findOnlyLink(block) === undefined)
+      .map(toPlainText)
+      .join(" ")
+      .replaceAll(/\s+/g, " ")
+      .trim();
     return { heading, depth: token.depth, anchor: slugger.slug(heading), text, links: body.flatMap(listLinks) };
   });
   return { title: sections[0]?.heading ?? "", sections };
@@ -57,11 +62,10 @@ export function renderMarkdown(markdown: string, resolver: LinkResolver): string
     const self = `<a class="anchor" href="#${id}" aria-hidden="true" tabindex="-1"></a>`;
     return `<h${token.depth} id="${id}">${renderInline(token.tokens)}${self}</h${token.depth}>\n`;
   };
-  renderer.paragraph = ({ tokens }) => {
-    const [first] = tokens as MarkedToken[];
+  renderer.paragraph = (token) => {
+    const href = findOnlyLink(token);
     // The header has a switch for the language.
-    if (tokens.length === 1 && first?.type === "link" && resolver.isTranslation(first.href)) return "";
-    return `<p>${renderInline(tokens)}</p>\n`;
+    return href !== undefined && resolver.isTranslation(href) ? "" : `<p>${renderInline(token.tokens)}</p>\n`;
   };
   renderer.link = ({ href, tokens }) => {
     isInLink = true;
@@ -86,6 +90,13 @@ export function renderMarkdown(markdown: string, resolver: LinkResolver): string
 
 function renderLink(url: string | null, html: string): string {
   return url === null ? html : `<a href="${escapeHtml(url)}">${html}</a>`;
+}
+
+/** Returns the target of a paragraph that is one link and nothing else. */
+function findOnlyLink(token: MarkedToken): string | undefined {
+  if (token.type !== "paragraph" || token.tokens.length !== 1) return undefined;
+  const [only] = token.tokens as MarkedToken[];
+  return only?.type === "link" ? only.href : undefined;
 }
 
 function toPlainText(token: MarkedToken): string {

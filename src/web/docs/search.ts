@@ -31,7 +31,9 @@ export class SearchIndex {
   constructor(documents: Documents, paths: readonly string[], language: Language) {
     const sections = paths.flatMap((path) => {
       const { title, sections } = documents.getPage(documents.selectTranslation(path, language));
-      return sections.map(({ heading, anchor, text }) => ({ path, title, heading, anchor, text }));
+      return sections
+        .filter(({ text }) => text !== "")
+        .map(({ heading, anchor, text }) => ({ path, title, heading, anchor, text }));
     });
     this.#sections = sections.map((section, id) => ({ ...section, id }));
     this.#index.addAll(this.#sections);

@@ -214,7 +214,7 @@ function isConsumer(consumer: Conf | null): boolean {
   return text.isValid(consumer?.class) && atLeastOne.isValid(consumer?.["parallelism.hint"] ?? 1);
 }
 
-/** Explains a key in a few words. docs/topologies.md tells more. */
+/** Explains a key in a few words. docs/topologies.md and its tasks tell more. */
 function describeKey(key: string): Text {
   return own[key] ?? { en: "see docs/topologies.md", zh: "见 docs/topologies.zh.md" };
 }
