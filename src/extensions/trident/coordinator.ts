@@ -1,9 +1,24 @@
 /**
- * The coordinator begins batches, several at a time, and commits them one after the other. One node of ZooKeeper keeps what must survive
- * the coordinator: the next transaction to commit, and the attempt and metadata of each transaction under way. Source:
- * MasterBatchCoordinator and TridentSpoutCoordinator of Storm 2.8.
+ * Trident's coordinator makes each batch count once, by transactions: it begins several batches at a time, and commits them one after the
+ * other. A batch has a transaction id, which a replay keeps, and an attempt, which a replay raises. There are three messages:
+ *
+ * - `batch` tells the sources to emit a batch. When its tuple tree is complete, the batch is processed.
+ * - `commit` tells the states to write it. When its tuple tree is complete, the batch is committed.
+ * - `success` is not tracked. It tells the sources that they will never be asked for this batch again.
+ *
+ * When one of the first two fails or times out, that batch and all later ones begin again.
+ *
+ * Invariants:
+ *
+ * 1. Batches are committed in the order of their ids, one at a time. So a state needs to remember only its last one (state/map-state.ts).
+ * 2. A transaction whose commit is recorded never begins again.
+ * 3. The attempt and metadata of a batch are recorded before any task hears of it. So a new coordinator replays the same batch.
+ * 4. The record is replaced only if it is still the one that this coordinator knows. So a replaced coordinator begins no more batches.
+ *
+ * The record is one node of ZooKeeper: the next transaction to commit, and the attempt and metadata of each transaction under way.
+ * Source: MasterBatchCoordinator and TridentSpoutCoordinator of Storm 2.8. docs/book/04-exactly-once.md explains it.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { assert, exitCodes, StormLabError } from "../../platform/base/index.ts";
 import {
   BaseRichSpout,
   type Conf,
@@ -136,6 +151,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
       batch.phase = "processed";
       return;
     }
+    assert(batch.txid === this.current, "batches are committed in the order of their ids");
     this.active.delete(batch.txid);
     this.committed = batch;
   }
@@ -237,6 +253,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
 
   /** Returns false when there is nothing for the batch yet. */
   private async initialize(txid: number): Promise<boolean> {
+    assert(txid >= this.current, "a committed transaction never begins again");
     if (!this.metadata.has(txid) && !(await this.askSources(txid)) && !this.addEmptyBatch(txid)) return false;
     this.attempts.set(txid, (this.attempts.get(txid) ?? -1) + 1);
     return true;

@@ -3,6 +3,7 @@
  * counts the acknowledgements.
  */
 
+import { assert } from "../../../platform/base/index.ts";
 import type { Proposal, Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import { encodeQuorumPacket, packetType } from "../../../platform/wire/zookeeper/quorum/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -11,6 +12,7 @@ import type { ServerRequest } from "../requests/request.ts";
 import type { Ensemble } from "./ensemble.ts";
 import type { LearnerHandler } from "./learner-handler.ts";
 import { type OutstandingProposal, ProposalTracker } from "./proposal-tracker.ts";
+import { getZxidEpoch } from "./zxid.ts";
 
 export interface BroadcastOptions {
   readonly runtime: Runtime;
@@ -52,6 +54,7 @@ export class Broadcast {
   propose(proposal: Proposal, request: ServerRequest | null): void {
     if (this.#hasEnded) return;
     const { runtime, database, learners } = this.#options;
+    assert(getZxidEpoch(proposal.header.zxid) === database.epochs.current, "a leader proposes only in its own epoch");
     this.#proposals++;
     this.proposals.propose(proposal, request, runtime.clock.monotonicMs());
     database.append(proposal);

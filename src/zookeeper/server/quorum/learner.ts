@@ -2,7 +2,7 @@
  * Connects a follower or observer to its leader, and gives it the leader's history (Learner): it agrees on the epoch, synchronises by DIFF,
  * TRUNC or SNAP, and confirms that everything is on disk. Whatever an acknowledgement promises is durable before it is sent.
  */
-import { getErrorMessage } from "../../../platform/base/index.ts";
+import { assert, getErrorMessage } from "../../../platform/base/index.ts";
 import { decodeProposal, type Proposal, type Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import {
   decodeInt,
@@ -260,6 +260,7 @@ class Synchronisation {
 
   /** Answers NEWLEADER: makes everything received durable, then the epoch, and then tells the leader. */
   async #ackNewLeader(): Promise<void> {
+    assert(this.#database.epochs.accepted === this.#epoch, "a learner joins only the epoch that it has accepted");
     if (this.#imageMode) {
       await this.#database.takeSnapshot();
       for (const proposal of this.#pending) this.#database.append(proposal);

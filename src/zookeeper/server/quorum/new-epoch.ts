@@ -3,6 +3,7 @@
  * ticks. epoch-negotiation.ts counts the votes.
  */
 
+import { assert } from "../../../platform/base/index.ts";
 import type { Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
@@ -53,6 +54,7 @@ export class NewEpoch {
       () => "Timeout while waiting for epoch from quorum",
     );
     const epoch = votes.epoch ?? 0;
+    assert(epoch > epochs.accepted, "a new epoch is higher than every epoch that its leader has accepted");
     await epochs.setAccepted(epoch);
     this.#isAccepted = true;
     votes.ackEpoch(ensemble.myId, epochs.current, database.lastProcessedZxid);
