@@ -4,6 +4,7 @@
  */
 
 import { exitCodes } from "../../platform/base/index.ts";
+import type { ScenarioName } from "../../teaching/scenarios/index.ts";
 import type { FaultKind, SimulationEvent, SimulationReport } from "../../teaching/simulation/index.ts";
 import type { CommandContext } from "../command.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
@@ -30,6 +31,10 @@ export const simulateCommand = defineCommand({
     [
       'simulate --no-faults --topologies 0 --do "5 submit, 12 kill nimbus1, 20 heal nimbus1"',
       { en: "only what you do, at these seconds", zh: "只做你指定的事，数字是秒" },
+    ],
+    [
+      "simulate --scenario zab",
+      { en: "a write survives its leader, message by message", zh: "leader 死了，写入还在：逐条消息地看" },
     ],
     ["simulate --step election", { en: "elect a leader by hand, vote by vote", zh: "手动选举 leader，一票一票地来" }],
     [
@@ -109,6 +114,14 @@ export const simulateCommand = defineCommand({
       choices: ["election", "ack", "failure"],
     },
     {
+      flags: "--scenario <name>",
+      summary: {
+        en: 'play a short run of the book "How Storm works"; only --seed changes it',
+        zh: "播放《Storm 是怎样工作的》里的一段短运行；只有 --seed 会改变它",
+      },
+      choices: ["word-count", "groupings", "exactly-once", "drpc", "zab"],
+    },
+    {
       flags: "--steps <file>",
       summary: {
         en: "with --step: save your steps in this file. Saved steps are replayed first",
@@ -123,6 +136,7 @@ type Simulation = typeof import("../../teaching/simulation/index.ts");
 
 async function run(context: CommandContext, input: CommandInput<typeof simulateCommand>): Promise<number | undefined> {
   const { options } = input;
+  if (options.scenario !== undefined) return printScenario(context, options.scenario, options.seed);
   if (options.step === "failure") return (await import("./lab/step-failure.ts")).stepFailure(context);
   const simulation = await import("../../teaching/simulation/index.ts");
   const seed = options.seed;
@@ -130,6 +144,16 @@ async function run(context: CommandContext, input: CommandInput<typeof simulateC
   if (scene === undefined) return runFullSimulation(context, options, simulation, seed);
   const { runSteps } = await import("./simulate-steps.ts");
   await runSteps(context, { scene, seed, file: options.steps ?? null });
+}
+
+async function printScenario(context: CommandContext, scenario: ScenarioName, seed: number): Promise<number> {
+  const { playScenario } = await import("../../teaching/scenarios/index.ts");
+  const lines = await playScenario(scenario, seed, context.globals.language);
+  const isText = context.globals.output === "text";
+  context.stdout.write(
+    `${isText ? lines.join("\n") : JSON.stringify({ v: 1, type: "scenario", scenario, seed, lines })}\n`,
+  );
+  return exitCodes.done;
 }
 
 async function runFullSimulation(
