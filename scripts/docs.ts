@@ -10,6 +10,7 @@ import { knownKeys } from "../src/storm/conf/index.ts";
 import { features } from "../src/storm/user-code/index.ts";
 import { differenceGroups } from "../test/differential/differences/index.ts";
 import { writeApiReference } from "./api-reference.ts";
+import { renderBookPages } from "./book-pages.ts";
 import { renderCommandsPage } from "./commands-page.ts";
 import { renderDashboardPage } from "./dashboard-page.ts";
 import { renderDecisionsPage } from "./decisions-page.ts";
@@ -34,4 +35,5 @@ for (const language of languages) {
   writeFileSync(join(docs, `commands.${ending}`), renderCommandsPage(commandTable, globalOptionSpecs, language));
 }
 writeFileSync(join(docs, "decisions", "README.md"), renderDecisionsPage(join(docs, "decisions")));
+for (const [path, text] of renderBookPages()) writeFileSync(join(docs, "..", path), text);
 await writeApiReference(join(docs, "api"));
