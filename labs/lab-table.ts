@@ -47,3 +47,35 @@ export const labTable: readonly Lab[] = [
 
 /** The labs that need no code. They are loaded from these folders, just like a teacher's own. */
 export const labFolders: readonly string[] = ["20-project", "21-trending", "22-join"];
+
+/** What a student reads after a lab: a chapter in docs/book, and the file of the real implementation. */
+interface LabReading {
+  readonly chapter: string;
+  readonly source: string;
+}
+
+/** Each lab's reading, by the name of its folder. A teacher's own lab has none. */
+export const labReadings: Readonly<Record<string, LabReading>> = {
+  "01-five-minutes": { chapter: "01-streams-and-topologies", source: "src/storm/topology/builder.ts" },
+  "02-word-count": { chapter: "01-streams-and-topologies", source: "src/storm/executor/executor.ts" },
+  "03-groupings": { chapter: "02-groupings-and-parallelism", source: "src/storm/executor/groupings.ts" },
+  "04-parallelism": { chapter: "02-groupings-and-parallelism", source: "src/storm/executor/plan.ts" },
+  "05-acking": { chapter: "03-acking", source: "src/storm/executor/spout-task.ts" },
+  "06-drpc": { chapter: "05-drpc", source: "src/storm/drpc/drpc.ts" },
+  "07-zookeeper": { chapter: "08-zookeeper", source: "src/zookeeper/server/requests/preparer.ts" },
+  "08-daemons": { chapter: "07-when-a-worker-dies", source: "src/storm/supervisor/slot-state.ts" },
+  "09-zeromq": { chapter: "01-streams-and-topologies", source: "src/storm/transport/zeromq/links.ts" },
+  "10-simulated": { chapter: "10-zab", source: "src/zookeeper/server/quorum/quorum-peer.ts" },
+  "11-three-hosts": { chapter: "07-when-a-worker-dies", source: "src/storm/nimbus/heartbeats.ts" },
+  "12-python": { chapter: "01-streams-and-topologies", source: "src/storm/multilang/shell-bolt.ts" },
+  "13-real-thing": { chapter: "06-scheduling", source: "src/storm/nimbus/scheduling/scheduling.ts" },
+  "14-exactly-once": { chapter: "04-exactly-once", source: "src/extensions/trident/coordinator.ts" },
+  "15-acker": { chapter: "03-acking", source: "src/storm/executor/acker.ts" },
+  "16-election": { chapter: "09-election", source: "src/zookeeper/server/quorum/fast-leader-election.ts" },
+  "17-scheduler": { chapter: "06-scheduling", source: "src/storm/scheduler/even-scheduler.ts" },
+  "18-skew": { chapter: "02-groupings-and-parallelism", source: "src/storm/executor/groupings.ts" },
+  "19-sink": { chapter: "04-exactly-once", source: "src/extensions/trident/state/map-state.ts" },
+  "20-project": { chapter: "04-exactly-once", source: "src/storm/stateful/stateful-bolt-executor.ts" },
+  "21-trending": { chapter: "04-exactly-once", source: "src/storm/stateful/windowing/event-time.ts" },
+  "22-join": { chapter: "04-exactly-once", source: "src/storm/stateful/joins/join-bolt.ts" },
+};

@@ -84,3 +84,18 @@ it("the end of a lab suggests no lab that is finished", () => {
   assert.equal(describeAfter(15, [15, 16, 17]), "18");
   assert.equal(describeAfter(18, [18, 19]), undefined);
 });
+
+it("the end of a lab names its chapter and the real implementation, unless it is a teacher's own lab", () => {
+  const describeEnd = (id: string, language: "en" | "zh") => {
+    const labContext = {
+      t: createTranslator(labMessages, language),
+      file: { progress: { labs: new Map() } },
+      catalog: { labs: labTable },
+    } as unknown as LabContext;
+    return endText(labContext, { lab: { number: 15, id } } as LabSession);
+  };
+  const reading = /storm-lab docs book\/03-acking\n.* src\/storm\/executor\/acker\.ts /;
+  assert.match(describeEnd("acker", "en"), reading);
+  assert.match(describeEnd("acker", "zh"), reading);
+  assert.doesNotMatch(describeEnd("own", "en"), /storm-lab docs/);
+});

@@ -1,8 +1,9 @@
 /** `storm-lab lab show|check|next|predict|hint` leads through a lab, one command at a time. */
 
+import { labReadings } from "../../../../labs/lab-table.ts";
 import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { basename, join } from "../../../platform/base/paths.ts";
-import { type Evidence, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
+import { type Evidence, getLabFolderName, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
 import { getCommandTranslator, warn } from "../texts.ts";
 import {
   buildShellSetup,
@@ -104,7 +105,9 @@ export function endText(labContext: LabContext, { lab }: LabSession): string {
   const { t } = labContext;
   const number = findNextUnfinishedLab(labContext, lab.number)?.number;
   const next = number === undefined ? t("last") : t("another", { number });
-  return `\n${t("finished", { number: lab.number })}\n${next}`;
+  const reading = labReadings[getLabFolderName(lab)];
+  const readingLines = reading === undefined ? "" : `${t("reading", { ...reading })}\n`;
+  return `\n${t("finished", { number: lab.number })}\n${readingLines}${next}`;
 }
 
 /** The student's position in the lab, for `-o json`. */

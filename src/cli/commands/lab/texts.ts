@@ -35,6 +35,10 @@ export const labMessages = {
   notYet: { en: "not yet", zh: "未通过" },
   met: { en: "done", zh: "完成" },
   finished: { en: "Lab {number} is finished.", zh: "实验 {number} 完成了。" },
+  reading: {
+    en: "read     storm-lab docs book/{chapter}\nsource   {source}   (storm-lab's own implementation)",
+    zh: "阅读     storm-lab docs book/{chapter}\n源码     {source}   （storm-lab 自己的实现）",
+  },
   another: {
     en: "next     storm-lab lab start {number}   or   storm-lab lab report",
     zh: "接下来   storm-lab lab start {number}   或   storm-lab lab report",
