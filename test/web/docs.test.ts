@@ -40,15 +40,14 @@ describe("storm-lab docs", { skip: webSkipped }, () => {
   it("finds English words, and leads to their section", async () => {
     const page = await open("en/");
     await search(page, "last tick exhausted");
-    await page.locator(".results a").first().click();
+    await page.getByRole("link", { name: "See the results › The end, and results" }).click();
     assert.equal(await readText(page, ":target"), "The end, and results");
   });
 
   it("finds Chinese words inside a sentence, and leads to their section", async () => {
     const page = await open("zh/");
     await search(page, "状态会丢失");
-    assert.match(await readText(page, ".results"), /替换运行中的 topology › 状态会丢失的时候/);
-    await page.getByRole("link", { name: "› 状态会丢失的时候" }).click();
+    await page.getByRole("link", { name: "替换运行中的 topology › 状态会丢失的时候" }).click();
     assert.equal(await readText(page, ":target"), "状态会丢失的时候");
   });
 
