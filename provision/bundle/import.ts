@@ -1,9 +1,9 @@
 /** Unpacks a bundle that export has written. It checks everything first, and unpacks either all or nothing. */
 import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, must, StormLabError } from "../../src/platform/base/index.ts";
 import { readTar, type TarFile } from "../../src/platform/base/tar.ts";
-import { unzipSync } from "../../src/platform/base/zip.ts";
+import { listZipEntries, readZipEntry } from "../../src/platform/base/zip-archive.ts";
 import type { FileSystem } from "../../src/runtime/index.ts";
 import { isSafePath, writeTarFiles } from "../../src/tools/index.ts";
 import type { ProvisionContext } from "../index.ts";
@@ -107,17 +107,13 @@ function decompress(file: string, archive: Uint8Array): Uint8Array {
 }
 
 function readZip(file: string, archive: Uint8Array): TarFile[] {
-  let bytes = 0;
-  const filter = ({ originalSize }: { readonly originalSize: number }) => {
-    bytes += originalSize;
-    return bytes <= bytesMax;
-  };
+  let bytesLeft = bytesMax;
   try {
-    return Object.entries(unzipSync(archive, { filter })).map(([path, bytes]) => ({
-      path,
-      isExecutable: false,
-      bytes,
-    }));
+    return must(listZipEntries(archive), "the list of files").map((entry) => {
+      const bytes = must(readZipEntry(archive, entry, bytesLeft), "a file within the limit");
+      bytesLeft -= bytes.length;
+      return { path: entry.name, isExecutable: false, bytes };
+    });
   } catch {
     throw bundleDamagedError(file, { en: "it is not a complete zip file", zh: "它不是完整的 zip 文件" });
   }

@@ -3,7 +3,7 @@
  * be imported, too. They are undefined.
  */
 const { Buffer } = require("buffer");
-const { gunzipSync, gzipSync } = require("fflate");
+const { gunzipSync, gzipSync, inflateSync } = require("fflate");
 
 /** The daemons use scopes only to name the author of an error, and the playground runs no author's code. */
 class AsyncLocalStorage {
@@ -20,6 +20,9 @@ module.exports = {
   AsyncResource,
   gzipSync: (bytes) => Buffer.from(gzipSync(Buffer.from(bytes), { mtime: 0 })),
   gunzipSync: (bytes) => Buffer.from(gunzipSync(bytes)),
+  inflateRawSync: (bytes) => Buffer.from(inflateSync(bytes)),
+  // fflate does not export its CRC-32, but a gzip file ends with it and with the size.
+  crc32: (bytes) => Buffer.from(gzipSync(bytes, { level: 0 }).subarray(-8)).readUInt32LE(0),
   // The simulated servers check session passwords. The playground has no peer that could measure the time.
   timingSafeEqual: (a, b) => Buffer.from(a).equals(Buffer.from(b)),
   inspect: (value) => JSON.stringify(value),

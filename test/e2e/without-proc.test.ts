@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { unzipSync } from "../../src/platform/base/zip.ts";
+import { unzipSync } from "fflate";
 import {
   createTemporaryDirectory,
   posixOnly,

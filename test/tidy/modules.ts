@@ -14,7 +14,11 @@ export interface Module {
 
 export const modules: readonly Module[] = [
   { path: "src/platform/i18n", mayImport: [], entryPoints: ["index.ts"] },
-  { path: "src/platform/base", mayImport: ["i18n"], entryPoints: ["index.ts", "paths.ts", "tar.ts", "zip.ts"] },
+  {
+    path: "src/platform/base",
+    mayImport: ["i18n"],
+    entryPoints: ["index.ts", "paths.ts", "tar.ts", "zip.ts", "zip-archive.ts"],
+  },
   {
     path: "src/runtime",
     mayImport: ["base", "i18n"],

@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { unzipSync } from "../../src/platform/base/zip.ts";
+import { unzipSync } from "fflate";
 import { eventually, timeouts, withDeadline } from "../kit/index.ts";
 import { startWindows, stormLabCommand, type Windows, windowsSkipped } from "./windows.ts";
 

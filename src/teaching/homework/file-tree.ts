@@ -1,8 +1,9 @@
 /** Reads other people's files into memory, from a folder or a zip, within limits. No path and no link leads out of them. */
+
 import { createHash } from "node:crypto";
-import { inflateRawSync } from "node:zlib";
-import { escapeControls, exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { escapeControls, exitCodes, must, StormLabError } from "../../platform/base/index.ts";
 import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
+import { listZipEntries, readZipEntry } from "../../platform/base/zip-archive.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 
@@ -47,33 +48,18 @@ export async function readLimitedFile(fs: FileSystem, path: string): Promise<Uin
   return fs.readFile(path);
 }
 
-/**
- * Reads by the central directory, since a reader of streams mistakes a jar inside the zip for further entries. `name` is for errors. Throws
- * SL-LAB-FILES. Source: PKWARE's APPNOTE.TXT, 4.3.7, 4.3.12 and 4.3.16.
- */
+/** `name` is for errors. Throws SL-LAB-FILES. */
 export function readZip(archive: Uint8Array, name: string): FileTree {
-  const bytes = Buffer.from(archive.buffer, archive.byteOffset, archive.length);
   const files = new Map<string, Uint8Array>();
   const count = createCounter(name);
   try {
-    const end = bytes.lastIndexOf("PK\x05\x06", undefined, "latin1");
-    let at = bytes.readUInt32LE(end < 0 ? -1 : end + 16);
-    for (let left = bytes.readUInt16LE(end + 10); left > 0; left--) {
-      const [packedSize, size] = [bytes.readUInt32LE(at + 20), bytes.readUInt32LE(at + 24)];
-      const [method, header] = [bytes.readUInt16LE(at + 10), bytes.readUInt32LE(at + 42)];
-      const nameEnd = at + 46 + bytes.readUInt16LE(at + 28);
+    for (const entry of must(listZipEntries(archive), "the list of files")) {
       // Windows PowerShell 5.1 writes backslashes.
-      const path = bytes
-        .toString("utf8", at + 46, nameEnd)
-        .replaceAll("\\", "/")
-        .replace(/^\.\//, "");
-      at = nameEnd + bytes.readUInt16LE(at + 30) + bytes.readUInt16LE(at + 32);
+      const path = entry.name.replaceAll("\\", "/").replace(/^\.\//, "");
       if (/^\/|[:\0]|(^|\/)\.\.(\/|$)/.test(path)) throw badPathError(name, path);
       if (path === "" || path.endsWith("/") || ignored.test(path)) continue;
-      count(Math.max(size, packedSize));
-      const start = header + 30 + bytes.readUInt16LE(header + 26) + bytes.readUInt16LE(header + 28);
-      const packed = bytes.subarray(start, start + packedSize);
-      files.set(path, method === 0 ? packed : inflateRawSync(packed, { maxOutputLength: Math.max(1, size) }));
+      count(Math.max(entry.size, entry.packedSize));
+      files.set(path, must(readZipEntry(archive, entry, entry.size), "a file of the size that it claims"));
     }
   } catch (error) {
     if (error instanceof StormLabError) throw error;

@@ -3,6 +3,7 @@ import { readdir } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { toSlashes } from "../../../../src/platform/base/paths.ts";
+import { encodeZip, packFile } from "../../../../src/platform/base/zip-archive.ts";
 import { unzip, zip } from "../../../../src/storm/user-code/archive/zip.ts";
 import { unpackCode, unpackZip } from "../../../../src/storm/user-code/index.ts";
 import { createTemporaryDirectory } from "../../../kit/index.ts";
@@ -116,12 +117,5 @@ describe("an archive", () => {
 
 /** Makes a file whose header claims another size. */
 function forgeEntry(path: string, packed: Uint8Array, claimed: number): Uint8Array {
-  const header = Buffer.alloc(30);
-  header.writeUInt32LE(0x04034b50, 0);
-  header.writeUInt16LE(20, 4);
-  header.writeUInt16LE(8, 8);
-  header.writeUInt32LE(packed.length, 18);
-  header.writeUInt32LE(claimed, 22);
-  header.writeUInt16LE(path.length, 26);
-  return Buffer.concat([header, Buffer.from(path), packed]);
+  return encodeZip(new Map([[path, packFile(new Uint8Array(claimed), packed)]]));
 }
