@@ -50,6 +50,9 @@ export const carriedPackages: readonly string[] = [
   "tar",
 ];
 
+/** These are bundled into the web page and the playground. */
+export const pagePackages: readonly string[] = ["@dagrejs/dagre", "buffer", "path-browserify", "preact"];
+
 /** These dependencies are bundled, too. Almost every command would load their 174 files, which took a third of the time of `ps`. */
 const loadedByAll = ["commander", "yaml", "zod"];
 

@@ -1,4 +1,4 @@
-/** `npm run docs` writes the pages of docs/ that are made from the sources. */
+/** `npm run docs` writes the pages of docs/ that are made from the sources, and NOTICE. */
 
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -17,6 +17,7 @@ import { renderDecisionsPage } from "./decisions-page.ts";
 import { renderDifferencesPage } from "./differences-page.ts";
 import { renderEnginesPage } from "./engines-page.ts";
 import { renderErrorCodeType, renderErrorsPage } from "./errors-page.ts";
+import { renderNotice } from "./notice.ts";
 import { renderStormYamlPage } from "./storm-yaml-page.ts";
 
 const docs = join(dirname(fileURLToPath(import.meta.url)), "..", "docs");
@@ -24,6 +25,7 @@ writeFileSync(
   join(docs, "..", "src", "platform", "base", "error-code.ts"),
   renderErrorCodeType(getErrorExplanations("en")),
 );
+writeFileSync(join(docs, "..", "NOTICE"), renderNotice());
 writeFileSync(join(docs, "dashboard.md"), renderDashboardPage());
 writeFileSync(join(docs, "engines.md"), renderEnginesPage(features));
 writeFileSync(join(docs, "storm-yaml.md"), renderStormYamlPage(knownKeys));

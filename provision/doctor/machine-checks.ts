@@ -1,6 +1,6 @@
 /** Finds out what is wrong with this machine, from facts about it. This code is pure. */
 import { formatKillCommand } from "../../src/platform/base/index.ts";
-import { type JavaFacts, javaMin } from "../../src/tools/index.ts";
+import { type BrokenSettings, type JavaFacts, javaMin } from "../../src/tools/index.ts";
 import { error, type Finding, warning } from "./finding.ts";
 
 export interface MachineFacts extends JavaFacts {
@@ -15,6 +15,7 @@ export interface MachineFacts extends JavaFacts {
   readonly temp: { readonly path: string; readonly problem: string | null };
   readonly hostName: { readonly name: string; readonly problem: string | null };
   readonly nowMs: number;
+  readonly brokenMavenSettings: readonly BrokenSettings[];
   /** Ports that a cluster needs, but that other processes use. */
   readonly takenPorts: readonly TakenPort[];
   readonly leftPidFiles: readonly { readonly path: string; readonly pid: number }[];
@@ -49,6 +50,9 @@ export function checkMachine(facts: MachineFacts): Finding[] {
     ...checkPrograms(facts),
     ...checkResources(facts),
     ...checkNames(facts),
+    ...facts.brokenMavenSettings.map(({ path, line, why }) =>
+      warning("SL-DOCTOR-MAVEN-SETTINGS", { path, line, problem: why.en, problemZh: why.zh }, `${path}:${line}`),
+    ),
     ...facts.takenPorts.map(reportTakenPort),
     ...facts.leftPidFiles.map(({ path, pid }) =>
       warning("SL-DOCTOR-PID-FILE", { pid }, path, "storm-lab doctor --fix", { kind: "remove-pid-file", path }),

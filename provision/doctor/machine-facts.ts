@@ -1,6 +1,6 @@
 /** Collects the facts about this machine that the doctor's checks need. */
 
-import { readLocalJavaFacts } from "../../src/tools/index.ts";
+import { findBrokenMavenSettings, readLocalJavaFacts } from "../../src/tools/index.ts";
 import { type ClusterLayout, createSite, findStalePidFiles, type ProvisionContext, probePort } from "../index.ts";
 import type { LocalMachine } from "./machine.ts";
 import type { MachineFacts, TakenPort } from "./machine-checks.ts";
@@ -21,6 +21,7 @@ export async function gatherMachineFacts(
     ...(await machine.readSystemFacts(context.home)),
     ...(software.length === 0 ? { java: "unneeded" } : await readLocalJavaFacts(context.runtime, software)),
     nowMs: context.runtime.clock.nowMs(),
+    brokenMavenSettings: await findBrokenMavenSettings(context.runtime),
     takenPorts: (await Promise.all(needed.map((layout) => findTakenPorts(context, machine, layout)))).flat(),
     leftPidFiles: (await Promise.all(local.map((layout) => listStalePidFiles(context, layout)))).flat(),
     leftProcesses: findOrphanProcesses(machine, context.home, known),

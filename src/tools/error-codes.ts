@@ -43,4 +43,12 @@ export const toolsErrorCodes: ErrorCodes = {
       hint: "用 npm run build:binary 生成，或用 STORM_LAB_EXECUTABLE 指明。",
     },
   },
+  "SL-MAVEN-FILE": {
+    meaning: "A settings.xml or a pom.xml has a mistake, for which Maven refuses it, too.",
+    hint: "Correct the line that the error names. Each tag needs its end tag, and & is written as &amp;.",
+    zh: {
+      meaning: "settings.xml 或 pom.xml 有错误，Maven 也会因此拒绝它。",
+      hint: "改正错误信息指出的那一行。每个标签都要有结束标签，& 要写成 &amp;。",
+    },
+  },
 };

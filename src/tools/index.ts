@@ -41,6 +41,7 @@ export {
   describeMavenFailure,
   listArtifacts,
 } from "./apache/maven.ts";
+export { type BrokenSettings, findBrokenMavenSettings } from "./apache/maven-settings.ts";
 export { packSoftware, unpackError, unpackScript, unpackSoftware } from "./apache/pack.ts";
 export { getPinnedLibraries, type PinnedLibrary, pinnedLibraries } from "./apache/pinned-jars.ts";
 export {
@@ -55,7 +56,7 @@ export {
   storm1Version,
   versionPattern,
 } from "./apache/software.ts";
-export { findXml, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
+export { findXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "./apache/xml.ts";
 export { type DesiredFile, makeExecutable, makeFolderPrivate, makePrivate } from "./desired-file.ts";
 export { readProcessorType, requireProgram } from "./executable.ts";
 export { computeChecksum, readFrom } from "./local-file.ts";

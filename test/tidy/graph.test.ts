@@ -1,8 +1,10 @@
 /** Checks all files together: no import cycles, no unused exports, and only one file that uses each package. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { carriedPackages } from "../../scripts/bundled-packages.ts";
 import { buildPackages } from "../../scripts/install.mjs";
+import { renderNotice } from "../../scripts/notice.ts";
 import { findFolderCycles, findImportCycles, findUnusedExports, listLoadedFiles, mapPackageUsers } from "./graph.ts";
 import { findModule } from "./modules.ts";
 import { codeFiles, parseSourceFile, read } from "./repository.ts";
@@ -134,6 +136,15 @@ describe("the files of the repository", () => {
       const loaded = listLoadedFiles(codeFiles, entry).filter((path) => importers.includes(path));
       assert.deepEqual(loaded, [], entry);
     }
+  });
+
+  it("import no package that NOTICE does not name", () => {
+    assert.equal(read("NOTICE"), renderNotice(), "NOTICE is stale: run npm run docs");
+    const shipped = mapPackageUsers(codeFiles.filter(({ path }) => /^(src|provision)\//.test(path)));
+    assert.deepEqual(
+      [...shipped.keys()].filter((name) => !read("NOTICE").includes(`\n- ${name} (`)),
+      [],
+    );
   });
 
   it("import no package but storm-lab in the labs", () => {

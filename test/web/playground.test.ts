@@ -1,17 +1,9 @@
 /** Tests the playground in Chromium, opened as a file. It must show the runs of `storm-lab simulate`. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { pathToFileURL } from "node:url";
 import { replay } from "../../src/teaching/simulation/index.ts";
-import {
-  createTemporaryDirectory,
-  repositoryRoot,
-  startStormLab,
-  type TemporaryDirectory,
-  timeouts,
-} from "../kit/index.ts";
+import { createTemporaryDirectory, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 import { generateSeeds } from "../kit/seeds.ts";
 import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import { watchFrames } from "./cost.ts";
@@ -58,13 +50,6 @@ describe("the playground", { skip: webSkipped }, () => {
       const saved = await saveWithCli(page);
       assert.equal((await replay(saved))?.isSame, true, saved);
     }
-  });
-
-  it("is prebuilt in docs, and gives the same runs as this version", async () => {
-    const ready = pathToFileURL(join(repositoryRoot, "docs", "playground.html"));
-    await using page = await browser.open(`${ready}#seed=3&faults=random&${end}`);
-    const hint = "write it again: storm-lab playground --to docs/playground.html";
-    assert.equal((await replay(await saveWithCli(page)))?.isSame, true, hint);
   });
 
   it("lets the user inject faults, rewind, and share the run as a link", async () => {

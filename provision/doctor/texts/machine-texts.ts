@@ -40,6 +40,14 @@ export const machineTexts = {
       "安装所需的 Java，例如软件包 openjdk-17-jre-headless 或 openjdk-25-jre-headless，并让 JAVA_HOME 指向它的文件夹",
     ],
   ),
+  "SL-DOCTOR-MAVEN-SETTINGS": text(
+    ["{path} has a mistake in line {line}: {problem}", "{path} 的第 {line} 行有错误：{problemZh}"],
+    [
+      "Maven refuses such settings, and storm-lab downloads no jars with them",
+      "Maven 会拒绝这样的设置，storm-lab 也不会用它下载 jar",
+    ],
+    ["correct the file, or remove it", "改正这个文件，或删除它"],
+  ),
   "SL-DOCTOR-MEMORY": text(
     ["{available} MB of memory are free", "可用内存只剩 {available} MB"],
     [

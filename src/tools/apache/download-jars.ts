@@ -22,7 +22,7 @@ const progressMs = 200;
 /** A download ends when no byte has come for a minute. */
 const curlOptions = ["-fsSL", "--retry", "2", "--connect-timeout", "20", "--speed-limit", "1", "--speed-time", "60"];
 
-/** Puts the jars into the existing folder `into`, which the caller removes after a failure. Throws SL-APACHE-MAVEN. */
+/** Puts the jars into the existing folder `into`, which the caller removes after a failure. Throws SL-APACHE-MAVEN, SL-MAVEN-FILE. */
 export async function downloadJars(
   runtime: Runtime,
   jars: readonly PinnedJar[],

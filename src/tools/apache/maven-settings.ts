@@ -1,7 +1,15 @@
 /** Reads how this user's Maven reaches Maven Central. Source: Maven's Settings Reference, and its guide to mirror settings. */
 import { dirname } from "../../platform/base/paths.ts";
-import { findProgram, type Runtime, readTextIfExists } from "../../runtime/index.ts";
-import { findXml, parseXml, readXmlText, type XmlElement } from "./xml.ts";
+import { findProgram, type Runtime } from "../../runtime/index.ts";
+import {
+  findXml,
+  isXmlProblem,
+  mavenFileError,
+  parseXml,
+  readXmlText,
+  type XmlElement,
+  type XmlProblem,
+} from "./xml.ts";
 
 export interface MavenSettings {
   /** The folder in which Maven keeps what it has downloaded. */
@@ -16,8 +24,79 @@ export interface MavenSettings {
 
 const mavenCentral = "https://repo.maven.apache.org/maven2";
 
+/** A settings.xml that Maven refuses. */
+export interface BrokenSettings extends XmlProblem {
+  readonly path: string;
+}
+
+/** Maven refuses a second one of these in the same element. */
+const singleTags = {
+  settings: ["localRepository", "mirrors", "proxies", "servers", "profiles", "activeProfiles", "pluginGroups"],
+  mirror: ["id", "mirrorOf", "name", "url"],
+  proxy: ["id", "active", "protocol", "host", "port", "username", "password", "nonProxyHosts"],
+  server: ["id", "username", "password"],
+} as const;
+
+const unreadable: XmlProblem = { line: 1, why: { en: "it cannot be read", zh: "无法读取" } };
+
+/** Throws SL-MAVEN-FILE. */
+export async function readMavenSettings(runtime: Runtime): Promise<MavenSettings> {
+  const { roots, broken } = await readSettingsFiles(runtime);
+  if (broken[0] !== undefined) throw mavenFileError(broken[0].path, broken[0]);
+  return chooseSettings(roots, runtime.processes.environment);
+}
+
+export async function findBrokenMavenSettings(runtime: Runtime): Promise<BrokenSettings[]> {
+  return (await readSettingsFiles(runtime)).broken;
+}
+
+async function readSettingsFiles(runtime: Runtime): Promise<{ roots: XmlElement[]; broken: BrokenSettings[] }> {
+  const roots: XmlElement[] = [];
+  const broken: BrokenSettings[] = [];
+  for (const path of await listSettingsPaths(runtime)) {
+    if ((await runtime.fs.stat(path).catch(() => null)) === null) continue;
+    const parsed = await runtime.fs.readFile(path).then(parseXml, () => unreadable);
+    const problem = isXmlProblem(parsed) ? parsed : findMistake(parsed);
+    if (problem !== undefined) broken.push({ path, ...problem });
+    else if (!isXmlProblem(parsed)) roots.push(parsed);
+  }
+  return { roots, broken };
+}
+
+/** Finds what Maven 3.8.7 refuses in well-formed XML, as far as we read it. About unknown tags it only warns. */
+function findMistake(root: XmlElement): XmlProblem | undefined {
+  const mirrors = findXml(root, "mirrors", "mirror");
+  const proxies = findXml(root, "proxies", "proxy");
+  return [
+    ...findRepeatedTags(root, singleTags.settings),
+    ...mirrors.flatMap((mirror) => findRepeatedTags(mirror, singleTags.mirror)),
+    ...proxies.flatMap((proxy) => findRepeatedTags(proxy, singleTags.proxy)),
+    ...findXml(root, "servers", "server").flatMap((server) => findRepeatedTags(server, singleTags.server)),
+    ...mirrors.flatMap((mirror) => findMissingTags(mirror, ["url", "mirrorOf"])),
+    ...proxies.flatMap((proxy) => findMissingTags(proxy, ["host"])),
+  ][0];
+}
+
+function findRepeatedTags(parent: XmlElement, names: readonly string[]): XmlProblem[] {
+  return names
+    .flatMap((name) => findXml(parent, name).slice(1))
+    .map(({ name, line }) => ({
+      line,
+      why: { en: `<${parent.name}> has a second <${name}>`, zh: `<${parent.name}> 里出现了第二个 <${name}>` },
+    }));
+}
+
+function findMissingTags(parent: XmlElement, names: readonly string[]): XmlProblem[] {
+  return names
+    .filter((name) => !readXmlText(parent, name))
+    .map((name) => ({
+      line: parent.line,
+      why: { en: `<${parent.name}> has no <${name}>`, zh: `<${parent.name}> 里缺少 <${name}>` },
+    }));
+}
+
 /** The user's settings come before those of the Maven that is installed, where many guides put the mirror. */
-export async function readMavenSettings({ fs, processes }: Runtime): Promise<MavenSettings> {
+async function listSettingsPaths({ fs, processes }: Runtime): Promise<string[]> {
   const { environment } = processes;
   const onPath = await findProgram(fs, environment, "mvn");
   const mvn = onPath === null ? null : await fs.realPath(onPath);
@@ -25,16 +104,11 @@ export async function readMavenSettings({ fs, processes }: Runtime): Promise<Mav
   const paths = [`${environment.HOME}/.m2/settings.xml`];
   // Homebrew's mvn is a script beside the folder libexec.
   if (installed !== undefined) paths.push(`${installed}/conf/settings.xml`, `${installed}/libexec/conf/settings.xml`);
-  const texts = await Promise.all(paths.map((path) => readTextIfExists(fs, path).catch(() => null)));
-  return parseMavenSettings(
-    texts.filter((text) => text !== null),
-    environment,
-  );
+  return paths;
 }
 
-/** `texts`: the files, the most important first. */
-function parseMavenSettings(texts: readonly string[], environment: Readonly<Record<string, string>>): MavenSettings {
-  const roots = texts.map(parseXml);
+/** `roots`: the files, the most important first. */
+function chooseSettings(roots: readonly XmlElement[], environment: Readonly<Record<string, string>>): MavenSettings {
   const findAll = (...path: string[]) => roots.flatMap((root) => findXml(root, ...path));
   const read = (element: XmlElement | undefined, ...path: string[]) =>
     (element && readXmlText(element, ...path))?.replace(

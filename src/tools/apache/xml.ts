@@ -1,40 +1,93 @@
-/** Reads Maven's XML files: elements and their text. Attributes and document types are skipped. This code is pure. */
+/** Reads Maven's XML files: elements and their text. Attributes and document types are skipped. Only this file knows the parser. */
+import type { XmlElement as ParsedElement } from "@rgrove/parse-xml";
+import { exitCodes, getErrorMessage, must, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 export interface XmlElement {
   readonly name: string;
-  readonly children: XmlElement[];
-  text: string;
+  /** The line of its start tag. The first line is 1. */
+  readonly line: number;
+  readonly children: readonly XmlElement[];
+  /** The text directly inside it, without that of its children. */
+  readonly text: string;
 }
 
-const token = /<!--[\s\S]*?-->|<!\[CDATA\[([\s\S]*?)\]\]>|<[?!][^>]*>|<(\/?)([^\s/>]+)[^>]*?(\/?)>|([^<]+)/g;
-const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
+/** Why Maven refuses a file. */
+export interface XmlProblem {
+  readonly line: number;
+  readonly why: Text;
+}
 
-/** Returns the root. The name is empty if the tags do not match. */
-export function parseXml(text: string): XmlElement {
-  const broken: XmlElement = { name: "", children: [], text: "" };
-  const open: XmlElement[] = [{ name: "", children: [], text: "" }];
-  for (const [, data, closing, name, empty, plain] of text.matchAll(token)) {
-    const parent = open.at(-1) ?? broken;
-    if (name === undefined) parent.text += data ?? plain?.replace(/&(#x?)?(\w+);/g, decodeEntity) ?? "";
-    else if (closing === "/") {
-      if (open.pop()?.name !== name) return broken;
-    } else {
-      const element = { name, children: [], text: "" };
-      parent.children.push(element);
-      if (empty === "") open.push(element);
-    }
+/**
+ * Returns the root, or what is wrong. Like Maven, it allows blanks before the declaration, and HTML's entities such as `&oslash;`; they
+ * stay as they are written. Nothing that a document type names is fetched or expanded. The first call loads the parser.
+ */
+export async function parseXml(bytes: Uint8Array): Promise<XmlElement | XmlProblem> {
+  const library = await import("@rgrove/parse-xml");
+  // The blanks move behind the declaration, so that the lines keep their numbers.
+  const source = decode(bytes).replace(/^(\s+)(<\?xml\s[^>]*>)/, "$2$1");
+  const findLine = createLineCounter(source);
+  const convert = ({ name, start, children }: ParsedElement): XmlElement => ({
+    name,
+    line: findLine(start),
+    children: children.filter((child) => child instanceof library.XmlElement).map(convert),
+    text: children.map((child) => (child instanceof library.XmlText ? child.text : "")).join(""),
+  });
+  try {
+    const { root } = library.parseXml(source, { includeOffsets: true, ignoreUndefinedEntities: true });
+    return convert(must(root, "the root element"));
+  } catch (error) {
+    // The rest of the message quotes the file, which may hold passwords.
+    const reason = getErrorMessage(error).replace(/ \(line \d+.*/s, "");
+    return {
+      line: error instanceof library.XmlError ? error.line : 1,
+      why: { en: `it is not well-formed XML: ${reason}`, zh: `它不是格式正确的 XML：${reason}` },
+    };
   }
-  return (open.length === 1 ? open[0]?.children[0] : undefined) ?? broken;
 }
 
-function decodeEntity(whole: string, numeric: string | undefined, name: string): string {
-  if (numeric === undefined) return entities[name] ?? whole;
-  return String.fromCharCode(Number.parseInt(name, numeric === "#x" ? 16 : 10));
+export function isXmlProblem(parsed: XmlElement | XmlProblem): parsed is XmlProblem {
+  return "why" in parsed;
+}
+
+/** A byte order mark or the declaration names the encoding. Wrong bytes, such as a comment in GBK, are replaced, as Maven does. */
+function decode(bytes: Uint8Array): string {
+  const start = Buffer.from(bytes.subarray(0, 200)).toString("latin1");
+  if (start.startsWith("\xff\xfe")) return new TextDecoder("utf-16le").decode(bytes);
+  if (start.startsWith("\xfe\xff")) return new TextDecoder("utf-16be").decode(bytes);
+  try {
+    return new TextDecoder(/^<\?xml[^>]*encoding\s*=\s*["']([\w-]+)/.exec(start)?.[1]).decode(bytes);
+  } catch {
+    return new TextDecoder().decode(bytes);
+  }
+}
+
+/** The returned function takes offsets that never decrease. */
+function createLineCounter(source: string): (offset: number) => number {
+  let line = 1;
+  let at = 0;
+  return (offset) => {
+    for (; at < offset; at++) if (source[at] === "\n") line++;
+    return line;
+  };
+}
+
+export function mavenFileError(path: string, { line, why }: XmlProblem): StormLabError {
+  return new StormLabError({
+    code: "SL-MAVEN-FILE",
+    what: { en: `${path} has a mistake in line ${line}`, zh: `${path} 的第 ${line} 行有错误` },
+    why,
+    hint: {
+      en: "correct the file; Maven refuses it, too. A tag that is not closed may stand in an earlier line",
+      zh: "改正这个文件；Maven 也会拒绝它。没有闭合的标签可能在更前面的行",
+    },
+    exitCode: exitCodes.usage,
+  });
 }
 
 /** Returns the elements at this path of names below `element`. */
 export function findXml(element: XmlElement, ...path: readonly string[]): XmlElement[] {
-  return path.reduce(
+  return path.reduce<XmlElement[]>(
     (found, name) => found.flatMap(({ children }) => children.filter((child) => child.name === name)),
     [element],
   );

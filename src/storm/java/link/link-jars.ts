@@ -61,7 +61,7 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   if (jars.some(hasStorm)) await addShaded();
   const programs = jars.map((jar) => readProgramJar(jar, storm));
   if (!jars.some(hasStorm) && programs.some(usesShaded)) await addShaded();
-  const builtFor = readBuiltFor(first);
+  const builtFor = await readBuiltFor(first);
   const isOld = programs.slice(0, 1).some((program) => isForOldStorm(program, builtFor, storm));
   const adapted = await adaptJars(programs, storm, isOld, async (jobs) =>
     rewriteClasses(runtime, await requireRewriter(context, options), jobs),

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { basename, dirname, join, relative, resolve } from "../../../platform/base/paths.ts";
 import { type FileSystem, listFiles, readTextIfExists } from "../../../runtime/index.ts";
-import { findXml, parseXml, readXmlText, type XmlElement } from "../../../tools/index.ts";
+import { findXml, isXmlProblem, mavenFileError, parseXml, readXmlText, type XmlElement } from "../../../tools/index.ts";
 import { type BuildFile, emptyBuildFile, type ResourceFolder } from "./build-file.ts";
 import { parseGradleScript, parseLeiningenScript } from "./build-scripts.ts";
 import { parsePom } from "./pom.ts";
@@ -29,7 +29,7 @@ const ideFileNames = [".classpath", ".idea"];
 /** Poms that name each other as parents end here. */
 const parentsMax = 8;
 
-/** `given`: the folder that the user has named. Null: it was a file. */
+/** `given`: the folder that the user has named. Null: it was a file. Throws SL-MAVEN-FILE. */
 export async function findProject(tree: SourceTree, source: string, given: string | null): Promise<Project> {
   const { fs } = tree;
   const own = dirname(source);
@@ -116,7 +116,8 @@ async function readProject(fs: FileSystem, buildFile: string): Promise<Project> 
     const properties = (await readTextIfExists(fs, join(folder, "gradle.properties"))) ?? "";
     return { ...project, build: parseGradleScript(text, properties) };
   }
-  const own = parseXml(text);
+  const own = await parseXml(await fs.readFile(buildFile));
+  if (isXmlProblem(own)) throw mavenFileError(buildFile, own);
   const poms = await readParents(fs, buildFile, own);
   const buildFiles = [...poms.keys()];
   const root =
@@ -133,9 +134,11 @@ async function readParents(fs: FileSystem, first: string, pom: XmlElement): Prom
     if (parent === undefined || poms.size > parentsMax) break;
     const named = resolve(dirname(path), readXmlText(parent, "relativePath") || "..");
     const file = named.endsWith(".xml") ? named : join(named, "pom.xml");
-    const found = parseXml((await readTextIfExists(fs, file).catch(() => null)) ?? "");
-    if (found.name !== "" && readXmlText(found, "artifactId") === readXmlText(parent, "artifactId"))
-      poms.set(file, found);
+    const bytes = await fs.readFile(file).catch(() => null);
+    if (bytes === null) continue;
+    const found = await parseXml(bytes);
+    if (isXmlProblem(found)) throw mavenFileError(file, found);
+    if (readXmlText(found, "artifactId") === readXmlText(parent, "artifactId")) poms.set(file, found);
   }
   return poms;
 }

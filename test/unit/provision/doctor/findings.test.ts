@@ -73,6 +73,16 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked>, () => Fin
   "SL-DOCTOR-CLOCK": () => onMachine({ nowMs: 0 }),
   "SL-DOCTOR-PORT": () => onMachine({ takenPorts: [taken] }),
   "SL-DOCTOR-ADMIN-PORT": () => onMachine({ takenPorts: [{ ...taken, isAdminServer: true }] }),
+  "SL-DOCTOR-MAVEN-SETTINGS": () =>
+    onMachine({
+      brokenMavenSettings: [
+        {
+          path: "/user/.m2/settings.xml",
+          line: 5,
+          why: { en: "<mirror> has no <url>", zh: "<mirror> 里缺少 <url>" },
+        },
+      ],
+    }),
   "SL-DOCTOR-PID-FILE": () => onMachine({ leftPidFiles: [{ path: "/run/nimbus1.pid", pid: 8 }] }),
   "SL-DOCTOR-PROCESS-LEFT": () =>
     onMachine({ leftProcesses: [{ pid: 9, command: "storm-lab nimbus", cluster: "old" }] }),

@@ -21,6 +21,7 @@ export const machine: MachineFacts = {
   nowMs: Date.UTC(2026, 0, 1),
   takenPorts: [],
   leftPidFiles: [],
+  brokenMavenSettings: [],
   leftProcesses: [],
 };
 

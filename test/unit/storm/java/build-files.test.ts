@@ -7,7 +7,7 @@ import { parseGradleScript, parseLeiningenScript } from "../../../../src/storm/j
 import { listLibraryPackages, resolveArtifacts } from "../../../../src/storm/java/sources/libraries.ts";
 import { parsePom } from "../../../../src/storm/java/sources/pom.ts";
 import { parseSourceFile } from "../../../../src/storm/java/sources/source-file.ts";
-import { type Artifact, parseXml } from "../../../../src/tools/index.ts";
+import { type Artifact, isXmlProblem, parseXml } from "../../../../src/tools/index.ts";
 import { createTemporaryDirectory, repositoryRoot } from "../../../kit/index.ts";
 
 function formatArtifacts(artifacts: readonly Artifact[]): string[] {
@@ -19,21 +19,29 @@ describe("a pom", () => {
     `<dependency><groupId>${name.replace(":", "</groupId><artifactId>")}</artifactId><version>${version}</version></dependency>`;
   const storm = formatDependency("org.apache.storm:storm-core", "1.1.1");
 
-  const parse = (...poms: string[]) => parsePom(poms.map((pom) => parseXml(`<project>${pom}</project>`)));
+  const parseRoot = async (bytes: Uint8Array) => {
+    const root = await parseXml(bytes);
+    assert.ok(!isXmlProblem(root));
+    return root;
+  };
+  const parse = async (...poms: string[]) =>
+    parsePom(await Promise.all(poms.map((pom) => parseRoot(Buffer.from(`<project>${pom}</project>`)))));
 
   it("names no library if it has only Storm, under any of its names", async () => {
-    const own = parsePom([parseXml(await readFile(`${repositoryRoot}/labs/projects/java/pom.xml`, "utf8"))]);
+    const own = parsePom([await parseRoot(await readFile(`${repositoryRoot}/labs/projects/java/pom.xml`))]);
     assert.deepEqual([own.dependencies, own.stormVersion, own.release], [[], "2.8.3", 17]);
     for (const name of ["org.apache.storm:storm-core", "storm:storm", "com.alibaba.jstorm:jstorm-core"]) {
-      const { dependencies, stormVersion } = parse(`<dependencies>${formatDependency(name, "0.9")}</dependencies>`);
+      const { dependencies, stormVersion } = await parse(
+        `<dependencies>${formatDependency(name, "0.9")}</dependencies>`,
+      );
       assert.deepEqual([dependencies, stormVersion], [[], "0.9"]);
     }
   });
 
-  it("takes libraries, properties and managed versions from its parent", () => {
+  it("takes libraries, properties and managed versions from its parent", async () => {
     const jedis = formatDependency("redis.clients:jedis", `\${jedis}`);
     const gson = (version: string) => formatDependency("com.google.code.gson:gson", version);
-    const { dependencies, stormVersion } = parse(
+    const { dependencies, stormVersion } = await parse(
       `<dependencies>${jedis}${gson("")}${formatDependency("a:b", `\${unknown}`)}</dependencies>`,
       `<properties><jedis>2.9.0</jedis></properties><dependencies>${storm}</dependencies>
        <dependencyManagement><dependencies>${gson("2.8.9")}</dependencies></dependencyManagement>`,
@@ -46,14 +54,14 @@ describe("a pom", () => {
     assert.equal(stormVersion, "1.1.1");
   });
 
-  it("needs `mvn package` only for a plugin that writes sources", () => {
-    const hasPlugin = (name: string) =>
-      parse(`<build><plugins><plugin><artifactId>${name}</artifactId></plugin></plugins></build>`).generatesCode;
-    assert.deepEqual(["avro-maven-plugin", "maven-shade-plugin", "clojure-maven-plugin"].map(hasPlugin), [
-      true,
-      false,
-      false,
-    ]);
+  it("needs `mvn package` only for a plugin that writes sources", async () => {
+    const hasPlugin = async (name: string) =>
+      (await parse(`<build><plugins><plugin><artifactId>${name}</artifactId></plugin></plugins></build>`))
+        .generatesCode;
+    assert.deepEqual(
+      await Promise.all(["avro-maven-plugin", "maven-shade-plugin", "clojure-maven-plugin"].map(hasPlugin)),
+      [true, false, false],
+    );
   });
 });
 

@@ -34,8 +34,10 @@ describe("a jar in memory", () => {
     const pom = (version: string) => `<dependency>${storm(version)}</dependency>`;
     const other =
       "<dependency><version>9</version><exclusions><artifactId>storm-core</artifactId></exclusions></dependency>";
-    const own = { "META-INF/maven/a/a/pom.xml": `<!-- ${pom("0.9.7")} -->${other}${pom("1.1.1")}` };
-    assert.equal(readBuiltFor(await createJar(own)), "1.1.1");
-    assert.equal(readBuiltFor(await createJar({ ...own, "META-INF/maven/b/b/pom.xml": pom("1.0.2") })), null);
+    const project = (dependencies: string) => `<project><dependencies>${dependencies}</dependencies></project>`;
+    const own = { "META-INF/maven/a/a/pom.xml": project(`<!-- ${pom("0.9.7")} -->${other}${pom("1.1.1")}`) };
+    assert.equal(await readBuiltFor(await createJar(own)), "1.1.1");
+    const second = { "META-INF/maven/b/b/pom.xml": project(pom("1.0.2")) };
+    assert.equal(await readBuiltFor(await createJar({ ...own, ...second })), null);
   });
 });
