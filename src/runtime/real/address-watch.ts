@@ -109,15 +109,21 @@ async function runChecks(): Promise<void> {
   }
 }
 
-/** Returns null while there is no route. A connected UDP socket has the local address that the kernel would choose (udp(7)). */
+/** Returns null while there is no route. */
 async function findRoute(snapshot: AddressSnapshot, host: string): Promise<Route | null> {
   const addresses = await snapshot.resolve(host);
   const remoteAddress = addresses.find((address) => isIPv4(address)) ?? addresses[0];
   if (remoteAddress === undefined) return null;
+  const localAddress = await findLocalAddress(remoteAddress);
+  return localAddress === null ? null : { host, remoteAddress, localAddress };
+}
+
+/** Returns the address from which the kernel would send there, and sends nothing (udp(7)). Null: there is no route. */
+export async function findLocalAddress(remoteAddress: string): Promise<string | null> {
   const { localAddress } = await probe(remoteAddress, (socket, done) =>
     socket.connect(discardPort, remoteAddress, done),
   );
-  return localAddress === undefined ? null : { host, remoteAddress, localAddress };
+  return localAddress ?? null;
 }
 
 /** Opens a UDP socket of the address's family, lets `use` bind or connect it, and closes it. */

@@ -1,11 +1,12 @@
 /** Asks the operating system what the Runtime does not offer: limits, free space, and the processes of other programs. */
-import { createSocket } from "node:dgram";
+
 import { lookup } from "node:dns/promises";
 import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
 import { mkdtemp, statfs } from "node:fs/promises";
 import { freemem, hostname, tmpdir } from "node:os";
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
+import { findLocalAddress } from "./address-watch.ts";
 import { findBsdPortHolder, listBsdProcesses, readBsdAvailableBytes } from "./bsd-machine.ts";
 import { platform } from "./platform.ts";
 import { parseTcpTable, tcpTableFiles } from "./tcp-table.ts";
@@ -29,16 +30,10 @@ export const thisMachine = {
 
 /** No network has this address (RFC 5737), so only the default route leads there. */
 const outsideAddress = "203.0.113.1";
-const discardPort = 9;
 
-/** Returns this machine's IPv4 address on its default route. Null: it has none. Connecting a datagram socket sends nothing. */
+/** Returns this machine's IPv4 address on its default route. Null: it has none. */
 export function findDefaultAddress(): Promise<string | null> {
-  return new Promise((resolve) => {
-    const socket = createSocket("udp4");
-    const end = (address: string | null) => socket.close(() => resolve(address));
-    socket.once("error", () => end(null));
-    socket.connect(discardPort, outsideAddress, (error?: Error) => end(error ? null : socket.address().address));
-  });
+  return findLocalAddress(outsideAddress);
 }
 
 async function readSystemFacts(folder: string) {
