@@ -21,6 +21,7 @@ it("refuses the cluster that has taken the ports of a stopped one", { timeout: t
   const refused = [
     ["submit", solution, "--name", "homework", "--replace"],
     ["kill", "homework"],
+    ["kill", "homework", "-c", "drpc.port=1"],
     ["zk", "ls", "/"],
     ["open", "--print"],
   ];

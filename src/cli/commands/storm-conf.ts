@@ -133,7 +133,8 @@ export async function openClientFrom(
   name: string,
 ): Promise<ClientContext> {
   const client = await connectClient(context, source, name);
-  const isAddressGiven = source.overrides?.some((arg) => hostAndPortKeys.test(arg)) === true;
+  const addressKeys = addressKeysByCommand[name] ?? nimbusAddressKeys;
+  const isAddressGiven = source.overrides?.some((arg) => addressKeys.test(arg)) === true;
   if (source.dryRun !== true && !isAddressGiven) await checkClusterId(context, client);
   return client;
 }
@@ -233,7 +234,7 @@ async function findClientConfFile(
   const names = named !== null ? [named] : existsSync(clusters) ? readdirSync(clusters) : [];
   const [only, ...others] = names.map(getClientYamlPath).filter(existsSync);
   if (only !== undefined && others.length === 0) return only;
-  if (named === null && (only === undefined || conf.some((arg) => addressKeys.test(arg)))) return null;
+  if (named === null && (only === undefined || conf.some((arg) => hostKeys.test(arg)))) return null;
   const { requireCluster } = await import("../../../provision/index.ts");
   const provisionContext = createProvisionContext(context, runtime);
   const name = await resolveCluster(provisionContext, named, null);
@@ -254,9 +255,15 @@ function conflictingOptionsError(cluster: string, config: string): StormLabError
   });
 }
 
-const addressKeys = /^(nimbus\.seeds|drpc\.servers|storm\.zookeeper\.servers)=/;
-/** With one of these, the user has said where the daemon is. */
-const hostAndPortKeys = /^(nimbus\.(seeds|thrift\.port)|drpc\.(servers|port)|storm\.zookeeper\.(servers|port))=/;
+const hostKeys = /^(nimbus\.seeds|drpc\.servers|storm\.zookeeper\.servers)=/;
+/** With one of these, the user has said where the daemon is that the command calls. Most commands call nimbus. */
+const nimbusAddressKeys = /^nimbus\.(seeds|thrift\.port)=/;
+const drpcAddressKeys = /^drpc\.(servers|port)=/;
+const addressKeysByCommand: Readonly<Record<string, RegExp>> = {
+  zk: /^storm\.zookeeper\.(servers|port)=/,
+  "drpc-call": drpcAddressKeys,
+  "drpc-bench": drpcAddressKeys,
+};
 
 function getClientYamlPath(cluster: string): string {
   return join(getLabHome(), "clusters", cluster, "conf", "storm.yaml");
