@@ -256,11 +256,12 @@ export const provisionErrorCodes: ErrorCodes = {
     },
   },
   "SL-HOST-LEFT": {
-    meaning: "storm-lab down could not reach a host, so that host's part of the cluster is still there.",
-    hint: "Run `storm-lab down` again when the host is back. If it never comes back, run `storm-lab down --forget`.",
+    meaning:
+      "down or allow --remove could not reach a host, so that host still has its part of the cluster, or its old list.",
+    hint: "Run the command again when the host is back. If it never comes back, run `storm-lab down --forget`.",
     zh: {
-      meaning: "down 连不上集群的某台主机，集群在那台主机上的部分没有清理。",
-      hint: "主机恢复后再运行 storm-lab down；如果它不会再回来，运行 storm-lab down --forget。",
+      meaning: "down 或 allow --remove 连不上某台主机，那里还留着集群的一部分，或旧的允许列表。",
+      hint: "主机恢复后再运行同一条命令；如果它不会再回来，运行 storm-lab down --forget。",
     },
   },
   "SL-HOST-PROGRAM": {

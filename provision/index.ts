@@ -151,3 +151,9 @@ export async function openSshHost(options: SshHostOptions): Promise<Host> {
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   return (await import("./hosts/ssh/key-setup.ts")).setUpKeys(options);
 }
+export { opensPorts } from "./access/opening.ts";
+export type { AllowChange } from "./cluster/allow-list.ts";
+export { getHostName } from "./cluster/node-part.ts";
+export { listLaxHosts } from "./operations/change-allow-list.ts";
+export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
+export { findLostCode } from "./processes/lost-code.ts";

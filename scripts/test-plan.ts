@@ -12,6 +12,7 @@ const longFiles: readonly string[] = [
   ...toTestPaths("e2e", [
     "class-plays",
     "cluster-identity",
+    "lost-code",
     "hosts-cluster",
     "cluster-upgrade",
     "doctor",

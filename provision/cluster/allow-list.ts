@@ -60,6 +60,28 @@ export function changeAllowEntries(entries: readonly AllowEntry[], change: Allow
   });
 }
 
+/** Returns what `entries` permits and `others` does not. Sources are compared as they are written. */
+export function subtractAllowEntries(entries: readonly AllowEntry[], others: readonly AllowEntry[]): AllowEntry[] {
+  return entries.flatMap((entry) => {
+    const same = others.filter(({ from }) => from === entry.from);
+    if (same.some(({ services }) => services === undefined)) return [];
+    if (entry.services === undefined) return [entry];
+    const services = entry.services.filter((name) => !same.some((other) => other.services?.includes(name)));
+    return services.length === 0 ? [] : [{ from: entry.from, services }];
+  });
+}
+
+/** Returns what both lists permit, in the order of the first. */
+export function intersectAllowEntries(entries: readonly AllowEntry[], others: readonly AllowEntry[]): AllowEntry[] {
+  return entries.flatMap((entry) => {
+    const same = others.filter(({ from }) => from === entry.from);
+    if (same.some(({ services }) => services === undefined)) return [entry];
+    const theirs = same.flatMap(({ services }) => services ?? []);
+    const services = entry.services?.filter((name) => theirs.includes(name)) ?? theirs;
+    return services.length === 0 ? [] : [{ from: entry.from, services }];
+  });
+}
+
 /** Returns the entries as cluster.yaml has them: one for every port is only its source. */
 export function toAllowValue(entries: readonly AllowEntry[]): (string | AllowEntry)[] {
   return entries.map((entry) => (entry.services === undefined ? entry.from : entry));

@@ -1,4 +1,5 @@
 /** The part of a cluster on one machine, when each node has its own. This code is pure. */
+import { parseSubnet } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { type ClusterLayout, getClientYamlPath, toInternalLayout } from "./layout.ts";
 
@@ -19,6 +20,17 @@ export function listClusterParts(layout: ClusterLayout): ClusterPart[] {
     spec,
     number: index + 1,
   }));
+}
+
+/**
+ * Returns what people call the machine of a node: its own name. After a host is replaced, `node2` may be the name of another machine. A
+ * host without a name of its own goes by that of its node, unless other hosts have names of that form.
+ */
+export function getHostName({ name, spec: { hosts }, number }: Pick<ClusterPart, "name" | "spec" | "number">): string {
+  const host = hosts[number - 1]?.host;
+  if (host === undefined || hosts.filter((other) => other.host === host).length > 1) return name;
+  const isAddress = parseSubnet(host) !== null;
+  return isAddress && !hosts.some((other) => /^node\d+$/.test(other.host)) ? name : host;
 }
 
 /** Reduces a cluster's layout to one node. */

@@ -1,7 +1,15 @@
 /** Applies the fixes that cannot destroy anything. */
 import { dirname } from "../../src/platform/base/paths.ts";
-import { createSite, loadCluster, type ProvisionContext, removeStalePidFile, withClusterLock } from "../index.ts";
-import type { SafeFix } from "./finding.ts";
+import {
+  createSite,
+  forgetTopology,
+  loadCluster,
+  type ProvisionContext,
+  removeStalePidFile,
+  restoreCode,
+  withClusterLock,
+} from "../index.ts";
+import type { CodeFix, SafeFix } from "./finding.ts";
 
 /** Applies one safe fix. It takes the cluster's lock if the fix concerns a process. */
 export async function applyFix(context: ProvisionContext, one: SafeFix): Promise<void> {
@@ -9,6 +17,7 @@ export async function applyFix(context: ProvisionContext, one: SafeFix): Promise
   if (one.kind === "remove-pid-file") await removeStalePidFile(context.runtime, one.path);
   else if (one.kind === "write-file") await writeNew(context, one.path, Buffer.from(one.text));
   else if (one.kind === "copy-file") await writeNew(context, one.path, await fs.readFile(one.from));
+  else if (one.kind === "restore-code" || one.kind === "forget-topology") await repairLostCode(context, one);
   else await wake(context, one);
 }
 
@@ -33,5 +42,13 @@ async function wake(
     const rows = (await site.list()).filter((row) => row.id === id);
     if (kind === "start") await site.start(rows);
     else await site.signal(rows, "SIGCONT");
+  });
+}
+
+async function repairLostCode(context: ProvisionContext, fix: CodeFix): Promise<void> {
+  const layout = await loadCluster(context, fix.cluster);
+  await withClusterLock(context, fix.cluster, async () => {
+    if (fix.kind === "restore-code") await restoreCode(context, layout, fix.id, fix.node);
+    else await forgetTopology(context, layout, fix.id);
   });
 }

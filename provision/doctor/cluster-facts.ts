@@ -53,7 +53,7 @@ export async function gatherClusterFacts(
     yamls: [...yamls, ...(conf === null ? [client] : [])].map((yaml) => yaml.facts),
     services,
     exits: exits.flat().filter(({ topologyId }) => running.includes(topologyId)),
-    refused: await readRefusedConnections(runtime, layout, rows),
+    refused: await readRefusedConnections(runtime, machine, layout, rows),
   };
   return { facts, missed: attempts.findings() };
 }

@@ -1,6 +1,6 @@
 /** Chooses what the doctor examines: this machine with all its clusters, or what the user names. */
 
-import { getErrorMessage } from "../../src/platform/base/index.ts";
+import { getErrorMessage, must } from "../../src/platform/base/index.ts";
 import { getAllowListPath } from "../../src/runtime/index.ts";
 import {
   type ClusterLayout,
@@ -11,6 +11,7 @@ import {
   getTraits,
   lacksAllowList,
   listClusterNames,
+  listLaxHosts,
   loadCluster,
   type ProvisionContext,
   parseClusterFile,
@@ -28,6 +29,7 @@ import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
 import { type ExaminedParts, examineParts } from "./part-report.ts";
 import type { NamedText } from "./report.ts";
+import { withLostCode } from "./storm/lost-code.ts";
 
 export interface ExamineResult {
   readonly findings: readonly Finding[];
@@ -119,11 +121,16 @@ export async function examineAll(
     Promise.all(here.map((layout) => gatherClusterFacts(context, machine, layout))),
     Promise.all(layouts.map((layout) => examineAllowList(context, layout))),
   ]);
+  const foundHere = await Promise.all(
+    clusters.map(({ facts, missed }, index) =>
+      withLostCode(context, must(here[index], "a layout"), [...checkCluster(facts), ...missed]),
+    ),
+  );
   const findings = [
     ...checkMachine(local),
     ...broken,
     ...hosts.flatMap((one) => one.findings),
-    ...clusters.flatMap(({ facts, missed }) => [...checkCluster(facts), ...missed]),
+    ...foundHere.flat(),
     ...open.flat(),
   ];
   const facts = {
@@ -134,10 +141,13 @@ export async function examineAll(
 }
 
 async function examineAllowList(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {
-  if (!(await lacksAllowList(context, layout))) return [];
   const { name: cluster } = layout.spec;
   const path = getAllowListPath(layout.folder);
-  return [warning("SL-DOCTOR-NO-ALLOW-LIST", { cluster }, path, `storm-lab upgrade --cluster ${cluster}`)];
+  if (await lacksAllowList(context, layout))
+    return [warning("SL-DOCTOR-NO-ALLOW-LIST", { cluster }, path, `storm-lab upgrade --cluster ${cluster}`)];
+  return (await listLaxHosts(context, layout.spec)).map(({ host, sources, command }) =>
+    warning("SL-DOCTOR-OLD-ALLOW-LIST", { host, sources }, path, command),
+  );
 }
 
 /** Examines a cluster's other machines, and the files on them. */
@@ -155,7 +165,7 @@ async function examineAway(
   return {
     ...parts,
     inspections: machines.inspections,
-    findings: [...machines.findings, ...parts.findings],
+    findings: [...machines.findings, ...(await withLostCode(context, layout, parts.findings))],
     lost: [...machines.lost, ...parts.lost.filter(({ node }) => !isKnown(node))],
   };
 }

@@ -24,7 +24,14 @@ export type SafeFix =
   | { readonly kind: "start" | "resume"; readonly cluster: string; readonly process: string }
   /** Writes the file only if there is none. */
   | { readonly kind: "write-file"; readonly path: string; readonly text: string }
-  | { readonly kind: "copy-file"; readonly from: string; readonly path: string };
+  | { readonly kind: "copy-file"; readonly from: string; readonly path: string }
+  | CodeFix;
+
+/** `id` and `topology` are the id and the name of a topology whose code is lost. `node`: its supervisor has a copy. */
+export type CodeFix = { readonly cluster: string; readonly id: string; readonly topology: string } & (
+  | { readonly kind: "restore-code"; readonly node: string }
+  | { readonly kind: "forget-topology" }
+);
 
 /** A finding with its texts, for people and for programs. */
 export interface LocalizedFinding extends Pick<Finding, "severity" | "where"> {

@@ -1,4 +1,5 @@
 /** Lists whom a cluster has refused lately, from the logs of its daemons and workers. */
+
 import {
   getAllowListPath,
   listAllowedSources,
@@ -12,15 +13,17 @@ import type { ClusterLayout, ProcessRow } from "../index.ts";
 import { parseRefusedConnections, type RefusedConnection } from "./daemon-log.ts";
 import { readTail } from "./file-tail.ts";
 import { type Finding, warning } from "./finding.ts";
+import type { Machine } from "./machine.ts";
 
 /** A lesson takes about this long. */
 const freshMs = 60 * 60_000;
 /** A class has fewer machines. */
 const addressesMax = 50;
 
-/** Leaves out addresses that the list has by now. `rows`: the cluster's processes. */
+/** Leaves out addresses that the list has by now, also by a name. `rows`: the cluster's processes. */
 export async function readRefusedConnections(
   runtime: Runtime,
+  machine: Machine,
   { folder, daemons, nodes }: ClusterLayout,
   rows: readonly ProcessRow[],
 ): Promise<RefusedConnection[]> {
@@ -31,12 +34,16 @@ export async function readRefusedConnections(
   const files = [...daemons.map(({ outputFile }) => outputFile), ...workerLogs];
   const logs = await Promise.all(files.map((file) => readTail(runtime, file)));
   const list = parseAllowList((await readTextIfExists(runtime.fs, getAllowListPath(folder))) ?? "");
-  const isAllowed = ({ address, service }: RefusedConnection) =>
-    list !== null && listAllowedSources(list, service).some((source) => parseSubnet(source)?.(address));
   const sinceMs = runtime.clock.nowMs() - freshMs;
-  return logs
-    .flatMap((log) => parseRefusedConnections(log ?? ""))
-    .filter((one) => one.atMs >= sinceMs && !isAllowed(one));
+  const fresh = logs.flatMap((log) => parseRefusedConnections(log ?? "")).filter(({ atMs }) => atMs >= sinceMs);
+  if (list === null || fresh.length === 0) return fresh;
+  const sources = [...list.hosts, ...list.allow.map(({ from }) => from)];
+  const names = sources.filter((source) => parseSubnet(source) === null);
+  const resolved = await Promise.all(names.map((name) => machine.resolveAddress(name)));
+  const addresses = new Map(names.map((name, index) => [name, resolved[index]]));
+  const isAllowed = ({ address, service }: RefusedConnection) =>
+    listAllowedSources(list, service).some((source) => parseSubnet(addresses.get(source) ?? source)?.(address));
+  return fresh.filter((one) => !isAllowed(one));
 }
 
 /** Returns one warning for each address, the latest first. It has no command, since the address may be a stranger's. */

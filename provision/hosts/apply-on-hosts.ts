@@ -3,7 +3,7 @@
  * from there.
  */
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type Action, describeAction, type HostPart, onNode, type PlanStep } from "../plan/actions.ts";
+import { type Action, describeAction, type HostPart, onHost, type PlanStep } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, getProgramPath } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
@@ -44,7 +44,7 @@ async function uploadPrograms(
 ): Promise<void> {
   for (const action of part.actions) {
     if (action.kind !== "install" && action.kind !== "put") continue;
-    const text = onNode(part.name, describeAction(action));
+    const text = onHost(part, describeAction(action));
     const host = await openPartHost(context, part);
     const options = { onProgress: steps.begin(text), signal };
     if (action.kind === "put") await software?.install(host, action.software, options);
@@ -62,11 +62,11 @@ async function applyPart(
 ): Promise<void> {
   const own = part.actions.filter(({ kind }) => !["install", "put", "service", "left"].includes(kind));
   for (const action of part.actions) {
-    const text = onNode(part.name, describeAction(action));
+    const text = onHost(part, describeAction(action));
     if (action.kind === "left") steps.reportSkipped(text);
     else if (action === own[0]) {
       const plan = { summary: { en: "", zh: "" }, actions: own };
-      const onStep = (step: PlanStep) => steps.report({ ...step, text: onNode(part.name, step.text) });
+      const onStep = (step: PlanStep) => steps.report({ ...step, text: onHost(part, step.text) });
       await callNode(await openPartHost(context, part), { do: what, layout: part.layout, plan }, { onStep, signal });
     } else if (action.kind === "service") {
       const trouble = await changeService(await openPartHost(context, part), action);

@@ -10,11 +10,13 @@ import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
 import type { Host, RunOptions } from "../site/host.ts";
-import type { ProvisionContext } from "../site/provision-context.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type {
   ApplyDownOptions,
   ApplyUpOptions,
   HostsRunResult,
+  NodeFiles,
+  PlanUpOptions,
   PreparedUp,
   ProcessRow,
   Site,
@@ -24,6 +26,7 @@ import { buildHostEnv, callNode, getProgramPath, hasProgram } from "./call-node.
 import { openPartHost, readFormerSpecs, saveFormerSpecs } from "./cluster-parts.ts";
 import { applyDownOnHosts, planDownOnHosts } from "./down.ts";
 import { applyFirewallRules } from "./firewall.ts";
+import { createHostFiles } from "./host-files.ts";
 import { buildShellCommand } from "./shell.ts";
 import { listSoftwareToUpload } from "./software-on-hosts.ts";
 import { writeRefusedError } from "./ssh/errors.ts";
@@ -48,8 +51,8 @@ export class HostSite implements Site {
     this.hasFirewalls = !createsMachines;
   }
 
-  planUp(clusterFile: string): Promise<PreparedUp> {
-    return planUpOnHosts(this.#context, this.#layout, clusterFile);
+  planUp(clusterFile: string, { lostNodes = [] }: PlanUpOptions = {}): Promise<PreparedUp> {
+    return planUpOnHosts(this.#context, this.#layout, clusterFile, lostNodes);
   }
 
   planFiles(clusterFile: string): Promise<Plan> {
@@ -147,6 +150,12 @@ export class HostSite implements Site {
     });
     const specs = (await readFormerSpecs(this.#context, name)).map((spec) => ({ ...spec, engine }));
     await saveFormerSpecs(this.#context, name, specs);
+  }
+
+  async openFiles(node: Node): Promise<NodeFiles> {
+    const { spec, nodes } = this.#layout;
+    const host = await this.#context.hosts.getHost(spec, nodes.indexOf(node) + 1);
+    return createHostFiles(this.#context.runtime, host, `${getClusterFolder(this.#context, spec.name)}/upload.tmp`);
   }
 
   async runOnNode(

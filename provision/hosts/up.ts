@@ -3,8 +3,12 @@
  * carries it out.
  */
 
+import { isDeepStrictEqual } from "node:util";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { getAllowListPath, parseAllowList } from "../../src/runtime/index.ts";
+
 import type { DesiredFile } from "../../src/tools/index.ts";
+
 import { readCopy } from "../cluster/file-copy.ts";
 import { buildClientFiles, buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
@@ -37,6 +41,7 @@ export async function planUpOnHosts(
   context: ProvisionContext,
   layout: ClusterLayout,
   clusterFile: string,
+  lostNodes: readonly string[],
   program: Promise<ProgramFile> = readProgram(context),
 ): Promise<PreparedUp> {
   program.catch(() => {});
@@ -44,8 +49,9 @@ export async function planUpOnHosts(
   const files = await planOwnFiles(context, layout, clusterFile);
   const leaving = (await findAbandonedParts(context, layout)).map((part) => planLeaving(context, part));
   const within = toInternalLayout(layout);
-  const parts = await Promise.all(
-    listClusterParts(layout).map(async (part) => {
+  const reached = listClusterParts(layout).filter(({ name }) => !lostNodes.includes(name));
+  const planned = await Promise.all(
+    reached.map(async (part) => {
       const desiredFiles = buildClusterFiles(
         within,
         readCopy(clusterFile).text,
@@ -58,25 +64,43 @@ export async function planUpOnHosts(
         : planMachine(part, machine, desiredFiles);
     }),
   );
+  const { allowLists, parts } = separateAllowLists(planned);
   const verify: Action = { kind: "verify", what: verifyText(layout) };
   const actions: Action[] = [
     ...(await planSoftwareHere(context, parts)),
     ...files.actions,
     { kind: "hosts", do: "down", parts: await Promise.all(leaving) },
+    ...allowLists,
     { kind: "hosts", do: "up", parts: parts.filter(({ isUpgrade }) => !isUpgrade) },
   ];
   if (listSteps({ ...files, actions }).some(({ action }) => action.kind !== "left")) actions.push(verify);
   // One host is upgraded after the other, so that the others work meanwhile.
   const upgrades = parts.filter(({ isUpgrade }) => isUpgrade);
   actions.push(...upgrades.flatMap((part): Action[] => [{ kind: "hosts", do: "up", parts: [part] }, verify]));
-  const changed = parts.find((part) => part.actions.length > 0) ?? files;
+  const changed = planned.find((part) => part.actions.length > 0) ?? files;
   const plan = { summary: upgrades.length > 0 ? describeUpgrade(layout) : changed.summary, actions };
   if (missing.length === 0) return { layout, plan };
   const withMachines = async (onMade: (node: string) => void): Promise<PreparedUp> => {
     await context.hosts.make(layout, await program, onMade);
-    return planUpOnHosts(context, layout, clusterFile, program);
+    return planUpOnHosts(context, layout, clusterFile, lostNodes, program);
   };
   return { layout, plan, withMachines };
+}
+
+/** The old hosts must know a new one before its daemons start, or they would refuse it. So their allow lists come first. */
+function separateAllowLists(planned: readonly PlannedPart[]): { allowLists: Action[]; parts: PlannedPart[] } {
+  const comesFirst = (part: PlannedPart, action: Action) =>
+    action.kind === "file" &&
+    action.path === getAllowListPath(part.layout.folder) &&
+    action.before !== null &&
+    !isDeepStrictEqual(parseAllowList(action.before)?.hosts, parseAllowList(action.text)?.hosts);
+  const first = planned
+    .map((part) => ({ ...part, actions: part.actions.filter((action) => comesFirst(part, action)) }))
+    .filter(({ actions }) => actions.length > 0);
+  return {
+    allowLists: first.length === 0 ? [] : [{ kind: "hosts", do: "up", parts: first }],
+    parts: planned.map((part) => ({ ...part, actions: part.actions.filter((action) => !comesFirst(part, action)) })),
+  };
 }
 
 /** A new machine has nothing yet. What a stopped one contains is unknown until it runs. */

@@ -1,10 +1,13 @@
 /** Finds the workers that run a component, for a person who names it instead of a process. */
+
 import { escapeControls } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
+import { isSystemId } from "../../src/storm/topology/topology-id.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
 import { fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { chooseProcesses, matchProcesses, unknownNameError } from "./choose.ts";
+import { findSlotWorker } from "./slot-workers.ts";
 
 interface PlacedComponent {
   readonly id: string;
@@ -27,7 +30,7 @@ export async function chooseProcessesOrComponent(
   if (processes.length > 0) return processes;
   const components = await fetchComponents(runtime, layout, rows);
   const [first, ...others] = components.filter(({ id, fullName }) => selector === id || selector === fullName);
-  const ownIds = components.map(({ id }) => escapeControls(id)).filter((id) => !id.startsWith("__"));
+  const ownIds = components.map(({ id }) => escapeControls(id)).filter((id) => !isSystemId(id));
   if (first === undefined) return chooseProcesses(rows, selector, ownIds);
   if (others.length === 0) return first.workers;
   const names = escapeControls(
@@ -48,8 +51,6 @@ async function fetchComponents(
   layout: ClusterLayout,
   rows: readonly ProcessRow[],
 ): Promise<PlacedComponent[]> {
-  // Nimbus knows the nodes by the names that they have for each other.
-  const hosts = new Map(toInternalLayout(layout).nodes.map(({ name, address }) => [name, address]));
   const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
   const infos = await Promise.all(topologies.map(({ id }) => fetchTopologyInfo(runtime, layout, id)));
   return infos
@@ -58,9 +59,8 @@ async function fetchComponents(
       Array.from(
         Map.groupBy(info.executors, ({ component_id }) => component_id),
         ([id, executors]) => {
-          const runsIt = ({ topology, node, ports }: ProcessRow) =>
-            topology === info.id && executors.some(({ host, port }) => host === hosts.get(node) && port === ports[0]);
-          return { id, fullName: `${info.name}/${id}`, workers: rows.filter(runsIt) };
+          const workers = new Set(executors.map((executor) => findSlotWorker(layout, rows, info.id, executor)));
+          return { id, fullName: `${info.name}/${id}`, workers: rows.filter((row) => workers.has(row)) };
         },
       ),
     );

@@ -3,6 +3,7 @@
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { platform } from "../../src/runtime/index.ts";
 import { describeClosing } from "../access/closing.ts";
+import { describeOpening } from "../access/opening.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
@@ -62,6 +63,8 @@ export interface UpCallbacks {
    * has changed. `isAgreed`: the person has said yes to all questions, and is only told.
    */
   confirmClosing(action: Text, isAgreed: boolean): Promise<void>;
+  /** Works like `confirmClosing`, for a plan that lets in somebody whom the cluster refuses now. */
+  confirmOpening(action: Text, isAgreed: boolean): Promise<void>;
   /** Called before the first step. */
   onPlan(plan: Plan): void;
   onStep(step: PlanStep): void;
@@ -96,7 +99,7 @@ export async function converge(
   const file = await adoptBeforeUp(context, name, desired, onWarning);
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
   requireSupportedSystem(spec, platform);
-  const planned = await prepareUp(context, { ...spec, name }, formatClusterFileCopy(file), upgrade);
+  const planned = await prepareUp(context, { ...spec, name }, formatClusterFileCopy(file), { upgrade });
   const prepared = { ...planned, plan: await withSource(context, planned.plan, file) };
   const { layout } = prepared;
   const plan = options.isEmpty === true ? prepared.plan : await withUpLosses(context, prepared.plan, layout);
@@ -118,6 +121,8 @@ export async function converge(
   const { all, forGood } = listDestructiveSteps(plan);
   const closing = await describeClosing(context, layout, plan);
   if (closing !== null) await callbacks.confirmClosing(closing, options.yes === true);
+  const opening = describeOpening(plan, layout);
+  if (opening !== null) await callbacks.confirmOpening(opening, options.yes === true);
   if (options.yes !== true && all.length > 0) {
     const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : forGood;
     await callbacks.confirmStops(

@@ -3,13 +3,14 @@
 import { clusterIdKey, fetchClusterId } from "../../src/network/rpc/index.ts";
 import { exitCodes, type Hint, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+
 import { readStormConf } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { ProvisionContext } from "../site/provision-context.ts";
 
 /** Returns the `host:port` of another cluster's nimbus. Null: the cluster's own answers there, or none does, or the cluster has no id. */
 export async function findOtherNimbus(
-  { runtime }: ProvisionContext,
+  runtime: Runtime,
   { clientYaml, nodes, spec, ports }: ClusterLayout,
 ): Promise<string | null> {
   const read = await readStormConf(runtime, { file: clientYaml, candidates: [], overrides: [] }).catch(() => null);

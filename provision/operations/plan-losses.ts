@@ -77,8 +77,11 @@ async function fetchStateFacts(context: ProvisionContext, layout: ClusterLayout)
   // Making the plan has logged in to every host that answers, so no password is asked here.
   const entered = hosts.enter(layout.spec).catch(() => false);
   const asked = entered.then(async () => {
-    const isOwn = (await findOtherNimbus(context, layout)) === null;
-    return isOwn ? callAnyNimbus(runtime, layout, fetchTopologies) : null;
+    const [otherNimbus, topologies] = await Promise.all([
+      findOtherNimbus(runtime, layout),
+      callAnyNimbus(runtime, layout, fetchTopologies),
+    ]);
+    return otherNimbus === null ? topologies : null;
   });
   const topologies = await withTimeout(runtime.timers, nimbusTimeoutMs, asked, () => null);
   if (topologies === null) return null;

@@ -1,33 +1,36 @@
 /** Describes the state of a cluster: a sentence for each part, and the topologies. It asks the cluster itself. */
 
-import { escapeControls, getErrorHeadline, type Hint } from "../../src/platform/base/index.ts";
+import { escapeControls, getErrorHeadline } from "../../src/platform/base/index.ts";
 import { type Language, type Text, translateScheduling } from "../../src/platform/i18n/index.ts";
 import {
   type Bottleneck,
-  type ClusterSummary,
   findBottlenecks,
   findFailingSpouts,
+  isApplicationError,
   listWorkerThreads,
   type TopologyInfo,
   type TopologySummary,
   type WorkerThreadInfo,
 } from "../../src/platform/wire/thrift/index.ts";
-import { diskFullPrefix, notEnoughSlots } from "../../src/runtime/index.ts";
+import { notEnoughSlots } from "../../src/runtime/index.ts";
 import {
   type MemoryReport,
   parseMemoryError,
   parseSchedulerFailure,
   schedulerFailed,
 } from "../../src/storm/conf/index.ts";
-import { type ClusterLayout, listUiUrls, toInternalLayout } from "../cluster/layout.ts";
-import { fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+import { callEachNimbus, fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
+import { describeLostCode, findLostCode, suggestCodeRepair } from "../processes/lost-code.ts";
 import { findSilentDaemons } from "../processes/silent-daemons.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
-import { fetchServerRole } from "../zookeeper-ensemble/servers.ts";
+import { askServerRole } from "../zookeeper-ensemble/servers.ts";
 import { createSite } from "./create-site.ts";
+import { checkProcesses, type DaemonFacts, describeDaemons, type StatusPart } from "./daemon-status.ts";
 import { fetchMissingStates } from "./missing-states.ts";
 import { describeOtherCluster, findOtherNimbus, suggestFreePorts } from "./other-cluster.ts";
+import { findSlotNode, findSlotWorker } from "./slot-workers.ts";
 
 export interface ClusterStatus {
   readonly name: string;
@@ -35,13 +38,6 @@ export interface ClusterStatus {
   readonly well: boolean;
   readonly parts: readonly StatusPart[];
   readonly topologies: readonly TopologyStatus[];
-}
-
-export interface StatusPart {
-  readonly well: boolean;
-  readonly text: Text;
-  /** Commands that help, each with its use. Default: none. */
-  readonly hints?: readonly Hint[];
 }
 
 export interface TopologyStatus {
@@ -75,30 +71,23 @@ export interface ComponentError {
   readonly text: string;
   /** Absent: the error is not about a worker's memory. */
   readonly memory?: MemoryReport;
+  /** The topology has recovered: all its executors have run for a while, and the error has not come again. */
+  readonly isOver?: true;
 }
 
 /** Storm's UI marks an error as new for this long. */
 const freshSecs = 600;
 /** The workers of a topology may need this long after its submission to start. */
 const startingSecs = 30;
+/** An error that goes on is reported again within `topology.error.throttle.interval.secs`, which is 10. */
+const recoveredSecs = 15;
 
 export async function fetchClusterStatus(context: ProvisionContext, layout: ClusterLayout): Promise<ClusterStatus> {
-  // The daemons get little time to answer, and a login must not use it up.
-  const askDaemons = async () => {
-    await context.hosts.enter(layout.spec).catch(() => false);
-    const summary = fetchClusterSummary(context.runtime, layout);
-    return Promise.all([
-      summary,
-      checkZooKeeper(context, layout),
-      checkDrpc(context, layout),
-      checkUi(context, layout),
-      findOtherNimbus(context, layout),
-    ]);
-  };
-  const [rows, [summary, zookeeper, drpc, ui, otherNimbus]] = await Promise.all([
+  const [rows, { otherNimbus, ...answers }] = await Promise.all([
     createSite(context, layout).list(),
-    askDaemons(),
+    askDaemons(context, layout),
   ]);
+  const { summary, isLeaderless } = answers;
   if (otherNimbus !== null) {
     const taken = { well: false, text: describeOtherCluster(otherNimbus), hints: [suggestFreePorts(layout.spec.name)] };
     return { name: layout.spec.name, well: false, parts: [checkProcesses(rows), taken], topologies: [] };
@@ -107,19 +96,40 @@ export async function fetchClusterStatus(context: ProvisionContext, layout: Clus
     (summary?.topologies ?? []).map((each) => fetchTopologyStatus(context, layout, each, rows)),
   );
   const missing = summary === null ? [] : await fetchMissingStates(context, layout, summary);
+  const lost = isLeaderless ? await findLostCode(context.runtime, layout) : [];
   const parts = [
-    zookeeper,
-    checkNimbus(summary),
-    checkSupervisors(layout, summary),
-    ...listSupervisorProblems(summary),
-    ...drpc,
-    ...ui,
-    checkProcesses(rows),
+    ...describeDaemons(layout, { rows, ...answers }),
+    ...(lost.length === 0
+      ? []
+      : [{ well: false, text: describeLostCode(lost), hints: [suggestCodeRepair(layout.spec.name)] }]),
     ...describeSchedulerProblem(topologies),
     ...topologies.flatMap(describeTopologyProblems),
     ...missing.map((state) => ({ well: false, ...state })),
   ];
   return { name: layout.spec.name, well: parts.every(({ well }) => well), parts, topologies };
+}
+
+async function askDaemons(
+  { runtime, hosts }: ProvisionContext,
+  layout: ClusterLayout,
+): Promise<Omit<DaemonFacts, "rows"> & { readonly otherNimbus: string | null }> {
+  // The daemons get little time to answer, and a login must not use it up.
+  await hosts.enter(layout.spec).catch(() => false);
+  const [summary, leaderless, roles, silentDrpc, silentUi, otherNimbus] = await Promise.all([
+    fetchClusterSummary(runtime, layout),
+    callEachNimbus(runtime, layout, (calls) =>
+      calls.getLeader({}).then(
+        () => false,
+        // Thrift has no null, so a nimbus that knows no leader sends no result.
+        (error: unknown) => isApplicationError(error, "MISSING_RESULT"),
+      ),
+    ),
+    Promise.all(layout.zooKeepers.map((server) => askServerRole(runtime, server))),
+    findSilentDaemons(runtime, layout, "drpc"),
+    findSilentDaemons(runtime, layout, "ui"),
+    findOtherNimbus(runtime, layout),
+  ]);
+  return { summary, isLeaderless: leaderless.includes(true), roles, silentDrpc, silentUi, otherNimbus };
 }
 
 async function fetchTopologyStatus(
@@ -132,7 +142,7 @@ async function fetchTopologyStatus(
   const isJava = rows.some((row) => row.topology === id && row.isJava);
   const basics = { name, id, status, workers: num_workers, isJava, executors: num_executors, uptimeSecs: uptime_secs };
   const errors = info === null ? [] : listRecentErrors(info, runtime.clock.nowMs() / 1000);
-  const silent = info === null ? [] : findSilentSlots(info, listRunningWorkers(layout, rows));
+  const silent = info === null ? [] : findSilentSlots(info, layout, rows);
   const [threads, held] = info === null ? [[], []] : [listWorkerThreads(info), findBottlenecks(info)];
   const failingSpouts = info === null ? [] : findFailingSpouts(info);
   return { ...basics, scheduling: sched_status, silent, errors, failingSpouts, threads, heldBack: held };
@@ -153,34 +163,40 @@ export async function fetchNewestError(
   return `${newest.component === "__system" ? `worker ${newest.worker}` : newest.component}: ${newest.text}`;
 }
 
-/** Each worker that runs, as `topology-id host:port`. */
-function listRunningWorkers(layout: ClusterLayout, rows: readonly ProcessRow[]): Set<string> {
-  // nimbus knows the nodes by the names that they have for each other.
-  const hosts = new Map(toInternalLayout(layout).nodes.map(({ name, address }) => [name, address]));
-  const workers = rows.filter(({ role, state }) => role === "worker" && state === "running");
-  return new Set(workers.map(({ topology, node, ports: [port] }) => `${topology} ${hosts.get(node)}:${port}`));
-}
-
-/** A worker that lives has a process, and has told nimbus of its executors; one that was killed has only told. */
-function findSilentSlots({ id, executors }: TopologyInfo, running: ReadonlySet<string>): string[] {
-  const slots = executors.map(({ host, port, stats }) => ({
-    slot: `${host}:${port}`,
-    hasReported: stats !== undefined,
-  }));
-  const silent = slots.filter(({ slot, hasReported }) => !hasReported || !running.has(`${id} ${slot}`));
-  return [...new Set(silent.map(({ slot }) => slot))].sort();
+/** A worker that lives has a process, and has told nimbus of its executors. On a host that cannot be reached, nimbus' word counts. */
+function findSilentSlots(
+  { id, executors }: TopologyInfo,
+  layout: ClusterLayout,
+  rows: readonly ProcessRow[],
+): string[] {
+  const lostNodes = new Set(rows.flatMap(({ node, state }) => (state === "lost" ? [node] : [])));
+  const silent = executors.filter((executor) => {
+    if (executor.stats === undefined) return true;
+    return (
+      !lostNodes.has(findSlotNode(layout, executor)) && findSlotWorker(layout, rows, id, executor)?.state !== "running"
+    );
+  });
+  return [...new Set(silent.map(({ host, port }) => `${host}:${port}`))].sort();
 }
 
 /** Returns the newest error of each component, if it is new. */
-export function listRecentErrors({ errors }: TopologyInfo, nowSecs: number): ComponentError[] {
-  return [...errors]
+export function listRecentErrors(info: TopologyInfo, nowSecs: number): ComponentError[] {
+  const isSteady =
+    info.executors.length > 0 &&
+    info.executors.every(({ stats, uptime_secs }) => stats !== undefined && uptime_secs >= recoveredSecs) &&
+    findFailingSpouts(info).length === 0;
+  return [...info.errors]
     .flatMap(([component, [newest]]) => (newest === undefined ? [] : [{ component, ...newest }]))
     .map(({ component, error, error_time_secs, host = "?", port = 0 }) => {
       const memory = parseMemoryError(error);
+      const secondsAgo = Math.max(0, Math.round(nowSecs - error_time_secs));
+      // A lack of memory comes back when the state has grown again.
+      const isOver = isSteady && memory === null && secondsAgo >= recoveredSecs;
       return {
         component,
         worker: `${host}:${port}`,
-        secondsAgo: Math.max(0, Math.round(nowSecs - error_time_secs)),
+        secondsAgo,
+        ...(isOver ? { isOver } : {}),
         text: escapeControls(getErrorHeadline(error)),
         ...(memory === null ? {} : { memory }),
       };
@@ -213,7 +229,8 @@ function describeTopologyProblems(topology: TopologyStatus): StatusPart[] {
   const present = errors.filter(
     ({ component, worker, memory }) => component !== "__system" || silent.includes(worker) || memory !== undefined,
   );
-  const troubles = present.map((error) => describeError(name, error));
+  const past = present.filter(({ isOver }) => isOver === true && !isSilent);
+  const troubles = present.filter((error) => !past.includes(error)).map((error) => describeError(name, error));
   if (isSilent)
     troubles.unshift(
       workers === 0
@@ -229,7 +246,16 @@ function describeTopologyProblems(topology: TopologyStatus): StatusPart[] {
         en: `${name}: the tuples of ${spout} fail or time out, and none is acked`,
         zh: `${name}：${spout} 的 tuple 不断失败或超时，没有一个被 ack`,
       });
-  return troubles.map((text) => ({ well: false, text }));
+  return [
+    ...troubles.map((text) => ({ well: false, text })),
+    ...past.map(({ component, secondsAgo, text }) => ({
+      well: true,
+      text: {
+        en: `${name}: ${component} has recovered from an error ${secondsAgo} s ago: ${text}`,
+        zh: `${name}：${component} 在 ${secondsAgo} 秒前出过错，现已恢复：${text}`,
+      },
+    })),
+  ];
 }
 
 function describeError(name: string, { component, worker, secondsAgo, text, memory }: ComponentError): Text {
@@ -248,101 +274,3 @@ function describeError(name: string, { component, worker, secondsAgo, text, memo
     zh: `${name}：${component} 在 ${secondsAgo} 秒前出错：${text}`,
   };
 }
-
-async function checkZooKeeper({ runtime }: ProvisionContext, { zooKeepers }: ClusterLayout): Promise<StatusPart> {
-  const roles = await Promise.all(
-    zooKeepers.map(async (server) => ({ id: server.id, role: await fetchServerRole(runtime, server) })),
-  );
-  const leader = roles.find(({ role }) => role === "leader" || role === "standalone");
-  const serving = roles.filter(({ role }) => role !== "looking").length;
-  const all = roles.length;
-  const text =
-    leader === undefined
-      ? {
-          en: `ZooKeeper: no majority serves clients (${serving} of ${all} servers answer)`,
-          zh: `ZooKeeper：可用的服务器没有过半数（${all} 台中有 ${serving} 台应答）`,
-        }
-      : {
-          en: `ZooKeeper: ${serving} of ${all} serve, server ${leader.id} leads`,
-          zh: `ZooKeeper：${all} 台中有 ${serving} 台可用，服务器 ${leader.id} 是 leader`,
-        };
-  return { well: leader !== undefined && serving === all, text };
-}
-
-function checkNimbus(summary: ClusterSummary | null): StatusPart {
-  const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
-  if (summary === null || leader === undefined)
-    return { well: false, text: { en: "nimbus: none leads", zh: "nimbus：没有 leader" } };
-  const others = summary.nimbuses.length - 1;
-  const address = `${leader.host}:${leader.port}`;
-  const waiting = others === 0 ? ["", ""] : [`, ${others} more can take over`, `，另有 ${others} 个随时接替`];
-  return {
-    well: true,
-    text: { en: `nimbus: ${address} leads${waiting[0]}`, zh: `nimbus：${address} 是 leader${waiting[1]}` },
-  };
-}
-
-function checkSupervisors({ spec }: ClusterLayout, summary: ClusterSummary | null): StatusPart {
-  const supervisors = summary?.supervisors ?? [];
-  const slots = supervisors.reduce((sum, { num_workers }) => sum + num_workers, 0);
-  const used = supervisors.reduce((sum, { num_used_workers }) => sum + num_used_workers, 0);
-  const [there, desired] = [supervisors.length, spec.supervisors.count];
-  const text = {
-    en: `supervisors: ${there} of ${desired}, ${used} of ${slots} slots used`,
-    zh: `supervisor：${there}/${desired} 在线，${slots} 个 slot 用了 ${used} 个`,
-  };
-  return { well: there === desired && supervisors.every(({ problem }) => problem === undefined), text };
-}
-
-function listSupervisorProblems(summary: ClusterSummary | null): StatusPart[] {
-  return (summary?.supervisors ?? []).flatMap(({ host, problem }) => {
-    if (problem === undefined) return [];
-    const why = escapeControls(problem);
-    const zh = why.replace(diskFullPrefix.en, diskFullPrefix.zh);
-    const text = {
-      en: `the supervisor on ${host} offers no slots: ${why}`,
-      zh: `${host} 上的 supervisor 不提供 slot：${zh}`,
-    };
-    return [{ well: false, text }];
-  });
-}
-
-async function checkDrpc({ runtime }: ProvisionContext, layout: ClusterLayout): Promise<StatusPart[]> {
-  const { count } = layout.spec.drpc;
-  if (count === 0) return [];
-  const silent = await findSilentDaemons(runtime, layout, "drpc");
-  const taking = count - silent.length;
-  const text = { en: `DRPC: ${taking} of ${count} take calls`, zh: `DRPC：${taking}/${count} 可以调用` };
-  return [{ well: silent.length === 0, text }];
-}
-
-async function checkUi({ runtime }: ProvisionContext, layout: ClusterLayout): Promise<StatusPart[]> {
-  const urls = listUiUrls(layout);
-  if (urls.length === 0) return [];
-  const silent = await findSilentDaemons(runtime, layout, "ui");
-  const shown = urls.filter((url) => !silent.some((address) => url.includes(address))).join("  ");
-  const text =
-    shown === "" ? { en: "UI: does not answer", zh: "UI：没有应答" } : { en: `UI: ${shown}`, zh: `UI：${shown}` };
-  return [{ well: silent.length === 0, text }];
-}
-
-function checkProcesses(rows: readonly ProcessRow[]): StatusPart {
-  const bad = rows.filter(({ state }) => state !== "running");
-  if (bad.length === 0)
-    return { well: true, text: { en: `processes: ${rows.length} run`, zh: `进程：${rows.length} 个在运行` } };
-  const joinRows = (describeRow: (row: ProcessRow) => string) => bad.map(describeRow).join(", ");
-  return {
-    well: false,
-    text: {
-      en: `processes: ${joinRows(({ id, state }) => `${id} is ${state}`)}`,
-      zh: `进程：${joinRows(({ id, state }) => `${id} ${stateInChinese[state]}`)}`,
-    },
-  };
-}
-
-const stateInChinese: Readonly<Record<ProcessRow["state"], string>> = {
-  running: "在运行",
-  paused: "被暂停",
-  stopped: "已停止",
-  lost: "所在主机连不上",
-};

@@ -4,19 +4,19 @@ import { readCopy } from "../cluster/file-copy.ts";
 import { withScheduler } from "../cluster/scheduler-code.ts";
 import { applyPlan } from "../processes/apply.ts";
 import { type ProvisionContext, prepareLayout } from "../site/provision-context.ts";
-import type { PreparedUp, Site } from "../site/site.ts";
+import type { PlanUpOptions, PreparedUp, Site } from "../site/site.ts";
 import { createSite } from "./create-site.ts";
 import { refuseMove } from "./refuse-move.ts";
 
-/** Reads and plans, but changes nothing. `clusterFile`: the text of `spec`. `upgrade`: see `Site.planUp`. Throws SL-CLUSTER-MOVED. */
+/** Reads and plans, but changes nothing. `clusterFile`: the text of `spec`. Throws SL-CLUSTER-MOVED. */
 export async function prepareUp(
   context: ProvisionContext,
   spec: ClusterSpec,
   clusterFile: string,
-  upgrade = false,
+  options: PlanUpOptions = {},
 ): Promise<PreparedUp> {
   await refuseMove(context, spec);
-  return (await createWritableSite(context, spec, clusterFile)).planUp(clusterFile, upgrade);
+  return (await createWritableSite(context, spec, clusterFile)).planUp(clusterFile, options);
 }
 
 /** Also works for a cluster whose nodes still belong to another engine. It then shows what `up` will do later. */

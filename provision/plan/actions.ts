@@ -2,7 +2,9 @@
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type ApacheSoftware, type DesiredFile, formatSoftwareTitle, getText } from "../../src/tools/index.ts";
 import type { Daemon, Node } from "../cluster/layout.ts";
-import type { ClusterPart } from "../cluster/node-part.ts";
+
+import { type ClusterPart, getHostName } from "../cluster/node-part.ts";
+
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Loss } from "./loss.ts";
 
@@ -61,8 +63,8 @@ export interface PlannedStep {
 export function listSteps({ actions }: Plan): PlannedStep[] {
   return actions.flatMap((action): PlannedStep[] =>
     action.kind === "hosts"
-      ? action.parts.flatMap(({ name: node, actions: own }) =>
-          own.map((one) => ({ node, action: one, text: onNode(node, describeAction(one)) })),
+      ? action.parts.flatMap((part) =>
+          part.actions.map((one) => ({ node: part.name, action: one, text: onHost(part, describeAction(one)) })),
         )
       : [{ node: null, action, text: describeAction(action) }],
   );
@@ -151,8 +153,9 @@ export function describeAction(action: Action): Text {
   }
 }
 
-export function onNode(node: string, { en, zh }: Text): Text {
-  return { en: `${node}: ${en}`, zh: `${node}：${zh}` };
+export function onHost(part: ClusterPart, { en, zh }: Text): Text {
+  const host = getHostName(part);
+  return { en: `${host}: ${en}`, zh: `${host}：${zh}` };
 }
 
 function formatDaemonName({ id, ports }: Daemon): string {

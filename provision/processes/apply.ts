@@ -21,6 +21,8 @@ export interface ApplyOptions {
   readonly checkpoint?: (next: Action) => void | Promise<void>;
   /** True: finished actions stay after a failure, so that the user can look at them. */
   readonly retain?: boolean;
+  /** True: they stay after this error, even without `retain`. */
+  readonly retainAfter?: (error: unknown) => boolean;
 }
 
 /** Rejects with the error of the failed action, after undoing the others. `onStep` reports what could not be undone. */
@@ -40,7 +42,7 @@ export async function applyPlan(runtime: Runtime, plan: Plan, options: ApplyOpti
       options.onStep?.({ step, total, state: "done", text, files });
     }
   } catch (error) {
-    if (options.retain !== true) {
+    if (options.retain !== true && options.retainAfter?.(error) !== true) {
       for (const { undo, ...step } of undos.reverse()) {
         await undo();
         options.onStep?.({ ...step, state: "undone" });

@@ -3,7 +3,7 @@
 import { type Calls, connectThrift } from "../../src/network/rpc/index.ts";
 import { type ClusterSummary, Nimbus, type TopologyInfo } from "../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
-import type { ClusterLayout } from "../cluster/layout.ts";
+import { type ClusterLayout, listNodesWithRole, type Node } from "../cluster/layout.ts";
 
 /** A starting nimbus is asked again soon, so no answer may delay that. */
 const responseTimeoutMs = 2000;
@@ -19,26 +19,34 @@ export function fetchTopologyInfo(runtime: Runtime, layout: ClusterLayout, id: s
   return callAnyNimbus(runtime, layout, (calls) => calls.getTopologyInfoWithOpts({ id, options }));
 }
 
+type Ask<T> = (calls: Calls<typeof Nimbus.methods>) => Promise<T>;
+
 /** Returns the answer of the first nimbus that gives one. Null: none does. */
-export async function callAnyNimbus<T>(
-  runtime: Runtime,
-  layout: ClusterLayout,
-  ask: (calls: Calls<typeof Nimbus.methods>) => Promise<T>,
-): Promise<T | null> {
-  for (const { address, nimbusPort } of layout.nodes.slice(0, layout.spec.nimbus.count)) {
+export async function callAnyNimbus<T>(runtime: Runtime, layout: ClusterLayout, ask: Ask<T>): Promise<T | null> {
+  for (const node of listNodesWithRole(layout, "nimbus")) {
     try {
-      await using nimbus = await connectThrift({
-        runtime,
-        host: address,
-        port: nimbusPort,
-        service: Nimbus,
-        connectTimeoutMs: responseTimeoutMs,
-        timeoutMs: responseTimeoutMs,
-      });
-      return await ask(nimbus.calls);
+      return await callNimbus(runtime, node, ask);
     } catch {
       // This nimbus is missing or does not lead, but the next one may.
     }
   }
   return null;
+}
+
+/** Returns the answer of each nimbus. Null: that one gives none. */
+export function callEachNimbus<T>(runtime: Runtime, layout: ClusterLayout, ask: Ask<T>): Promise<(T | null)[]> {
+  const nodes = listNodesWithRole(layout, "nimbus");
+  return Promise.all(nodes.map((node) => callNimbus(runtime, node, ask).catch(() => null)));
+}
+
+async function callNimbus<T>(runtime: Runtime, { address, nimbusPort }: Node, ask: Ask<T>): Promise<T> {
+  await using nimbus = await connectThrift({
+    runtime,
+    host: address,
+    port: nimbusPort,
+    service: Nimbus,
+    connectTimeoutMs: responseTimeoutMs,
+    timeoutMs: responseTimeoutMs,
+  });
+  return await ask(nimbus.calls);
 }

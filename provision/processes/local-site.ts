@@ -1,8 +1,10 @@
 /** The site of a cluster whose nodes are folders and processes of this machine. */
 
-import { buildShellArgv, exitCodes, StormLabError } from "../../src/platform/base/index.ts";
-import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import { buildShellArgv, exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
+import { dirname } from "../../src/platform/base/paths.ts";
+import { type NetworkFault, replaceFile, type Signal } from "../../src/runtime/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
+
 import { updateFirewall } from "../access/firewall.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
@@ -13,7 +15,15 @@ import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
 import type { Plan } from "../plan/actions.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
-import type { ApplyDownOptions, ApplyUpOptions, PreparedUp, ProcessRow, Site } from "../site/site.ts";
+import type {
+  ApplyDownOptions,
+  ApplyUpOptions,
+  NodeFiles,
+  PlanUpOptions,
+  PreparedUp,
+  ProcessRow,
+  Site,
+} from "../site/site.ts";
 import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";
 import { listProcesses } from "./list-processes.ts";
@@ -39,7 +49,7 @@ export class LocalSite implements Site {
     this.localLayout = layout;
   }
 
-  async planUp(clusterFile: string, upgrade = false): Promise<PreparedUp> {
+  async planUp(clusterFile: string, { upgrade = false }: PlanUpOptions = {}): Promise<PreparedUp> {
     const [layout, { runtime, program }] = [this.#layout, this.#context];
     await refuseOtherComputer(this.#context, layout);
     const files = buildClusterFiles(layout, clusterFile, program);
@@ -70,6 +80,8 @@ export class LocalSite implements Site {
       onStep,
       checkpoint,
       retain,
+      // The repair of lost code needs the daemons.
+      retainAfter: (error) => isStormLabError(error, "SL-DOCTOR-CODE-LOST"),
       start: async (daemon) => {
         recording ??= recordComputer(this.#context, layout);
         await recording;
@@ -164,6 +176,18 @@ export class LocalSite implements Site {
       if (engine === "storm-lab") await fs.remove(getLogFolder(folder));
       else await fs.makeDirectory(getLogFolder(folder));
     }
+  }
+
+  openFiles(): Promise<NodeFiles> {
+    const { fs } = this.#context.runtime;
+    return Promise.resolve({
+      has: async (path) => (await fs.stat(path)) !== null,
+      read: (path) => fs.readFile(path),
+      write: async (path, bytes) => {
+        await fs.makeDirectory(dirname(path));
+        await replaceFile(fs, path, bytes);
+      },
+    });
   }
 
   async runOnNode({ folder }: Node, line: string | null): Promise<number> {

@@ -1,10 +1,12 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
+
 import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { pause, type Runtime } from "../../src/runtime/index.ts";
-import type { ClusterLayout } from "../cluster/layout.ts";
+import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
 import { fetchServerRole, type ServerRole } from "../zookeeper-ensemble/servers.ts";
 import { fetchClusterSummary } from "./call-nimbus.ts";
+import { findLostCode, lostCodeError, selectLostCode } from "./lost-code.ts";
 import { findSilentDaemons } from "./silent-daemons.ts";
 import { daemonExitedError } from "./start-errors.ts";
 
@@ -12,6 +14,9 @@ const timeoutMs = 30_000;
 /** Java is slow to start, and Storm's supervisors are slow to register. */
 const javaTimeoutMs = 120_000;
 const pollMs = 50;
+/** A cluster that has waited this long for a leading nimbus is searched for lost code, and again after this time. */
+const lostCodeEveryMs = 4000;
+const leadingNimbus = "a nimbus that leads";
 
 export interface VerifyOptions {
   /** The daemons that were just started. The wait fails if one of them ends. Default: none. */
@@ -22,7 +27,7 @@ export interface VerifyOptions {
   readonly isUnchanged?: boolean;
 }
 
-/** Rejects with SL-DAEMON-ENDED and SL-UP-DEADLINE. */
+/** Rejects with SL-DAEMON-ENDED, SL-DOCTOR-CODE-LOST and SL-UP-DEADLINE. */
 export async function verifyCluster(
   runtime: Runtime,
   layout: ClusterLayout,
@@ -32,6 +37,7 @@ export async function verifyCluster(
   for (const one of started) one.child.exited.then(() => ended.push(one)).catch(() => {});
   const waitMs = layout.software.length === 0 ? timeoutMs : javaTimeoutMs;
   const deadlineMs = runtime.clock.monotonicMs() + waitMs;
+  let searchedMs = runtime.clock.monotonicMs();
   for (;;) {
     checkpoint();
     const [first] = ended;
@@ -40,6 +46,11 @@ export async function verifyCluster(
     // One check can last until the cluster works, and Ctrl-C may have come meanwhile.
     checkpoint();
     if (missing === null) return;
+    if (missing === leadingNimbus && runtime.clock.monotonicMs() - searchedMs >= lostCodeEveryMs) {
+      const lost = await findLostCode(runtime, layout, getClientYamlPath(layout.folder));
+      if (lost.length > 0) throw lostCodeError(layout.spec.name, lost);
+      searchedMs = runtime.clock.monotonicMs();
+    }
     if (runtime.clock.monotonicMs() > deadlineMs) throw startTimeoutError(missing, layout, waitMs, isUnchanged);
     await pause(runtime.timers, pollMs);
   }
@@ -57,7 +68,9 @@ async function findUnmetCondition(
   if (needsAllServers && idle !== undefined) return `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`;
   const summary = await fetchClusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
-  if (summary === null || leader === undefined) return "a nimbus that leads";
+  if (summary === null || leader === undefined) return leadingNimbus;
+  // The first nimbus in the queue is called the leader while it still checks whether it has all code.
+  if ((await selectLostCode(runtime, layout, summary.topologies)).length > 0) return leadingNimbus;
   const expected = layout.daemons.filter(({ role }) => role === "supervisor").length;
   const { length } = summary.supervisors;
   if (length < expected) return `${expected} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`;

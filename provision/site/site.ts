@@ -22,11 +22,8 @@ export interface Site {
   readonly hasFirewalls: boolean;
   /** The cluster's layout if this process can read its nodes' files, pid files and ports itself. Null: only the nodes can. */
   readonly localLayout: ClusterLayout | null;
-  /**
-   * Plans what brings the cluster to the state in its file, and changes nothing. `clusterFile`: the file's text. `upgrade`: restarts the
-   * daemons and workers of this machine with this program; on hosts that happens anyway when it is needed.
-   */
-  planUp(clusterFile: string, upgrade?: boolean): Promise<PreparedUp>;
+  /** Plans what brings the cluster to the state in its file, and changes nothing. `clusterFile`: the file's text. */
+  planUp(clusterFile: string, options?: PlanUpOptions): Promise<PreparedUp>;
   /** Plans only the files on this machine. */
   planFiles(clusterFile: string): Promise<Plan>;
   /** Carries the plan out, and waits until the cluster works. */
@@ -54,6 +51,8 @@ export interface Site {
   setFaults(faults: readonly NetworkFault[]): Promise<ReadonlySet<string>>;
   /** Removes from the nodes what only the old engine can read. Logs stay. Nothing of the cluster may run. */
   changeEngine(engine: ClusterSpec["engine"]): Promise<void>;
+  /** Gives access to the files on a node's machine. Rejects when that cannot be reached. */
+  openFiles(node: Node): Promise<NodeFiles>;
   /** Lets a person work on a node. `line`: a command; null: a shell. Returns the exit code. Null: it was ended by a signal, or lost. */
   runOnNode(node: Node, line: string | null, options: WorkOptions): Promise<number | null>;
   /**
@@ -61,6 +60,21 @@ export interface Site {
    * process. Rejects when no host can be reached.
    */
   runOnHosts(argv: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<HostsRunResult | null>;
+}
+
+/** The paths are absolute. */
+export interface NodeFiles {
+  has(path: string): Promise<boolean>;
+  read(path: string): Promise<Uint8Array>;
+  /** Makes the folder, and writes the file whole or not at all. */
+  write(path: string, bytes: Uint8Array): Promise<void>;
+}
+
+export interface PlanUpOptions {
+  /** True: the daemons and workers of this machine restart with this program. On hosts that happens anyway when it is needed. */
+  readonly upgrade?: boolean;
+  /** The nodes that cannot be reached, and get no part of the plan. Default: none. */
+  readonly lostNodes?: readonly string[];
 }
 
 export interface PreparedUp {

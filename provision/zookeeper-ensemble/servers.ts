@@ -92,15 +92,23 @@ function findServerProcess(runtime: Runtime, { id, pidFile }: EnsembleServer): P
   return readPidFile(runtime, `zookeeper${id}`, pidFile);
 }
 
+type ServerAddress = Pick<EnsembleServer, "host" | "clientPort">;
+
 /** Also returns `looking` when nobody answers. */
-export async function fetchServerRole(
+export async function fetchServerRole(runtime: Runtime, server: ServerAddress): Promise<ServerRole> {
+  return (await askServerRole(runtime, server)) ?? "looking";
+}
+
+/** Null: the server does not answer, or refuses this machine. */
+export async function askServerRole(
   runtime: Runtime,
-  { host, clientPort: port }: Pick<EnsembleServer, "host" | "clientPort">,
-): Promise<ServerRole> {
-  const address = { host, port };
-  const answer = await sendFourLetterWord(runtime, address, "srvr", responseTimeoutMs).catch(() => "");
+  { host, clientPort: port }: ServerAddress,
+): Promise<ServerRole | null> {
+  const answer = await sendFourLetterWord(runtime, { host, port }, "srvr", responseTimeoutMs).catch(() => "");
   const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec(answer)?.[1];
-  return mode === undefined ? "looking" : (mode as ServerRole);
+  if (mode !== undefined) return mode as ServerRole;
+  // Source: AbstractFourLetterCommand of ZooKeeper 3.9.
+  return answer.includes("not currently serving requests") ? "looking" : null;
 }
 
 function portBusyError(port: number, use: string, cause: NetError): StormLabError {

@@ -82,10 +82,40 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.match(await run(...command.split(" ")), new RegExp(`^  ${lab.ownAddress} +ui$`, "m"));
     assert.equal((await getPage()).status, 200);
     assert.match(await readFile(join(lab.localHome, "cluster.yaml"), "utf8"), /^allow:/m);
-    assert.match(await run("up", "--yes"), /nothing to do/);
+    const again = await run("up", "--yes");
+    assert.match(again, /nothing to do/);
+    assert.doesNotMatch(again, /Firewall|accept only/);
     await run("allow", lab.ownAddress, "--remove");
     assert.equal((await getPage()).status, 403);
     assert.deepEqual(await listPids(), pids);
+  });
+
+  it("asks before yesterday's file lets a removed address in again", async () => {
+    await writeClusterFile(lab, `${small}allow: [${lab.ownAddress}]\n`, [getAddress(1), getAddress(2)]);
+    assert.match(await runFailing(lab, exitCodes.usage, "up"), new RegExp(`whether to let in ${lab.ownAddress}`));
+    assert.equal((await getPage()).status, 403);
+    await run("up", "--yes");
+    assert.equal((await getPage()).status, 200);
+  });
+
+  it("closes the hosts that answer while one is off, and that one when it is back", async () => {
+    const second = must(lab.hosts[1], "node2");
+    second.unplug();
+    const error = await runFailing(lab, exitCodes.partlyDone, "allow", lab.ownAddress, "--remove").finally(() =>
+      second.plug(),
+    );
+    assert.match(error, new RegExp(`${second.address} cannot be reached, and will still accept ${lab.ownAddress}`));
+    assert.equal((await getPage()).status, 403);
+    const [, command = ""] = /when it is back: storm-lab (.+)/.exec(error) ?? [];
+    const lax = new RegExp(`${second.address} still accepts ${lab.ownAddress}`);
+    await eventually(
+      async () => (await run("status")).includes("2 of 2") || undefined,
+      timeouts.cluster,
+      "both supervisors",
+    );
+    assert.match(await run("doctor"), lax);
+    await run(...command.split(" "));
+    assert.doesNotMatch(await run("doctor"), lax);
   });
 
   it("connects directly if SSH does not forward, and the refusal's hint lets the owner in", async () => {

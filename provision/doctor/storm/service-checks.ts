@@ -102,7 +102,7 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
     const more = reach.isOurs ? on(reach, "scale supervisor=+1") : null;
     found.push(warning("SL-DOCTOR-SLOTS", { topology: name, workers, wanted: desired, free }, on(reach, "list"), more));
   }
-  for (const { component, worker, secondsAgo, text, memory } of errors) {
+  for (const { component, worker, secondsAgo, text, memory, isOver } of errors) {
     if (memory !== undefined) {
       const values = { topology: name, host: worker, error: text, seconds: secondsAgo };
       const fix = memory.suggestedMb === null ? null : on(reach, formatRaiseArgs(name, memory.suggestedMb));
@@ -119,7 +119,8 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
     const isFile = /ENOENT|no such file|FileNotFoundException/i.test(text);
     const values = { component, topology: name, host: worker, error: text, seconds: secondsAgo };
     const code = isFile ? "SL-DOCTOR-FILE-MISSING" : "SL-DOCTOR-COMPONENT-ERROR";
-    found.push(error(code, values, worker, isFile ? null : on(reach, `get-errors ${quoteTypedArg(name)}`)));
+    const report = isOver === true ? warning : error;
+    found.push(report(code, values, worker, isFile ? null : on(reach, `get-errors ${quoteTypedArg(name)}`)));
   }
   for (const { id: component, failed, completeMs } of spouts) {
     const where = on(reach, `monitor ${quoteTypedArg(name)}`);

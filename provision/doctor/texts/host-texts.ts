@@ -86,6 +86,11 @@ export const hostTexts = {
     ],
     ["storm-lab allow ADDRESS   lets it in", "storm-lab allow 地址   允许它连接"],
   ),
+  "SL-DOCTOR-OLD-ALLOW-LIST": text(
+    ["{host} still accepts {sources}", "{host} 仍然接受 {sources}"],
+    ["the host was off when they were taken off the allow list", "把它们从允许列表里去掉时，这台主机没有开机"],
+    ["storm-lab allow ADDRESS --remove   closes it, too", "storm-lab allow 地址 --remove   让这台主机也拒绝它"],
+  ),
   "SL-DOCTOR-NO-ALLOW-LIST": text(
     ["the cluster {cluster} accepts everybody who can reach it", "集群 {cluster} 接受所有能连到它的人"],
     [

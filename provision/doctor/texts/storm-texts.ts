@@ -155,6 +155,42 @@ export const stormTexts = {
     ],
     ["let NTP set the clock on every machine", "在每台机器上启用 NTP 校时"],
   ),
+  "SL-DOCTOR-CODE-LOST": text(
+    [
+      "no nimbus can lead, because none has the code of {topology}",
+      "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码",
+    ],
+    [
+      "nimbus has lost its disk, and it leads only with the code of every topology; supervisors keep copies",
+      "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader；supervisor 上有副本",
+    ],
+    ["storm-lab doctor --fix   fetches the code from a supervisor", "storm-lab doctor --fix   从 supervisor 取回代码"],
+  ),
+  "SL-DOCTOR-CODE-UNREACHABLE": text(
+    [
+      "no nimbus can lead, because none has the code of {topology}; only {nodes} may still have it",
+      "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码；只有 {nodes} 上可能还有",
+    ],
+    ["nimbus has lost its disk, and a host cannot be reached", "nimbus 的磁盘内容丢了，而且有主机连不上"],
+    [
+      "start that host, or replace it in cluster.yaml; then run the doctor again",
+      "启动那台主机，或在 cluster.yaml 里把它换掉；然后再运行 doctor",
+    ],
+  ),
+  "SL-DOCTOR-CODE-GONE": text(
+    [
+      "no nimbus can lead, because the code of {topology} is lost, and no supervisor has a copy",
+      "没有 nimbus 能成为 leader，因为 {topology} 的代码丢了，supervisor 上也没有副本",
+    ],
+    [
+      "nimbus has lost its disk, and it leads only with the code of every topology",
+      "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader",
+    ],
+    [
+      "storm-lab doctor --fix   offers to forget the topology; then submit it again",
+      "storm-lab doctor --fix   询问是否放弃这个 topology；之后重新提交即可",
+    ],
+  ),
   "SL-DOCTOR-NIMBUS-LEADER": text(
     ["no nimbus leads (nimbus.seeds: {seeds})", "没有 nimbus 是 leader（nimbus.seeds：{seeds}）"],
     [

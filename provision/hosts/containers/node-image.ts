@@ -27,7 +27,7 @@ export const healthFile = "/usr/local/lib/storm-lab/health";
 /** Nobody can work on a node without these tools. */
 const neededTools = ["bash", "cat", "chmod", "mkdir", "mv", "rm", "sed", "sh", "sha256sum", "sleep", "wc"];
 /** Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included. */
-const furtherTools = `awk basename cp cut date dd df dirname du echo env false find free grep gzip head
+const furtherTools = `awk base64 basename cp cut date dd df dirname du echo env false find free grep gzip head
   hostname id ip kill less ln ls mktemp nc nice nohup printf ps pwd readlink rmdir seq setsid
   sort ss stat stty tail tar tee test timeout touch tr true uname uniq xargs yes`.split(/\s+/);
 const toolFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"];

@@ -68,8 +68,8 @@ export const doctorCommand = defineCommand({
     {
       flags: "--fix",
       summary: {
-        en: "show safe repairs, then make them: start stopped processes and write missing files. No process is ended",
-        zh: "列出并执行安全的修复：启动已停止的进程，写入缺少的文件；不会结束任何进程",
+        en: "show safe repairs, then make them: start stopped processes, write missing files, and restore lost code. No process is ended",
+        zh: "列出并执行安全的修复：启动已停止的进程，写入缺少的文件，恢复丢失的代码；不会结束任何进程",
       },
     },
     { flags: "-y, --yes", summary: { en: "with --fix: do not ask", zh: "与 --fix 一起用：不再询问" } },

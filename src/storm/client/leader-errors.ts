@@ -58,6 +58,11 @@ function buildHint(failures: readonly SeedFailure[], lost: string | null): Bilin
       en: "on that nimbus, set storm.local.hostname to a name by which this machine can reach it",
       zh: "在那个 nimbus 上把 storm.local.hostname 设为从这里能连到它的名字",
     };
+  if (failures.some(({ error }) => !isStormLabError(error, "SL-RPC-UNREACHABLE")))
+    return suggest(
+      { en: "{0}   finds out why no nimbus leads", zh: "{0}   查找没有 leader 的原因" },
+      "storm-lab doctor",
+    );
   return suggest(
     {
       en: "{0}   makes a cluster; {1}   starts a stopped one; --cluster NAME or --config FILE names another",

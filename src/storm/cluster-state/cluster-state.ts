@@ -127,6 +127,13 @@ export class ClusterState implements AsyncDisposable {
     for (const name of [...baseNodes, ...otherNodes]) await this.#znodes.deleteTree(this.#paths.base(name));
   }
 
+  /** Deletes a topology whose code is lost, since no nimbus leads that could kill it. What it keeps elsewhere stays. */
+  async forgetTopology(id: string, blobKeys: readonly string[]): Promise<void> {
+    const writes = new LeaderWrites(this.#znodes, this.#paths);
+    await writes.removeStorm(id);
+    for (const key of blobKeys) await writes.removeBlob(key);
+  }
+
   /** Deletes the heartbeats of Storm 2's workers, which are in gzip. While they are there, Storm 3's nimbus places nothing. */
   async forgetOldBeats(): Promise<void> {
     for (const id of await this.#znodes.listChildren(this.#paths.base("workerbeats")))

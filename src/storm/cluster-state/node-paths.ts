@@ -27,6 +27,11 @@ export class NodePaths {
     this.logs = trimTrailingSlash(logs);
   }
 
+  /** The blob store of a nimbus. */
+  get blobs(): string {
+    return `${this.local}/blobs`;
+  }
+
   get supervisorState(): string {
     return `${this.local}/supervisor/localstate`;
   }

@@ -1,7 +1,13 @@
 /** Builds a nimbus from its parts. */
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import { RunningClock } from "../../runtime/index.ts";
-import { type ClusterState, formatNimbusInfo, type NimbusInfo, stormVersion } from "../cluster-state/index.ts";
+import {
+  type ClusterState,
+  formatNimbusInfo,
+  type NimbusInfo,
+  NodePaths,
+  stormVersion,
+} from "../cluster-state/index.ts";
 import { findSchedulerFile } from "../conf/index.ts";
 import { BlacklistScheduler, createScheduler, readBlacklistRules, type Schedule } from "../scheduler/index.ts";
 import { BlobFiles } from "./blobs/blob-files.ts";
@@ -43,7 +49,7 @@ export function createNimbusContext({
   const blobs = new BlobStore(
     runtime,
     state,
-    new BlobFiles(runtime, `${localDirectory}/blobs`),
+    new BlobFiles(runtime, new NodePaths(localDirectory, "").blobs),
     formatNimbusInfo(info),
   );
   const store = new TopologyStore(blobs);

@@ -59,7 +59,7 @@ export class NimbusDaemon {
     this.#sync = new BlobSync(runtime, state, this.#context.blobs, {
       nimbusId: formatNimbusInfo(info),
       pollMs: settings.codeSyncMs,
-      onEqual: () => this.#rejoinElection(),
+      onRound: () => this.#rejoinElection(),
     });
     this.#blobService = new BlobService(this.#context);
     this.#reading = new ClusterCollector(this.#context);

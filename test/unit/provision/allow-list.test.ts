@@ -1,8 +1,14 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { buildAllowList, changeAllowEntries } from "../../../provision/cluster/allow-list.ts";
+import {
+  buildAllowList,
+  changeAllowEntries,
+  intersectAllowEntries,
+  subtractAllowEntries,
+} from "../../../provision/cluster/allow-list.ts";
 import { defaultSpec, formatClusterFile, parseClusterFile } from "../../../provision/index.ts";
 import { refuseForeignHost } from "../../../provision/operations/foreign-host.ts";
+import type { AllowEntry } from "../../../src/runtime/index.ts";
 
 describe("allow: in cluster.yaml", () => {
   it("takes all for every address of both families", () => {
@@ -82,5 +88,27 @@ describe("a host that has a cluster of the same name", () => {
     assert.doesNotThrow(() => refuseForeignHost(spec, [{ ...foreign, peers: ["a1", "b2"] }], 3, "a"));
     assert.doesNotThrow(() => refuseForeignHost(spec, [foreign, { ...foreign, host: "a1" }], 3, null));
     assert.doesNotThrow(() => refuseForeignHost(spec, [foreign], 1, null));
+  });
+});
+
+describe("two allow lists", () => {
+  const wide: AllowEntry[] = [{ from: "ann" }, { from: "bob", services: ["ui", "drpc"] }, { from: "eve" }];
+  const narrow: AllowEntry[] = [
+    { from: "ann", services: ["ui"] },
+    { from: "bob", services: ["ui"] },
+  ];
+
+  it("differ by the sources and services that only the first has", () => {
+    assert.deepEqual(subtractAllowEntries(wide, narrow), [
+      { from: "ann" },
+      { from: "bob", services: ["drpc"] },
+      { from: "eve" },
+    ]);
+    assert.deepEqual(subtractAllowEntries(narrow, wide), []);
+  });
+
+  it("have in common what the narrower one permits, in either order", () => {
+    assert.deepEqual(intersectAllowEntries(wide, narrow), narrow);
+    assert.deepEqual(intersectAllowEntries(narrow, wide), narrow);
   });
 });

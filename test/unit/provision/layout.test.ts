@@ -3,8 +3,9 @@ import { describe, it } from "node:test";
 import { defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
 import { buildClusterFiles } from "../../../provision/cluster/files.ts";
 import { type ClusterLayout, layoutCluster, toInternalLayout } from "../../../provision/cluster/layout.ts";
-import { extractNodeLayout } from "../../../provision/cluster/node-part.ts";
+import { extractNodeLayout, getHostName } from "../../../provision/cluster/node-part.ts";
 import { openPortLines } from "../../../provision/cluster/open-ports.ts";
+import { parseClusterFile } from "../../../provision/cluster/read-cluster-file.ts";
 import { withSecret } from "../../../provision/cluster/secret.ts";
 import { buildClientStormYaml, buildNodeStormYaml } from "../../../provision/cluster/storm-yaml.ts";
 import { formatZooConfig } from "../../../provision/zookeeper-ensemble/layout.ts";
@@ -241,4 +242,14 @@ describe("the storm.yaml of a node", () => {
     const [node] = slow.nodes;
     assert.ok(node !== undefined && !buildNodeStormYaml(slow, node).includes("nimbus.task.timeout.secs"));
   });
+});
+
+it("a host goes by its own name, so that no name means two machines", async () => {
+  const listNames = async (...hosts: string[]) => {
+    const spec = await parseClusterFile(`target: ssh\nhosts: [${hosts.map((host) => `{ host: ${host} }`)}]`, null);
+    return hosts.map((_, index) => getHostName({ name: `node${index + 1}`, spec, number: index + 1 }));
+  };
+  assert.deepEqual(await listNames("node1", "node4", "node3"), ["node1", "node4", "node3"]);
+  assert.deepEqual(await listNames("node1", "192.0.2.4", "node3"), ["node1", "192.0.2.4", "node3"]);
+  assert.deepEqual(await listNames("192.0.2.1", "192.0.2.2", "192.0.2.3"), ["node1", "node2", "node3"]);
 });

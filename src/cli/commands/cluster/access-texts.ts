@@ -27,6 +27,18 @@ const texts = {
     en: "the cluster accepts everybody now. This version will {action}",
     zh: "这个集群现在接受所有人。当前版本将会{action}",
   },
+  opening: {
+    en: "the file allows more than the cluster does now. It will {action}",
+    zh: "文件允许的范围比集群现在的大。它将会{action}",
+  },
+  laxHost: {
+    en: "{host} still accepts {sources}. To close it: {command}",
+    zh: "{host} 仍然接受 {sources}。要让它拒绝：{command}",
+  },
+  lostHosts: {
+    en: "the list of {hosts} is not known, since it cannot be reached",
+    zh: "连不上 {hosts}，所以不知道它的列表",
+  },
   firewallOffer: {
     en: "  storm-lab allow --firewall --cluster {name}   closes them with the iptables lines in {path}",
     zh: "  storm-lab allow --firewall --cluster {name}   用 {path} 里的 iptables 命令关闭它们",

@@ -1,6 +1,7 @@
 /** Runs `storm-lab allow`, and prints the list. */
 
 import {
+  type AllowChange,
   allowSourceRule,
   applyFirewall,
   type ClusterLayout,
@@ -15,7 +16,7 @@ import {
   readAllowList,
   toInternalLayout,
 } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
@@ -36,7 +37,7 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
   const name = await resolveTargetCluster(provisionContext, input);
   const t = getAccessTranslator(context);
   const change = { sources, services, isRemoval };
-  const { layout, before, isEnforced } =
+  const { layout, before, isEnforced, lostHosts, laxHosts } =
     sources.length === 0
       ? await readAllowList(provisionContext, name)
       : await changeAllowList(provisionContext, name, change, context.interrupted);
@@ -44,6 +45,12 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
   if (!isEnforced) warn(context, t("notEnforced", { name }));
   const missing = sources.filter((source) => isRemoval && !before.some(({ from }) => from === source));
   for (const source of missing) warn(context, t("notListed", { source }));
+  for (const lax of laxHosts) warn(context, t("laxHost", { ...lax }));
+  if (lostHosts.length > 0) {
+    if (isRemoval) throw hostsLeftOpenError(name, change, lostHosts);
+    warn(context, t("lostHosts", { hosts: lostHosts.join(", ") }));
+    if (!firewall) return;
+  }
   if (sources.length > 0 && !isRemoval) {
     const { usesHostList, sharesMachine } = getTraits(layout.spec);
     const canRun = services.length === 0 || services.includes("nimbus");
@@ -96,6 +103,30 @@ async function confirmAndApplyFirewall(
     if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
   }
   await applyFirewall(provisionContext, layout);
+}
+
+function hostsLeftOpenError(
+  cluster: string,
+  { sources, services }: AllowChange,
+  hosts: readonly string[],
+): StormLabError {
+  const args = [...sources, ...services.map((service) => `--service ${service}`), "--remove"].join(" ");
+  return new StormLabError({
+    code: "SL-HOST-LEFT",
+    what: {
+      en: `${hosts.join(", ")} cannot be reached, and will still accept ${sources.join(", ")}`,
+      zh: `连不上 ${hosts.join("、")}，它仍会接受 ${sources.join("、")}`,
+    },
+    why: {
+      en: "each host has its own copy of the list. The other hosts are closed now",
+      zh: "每台主机都有自己的一份列表。其他主机已经生效",
+    },
+    hint: suggest(
+      { en: "when it is back: {0}", zh: "等它恢复后再运行：{0}" },
+      `storm-lab allow ${args} --cluster ${cluster}`,
+    ),
+    exitCode: exitCodes.partlyDone,
+  });
 }
 
 function noSourceError(): StormLabError {

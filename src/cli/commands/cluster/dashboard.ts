@@ -8,6 +8,7 @@ import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
+import { renderStatusMark } from "../texts.ts";
 import { findUiUrl } from "./open.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
@@ -105,9 +106,8 @@ async function runPlainDashboard(
   let lastPrinted = "";
   while (!interrupted.aborted) {
     const { parts, topologies } = await fetchClusterStatus(provisionContext, layout);
-    const mark = (well: boolean): string => (globals.ascii ? (well ? "ok" : "!!") : well ? "✓" : "✗");
     const lines = [
-      ...parts.map(({ well, text }) => `${mark(well)} ${text[globals.language]}`),
+      ...parts.map(({ well, text }) => `${renderStatusMark(context, well)} ${text[globals.language]}`),
       ...topologies.map(
         ({ name, status, workers, executors }) => `  ${name} ${status} workers ${workers} executors ${executors}`,
       ),

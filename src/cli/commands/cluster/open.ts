@@ -58,7 +58,7 @@ async function run(context: CommandContext, input: CommandInput<typeof openComma
 export async function findUiUrl(context: ProvisionContext, layout: ClusterLayout): Promise<string> {
   const { findOtherNimbus, getTraits, listUiUrls, otherClusterError } = await import("../../../../provision/index.ts");
   // Hosts may be reached only after a login, which checks them by their keys.
-  const other = getTraits(layout.spec).usesHostList ? null : await findOtherNimbus(context, layout);
+  const other = getTraits(layout.spec).usesHostList ? null : await findOtherNimbus(context.runtime, layout);
   if (other !== null) throw otherClusterError(other, layout.spec.name);
   const [url] = listUiUrls(layout);
   if (url === undefined) throw noUiError(layout.spec.name);

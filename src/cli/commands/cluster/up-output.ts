@@ -4,16 +4,18 @@ import { createPreflight } from "../../../../provision/doctor/preflight.ts";
 import {
   type ClusterLayout,
   checkFirewall,
+  describeUncheckedPorts,
   getFirewallScriptPath,
   listUiUrls,
   openPortLines,
+  opensPorts,
   type Plan,
   type ProvisionContext,
   type UpCallbacks,
   type UpResult,
 } from "../../../../provision/index.ts";
 import { isStormLabError } from "../../../platform/base/index.ts";
-import { formatLeftTable, localize } from "../../../platform/i18n/index.ts";
+import { formatLeftTable, localize, type Text } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
 import { getAccessTranslator } from "./access-texts.ts";
@@ -41,11 +43,8 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       shownPlan = plan;
       if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
     },
-    confirmClosing: async (action, isAgreed) => {
-      if (!isAgreed && !canPrompt(context)) throw needsYesError([action]);
-      warn(context, getAccessTranslator(context)("closing", { action: action[globals.language] }));
-      if (!isAgreed && !(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
-    },
+    confirmClosing: (action, isAgreed) => confirmAccess(context, "closing", action, isAgreed),
+    confirmOpening: (action, isAgreed) => confirmAccess(context, "opening", action, isAgreed),
     onPlan: (plan) => {
       const { summary, losses = [] } = plan;
       printText(context, `${summary[globals.language]}\n`);
@@ -60,12 +59,23 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
   };
 }
 
+async function confirmAccess(
+  context: CommandContext,
+  change: "closing" | "opening",
+  action: Text,
+  isAgreed: boolean,
+): Promise<void> {
+  if (!isAgreed && !canPrompt(context)) throw needsYesError([action]);
+  warn(context, getAccessTranslator(context)(change, { action: action[context.globals.language] }));
+  if (!isAgreed && !(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
+}
+
 /** Prints the plan of a dry run, or the addresses of a cluster that is up. */
 export function printUpResult(context: CommandContext, { outcome, layout, plan, elapsedMs }: UpResult): void {
   if (outcome === "skipped") return;
   if (outcome === "planned") showPlan(context, plan, true);
   else printClusterUp(context, layout, elapsedMs / 1000);
-  printOpenPorts(context, layout);
+  printOpenPorts(context, layout, plan);
 }
 
 /** Offers the firewall for Apache's daemons where storm-lab has root, or says that it is in force. */
@@ -130,7 +140,8 @@ function printClusterUp(context: CommandContext, layout: ClusterLayout, seconds:
   );
 }
 
-/** Tells people which ports other machines can reach, and what that permits. */
-function printOpenPorts(context: CommandContext, layout: ClusterLayout): void {
-  for (const line of openPortLines(layout)) printText(context, `\n${line[context.globals.language]}\n`);
+/** Tells people which ports other machines can reach, when that is news. Ports that are open to everybody are named each time. */
+function printOpenPorts(context: CommandContext, layout: ClusterLayout, plan: Plan): void {
+  const lines = opensPorts(plan, layout) ? openPortLines(layout) : [describeUncheckedPorts(layout)];
+  for (const line of lines) if (line !== null) printText(context, `\n${line[context.globals.language]}\n`);
 }

@@ -13,6 +13,14 @@ export const doctorMessages = {
   "copy-file": { en: "copy {from} to {path}", zh: "把 {from} 复制成 {path}" },
   start: { en: "start {process} of {cluster}", zh: "启动 {cluster} 的 {process}" },
   resume: { en: "let {process} of {cluster} go on", zh: "让 {cluster} 的 {process} 继续运行" },
+  "restore-code": {
+    en: "copy the code of {topology} from the supervisor of {node} to nimbus",
+    zh: "把 {topology} 的代码从 {node} 的 supervisor 复制给 nimbus",
+  },
+  "forget-topology": {
+    en: "forget the topology {topology}, so that you can submit it again; its states stay",
+    zh: "放弃 topology {topology}，以便重新提交；它的状态会保留",
+  },
   ask: { en: "Do it?", zh: "现在执行吗？" },
   done: { en: "done", zh: "完成" },
   nothingSafe: { en: "The doctor has no safe repair for this.", zh: "没有可以安全自动修复的项目。" },

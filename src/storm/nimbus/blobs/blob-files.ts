@@ -11,10 +11,8 @@ import {
   makeDurableDirectory,
   type Runtime,
 } from "../../../runtime/index.ts";
-import { BlobChecksum } from "../../cluster-state/index.ts";
-import { hashString } from "../../topology/index.ts";
+import { BlobChecksum, getBlobFolder } from "../../cluster-state/index.ts";
 
-const buckets = 1024;
 const chunkBytes = 256 * 1024;
 
 export class BlobFiles {
@@ -113,7 +111,7 @@ export class BlobFiles {
   }
 
   #getFolder(name: string): string {
-    return `${this.#root}/${Math.abs(hashString(name)) % buckets}/${name}`;
+    return getBlobFolder(this.#root, name);
   }
 
   async #list(folder: string): Promise<string[]> {

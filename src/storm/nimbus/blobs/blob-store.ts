@@ -10,15 +10,15 @@ import {
   type SettableBlobMeta,
 } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import type { BlobHolder, ClusterState, LeaderWrites, PersistentNode } from "../../cluster-state/index.ts";
+import {
+  type BlobHolder,
+  type ClusterState,
+  defaultBlobMeta,
+  type LeaderWrites,
+  type PersistentNode,
+} from "../../cluster-state/index.ts";
 import { type BlobDraft, type BlobFiles, type BlobReader, isMissing } from "./blob-files.ts";
-import { checkBlobKey, findBlobTopologyId } from "./blob-keys.ts";
-
-/** Everybody may read and write, like Storm's BlobStoreAclHandler.DEFAULT where security is off. */
-export const defaultBlobMeta: SettableBlobMeta = {
-  acl: [{ type: "OTHER", name: "", access: 7 }],
-  replication_factor: 1,
-};
+import { checkBlobKey, findBlobTopologyId, isBlobKey } from "./blob-keys.ts";
 
 const firstVersion = 1;
 const chunkBytes = 256 * 1024;
@@ -54,6 +54,12 @@ export class BlobStore {
 
   has(key: string): boolean {
     return this.#keys.has(key);
+  }
+
+  /** Takes a blob that somebody has put on the disk since the start, as `doctor --fix` does. Returns whether the blob is here. */
+  async loadIfPresent(key: string): Promise<boolean> {
+    if (!this.has(key) && isBlobKey(key) && (await this.#files.readMeta(key)) !== null) this.#keys.add(key);
+    return this.has(key);
   }
 
   /** The ids of topologies that have any of their three blobs here. */

@@ -17,25 +17,25 @@ export class BlobSync {
   readonly #store: BlobStore;
   readonly #nimbusId: string;
   readonly #pollMs: number;
-  readonly #onEqual: () => Promise<void>;
+  readonly #onRound: () => Promise<void>;
   #watcher: ZnodeWatcher | null = null;
   #running: Promise<void> = Promise.resolve();
   /** The last trouble that was logged. */
   #trouble: string | null = null;
 
-  /** `onEqual` is called each time that nothing is missing. */
+  /** `onRound` is called after each round, also if a blob is still missing: no topology may need that one. */
   constructor(
     runtime: Runtime,
     state: ClusterState,
     store: BlobStore,
-    options: { readonly nimbusId: string; readonly pollMs: number; readonly onEqual: () => Promise<void> },
+    options: { readonly nimbusId: string; readonly pollMs: number; readonly onRound: () => Promise<void> },
   ) {
     this.#runtime = runtime;
     this.#state = state;
     this.#store = store;
     this.#nimbusId = options.nimbusId;
     this.#pollMs = options.pollMs;
-    this.#onEqual = options.onEqual;
+    this.#onRound = options.onRound;
   }
 
   start(): void {
@@ -90,8 +90,8 @@ export class BlobSync {
     }
     if (trouble !== null && trouble !== this.#trouble) this.#runtime.log.warn(trouble);
     this.#trouble = trouble;
-    if (trouble === null) await this.#onEqual();
-    else this.#runtime.timers.after(retryMs, () => this.#watcher?.refresh());
+    if (trouble !== null) this.#runtime.timers.after(retryMs, () => this.#watcher?.refresh());
+    await this.#onRound();
   }
 
   /** Returns null when this nimbus has the newest version, or else why it has not. */
@@ -112,7 +112,7 @@ export class BlobSync {
   }
 
   async #keepOwn(key: string): Promise<string | null> {
-    if (!this.#store.has(key)) return "no nimbus that is alive has it";
+    if (!(await this.#store.loadIfPresent(key))) return "no nimbus that is alive has it";
     await this.#store.holdAsNewest(key);
     return null;
   }

@@ -24,7 +24,12 @@ import * as good from "./good-facts.ts";
 
 type TopologyCode = Finding["code"];
 /** Codes about things that could not be asked. Other tests check them. */
-type Unasked = "SL-DOCTOR-UNCHECKED" | "SL-DOCTOR-CLUSTER-FILE" | "SL-DOCTOR-HOST-REFUSED" | "SL-DOCTOR-NO-ALLOW-LIST";
+type Unasked =
+  | "SL-DOCTOR-UNCHECKED"
+  | "SL-DOCTOR-CLUSTER-FILE"
+  | "SL-DOCTOR-HOST-REFUSED"
+  | `SL-DOCTOR-${"NO" | "OLD"}-ALLOW-LIST`
+  | `SL-DOCTOR-CODE-${string}`;
 /** Codes about components that the doctor talks with. Other tests check them. */
 type Talked = Extract<TopologyCode, `SL-DOCTOR-SHELL-${string}`>;
 

@@ -1,0 +1,37 @@
+/** Reads and writes single files on a host. */
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import type { Host } from "../site/host.ts";
+import type { NodeFiles } from "../site/site.ts";
+
+/** `tempPath`: a free path on this machine, where a file waits for its upload. The methods reject with SL-HOST-FILE. */
+export function createHostFiles(runtime: Runtime, host: Host, tempPath: string): NodeFiles {
+  return {
+    has: async (path) => (await host.run(["sh", "-c", '[ -f "$1" ]', "sh", path])).code === 0,
+    read: async (path) => {
+      // The output of a host's programs comes as lines of text.
+      const lines: string[] = [];
+      const { code, stderr } = await host.run(["base64", path], { onLine: (line) => lines.push(line) });
+      if (code !== 0) throw readRefusedError(host.name, path, stderr.trim());
+      return Buffer.concat(lines.map((line) => Buffer.from(line, "base64")));
+    },
+    write: async (path, bytes) => {
+      try {
+        await runtime.fs.writeFile(tempPath, bytes);
+        await host.upload(tempPath, path);
+      } finally {
+        await runtime.fs.remove(tempPath);
+      }
+    },
+  };
+}
+
+function readRefusedError(node: string, path: string, reason: string): StormLabError {
+  return new StormLabError({
+    code: "SL-HOST-FILE",
+    what: { en: `${path} on ${node} cannot be read`, zh: `无法读取 ${node} 上的 ${path}` },
+    why: { en: `the host says: ${reason}`, zh: `主机返回：${reason}` },
+    hint: { en: "correct that on the host, and run the command again", zh: "在那台主机上改正后再运行一次" },
+    exitCode: exitCodes.preflight,
+  });
+}

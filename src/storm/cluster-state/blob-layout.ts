@@ -1,0 +1,16 @@
+/** The layout of Storm's local blob store on the disk of a nimbus. Source: FileBlobStoreImpl of Storm 2.8. */
+import type { SettableBlobMeta } from "../../platform/wire/thrift/index.ts";
+import { hashString } from "../topology/index.ts";
+
+const buckets = 1024;
+
+/** Everybody may read and write, like Storm's BlobStoreAclHandler.DEFAULT where security is off. */
+export const defaultBlobMeta: SettableBlobMeta = {
+  acl: [{ type: "OTHER", name: "", access: 7 }],
+  replication_factor: 1,
+};
+
+/** Returns the folder with a blob's file `data`. `root`: the store's folder. `name`: `data_KEY` for the bytes, or `meta_KEY`. */
+export function getBlobFolder(root: string, name: string): string {
+  return `${root}/${Math.abs(hashString(name)) % buckets}/${name}`;
+}

@@ -1,0 +1,42 @@
+/** Takes the disk of nimbus away while a word count runs, and repairs the cluster as its hints say. Both engines must pass. */
+import assert from "node:assert/strict";
+import { rm } from "node:fs/promises";
+import { exitCodes } from "../../src/platform/base/index.ts";
+import { timeouts } from "../kit/index.ts";
+import type { ClusterHome } from "./cluster-processes.ts";
+import { solution } from "./local-runs.ts";
+
+/** `lab` has a cluster with one nimbus, and one supervisor on node2. */
+export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> {
+  const runFailing = async (exitCode: number, ...args: string[]) => {
+    await using command = lab.start(args);
+    await command.assertExit(exitCode, timeouts.largeCluster);
+    return command.stdout + command.stderr;
+  };
+  for (const name of ["kept", "gone"]) await lab.run(["submit", "--name", name, "-c", "topology.workers=1", solution]);
+  const status = await lab.runUntilMatch(["ps"], /(?:worker .* running[\s\S]*){2}/);
+  const [goneId] = /gone-\d+-\d+/.exec(status) ?? [];
+  await lab.run(["stop", "nimbus1"]);
+  await rm(`${lab.getFolder()}/node1/storm-local`, { recursive: true });
+  await rm(`${lab.getFolder()}/node2/storm-local/supervisor/stormdist/${goneId}/stormjar.jar`);
+
+  const names = /no nimbus can lead, because none has the code of gone, kept/;
+  assert.match(await runFailing(exitCodes.partlyDone, "up"), names);
+  await lab.runUntilMatch(["status"], names);
+  const findings = await runFailing(exitCodes.preflight, "doctor");
+  assert.match(findings, /SL-DOCTOR-CODE-LOST.* kept/);
+  assert.match(findings, /SL-DOCTOR-CODE-GONE.* gone/);
+  assert.doesNotMatch(findings, /SL-DOCTOR-NIMBUS-LEADER/);
+
+  const fixed = await lab.run(["doctor", "--fix", "--yes"]);
+  assert.match(fixed, /copy the code of kept from the supervisor of node2 to nimbus: done/);
+  assert.match(fixed, /forget the topology gone.*: done/);
+  await lab.run(["up"]);
+  assert.deepEqual((await lab.run(["list"])).match(/^\w+(?= +ACTIVE)/gm), ["kept"]);
+
+  // A supervisor without a copy gets the restored code from nimbus, and the worker runs it.
+  await lab.run(["stop"]);
+  await rm(`${lab.getFolder()}/node2/storm-local/supervisor/stormdist`, { recursive: true });
+  await lab.run(["start"]);
+  await lab.runUntilMatch(["ps"], /worker .* running .* kept-/);
+}

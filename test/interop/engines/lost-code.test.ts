@@ -1,0 +1,16 @@
+/** Apache's nimbus reads the blobs that `doctor --fix` writes, and leads again. */
+import { test } from "node:test";
+import { assertLostCodeIsRepaired } from "../../e2e/lost-code.ts";
+import { timeouts } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+import { Engine, quickJava } from "./engine.ts";
+
+const plan = `engine: apache-storm\nzookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 2 }\n${quickJava}`;
+
+test("Apache Storm gets lost code back from its supervisor", {
+  skip: interopSkipped,
+  timeout: timeouts.test,
+}, async () => {
+  await using lab = (await Engine.start(plan)).lab;
+  await assertLostCodeIsRepaired(lab);
+});
