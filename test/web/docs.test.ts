@@ -10,7 +10,7 @@ const withoutNetwork = { proxy: { server: "http://127.0.0.1:1", bypass: "127.0.0
 const samples = [
   "en/",
   "zh/",
-  "en/docs/architecture.md",
+  "en/docs/book/03-acking.md",
   "zh/docs/topologies/02-groupings.md",
   "zh/docs/api/storm-lab/classes/TopologyBuilder.md",
   "en/src/storm/executor/acker.ts",

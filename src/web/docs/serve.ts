@@ -96,7 +96,7 @@ class Router {
     const { pathname, searchParams } = new URL(target, "http://localhost");
     const [, first, ...rest] = decodeUrlPart(pathname).split("/");
     const language = languages.find((each) => each === first) ?? this.#defaultLanguage;
-    const named = rest.join("/") || (this.#documents.findPath(frontPagePath) ?? contentsPath);
+    const named = rest.join("/") || frontPagePath;
     if (named === "search") return this.#search(language, (searchParams.get("q") ?? "").slice(0, queryLengthMax));
     const path = this.#documents.findPath(named);
     if (path === null) return this.#show(renderNotFound(language), { language, path: contentsPath, query: "" }, 404);
