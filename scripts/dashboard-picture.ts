@@ -13,9 +13,11 @@ import { TestBrowser } from "../test/web/browser.ts";
 
 const size = { columns: 120, rows: 34 };
 /** The curve shows three minutes, and the fault should be in its second half. */
-const [beforeFaultMs, afterFaultMs] = [110_000, 60_000];
+const beforeFaultMs = 110_000;
+const afterFaultMs = 60_000;
 const palette = ["#14161b", "#f2564d", "#3fc56b", "#e5c04b", "#4d9cf5", "#c678dd", "#38c2d4", "#e6e6e6"];
-const [ground, ink] = [palette[0], palette[7]];
+const ground = palette[0];
+const ink = palette[7];
 const style = `body { margin: 0 } main { width: max-content; padding: 8px; background: ${ground} } div { display: flex }
 i { height: 19px; font: 16.6px/19px "DejaVu Sans Mono", monospace; white-space: pre; text-align: center }`;
 

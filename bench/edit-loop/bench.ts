@@ -34,7 +34,8 @@ const { values } = parseArgs({
     only: { type: "string", default: "" },
   },
 });
-const [kill, logs] = [`storm-lab kill ${topologyName} -w 0`, `storm-lab logs ${topologyName} --follow`];
+const kill = `storm-lab kill ${topologyName} -w 0`;
+const logs = `storm-lab logs ${topologyName} --follow`;
 const java = { file: "src/main/java/Edited.java", editMs: 8000 };
 const javaLocal = { ...java, goal: 0.3, typed: ["mvn package", "storm-lab local target/word-count.jar Edited"] };
 const cases: readonly Case[] = [
@@ -57,7 +58,8 @@ print(`\n${"".padEnd(28)}${"typed, s".padStart(22)}${"dev, s".padStart(22)}  rat
 const folder = await mkdtemp(join(tmpdir(), "storm-lab-bench-"));
 try {
   for (const each of cases.filter(({ title }) => title.includes(values.only))) {
-    const [typed, dev] = [await measure(each, "typed"), await measure(each, "dev")];
+    const typed = await measure(each, "typed");
+    const dev = await measure(each, "dev");
     const ratio = median(dev) / median(typed);
     const verdict = `${ratio.toFixed(2).padStart(7)}  ≤ ${each.goal} ${ratio <= each.goal ? "✓" : "✗"}`;
     print(`${each.title.padEnd(28)}${formatSpread(typed)}${formatSpread(dev)}${verdict}`);

@@ -77,7 +77,11 @@ function createScale(from: number, to: number, start: number, end: number): (val
 
 /** Writes 1,500 as 1.5k. */
 function formatShort(value: number): string {
-  const [size, suffix] = value >= 1e6 ? [1e6, "M"] : value >= 1e3 ? [1e3, "k"] : [1, ""];
+  const magnitudes = [
+    { size: 1e6, suffix: "M" },
+    { size: 1e3, suffix: "k" },
+  ];
+  const { size, suffix } = magnitudes.find((each) => value >= each.size) ?? { size: 1, suffix: "" };
   return `${Number((value / size).toPrecision(3))}${suffix}`;
 }
 

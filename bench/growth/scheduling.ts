@@ -20,7 +20,9 @@ export async function measureScheduling(count: number): Promise<{ nimbus: number
 /** Measures from the last submission, which starts the round, until all assignments are written. */
 async function measureNimbusRound(count: number): Promise<number> {
   const pace = getTiming(count);
-  let [begunMs, placed, placedMs] = [0, 0, 0];
+  let begunMs = 0;
+  let placed = 0;
+  let placedMs = 0;
   const cluster = new SimulatedCluster({
     ...{ seed: 1, nodes: count, nimbuses: 1, zooKeepers: 1 },
     // Only a submission may start a round.

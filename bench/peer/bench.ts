@@ -35,7 +35,8 @@ const [, peerColumn, tunedColumn] = columns;
 const command = `npm run bench -- --peer ${values.peer}`;
 const rounds = Number(values.rounds);
 const isSelected = ({ name }: { readonly name: string }) => new RegExp(values.only).test(name);
-const [topologies, others] = [peer.topologyCases.filter(isSelected), peer.otherCases.filter(isSelected)];
+const topologies = peer.topologyCases.filter(isSelected);
+const others = peer.otherCases.filter(isSelected);
 const scale = values.quick ? 0.3 : 1;
 const measureMs = peer.measureMs * scale;
 /** Seen on two quiet cores: V8 has compiled the hot code after a few seconds. */

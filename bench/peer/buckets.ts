@@ -18,7 +18,8 @@ export function computeQuantileMs(readings: readonly { before: Buckets; after: B
     for (const [index, count] of Object.entries(after)) counts[Number(index)]! += count - (before[index] ?? 0);
   const rank = counts.reduce((sum, count) => sum + count, 0) * share;
   if (rank === 0) return Number.NaN;
-  let [bucket, sum] = [0, counts[0]!];
+  let bucket = 0;
+  let sum = counts[0]!;
   while (sum < rank && bucket < bucketCount - 1) sum += counts[++bucket]!;
   return 2 ** ((bucket + 0.5) / perDoubling) / 1000;
 }

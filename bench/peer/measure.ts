@@ -128,9 +128,11 @@ export async function watchCosts(
   processes: readonly ClusterProcess[],
 ): Promise<() => Promise<Measurement["processes"]>> {
   const readCpu = () => Promise.all(processes.map(({ pid }) => readCpuSeconds(pid)));
-  const [before, startMs] = [await readCpu(), performance.now()];
+  const before = await readCpu();
+  const startMs = performance.now();
   return async () => {
-    const [after, seconds] = [await readCpu(), (performance.now() - startMs) / 1000];
+    const after = await readCpu();
+    const seconds = (performance.now() - startMs) / 1000;
     const memory = await Promise.all(processes.map(({ pid }) => readMemoryMb(pid)));
     return processes.map(({ role }, index) => ({
       role,

@@ -12,7 +12,8 @@ export async function buildTopologyJar(folder: string): Promise<string> {
   const sources = fileURLToPath(new URL("java/", import.meta.url));
   const server = fileURLToPath(new URL("../../test/interop/drpc/stock-server.java", import.meta.url));
   const files = [...(await readdir(sources)).map((name) => join(sources, name)), server];
-  const [classes, jar] = [join(folder, "classes"), join(folder, "topology.jar")];
+  const classes = join(folder, "classes");
+  const jar = join(folder, "topology.jar");
   await mkdir(classes);
   const classPath = join(await fetchStormJars(), "*");
   await run("javac", ["-nowarn", "--release", "11", "-d", classes, "-cp", classPath, ...files]);

@@ -116,7 +116,8 @@ function assertEndless(): never {
 
 function computeSlope(samples: ReadonlyArray<readonly [number, number]>): number {
   const mean = (index: 0 | 1) => samples.reduce((sum, sample) => sum + sample[index], 0) / samples.length;
-  const [meanX, meanY] = [mean(0), mean(1)];
+  const meanX = mean(0);
+  const meanY = mean(1);
   const covariance = samples.reduce((sum, [x, y]) => sum + (x - meanX) * (y - meanY), 0);
   const variance = samples.reduce((sum, [x]) => sum + (x - meanX) ** 2, 0);
   return variance === 0 ? 0 : covariance / variance;

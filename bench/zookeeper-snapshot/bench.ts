@@ -52,7 +52,8 @@ async function writeAll(client: ZooKeeperClient, op: "create" | "setData"): Prom
 
 /** Returns the longest read in ms. */
 async function readUntil(client: ZooKeeperClient, end: Promise<void>): Promise<number> {
-  let [isOver, longestMs] = [false, 0];
+  let isOver = false;
+  let longestMs = 0;
   const ended = end.finally(() => {
     isOver = true;
   });

@@ -70,7 +70,8 @@ export function findMistake(found: readonly (ServerConfig | ConfigMistake)[]): C
         `${file} 里只有 ${size} 行 server.N=…，需要 ${expectedServers} 行`,
       );
     for (const other of servers) {
-      const [en, zh] = [`${file} and ${other.file}`, `${file} 和 ${other.file}`];
+      const en = `${file} and ${other.file}`;
+      const zh = `${file} 和 ${other.file}`;
       if (formatServers(other) !== formatServers(server))
         return createMistake(`${en} have other server.N lines`, `${zh} 的 server.N 行不一样`);
       if (other.clientPort === clientPort)

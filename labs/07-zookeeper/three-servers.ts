@@ -14,15 +14,16 @@ export async function areWritten(context: FolderCheckContext): Promise<Evidence>
   const modes = await Promise.all(ports.map((port) => fetchMode(context.runtime, port)));
   const old = ports[modes.indexOf("standalone")];
   const count = `${found.length} of ${expectedServers}`;
-  const seen =
-    wrong !== null
-      ? wrong.mistake
-      : old !== undefined
-        ? { en: `the first server still runs on port ${old}: Ctrl-C`, zh: `第一个服务器还占着端口 ${old}：请按 Ctrl-C` }
-        : {
-            en: `${count} configurations are right`,
-            zh: `${expectedServers} 份配置中有 ${found.length} 份正确`,
-          };
+  let seen: Evidence["seen"] = {
+    en: `${count} configurations are right`,
+    zh: `${expectedServers} 份配置中有 ${found.length} 份正确`,
+  };
+  if (wrong !== null) seen = wrong.mistake;
+  else if (old !== undefined)
+    seen = {
+      en: `the first server still runs on port ${old}: Ctrl-C`,
+      zh: `第一个服务器还占着端口 ${old}：请按 Ctrl-C`,
+    };
   return {
     met: wrong === null && old === undefined && found.length === expectedServers,
     expected: {

@@ -9,7 +9,8 @@ const run = (file: string, name: string, ...args: readonly string[]): Action => 
 });
 const moveTasks = (to: string): Action => ({ edit: "places.ts", from: "tcp://127.0.0.1:5557", to });
 const choose = (to: string): Action => ({ edit: "worker.ts", from: "count % workers.length", to });
-const [first, second] = [run("worker.ts", "worker 1", "1"), run("worker.ts", "worker 2", "2")];
+const first = run("worker.ts", "worker 1", "1");
+const second = run("worker.ts", "worker 2", "2");
 
 export const mistakes: Mistakes = {
   alone: [

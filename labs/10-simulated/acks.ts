@@ -6,7 +6,8 @@ import { createMissingFileEvidence, walkIn } from "./replay.ts";
 const zeroOnAckChoice = "3";
 
 export async function isAcked(context: FolderCheckContext): Promise<Evidence> {
-  const [file, where] = ["ack.steps", "storm-lab simulate --step ack --steps ack.steps"];
+  const file = "ack.steps";
+  const where = "storm-lab simulate --step ack --steps ack.steps";
   const expected = { en: "the spout's ack() is called, its fail() is not", zh: "spout 的 ack() 被调用，fail() 没有" };
   const walked = await walkIn(context, file, "ack");
   if (walked?.scene.name !== "ack") return createMissingFileEvidence(file, expected, where);
@@ -24,7 +25,8 @@ export async function isAcked(context: FolderCheckContext): Promise<Evidence> {
 
 /** An ack was lost, not a word, so every word is counted again. */
 export async function isTwice(context: FolderCheckContext): Promise<Evidence> {
-  const [file, where] = ["lost.steps", "storm-lab simulate --step ack --steps lost.steps"];
+  const file = "lost.steps";
+  const where = "storm-lab simulate --step ack --steps lost.steps";
   const expected = {
     en: "an ack is lost: the spout's fail() is called, and later its ack()",
     zh: "丢了一个 ack：先调用 spout 的 fail()，后来调用 ack()",

@@ -59,10 +59,11 @@ export async function checkFileMissing({ runtime }: FolderCheckContext): Promise
   const error = running === null ? "" : getSpoutError(running);
   const met = error.includes("ENOENT");
   const state = { en: `${topology} runs, without an error yet`, zh: `${topology} 在运行，还没有错误` };
+  const seenWhileRunning = error === "" ? state : { en: error, zh: error };
   return {
     met,
     expected: { en: "the spout's error: no such file", zh: "spout 报错：没有这个文件（no such file）" },
-    seen: running === null ? notRunningText : error === "" ? state : { en: error, zh: error },
+    seen: running === null ? notRunningText : seenWhileRunning,
     where: `storm-lab get-errors ${topology} --config storm.yaml`,
     ...(met ? { reality: "2" } : {}),
   };

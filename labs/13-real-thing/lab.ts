@@ -123,7 +123,8 @@ async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evi
   if (resubmit !== null) return { met: false, expected, seen: resubmit, where: "storm-lab list" };
   const isNew = now.length > 0 && now.every((pid) => !before.includes(pid));
   const met = isNew && running !== null && (await cluster.sumPublished("counted", running.id)) > 0;
-  const [old, fresh] = [before.join(", "), now.join(", ")];
+  const old = before.join(", ");
+  const fresh = now.join(", ");
   return {
     met,
     expected,

@@ -91,8 +91,14 @@ async function isCounted(
   const count = await readCount(context, guarantee);
   if (count === null) return { met: false, expected, seen: describeNotRunning(guarantee), where };
   const met = count.sent === lines && holds(count.counted);
-  const reality = count.counted < words ? "1" : count.counted === words ? "2" : "3";
+  const reality = chooseReality(count.counted, words);
   return { met, expected, seen: describeCount(guarantee, count), where, ...(met ? { reality } : {}) };
+}
+
+/** Choice 1: too few words were counted. Choice 2: exactly all. Choice 3: too many. */
+function chooseReality(counted: number, words: number): string {
+  if (counted < words) return "1";
+  return counted === words ? "2" : "3";
 }
 
 async function checkAllCounts(context: CheckContext): Promise<Evidence> {

@@ -51,7 +51,8 @@ export class AckerRun {
     let broken: Violation | null = null;
     for (const step of steps) {
       const index = step === "tick" ? -1 : this.#inFlight.findIndex(({ name }) => name === step.name);
-      broken ??= step === "tick" ? this.#tick() : index < 0 ? null : this.#deliver(index, step.isLost);
+      if (step === "tick") broken ??= this.#tick();
+      else if (index >= 0) broken ??= this.#deliver(index, step.isLost);
     }
     while (broken === null && this.#inFlight.length > 0) broken = this.#deliver(0, false);
     if (!hasTicks) return broken;
@@ -111,7 +112,8 @@ export class AckerRun {
     const { root, spout, tuples } = truth.sentence;
     const { say } = answer;
     if (say !== "ack" && say !== "fail") {
-      const [got, form] = [inspect(answer, { breakLength: Number.POSITIVE_INFINITY }), '{ spout, say: "ack" }'];
+      const got = inspect(answer, { breakLength: Number.POSITIVE_INFINITY });
+      const form = '{ spout, say: "ack" }';
       return createViolation(
         "once",
         `You return ${got}, but an answer looks like ${form}.`,
@@ -119,10 +121,8 @@ export class AckerRun {
       );
     }
     if (answer.spout !== spout) {
-      const [en, zh] = [
-        `You answer spout ${inspect(answer.spout)} about ${root}`,
-        `你把 ${root} 的结果告诉了 spout ${inspect(answer.spout)}`,
-      ];
+      const en = `You answer spout ${inspect(answer.spout)} about ${root}`;
+      const zh = `你把 ${root} 的结果告诉了 spout ${inspect(answer.spout)}`;
       return truth.received.some(({ kind }) => kind === "init")
         ? createViolation(
             "once",

@@ -51,7 +51,9 @@ export function explainTwoLeaders(
   servers: number,
   worseChoice: Bilingual | null,
 ): Violation {
-  const [a, b, { epoch }] = [`zk${first.leader}`, `zk${second.leader}`, first.vote];
+  const a = `zk${first.leader}`;
+  const b = `zk${second.leader}`;
+  const { epoch } = first.vote;
   const getVoters = (reign: Leadership, isFinal: boolean) =>
     listVoters(reign, (vote) => vote.epoch === epoch && (vote.isFinal || !isFinal));
   const findSharedVoter = (isFinal: boolean) =>
@@ -101,7 +103,8 @@ export function explainNoLeader(members: readonly Member[], servers: number): Vi
     createViolation("elected", id, `Nobody leads: ${en}.`, `没有选出 leader：${zh}。`);
   const { epoch } = best.me;
   for (const member of members.toSorted((a, b) => a.me.choice.zxid - b.me.choice.zxid)) {
-    const [name, { choice, isFinal, epoch: own }] = [`zk${member.id}`, member.me];
+    const name = `zk${member.id}`;
+    const { choice, isFinal, epoch: own } = member.me;
     if (own < epoch)
       return createNoLeader(
         member,
@@ -137,12 +140,10 @@ export function explainNoLeader(members: readonly Member[], servers: number): Vi
     );
   }
   const count = members.length;
-  const finals = members.every(({ me }) => me.isFinal) ? "" : members.some(({ me }) => me.isFinal) ? "some" : "none";
-  const [en, zh] = {
-    "": ["", ""],
-    some: [" (not all votes are final)", "（不全是最终票）"],
-    none: [" (no vote is final)", "（没有一张是最终票）"],
-  }[finals];
+  let remark = { en: " (no vote is final)", zh: "（没有一张是最终票）" };
+  if (members.every(({ me }) => me.isFinal)) remark = { en: "", zh: "" };
+  else if (members.some(({ me }) => me.isFinal)) remark = { en: " (not all votes are final)", zh: "（不全是最终票）" };
+  const { en, zh } = remark;
   return createNoLeader(
     best,
     `${count} of ${servers} servers vote for zk${best.id}${en}, but it does not return true`,

@@ -131,7 +131,8 @@ export class ElectionRun {
   /** A server gets its own vote at once. The others get it when it no longer changes. */
   #handle(member: Member, first: Vote, isNew: boolean): void {
     const { id, me } = member;
-    let [hasChanged, leads] = [false, false];
+    let hasChanged = false;
+    let leads = false;
     for (let vote = first, before = getVote(member); ; before = vote) {
       member.received.push(vote);
       leads = this.#onVote(me, { ...vote, choice: { ...vote.choice } }) === true || leads;
@@ -191,7 +192,8 @@ export class ElectionRun {
   }
 
   #describeVote({ choice, isFinal, epoch }: Vote, en: string, zh: string): Label {
-    const [name, more] = [`zk${choice.id}`, this.#scenario.hasEpochs ? `epoch ${epoch}` : `zxid ${choice.zxid}`];
+    const name = `zk${choice.id}`;
+    const more = this.#scenario.hasEpochs ? `epoch ${epoch}` : `zxid ${choice.zxid}`;
     return {
       en: `${en}${name}, ${more}${isFinal ? ", final" : ""}`,
       zh: `${zh}${name}，${more}${isFinal ? "，最终票" : ""}`,

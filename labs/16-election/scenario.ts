@@ -36,7 +36,8 @@ export function createScenario(random: SeededRandom, world: string): Scenario {
     const pickOne = () => talking[random.below(size)]?.[1] ?? 1;
     if (hasEpochs && random.chance(0.6)) steps.push([random.chance(0.6) ? "timeout" : "start", pickOne()]);
     for (let left = 1 + random.below(size * size * 3); left > 0; left--) {
-      const [from, to] = [pickOne(), pickOne()];
+      const from = pickOne();
+      const to = pickOne();
       if (from !== to) steps.push([hasEpochs && random.chance(0.04) ? "lost" : "message", from, to]);
     }
     if (hasEpochs && random.chance(0.2)) steps.push(["death", pickOne()]);

@@ -93,12 +93,14 @@ export class GroupingRun {
       );
     const task: number = choose(word);
     if (!Number.isInteger(task) || task < 0 || task >= tasks) {
-      const [shown, at] = [inspect(task).slice(0, 40), `split${sender + 1}`];
+      const shown = inspect(task).slice(0, 40);
+      const at = `split${sender + 1}`;
       this.#onEvent({ kind: "note", at, text: `"${word}": ${shown}` });
       const en = `You return ${shown} for "${word}", but a task is a whole number from 0 to ${tasks - 1}.`;
       return violation("task", at, en, `你为 "${word}" 返回了 ${shown}，可是 task 必须是 0 到 ${tasks - 1} 的整数。`);
     }
-    const [before, now] = [this.#sent.get(word), { sender, task, starts }];
+    const before = this.#sent.get(word);
+    const now = { sender, task, starts };
     if (before === undefined && !isLast) this.#sent.set(word, now);
     const isSplit = before !== undefined && before.task !== task;
     if (isSplit && !isReported) this.#reportMessage(before, `"${word}"`);
@@ -117,22 +119,16 @@ export class GroupingRun {
     for (const [task, load] of loads.entries()) {
       for (const [word, count] of on(task))
         this.#reportMessage({ sender: 0, task, starts: 0 }, `"${word}": ${formatPercent(count)}`);
-      const [rare, all] = [formatPercent(load - sumOn(task)), formatPercent(load)];
+      const rare = formatPercent(load - sumOn(task));
+      const all = formatPercent(load);
       const text = { en: `rare words ${rare}, in all ${all}`, zh: `低频词 ${rare}，共 ${all}` };
       this.#onEvent({ kind: "note", at: `task${task}`, text });
     }
-    const [most, limit] = [Math.max(...loads), (overloadMax * textLength) / tasks];
+    const most = Math.max(...loads);
+    const limit = (overloadMax * textLength) / tasks;
     const task = loads.indexOf(most);
     const words = on(task).map(([word]) => `"${word}"`);
-    const [en, zh] =
-      words.length === 0
-        ? ["too many rare words go there", "发到那里的低频词太多了"]
-        : sumOn(task) > limit
-          ? [`the frequent words ${words.join(", ")} meet there`, `高频词 ${words.join("、")} 挤在了一起`]
-          : [
-              `it has ${words.join(", ")}, so it needs fewer rare words`,
-              `它已经有 ${words.join("、")}，低频词就该少分一些`,
-            ];
+    const { en, zh } = explainOverload(words, sumOn(task) > limit);
     return violation(
       "even",
       `task${task}`,
@@ -142,19 +138,33 @@ export class GroupingRun {
   }
 }
 
+/** `words`: the frequent words of the task. `areTooMany`: these alone overload it. */
+function explainOverload(words: readonly string[], areTooMany: boolean): { en: string; zh: string } {
+  if (words.length === 0) return { en: "too many rare words go there", zh: "发到那里的低频词太多了" };
+  if (areTooMany)
+    return { en: `the frequent words ${words.join(", ")} meet there`, zh: `高频词 ${words.join("、")} 挤在了一起` };
+  return {
+    en: `it has ${words.join(", ")}, so it needs fewer rare words`,
+    zh: `它已经有 ${words.join("、")}，低频词就该少分一些`,
+  };
+}
+
 function explainSplitWord(word: string, before: Sent, now: Sent): Violation {
-  const [en, zh] =
-    before.sender !== now.sender
-      ? ["the two senders disagree, and they share no memory", "两个发送方选得不一样，而它们不共享内存"]
-      : before.starts !== now.starts
-        ? ["the sender has forgotten its choice in the restart", "发送方重启后忘了原来的选择"]
-        : ["one sender has changed its mind", "同一个发送方前后选得不一样"];
+  const { en, zh } = explainChange(before, now);
   return violation(
     "place",
     `task${now.task}`,
     `"${word}" is counted in task${before.task} and in task${now.task}: ${en}.`,
     `"${word}" 在 task${before.task} 和 task${now.task} 两处计数：${zh}。`,
   );
+}
+
+function explainChange(before: Sent, now: Sent): { en: string; zh: string } {
+  if (before.sender !== now.sender)
+    return { en: "the two senders disagree, and they share no memory", zh: "两个发送方选得不一样，而它们不共享内存" };
+  if (before.starts !== now.starts)
+    return { en: "the sender has forgotten its choice in the restart", zh: "发送方重启后忘了原来的选择" };
+  return { en: "one sender has changed its mind", zh: "同一个发送方前后选得不一样" };
 }
 
 function formatPercent(count: number): string {

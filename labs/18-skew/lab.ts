@@ -87,7 +87,8 @@ function createBoltsCheck(
       return fail(`${got} of ${textLength} words are counted`, `${textLength} 个词中数了 ${got} 个`);
     const bolts = readers.map(summarizeCounts);
     const judged = judge(bolts);
-    const [en, zh] = [bolts.map(({ en }) => en).join("; "), bolts.map(({ zh }) => zh).join("；")];
+    const en = bolts.map(({ en }) => en).join("; ");
+    const zh = bolts.map(({ zh }) => zh).join("；");
     if (judged.met) return { ...fail(en, zh), ...judged };
     const [first = ""] = names;
     const wrong = fail(

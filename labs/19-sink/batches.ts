@@ -90,7 +90,9 @@ function runAttempt(
   const isStillAlive = (): boolean => {
     if (now.done++ === mishap?.after) {
       onEvent({ kind: "death", at: "sink", text: "kill -9" });
-      [now.entries, history.hasDied, history.diedAfterAck] = [new Map(stored), true, now.isAcked];
+      now.entries = new Map(stored);
+      history.hasDied = true;
+      history.diedAfterAck = now.isAcked;
     }
     return now.entries === stored;
   };
@@ -102,7 +104,8 @@ function runAttempt(
       return json === undefined ? undefined : JSON.parse(json);
     },
     set: (key, entry) => {
-      const [isAlive, json] = [isStillAlive(), JSON.stringify(entry) ?? "null"];
+      const isAlive = isStillAlive();
+      const json = JSON.stringify(entry) ?? "null";
       now.entries.set(String(key), json);
       history.hasMark ||= !words.includes(key);
       if (isAlive) onEvent({ kind: "message", from: "sink", to: "store", text: `set ${key}: ${formatEntry(json)}` });
@@ -121,7 +124,8 @@ function runAttempt(
   onEvent({ kind: "message", from: "spout", to: "sink", text });
   sink({ txid, words: [...words] }, store, ack);
   if (now.entries !== stored) onEvent({ kind: "start", at: "sink", text: { en: "a new worker", zh: "新的 worker" } });
-  return now.isAcked ? "acked" : now.isLost || now.entries !== stored ? "again" : "silent";
+  if (now.isAcked) return "acked";
+  return now.isLost || now.entries !== stored ? "again" : "silent";
 }
 
 interface Mismatch {

@@ -6,7 +6,9 @@ import { mistakes } from "./mistakes.ts";
 import { sinkPart } from "./part.ts";
 
 /** Source: starter/topology.ts. */
-const [topology, textLength, truth] = ["sink", 400, 80];
+const topology = "sink";
+const textLength = 400;
+const truth = 80;
 const submit: Action = ["submit", "topology.ts"];
 
 export const ownSink: ClusterLab = {
@@ -40,13 +42,15 @@ async function areCountsTrue({ cluster }: CheckContext): Promise<Evidence> {
   const running = await cluster.findTopology(topology);
   if (running === null) return fail("no topology sink runs", "没有名为 sink 的 topology 在运行");
   const { acked = [], deaths = [], counts = [] } = (await cluster.readPublished(running.id))[0]?.results ?? {};
-  const [done, killed] = [Number(acked[0] ?? 0), Number(deaths[0] ?? 0)];
+  const done = Number(acked[0] ?? 0);
+  const killed = Number(deaths[0] ?? 0);
   if (done < textLength)
     return fail(`${done} of ${textLength} words are acked`, `${textLength} 个词中 ack 了 ${done} 个`);
   const found = Object.entries(counts[0] ?? {});
   const summary = found.map(([word, count]) => `${word} ${count}`).join(", ");
   const met = killed > 0 && found.length > 0 && found.every(([, count]) => count === truth);
-  const [en, zh] = [`the worker was killed ${killed} times; ${summary}`, `worker 被杀掉了 ${killed} 次；${summary}`];
+  const en = `the worker was killed ${killed} times; ${summary}`;
+  const zh = `worker 被杀掉了 ${killed} 次；${summary}`;
   if (met) return { ...fail(en, zh), met };
   const again = `storm-lab kill ${topology} -w 0`;
   return fail(

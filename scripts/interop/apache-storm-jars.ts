@@ -23,7 +23,8 @@ export function fetchStormCommandJars(): Promise<string> {
 
 /** Returns Flux, which reads topologies in YAML. It also needs the daemons' jars. */
 export function fetchFluxJars(): Promise<string> {
-  const [group, version] = ["org.apache.storm", apacheStormVersion];
+  const group = "org.apache.storm";
+  const version = apacheStormVersion;
   return fetchBareMavenJars(`apache-storm-flux-${version}`, [
     { group, artifact: "flux-core", version },
     { group, artifact: "flux-wrappers", version },

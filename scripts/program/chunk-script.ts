@@ -83,7 +83,8 @@ function toField(found: Exclude<Export, { type: "reexport-all" }>): string {
 }
 
 function applyEdits(source: string, edits: readonly Edit[]): string {
-  let [text, at] = ["", 0];
+  let text = "";
+  let at = 0;
   for (const [start, end, replacement] of edits.toSorted(([a], [b]) => a - b)) {
     text += `${source.slice(at, start)}${replacement}${source.slice(start, end).replaceAll(/[^\n]/g, "")}`;
     at = end;

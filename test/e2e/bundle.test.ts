@@ -12,7 +12,8 @@ describe("a bundle for a classroom without a network", () => {
     await using directory = await createTemporaryDirectory();
     const cwd = directory.path;
     // The cluster of this file runs one of Apache's programs, which is installed here already.
-    const [lib, jar] = ["apache/apache-storm-2.8.3/lib", "storm-client.jar"];
+    const lib = "apache/apache-storm-2.8.3/lib";
+    const jar = "storm-client.jar";
     await mkdir(directory.join("home", lib), { recursive: true });
     await writeFile(directory.join("home", lib, jar), "a jar");
     await symlink("lib", directory.join("home", `${lib}-worker`));

@@ -296,7 +296,8 @@ describe("a failing up", { concurrency: 2 }, () => {
     assert.equal(existsSync(lab.getFolder()), false);
     const retained = await lab.run(["up", "--ports", "free", "--retain"], 3);
     const [, role = ""] = /SL-DAEMON-ENDED (nimbus|supervisor|drpc|ui)/.exec(retained) ?? [];
-    const node = role !== "supervisor" ? "node1" : /supervisor1/.test(retained) ? "node2" : "node3";
+    const supervisorNode = /supervisor1/.test(retained) ? "node2" : "node3";
+    const node = role === "supervisor" ? supervisorNode : "node1";
     assert.match(await readFile(`${lab.getFolder()}/${node}/logs/${role}.log`, "utf8"), /SL-CONF-VALUE/);
     await lab.listProcesses();
   });

@@ -47,7 +47,8 @@ describe("DRPC calls", () => {
     };
     await using answers = startResponders(servers.map(({ invocationsPort }) => invocationsPort));
     const addresses = servers.map(({ port }) => ({ host: "127.0.0.1", port }));
-    let [next, kills] = [0, 0];
+    let next = 0;
+    let kills = 0;
     let troubles = Promise.resolve();
     const injectFault = (number: number): void => {
       if (number % callsBetweenBreaks === callsBetweenBreaks - 1)
@@ -114,7 +115,8 @@ describe("DRPC calls", () => {
 
 /** The server keeps its ports over restarts. */
 async function createServer(folder: TemporaryDirectory) {
-  const [port, invocationsPort] = [await findFreePort(), await findFreePort()];
+  const port = await findFreePort();
+  const invocationsPort = await findFreePort();
   const conf = [`drpc.port=${port}`, `drpc.invocations.port=${invocationsPort}`, "drpc.http.port=-1"];
   let child = startDRPCProcess(folder, conf);
   await child.ports;

@@ -31,7 +31,8 @@ describe("a fresh clone", { skip }, () => {
     const readTypes = () => readFileSync(dir.join("clone/dist/types.json.gz"));
     await run("run", "build");
     assert.deepEqual(listTools(), []);
-    const [inode, types] = [readInode(), readTypes()];
+    const inode = readInode();
+    const types = readTypes();
 
     await run("test", "--", "test/unit/kit");
     assert.deepEqual(listTools(), tools);

@@ -6,7 +6,8 @@ import { describe, it } from "node:test";
 import { createTemporaryDirectory, getStormLabCommand, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { plain, writeTopologyFile } from "./local-runs.ts";
 
-const [columns, rows] = [80, 24];
+const columns = 80;
+const rows = 24;
 const esc = "\u001b";
 const hideCursor = `${esc}[?25l`;
 const showCursor = `${esc}[?25h`;

@@ -43,7 +43,8 @@ describe("storm-lab path", { skip }, () => {
 
   it("adds one line to .bashrc only after a yes, and restores the file's bytes, mode and link", async () => {
     await using user = await createUser();
-    const [file, link] = [`${user.home}/settings/bashrc`, `${user.home}/.bashrc`];
+    const file = `${user.home}/settings/bashrc`;
+    const link = `${user.home}/.bashrc`;
     const before = Buffer.from("# \xd6\xd0\xce\xc4\nalias l=ls\n", "latin1");
     await mkdir(`${user.home}/settings`);
     await writeFile(file, before, { mode: 0o600 });

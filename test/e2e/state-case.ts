@@ -36,7 +36,8 @@ export async function assertKeepsState(engine: Engine): Promise<void> {
   const times = await readCountedTimes(folder);
   const emits = readEmitCounts(folder);
   for (let index = 0; index < sentences; index++) {
-    const [kept = 0, emitted = 0] = [times.get(index), emits.get(index)];
+    const kept = times.get(index) ?? 0;
+    const emitted = emits.get(index) ?? 0;
     assert.ok(
       kept >= 1 && kept <= emitted,
       `sentence ${index} is there ${kept} times, it was emitted ${emitted} times`,

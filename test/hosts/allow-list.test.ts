@@ -55,7 +55,8 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
   it("changes nothing when the other group mistypes a host", async () => {
     await writeClusterFile(other, small, [getAddress(3), getAddress(4)]);
     await waitForOutput(startStormLab(other, "up", "--yes"), timeouts.largeCluster);
-    const [pids, files] = [await listPids(), await run("ssh", "node2", "cat clusters/three/conf/*")];
+    const pids = await listPids();
+    const files = await run("ssh", "node2", "cat clusters/three/conf/*");
     const seeds = ["-c", `nimbus.seeds=["${getAddress(1)}"]`];
     const hint = new RegExp(`storm-lab allow ${lab.ownAddress} --service (?:nimbus|zookeeper) --cluster three`);
     assert.match(await runFailing(other, exitCodes.access, "kill", "word-count", "-w", "0", ...seeds), hint);

@@ -7,7 +7,8 @@ import { type RunningProcess, startProcess } from "../kit/index.ts";
 const script = 'mount --bind "$1" /etc/passwd; mount --bind "$2" /etc/hosts; shift 2; exec "$@"';
 
 export function startAtHome(home: string, args: readonly string[]): RunningProcess {
-  const [users, hosts] = [join(home, "passwd"), join(home, "hosts")];
+  const users = join(home, "passwd");
+  const hosts = join(home, "hosts");
   writeFileSync(users, readFileSync("/etc/passwd", "utf8").replace(/^(root(?::[^:]*){4}):[^:]*:/m, `$1:${home}:`));
   if (!existsSync(hosts)) writeFileSync(hosts, readFileSync("/etc/hosts"));
   const env = { HOME: home, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };

@@ -41,7 +41,8 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
   before(async () => {
     lab = await startNamedHosts({}, "pace: classroom\n");
     await run("up", "--yes");
-    const [input, totals] = [join(lab.shared, "input.txt"), join(lab.shared, "totals")];
+    const input = join(lab.shared, "input.txt");
+    const totals = join(lab.shared, "totals");
     file = new CountedFile(input, totals);
     args = [statefulTopology, input, totals];
   });
@@ -76,7 +77,8 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
 
   it("forgets its totals with --fresh, on the host of its file", async () => {
     await run("kill", "stateful", "-w", "0");
-    const [input, totals] = [join(lab.shared, "fresh-input.txt"), join(lab.shared, "fresh-totals")];
+    const input = join(lab.shared, "fresh-input.txt");
+    const totals = join(lab.shared, "fresh-totals");
     file = new CountedFile(input, totals);
     file.append(50);
     await run("submit", "--fresh", statefulTopology, input, totals);

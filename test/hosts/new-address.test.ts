@@ -39,7 +39,8 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
     await waitUntilHealthy();
     await run("kill", "word-count", "-w", "0");
     await waitUntilNoWorkerRuns();
-    const [pids, oldAddress] = [await listPids(), getHost(1).address];
+    const pids = await listPids();
+    const oldAddress = getHost(1).address;
     getHost(1).changeAddress();
     await waitUntilHealthy();
     assert.match(await run("up"), /^the cluster three is up: nothing to do\n/);
@@ -90,7 +91,8 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
 
   it("is reported by the doctor while a host resolves its own name to its old address", async () => {
     const file = join(getHost(3).disk, "..", "etc", "hosts");
-    const [outdated, oldAddress] = [await readFile(file, "utf8"), getHost(3).address];
+    const outdated = await readFile(file, "utf8");
+    const oldAddress = getHost(3).address;
     getHost(3).changeAddress();
     const current = await readFile(file, "utf8");
     await writeFile(file, outdated);

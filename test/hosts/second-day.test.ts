@@ -34,7 +34,8 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
     lab = await startNamedHosts(smallDisks, `pace: classroom\n${quickJava}`);
     outages = new Outages(lab, pauseMs);
     await outages.run("up", "--yes");
-    const [input, totals] = [join(lab.shared, "input.txt"), join(lab.shared, "totals")];
+    const input = join(lab.shared, "input.txt");
+    const totals = join(lab.shared, "totals");
     file = new CountedFile(input, totals);
     file.append(linesInBatch);
     await outages.run("submit", statefulTopology, input, totals);

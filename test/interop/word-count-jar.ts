@@ -18,7 +18,8 @@ export async function buildWordCountJar(folder: string): Promise<string> {
 /** Builds the same program as two jars. The classes that count are in a jar of their own. */
 export async function buildWordCountJars(folder: string): Promise<{ readonly jar: string; readonly counting: string }> {
   const classes = await compileWordCount(folder);
-  const [rest, counting] = [["WordCount.class", "Lines.class", "Split.class"], ["Count.class"]];
+  const rest = ["WordCount.class", "Lines.class", "Split.class"];
+  const counting = ["Count.class"];
   return {
     jar: await buildJar(join(folder, "word-count.jar"), classes, rest),
     counting: await buildJar(join(folder, "counting.jar"), classes, counting),

@@ -110,7 +110,8 @@ async function proxyConnection({ net }: Runtime, real: RealSocket): Promise<void
 /** From now on, virtual time follows real time. */
 async function runInRealTime(): Promise<void> {
   const { clock, timers } = createRealRuntime({ name: "crowd", self: { command: [process.execPath] }, level: "error" });
-  const [startMs, worldMs] = [clock.monotonicMs(), world.nowMs];
+  const startMs = clock.monotonicMs();
+  const worldMs = world.nowMs;
   let lostMs = 0;
   for (;;) {
     const behindMs = worldMs + clock.monotonicMs() - startMs - lostMs - world.nowMs;

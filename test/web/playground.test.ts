@@ -21,7 +21,9 @@ async function saveWithCli(page: Page): Promise<string> {
 }
 
 describe("the playground", { skip: webSkipped }, () => {
-  let [folder, browser, url] = [null as unknown as TemporaryDirectory, null as unknown as TestBrowser, ""];
+  let folder: TemporaryDirectory;
+  let browser: TestBrowser;
+  let url = "";
   const run = async (args: readonly string[], exitCode = 0) => {
     await using child = startStormLab(args, { cwd: folder.path });
     await child.assertExit(exitCode, timeouts.largeCluster);
@@ -29,7 +31,8 @@ describe("the playground", { skip: webSkipped }, () => {
   };
 
   before(async () => {
-    [folder, browser] = [await createTemporaryDirectory(), await TestBrowser.launch()];
+    folder = await createTemporaryDirectory();
+    browser = await TestBrowser.launch();
     url = /file:\S+/.exec(await run(["playground"]))?.[0] ?? "";
   });
   after(async () => {

@@ -8,7 +8,9 @@ import { eventually, findFreePort, timeouts } from "../kit/index.ts";
 import type { TestTerminal } from "../tui/terminal.ts";
 import { startWindows, stormLabCommand, type Windows, windowsNode, windowsSkipped } from "./windows.ts";
 
-const [enter, ctrlC, down] = ["\r", "\u0003", "\u001b[B"];
+const enter = "\r";
+const ctrlC = "\u0003";
+const down = "\u001b[B";
 
 let windows: Windows;
 

@@ -61,7 +61,8 @@ const throughFile = 'file=$1; shift; "$@" </dev/null >"$file" 2>&1; code=$?; cat
 export async function startWindows({ hasJava = false, hasPython = false } = {}): Promise<Windows> {
   const wine = installWine();
   const folder = await createTemporaryDirectory();
-  const [prefix, drive] = [folder.join("prefix"), folder.join("d")];
+  const prefix = folder.join("prefix");
+  const drive = folder.join("d");
   const home = join(prefix, "drive_c", "users", windowsUser);
   // Wine replaces the files that it changes, so hard links are safe.
   execFileSync("cp", ["-al", join(wine, "prefix"), prefix]);

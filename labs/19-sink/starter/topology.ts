@@ -92,7 +92,9 @@ class SinkBolt extends BaseRichBolt {
 
   override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
     const file = `${this.file}-${context.topologyId}.db`;
-    [this.collector, this.store, this.notes] = [collector, new FileStore(file, "store"), new FileStore(file, "notes")];
+    this.collector = collector;
+    this.store = new FileStore(file, "store");
+    this.notes = new FileStore(file, "notes");
     context.publish("counts", () => new Map(words.map((word) => [word, this.store.get(word)?.count ?? 0])));
     context.publish("deaths", () => this.notes.get("deaths") ?? 0);
   }

@@ -26,7 +26,8 @@ export class LedgerBolt extends BaseStatefulBolt<Ledger> {
     this.state = state;
   }
   override execute(tuple: Tuple): void {
-    const [payment, shop] = [`payment ${tuple.getString(0)}`, `shop ${tuple.getString(1)}`];
+    const payment = `payment ${tuple.getString(0)}`;
+    const shop = `shop ${tuple.getString(1)}`;
     if (this.state.get(payment) === undefined) {
       this.state.put(payment, 1);
       this.state.put(shop, this.state.get(shop, 0) + tuple.getNumber(2));

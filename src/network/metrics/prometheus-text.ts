@@ -2,7 +2,7 @@
  * Writes metrics in Prometheus's text format, always in the same order. Label values must be escaped: topologies, components and functions
  * may have any name. Source: Prometheus, Exposition formats, text-based format 0.0.4.
  */
-import { assert } from "../../platform/base/index.ts";
+import { assert, compareText } from "../../platform/base/index.ts";
 import type { Labels, MetricFamily, Series } from "./families.ts";
 import type { Distribution } from "./histogram.ts";
 
@@ -10,14 +10,14 @@ export const prometheusContentType = "text/plain; version=0.0.4; charset=utf-8";
 
 /** Leaves out families without a number. */
 export function formatPrometheus(families: readonly MetricFamily[]): string {
-  const nonEmpty = families.filter(({ series }) => series.length > 0).sort((a, b) => compare(a.name, b.name));
+  const nonEmpty = families.filter(({ series }) => series.length > 0).sort((a, b) => compareText(a.name, b.name));
   return nonEmpty.map((family, index) => formatFamily(family, nonEmpty[index - 1])).join("");
 }
 
 function formatFamily({ name, help, type, series }: MetricFamily, before: MetricFamily | undefined): string {
   assert(name !== before?.name, `the metric ${name} is reported twice`);
   const texts = series.map(({ labels, value }): [string, Series["value"]] => [formatLabels(labels), value]);
-  texts.sort(([a], [b]) => compare(a, b));
+  texts.sort(([a], [b]) => compareText(a, b));
   const lines = texts.flatMap(([labels, value]) =>
     typeof value === "number" ? [formatLine(name, labels, value)] : formatDistribution(name, labels, value, type),
   );
@@ -61,8 +61,4 @@ function escapeCharacter(character: string): string {
 function formatNumber(value: number): string {
   if (value === Number.POSITIVE_INFINITY) return "+Inf";
   return value === Number.NEGATIVE_INFINITY ? "-Inf" : String(value);
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : Number(a > b);
 }

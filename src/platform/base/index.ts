@@ -23,7 +23,7 @@ export { isRecord, readJson, readPythonJson, writeJson, writePythonJson } from "
 export { FrameDecoder } from "./frame-decoder.ts";
 export { type Hint, rewriteCommands, suggest, suggestCommand, toHint } from "./hint.ts";
 export { splitLines } from "./lines.ts";
-export { findMax, findMin, pushAll } from "./lists.ts";
+export { compareText, findMax, findMin, pushAll } from "./lists.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
 export { findNearest } from "./nearest.ts";

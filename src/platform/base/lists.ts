@@ -18,3 +18,8 @@ export function findMin(numbers: Iterable<number>): number {
   for (const number of numbers) min = Math.min(min, number);
   return min;
 }
+/** Orders texts by their UTF-16 code units, as Java does. Unlike `localeCompare`, it gives the same order on every machine. */
+export function compareText(a: string, b: string): number {
+  if (a === b) return 0;
+  return a < b ? -1 : 1;
+}

@@ -10,7 +10,10 @@ export function findNearest(input: string, candidates: readonly string[], distan
   for (const candidate of candidates) {
     if (Math.abs(candidate.length - input.length) >= bestDistance) continue;
     const distance = editDistance(input.toLowerCase(), candidate.toLowerCase());
-    if (distance < bestDistance) [best, bestDistance] = [candidate, distance];
+    if (distance < bestDistance) {
+      best = candidate;
+      bestDistance = distance;
+    }
   }
   return best;
 }

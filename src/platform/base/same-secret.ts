@@ -6,7 +6,8 @@ import { timingSafeEqual } from "node:crypto";
  * Both values must be strings, or both bytes. Their lengths may differ.
  */
 export function isSameSecret<T extends string | Uint8Array>(received: T, expected: T): boolean {
-  const [a, b] = [toBytes(received), toBytes(expected)];
+  const a = toBytes(received);
+  const b = toBytes(expected);
   const isSameLength = a.length === b.length;
   // timingSafeEqual throws for different lengths, and an early return would show the secret's length.
   return timingSafeEqual(isSameLength ? a : b, b) && isSameLength;

@@ -17,7 +17,8 @@ export function displayWidth(text: string): number {
 
 function widthOfCharacter(character: string): number {
   if (character < "\u0300") return 1;
-  return nothingWide.test(character) ? 0 : isWide(character) ? 2 : 1;
+  if (nothingWide.test(character)) return 0;
+  return isWide(character) ? 2 : 1;
 }
 
 /** Wide and Fullwidth characters take two cells; most emoji are among them. Source: Unicode TR11. */

@@ -71,13 +71,16 @@ export class AccessCheck {
   #readList(): AllowList {
     const list = this.#source.read();
     if (list === this.#list) return list;
-    const [subnets, names] = [new Map<string, Matcher>(), new Map<string, ResolvedName>()];
+    const subnets = new Map<string, Matcher>();
+    const names = new Map<string, ResolvedName>();
     for (const source of [...list.hosts, ...list.allow.map(({ from }) => from)]) {
       const subnet = parseSubnet(source);
       if (subnet !== null) subnets.set(source, subnet);
       else names.set(source, this.#names.get(source) ?? { matchers: [], startedMs: -Infinity, lookup: null });
     }
-    [this.#list, this.#subnets, this.#names] = [list, subnets, names];
+    this.#list = list;
+    this.#subnets = subnets;
+    this.#names = names;
     return list;
   }
 

@@ -50,7 +50,8 @@ class AddressSnapshot {
 
   /** Returns why nothing can pass over the route any more. Null: its addresses are still valid, or the resolver does not answer. */
   async findChange({ localAddress, remoteAddress, host }: Route): Promise<string | null> {
-    const [local, remote] = [normalizeAddress(localAddress), normalizeAddress(remoteAddress)];
+    const local = normalizeAddress(localAddress);
+    const remote = normalizeAddress(remoteAddress);
     if (await this.isRemoved(local)) return `this machine no longer has the address ${local}`;
     if (host === undefined || isIP(host) !== 0) return null;
     const addresses = await this.resolve(host);

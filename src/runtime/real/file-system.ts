@@ -145,7 +145,7 @@ async function stat(path: string): Promise<FileStat | null> {
   try {
     // Inodes may have 64 bits.
     const found = await call<fs.BigIntStats>(path, (done) => fs.stat(path, { bigint: true }, done));
-    const kind = found.isFile() ? "file" : found.isDirectory() ? "directory" : "other";
+    const kind = getKind(found);
     const modifiedMs = Number(found.mtimeNs) / 1e6;
     const mode = isWindows ? {} : { mode: Number(found.mode) & 0o777 };
     return { kind, size: Number(found.size), modifiedMs, inode: String(found.ino), ...mode };
@@ -153,6 +153,11 @@ async function stat(path: string): Promise<FileStat | null> {
     if (error instanceof FsError && (error.code === "ENOENT" || error.code === "ENOTDIR")) return null;
     throw error;
   }
+}
+
+function getKind(stats: { isFile(): boolean; isDirectory(): boolean }): "file" | "directory" | "other" {
+  if (stats.isFile()) return "file";
+  return stats.isDirectory() ? "directory" : "other";
 }
 
 async function realPath(path: string): Promise<string | null> {

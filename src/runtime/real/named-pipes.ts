@@ -34,7 +34,8 @@ export async function openNamedPipes(): Promise<NamedPipes | null> {
   let directory: string | null = null;
   try {
     directory = await mkdtemp(join(tmpdir(), "storm-lab-pipes-"));
-    const [toChild, fromChild] = [join(directory, "to"), join(directory, "from")];
+    const toChild = join(directory, "to");
+    const fromChild = join(directory, "from");
     await promisify(execFile)("mkfifo", [toChild, fromChild]);
     const { O_RDONLY, O_WRONLY, O_NONBLOCK } = constants;
     // Opening a pipe for reading alone waits for the other side unless it may not block. The child's own descriptors have to block.

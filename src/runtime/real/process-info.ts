@@ -19,7 +19,12 @@ const windowsProcessInfo: ProcessInfo = {
   isPaused: isSuspended,
 };
 
-const source = platform === "linux" ? linuxProcessInfo : platform === "win32" ? windowsProcessInfo : bsdProcessInfo;
+const source = chooseSource();
+
+function chooseSource() {
+  if (platform === "linux") return linuxProcessInfo;
+  return platform === "win32" ? windowsProcessInfo : bsdProcessInfo;
+}
 const isPid = (pid: number) => Number.isInteger(pid) && pid > 0;
 
 export const processInfo: ProcessInfo = {

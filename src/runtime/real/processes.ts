@@ -69,10 +69,11 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   const isSelf = spawnOptions.program === selfProgram;
   const [executable, ...prefix] = isSelf ? buildSelfCommand(options, spawnOptions) : [spawnOptions.program];
   if (executable === undefined) throw spawnError(spawnOptions.program, "ENOENT");
-  const lifeline =
-    !isSelf || spawnOptions.detached === true ? null : spawnOptions.channel === true ? "channel" : "pipe";
+  const lifelineKind = spawnOptions.channel === true ? "channel" : "pipe";
+  const lifeline = isSelf && spawnOptions.detached !== true ? lifelineKind : null;
+  const posixEnvironment = isSelf ? oneArena : {};
   const env = {
-    ...(isWindows ? stopFileEnvironment : isSelf ? oneArena : {}),
+    ...(isWindows ? stopFileEnvironment : posixEnvironment),
     ...(spawnOptions.inheritsEnv === false ? {} : options.environment.inherited),
     ...spawnOptions.env,
     ...(lifeline === null ? {} : { [lifelineVariable]: lifeline }),
@@ -87,7 +88,8 @@ async function spawn(options: ProcessesOptions, spawnOptions: SpawnOptions): Pro
   }
   // Another program has no lifeline, but its input ends when this process ends.
   const talks = spawnOptions.output === "talk" || !(isSelf || spawnOptions.detached === true);
-  const input = spawnOptions.output === "terminal" ? "inherit" : talks ? "pipe" : "ignore";
+  const ownInput = talks ? "pipe" : "ignore";
+  const input = spawnOptions.output === "terminal" ? "inherit" : ownInput;
   const stdio: StdioOptions = [
     pipes?.childInput ?? input,
     output.stdout,

@@ -130,8 +130,9 @@ function bindListener(
     const code = known ? "EADDRNOTAVAIL" : "ENOTFOUND";
     return new NetError(code, `listen ${code}: ${bindHost}:${options.port}`);
   }
-  const boundAddress =
-    bindHost === undefined || isWildcard(bindHost) ? null : isLoopback(bindHost) ? loopbackAddress : host.address;
+  let boundAddress: string | null = null;
+  if (bindHost !== undefined && !isWildcard(bindHost))
+    boundAddress = isLoopback(bindHost) ? loopbackAddress : host.address;
   const port = options.port === 0 ? host.allocateEphemeralPort() : options.port;
   const listener = new SimulatedListener(
     process,

@@ -137,7 +137,8 @@ export function bindPull(
   if (!anywhere && !host.isOwn(address.host))
     return new NetError("EADDRNOTAVAIL", `not an address of ${host.name}: ${address.host}`);
   const port = address.port === 0 ? host.allocateEphemeralPort() : address.port;
-  const boundAddress = anywhere ? null : isLoopback(address.host) ? loopbackAddress : host.address;
+  const namedAddress = isLoopback(address.host) ? loopbackAddress : host.address;
+  const boundAddress = anywhere ? null : namedAddress;
   const binding = { address: `tcp://${boundAddress ?? host.address}:${port}`, boundAddress };
   const link = new SimulatedPullLink(kernel, process, binding, (self) => host.unbind(port, self), onFrame);
   if (!host.bind(port, link)) return new NetError("EADDRINUSE", `address already in use: ${binding.address}`);

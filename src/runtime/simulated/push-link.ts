@@ -110,7 +110,8 @@ export class SimulatedPushLink implements PushLink, OwnedResource {
     scheduler.at(scheduler.nowUs + probeEveryUs, () => {
       this.#isProbing = false;
       if (!this.process.alive) return;
-      const [here, there] = [this.process.host, puller.process.host];
+      const here = this.process.host;
+      const there = puller.process.host;
       if (network.canReach(here, there) && network.canReach(there, here)) this.onDisconnect(puller);
       this.probeIfStuck();
     });

@@ -43,7 +43,10 @@ const markColours: Readonly<Record<Mark["kind"], string>> = {
   kill: "#a0522d",
   error: "#e0352b",
 };
-const [left, right, top, bottom] = [60, chartSize.width - 36, 10, chartSize.height - 26];
+const left = 60;
+const right = chartSize.width - 36;
+const top = 10;
+const bottom = chartSize.height - 26;
 const rows = 4;
 const columns = 4;
 const spanMsMin = 60_000;

@@ -225,7 +225,8 @@ export class ClusterState implements AsyncDisposable {
 
   /** Like `getLastError`, for a reader that polls. Most components have no error, and one cached listing says so for all of them. */
   async pollLastError(id: string, component: string): Promise<ErrorInfo | null> {
-    const [folder, path] = [this.#paths.topologyErrors(id), this.#paths.lastError(id, component)];
+    const folder = this.#paths.topologyErrors(id);
+    const path = this.#paths.lastError(id, component);
     const names = await this.#cache.listChildren(folder, cacheOnly);
     return names.includes(path.slice(folder.length + 1)) ? this.#structs.get(ErrorInfo, path, cacheOnly) : null;
   }

@@ -60,7 +60,9 @@ export class ZnodeCache {
   async #get<T>(entries: Map<string, Entry<T>>, path: string, watch: Watch, load: (onChange: Watch) => Promise<T>) {
     const entry = entries.get(path) ?? addEntry(entries, path);
     if (watch !== cacheOnly) entry.watches.add(watch);
-    const [atMs, connection, { last }] = [this.#clock.monotonicMs(), this.#connection, entry];
+    const atMs = this.#clock.monotonicMs();
+    const connection = this.#connection;
+    const { last } = entry;
     if (last?.connection === connection && atMs - last.atMs < ageMsMax) return last.value;
     const value = await load(entry.onChange);
     if (value !== null || watch !== cacheOnly) entry.last = { value, atMs, connection };

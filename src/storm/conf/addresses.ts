@@ -81,6 +81,7 @@ export function getTransactionalSettings(conf: StormConf): ZooKeeperSettings {
 
 /** Returns what a daemon, a worker or a command authenticates with. Empty: everybody may read and write the cluster's state. */
 export function getZooKeeperAuth(conf: StormConf): readonly ZooKeeperAuth[] {
-  const [scheme, payload] = [conf.get("storm.zookeeper.auth.scheme"), conf.get("storm.zookeeper.auth.payload")];
+  const scheme = conf.get("storm.zookeeper.auth.scheme");
+  const payload = conf.get("storm.zookeeper.auth.payload");
   return typeof scheme === "string" && typeof payload === "string" ? [{ scheme, auth: Buffer.from(payload) }] : [];
 }

@@ -138,17 +138,7 @@ function invalidYamlError(what: Text, fault: string): StormLabError {
   return new StormLabError({
     code: "SL-CONF-FILE",
     what,
-    why: tab
-      ? { en: "YAML is indented by spaces only", zh: "YAML 只能用空格缩进" }
-      : colon
-        ? {
-            en: "each key needs a colon, and the colon must be followed by a space",
-            zh: "每个配置项后面要有冒号，冒号后面要有空格",
-          }
-        : {
-            en: "the line, or the one before it, is not what YAML allows there",
-            zh: "这一行或它的上一行不符合 YAML 的语法",
-          },
+    why: explainInvalidYaml(tab, colon),
     hint: tab
       ? { en: "replace the tabs in that line with spaces", zh: "把那一行的制表符换成空格" }
       : {
@@ -157,6 +147,19 @@ function invalidYamlError(what: Text, fault: string): StormLabError {
         },
     exitCode: exitCodes.usage,
   });
+}
+
+function explainInvalidYaml(hasTab: boolean, lacksColon: boolean): Text {
+  if (hasTab) return { en: "YAML is indented by spaces only", zh: "YAML 只能用空格缩进" };
+  if (lacksColon)
+    return {
+      en: "each key needs a colon, and the colon must be followed by a space",
+      zh: "每个配置项后面要有冒号，冒号后面要有空格",
+    };
+  return {
+    en: "the line, or the one before it, is not what YAML allows there",
+    zh: "这一行或它的上一行不符合 YAML 的语法",
+  };
 }
 
 function badOverrideError(arg: string): StormLabError {

@@ -57,7 +57,8 @@ export class AckBatcher {
     if (this.#ackers[index]?.queue !== null) return lo;
     const hash = hashRoot(hi, lo) - index + (near[index % near.length] as number);
     // The hash has 32 bits, and an id must never be 0.
-    return hi ^ (hash > 0xffffffff ? hash - length : hash === 0 ? hash + length : hash);
+    if (hash > 0xffffffff) return hi ^ (hash - length);
+    return hi ^ (hash === 0 ? length : hash);
   }
 
   addTask(taskId: number, streams: AckStreams): void {

@@ -66,7 +66,8 @@ export function snapshotBolt(task: BoltTask, streams: readonly StreamInfo[]): Ta
     if (stream === undefined) continue;
     const { componentId, streamId } = stream;
     const { executed, acked, failed } = stats;
-    const [execute, process] = [stats.execute.snapshot(), stats.process.snapshot()];
+    const execute = stats.execute.snapshot();
+    const process = stats.process.snapshot();
     inputs.push({ componentId, streamId, executed, acked, failed, execute, process });
   }
   const { trackedAcks, emitsAfterAck } = task;

@@ -22,12 +22,9 @@ export function readTracingConf(conf: Conf): TracingConf | null {
   const sampler = readVariable("TRACES_SAMPLER", "always_on");
   const ratio = Number(readVariable("TRACES_SAMPLER_ARG", 1));
   const base = readVariable("EXPORTER_OTLP_ENDPOINT", "http://localhost:4318").replace(/\/$/, "");
+  const share = sampler.endsWith("traceidratio") && ratio >= 0 && ratio <= 1 ? ratio : 1;
   return {
-    share: sampler.endsWith("always_off")
-      ? 0
-      : sampler.endsWith("traceidratio") && ratio >= 0 && ratio <= 1
-        ? ratio
-        : 1,
+    share: sampler.endsWith("always_off") ? 0 : share,
     endpoint: readVariable("EXPORTER_OTLP_TRACES_ENDPOINT", `${base}/v1/traces`),
     service: readVariable("SERVICE_NAME", conf["topology.name"]),
   };

@@ -51,12 +51,14 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
   const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
   const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
   const exception = known?.exception ?? chain.at(-1);
+  const ending =
+    code === null
+      ? { en: "was ended by a signal", zh: "被信号结束" }
+      : { en: `ended with exit code ${code}`, zh: `以退出码 ${code} 结束` };
   const how =
-    exception !== undefined
-      ? { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` }
-      : code === null
-        ? { en: "was ended by a signal", zh: "被信号结束" }
-        : { en: `ended with exit code ${code}`, zh: `以退出码 ${code} 结束` };
+    exception === undefined
+      ? ending
+      : { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` };
   const frame = chain
     .toReversed()
     .flatMap(({ frames }) => frames)
@@ -127,8 +129,10 @@ interface Advice {
 /** Returns undefined for an exception that has no usual cause. */
 function advise({ type, message, frames }: JavaException, run: ProgramRun): Advice | undefined {
   const name = refusedNames.map((pattern) => pattern.exec(message)?.[1]).find((found) => found !== undefined);
-  if (name !== undefined)
-    return /[/.:\\]/.test(name) ? badName : run.command === "submit" ? adviseKill(name) : undefined;
+  if (name !== undefined) {
+    if (/[/.:\\]/.test(name)) return badName;
+    return run.command === "submit" ? adviseKill(name) : undefined;
+  }
   if (type === "NoSuchMethodException" && message.includes(".main(")) return noMain;
   if (type === "InvalidTopologyException") return invalidTopology;
   const changed = adviseStorm2Change({ type, message, frames });

@@ -127,12 +127,10 @@ export class ShellBolt extends BaseRichBolt {
     this.hasMoved = true;
     const ids = message.anchors ?? [];
     // There is nearly always one anchor.
-    const anchors =
-      typeof ids === "string"
-        ? this.getAnchor(ids)
-        : ids.length === 1
-          ? this.getAnchor(ids[0] as string)
-          : ids.map((id) => this.getAnchor(id));
+    let anchors: Tuple | Tuple[];
+    if (typeof ids === "string") anchors = this.getAnchor(ids);
+    else if (ids.length === 1) anchors = this.getAnchor(ids[0] as string);
+    else anchors = ids.map((id) => this.getAnchor(id));
     if (task === 0) return this.collector.emit(stream, anchors, tuple);
     this.collector.emitDirect(task, stream, anchors, tuple);
     return null;

@@ -56,7 +56,8 @@ export class TopologyStore {
 
   async write(id: string, { conf, topology }: StoredTopology, writes: LeaderWrites): Promise<void> {
     const keys = getTopologyBlobKeys(id);
-    const [code, confBytes] = [gzipThrift(StormTopology).encode(topology), gzipSync(writeJson(conf))];
+    const code = gzipThrift(StormTopology).encode(topology);
+    const confBytes = gzipSync(writeJson(conf));
     await settleAll([this.#blobs.put(keys.code, code, writes), this.#blobs.put(keys.conf, confBytes, writes)]);
   }
 

@@ -68,7 +68,9 @@ function formatResultTable(table: UiResultTable, { language, columns, ascii }: F
   const { text, total, size, head, rows, isCut } = table;
   const name = escapeControls(table.name);
   if (text !== null) return [`${name}: ${escapeControls(text)}`];
-  const key = total !== null ? (isCut ? "inAllCut" : "inAll") : size > rows.length ? "someRows" : "allRows";
+  const totalKey = isCut ? "inAllCut" : "inAll";
+  const rowsKey = size > rows.length ? "someRows" : "allRows";
+  const key = total === null ? rowsKey : totalKey;
   const values = { name, total: total ?? "", count: size.toLocaleString("en-US"), shown: rows.length };
   const all = [...(head.length === 0 ? [] : [{ cells: head, share: null }]), ...rows];
   const cellColumns = columns === undefined ? null : Math.max(cellColumnsMin, Math.floor(columns / 2));

@@ -107,12 +107,16 @@ async function listSaved(runtime: Runtime, paths: readonly string[]): Promise<st
 /** Each call of the returned function reads what was appended since the previous one. */
 function followLog({ fs }: Runtime, path: string): () => Promise<TaskOutput[]> {
   const printed = new PrintedLines();
-  let [inode, position] = ["", 0];
+  let inode = "";
+  let position = 0;
   return async () => {
     const stat = await fs.stat(path);
     if (stat === null) return printed.list();
     // The log was rotated.
-    if (stat.inode !== inode || stat.size < position) [inode, position] = [stat.inode, 0];
+    if (stat.inode !== inode || stat.size < position) {
+      inode = stat.inode;
+      position = 0;
+    }
     if (stat.size === position) return printed.list();
     const from = Math.max(position, stat.size - logBytesMax);
     if (from > position) printed.skip();

@@ -57,7 +57,9 @@ function describeOnlyHost(cluster: Cluster, host: string): string {
 
 /** Says why there are no slots. */
 function explainNoSlots(cluster: Cluster): string {
-  let [all, closed, dead] = [0, 0, 0];
+  let all = 0;
+  let closed = 0;
+  let dead = 0;
   for (const { id, supervisor, open } of cluster.nodes) {
     if (supervisor === undefined) continue;
     const slots = new Set(supervisor.ports).size;

@@ -171,7 +171,9 @@ export function createWorker(
   executors: readonly PlannedExecutor[],
   minWorkerCpu: number,
 ): Worker {
-  let [onHeap, offHeap, cpu] = [0, 0, 0];
+  let onHeap = 0;
+  let offHeap = 0;
+  let cpu = 0;
   const generic = new Map<string, number>();
   for (const executor of executors) {
     const request = topology.getRequest(executor);

@@ -3,7 +3,7 @@
  * answer, and deals the executors to the slots that it has chosen. docs/cluster.md describes the function.
  */
 import { inspect } from "node:util";
-import { must } from "../../platform/base/index.ts";
+import { compareText, must } from "../../platform/base/index.ts";
 import { buildSchedule } from "./build-schedule.ts";
 import { buildCluster, type Cluster } from "./cluster.ts";
 import { assignRoundRobin, findBadSlots, scheduleByDefault } from "./even-scheduler.ts";
@@ -54,7 +54,8 @@ export async function scheduleByFunction(
   }
   applyOutput(cluster, response.answer as SchedulerOutput);
   const lacks = cluster.topologies.flatMap((topology) => {
-    const [got, desired] = [cluster.getWorkers(topology).length, topology.usefulWorkers];
+    const got = cluster.getWorkers(topology).length;
+    const desired = topology.usefulWorkers;
     return got < desired ? [[topology.id, `The scheduler gave it ${got} of ${desired} slots`] as const] : [];
   });
   return { ...buildSchedule(cluster, new Map(lacks)), fault };
@@ -105,7 +106,7 @@ function buildSchedulerInput(cluster: Cluster): SchedulerInput {
     supervisors: [...cluster.nodes]
       .filter(({ supervisor, open }) => supervisor !== undefined && open)
       .map(({ id, host, ports }) => ({ id, host, slots: ports.map((port) => formatSlot(cluster, { node: id, port })) }))
-      .sort((a, b) => (a.host < b.host ? -1 : a.host > b.host ? 1 : 0)),
+      .sort((a, b) => compareText(a.host, b.host)),
     topologies: cluster.topologies.map((topology) => {
       const { id, name, closedNodes } = topology.details;
       const slots = cluster.getWorkers(topology).map(({ slot }) => formatSlot(cluster, slot));

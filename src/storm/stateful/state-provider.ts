@@ -26,7 +26,8 @@ const providers: Readonly<Record<string, Provider>> = {
  */
 export async function findState(store: StateStore, context: SystemContext): Promise<string> {
   const component = `${await enterGeneration(store, context)}${context.thisComponentId}`;
-  const [name, oldName] = [`${component}#${context.thisTaskIndex}`, `${component}-${context.thisTaskId}`];
+  const name = `${component}#${context.thisTaskIndex}`;
+  const oldName = `${component}-${context.thisTaskId}`;
   const old = await store.scan(`${oldName}/`);
   if (old.size === 0 || (await store.scan(`${name}/`)).size > 0) return name;
   const changes = new Map<string, string | undefined>();

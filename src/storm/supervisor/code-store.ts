@@ -153,7 +153,8 @@ export class CodeStore {
   async #localize(blob: MappedBlob, directory: string): Promise<boolean> {
     const { fs, random } = this.#runtime;
     const { version } = await this.#nimbus.calls.getBlobMeta({ key: blob.key });
-    const [tools, tempPath] = [must(this.#tools, "tools for blobs"), `${this.#tmp}/${createUuid(random)}`];
+    const tools = must(this.#tools, "tools for blobs");
+    const tempPath = `${this.#tmp}/${createUuid(random)}`;
     return localizeBlob({ fs, tools, directory, tempPath, download: this.download.bind(this) }, blob, version);
   }
 

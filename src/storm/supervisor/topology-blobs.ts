@@ -31,7 +31,9 @@ export async function localizeBlob(
   const versioned = `${name}.${version}`;
   const before = await fs.realPath(`${directory}/${name}`);
   if (before?.endsWith(`/${versioned}`)) return false;
-  const [file, folder, link] = [`${tempPath}/file`, `${tempPath}/folder`, `${tempPath}/link`];
+  const file = `${tempPath}/file`;
+  const folder = `${tempPath}/folder`;
+  const link = `${tempPath}/link`;
   const unpack = uncompress ? findUnpacker(key) : null;
   try {
     await fs.makeDirectory(folder);

@@ -35,7 +35,10 @@ export function createHangDetector(
     const scope = getUserCodeScope();
     const calls = scope === "module" ? undefined : scope?.calls;
     const isSameCall = last?.scope === scope && last.calls === calls && last.blockedSecs < blockedSecs;
-    if (!isSameCall) [sinceSecs, dueSecs] = [blockedSecs, afterSecs];
+    if (!isSameCall) {
+      sinceSecs = blockedSecs;
+      dueSecs = afterSecs;
+    }
     last = { scope, calls, blockedSecs };
     const secs = blockedSecs - sinceSecs;
     const isFatal = scope !== "module" && secs >= Number(fatalSecs() ?? Number.POSITIVE_INFINITY);

@@ -278,8 +278,8 @@ function flatten(more: readonly ExtraAnchor[]): ExtraAnchors {
 function unflatten(more: ExtraAnchors): ExtraAnchor[] {
   const anchors: ExtraAnchor[] = [];
   for (let i = 0; i + 3 < more.length; i += 4) {
-    const [rootHi, rootLo, edgeHi, edgeLo] = [more[i], more[i + 1], more[i + 2], more[i + 3]] as number[];
-    anchors.push({ root: new Root(rootHi ?? 0, rootLo ?? 0), edgeHi: edgeHi ?? 0, edgeLo: edgeLo ?? 0 });
+    const root = new Root(more[i] ?? 0, more[i + 1] ?? 0);
+    anchors.push({ root, edgeHi: more[i + 2] ?? 0, edgeLo: more[i + 3] ?? 0 });
   }
   return anchors;
 }

@@ -81,5 +81,6 @@ function drawArrow(drawn: string[], from: number, to: number, isLost: boolean): 
   const head = from === to ? from + 1 : to - direction * (isLost ? 2 : 1);
   for (let at = from; at !== head; at += direction) drawn[at] = "─";
   drawn[from] = direction === 1 ? "├" : "┤";
-  drawn[head] = isLost ? "✗" : to > from ? ">" : "<";
+  const arrowhead = to > from ? ">" : "<";
+  drawn[head] = isLost ? "✗" : arrowhead;
 }

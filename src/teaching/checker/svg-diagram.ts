@@ -5,8 +5,13 @@ import { diagramMessages, getRowTexts } from "./diagram.ts";
 import type { Run } from "./trial.ts";
 
 /** In pixels. A character is a cell wide, or two. */
-const [cell, rowHeight, margin, laneMin] = [8.5, 28, 24, 84];
-const [ink, faint, red] = ["#1f2937", "#9ca3af", "#c0262d"];
+const cell = 8.5;
+const rowHeight = 28;
+const margin = 24;
+const laneMin = 84;
+const ink = "#1f2937";
+const faint = "#9ca3af";
+const red = "#c0262d";
 
 export function renderSvg({ processes, rows, broken }: Run, promise: string, language: Language): string {
   const lane = findMax(
@@ -42,7 +47,8 @@ export function renderSvg({ processes, rows, broken }: Run, promise: string, lan
       drawn.push(row.kind === "death" ? renderCross(getX(row.at), getY(index)) : dot);
       continue;
     }
-    const [fromX, fromY] = [getX(row.from), getY(Math.min(index, (row.sent ?? index + 1) - 0.85))];
+    const fromX = getX(row.from);
+    const fromY = getY(Math.min(index, (row.sent ?? index + 1) - 0.85));
     const toX = getX(row.to) - (row.kind === "lost" ? Math.sign(getX(row.to) - fromX) * lane * 0.3 : 0);
     const pathData = `d="M${fromX} ${fromY}${row.from === row.to ? `Q${fromX + lane / 2} ${fromY} ` : "L"}${toX} ${getY(index)}"`;
     if (row.kind === "message") drawn.push(`<path ${pathData} stroke="${ink}" marker-end="url(#head)"/>`);

@@ -152,13 +152,16 @@ export class Trial {
 
   async #run(code: unknown, scenario: unknown, isShown: boolean): Promise<Violation | null> {
     const rows: Row[] = [];
-    [this.#processes, this.#rows, this.#early] = [this.#part.listProcesses(scenario), rows, []];
+    this.#processes = this.#part.listProcesses(scenario);
+    this.#rows = rows;
+    this.#early = [];
     const onEvent = (event: RunEvent) =>
       void rows.push(rows.length === 0 && this.#early.length > 0 ? { ...event, printed: this.#early } : event);
     const show = (state: () => readonly Label[]) => {
       if (isShown && rows.length > 0) rows.push({ ...(rows.pop() as Row), state: state() });
     };
-    const [{ random }, seeded] = [Math, new SeededRandom(1)];
+    const { random } = Math;
+    const seeded = new SeededRandom(1);
     Object.assign(Math, { random: () => seeded.float() });
     this.#onRun();
     try {
@@ -176,7 +179,8 @@ export class Trial {
 
   #toViolation(promise: "throws" | "hangs", thrown: unknown): Violation {
     const last = this.#rows.at(-1);
-    const at = last === undefined ? "" : "to" in last ? last.to : last.at;
+    let at = "";
+    if (last !== undefined) at = "to" in last ? last.to : last.at;
     const { en, zh } = this.#describeLocation(thrown);
     if (promise === "hangs")
       return {
@@ -198,7 +202,8 @@ export class Trial {
     const [line, ...callers] = [...new Set(this.#findStackLines(thrown))].slice(0, stackLinesMax);
     const file = this.#file;
     if (line === undefined) return { en: file, zh: `${file} 里` };
-    const [en, zh] = [`${file}, line ${line}`, `${file} 第 ${line} 行`];
+    const en = `${file}, line ${line}`;
+    const zh = `${file} 第 ${line} 行`;
     if (callers.length === 0) return { en, zh };
     return { en: `${en} (called from line ${callers.join(", ")})`, zh: `${zh}（由第 ${callers.join("、")} 行调用）` };
   }

@@ -119,7 +119,8 @@ function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOpti
     if (step === undefined) return "new";
     if (step.doneMs !== null) return "done";
     if (at !== index) return "left";
-    return isStuck ? "stuck" : step.hints > 0 ? "hint" : "working";
+    if (isStuck) return "stuck";
+    return step.hints > 0 ? "hint" : "working";
   });
   return {
     student,
@@ -143,8 +144,10 @@ function findConcern(
   nowMs: number,
 ): Concern | null {
   if (isAtIt && silentSinceMs !== null) return { kind: "silent", forMs: nowMs - silentSinceMs };
-  const kind = isAtIt ? "idle" : progress.current === null && !hasLeft ? "not-begun" : null;
-  return kind === null || nowMs - lastMs <= idleMsMax ? null : { kind, forMs: nowMs - lastMs };
+  const forMs = nowMs - lastMs;
+  if (forMs <= idleMsMax) return null;
+  if (isAtIt) return { kind: "idle", forMs };
+  return progress.current === null && !hasLeft ? { kind: "not-begun", forMs } : null;
 }
 
 function findProgress({ progress }: Student, { id }: BoardLab): LabProgress | undefined {

@@ -158,7 +158,9 @@ export function generateId({ random }: Runtime): string {
 
 async function readFacts(runtime: Runtime, folder: string): Promise<ClassInfo | null> {
   const value = await readRecord(runtime, `${folder}/${factsFile}`);
-  const [id, port, startedMs] = [parseToken(value?.id), parseCount(value?.port), parseCount(value?.startedMs)];
+  const id = parseToken(value?.id);
+  const port = parseCount(value?.port);
+  const startedMs = parseCount(value?.startedMs);
   const words = Array.isArray(value?.words) ? value.words.flatMap((code) => parseToken(code) ?? []) : [];
   const server = typeof value?.server === "string" ? value.server : "";
   return id === null || port === null || startedMs === null ? null : { id, port, startedMs, words, server };

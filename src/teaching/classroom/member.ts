@@ -286,7 +286,8 @@ export class ClassMember implements AsyncDisposable {
 async function loadIdentity(context: MemberContext): Promise<Identity> {
   const { runtime, folder } = context;
   const value = await readRecord(runtime, `${folder}/identity.json`);
-  const [known, secret] = [parseToken(value?.id), parseToken(value?.key)];
+  const known = parseToken(value?.id);
+  const secret = parseToken(value?.key);
   if (known !== null && secret !== null) return { id: known, key: secret };
   const identity = { id: generateId(runtime), key: Buffer.from(runtime.random.bytes(keyBytes)).toString("hex") };
   await writeRecord(runtime, folder, "identity.json", identity);
@@ -302,7 +303,8 @@ async function readMembership({ runtime, folder }: MemberContext, file = members
   const value = await readRecord(runtime, `${folder}/${file}`);
   if (value === null || !isRecord(value.meeting)) return null;
   const [host, name, id, key] = [value.meeting.host, value.name, value.id, value.key].map(parseToken);
-  const [port, note] = [parseCount(value.meeting.port), parseCount(value.note)];
+  const port = parseCount(value.meeting.port);
+  const note = parseCount(value.note);
   if (host == null || name == null || id == null || key == null || port === null || note === null) return null;
   return { meeting: { host, port }, name, takesFaults: value.takesFaults === true, id, key, note };
 }

@@ -56,7 +56,9 @@ export function parseRequest(frame: Uint8Array): ClassRequest | null {
   const key = parseToken(value.key);
   if (key === null) return null;
   const head = { v: 1, id: value.id, key } as const;
-  const [from, nowMs, note] = [parseCount(value.from), parseCount(value.nowMs), parseCount(value.note)];
+  const from = parseCount(value.from);
+  const nowMs = parseCount(value.nowMs);
+  const note = parseCount(value.note);
   const log = parseToken(value.log);
   switch (value.ask) {
     case "join":
@@ -83,7 +85,8 @@ export function parseRequest(frame: Uint8Array): ClassRequest | null {
 export function parseReply(frame: Uint8Array): Reply | null {
   const value = parseJson(new TextDecoder().decode(frame));
   if (!isRecord(value) || value.v !== 1) return null;
-  const [next, note] = [parseCount(value.next), parseCount(value.note)];
+  const next = parseCount(value.next);
+  const note = parseCount(value.note);
   switch (value.said) {
     case "welcome":
       return note === null ? null : { v: 1, said: "welcome", note };
@@ -116,6 +119,8 @@ const refusals: readonly RefusalReason[] = ["unreadable", "unknown", "name", "fu
 
 function parseSentNote(value: unknown): SentNote[] {
   if (!isRecord(value)) return [];
-  const [n, ageMs, note] = [parseCount(value.n), parseCount(value.ageMs), parseNote(value.note)];
+  const n = parseCount(value.n);
+  const ageMs = parseCount(value.ageMs);
+  const note = parseNote(value.note);
   return n === null || ageMs === null || note === null ? [] : [{ n, ageMs, note }];
 }

@@ -99,7 +99,8 @@ export async function forgetClasses(
 ): Promise<string[]> {
   const store = await ClassStore.open(runtime, folder);
   if (store?.isServed === true) throw isServed(store);
-  const [parent, prefix] = [dirname(folder), basename(folder)];
+  const parent = dirname(folder);
+  const prefix = basename(folder);
   const folders = (await listFolderIfExists(runtime.fs, parent))
     .filter((name) => name === prefix || name.startsWith(`${prefix}-until-`))
     .map((name) => join(parent, name));

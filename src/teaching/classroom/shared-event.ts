@@ -33,7 +33,8 @@ export function toSharedEvent(value: unknown, home = ""): LabEvent | null {
     case "hinted":
       return { ...head, event, step, hint: parseCount(hint) ?? 0 };
     case "checked": {
-      const [reality, broken] = [parseToken(value.reality), parseToken(value.broken)];
+      const reality = parseToken(value.reality);
+      const broken = parseToken(value.broken);
       const optionalFields = { ...(reality === null ? {} : { reality }), ...(broken === null ? {} : { broken }) };
       const sanitize = (text: string) => shortenText(home === "" ? text : text.replaceAll(home, "~"), seenLength);
       const texts = {

@@ -94,8 +94,10 @@ export function createLocalStudent(
 export function parseStudentLine(text: string): StudentLine | null {
   const value = parseJson(text);
   if (!isRecord(value) || value.v !== 1) return null;
-  const [atMs, n] = [parseCount(value.atMs), parseCount(value.n)];
-  const [keyHash, log] = [parseToken(value.keyHash), parseToken(value.log)];
+  const atMs = parseCount(value.atMs);
+  const n = parseCount(value.n);
+  const keyHash = parseToken(value.keyHash);
+  const log = parseToken(value.log);
   if (value.line === "event" && n !== null) return { v: 1, line: "event", n, event: toSharedEvent(value.event) };
   if (value.line === "log" && log !== null) return { v: 1, line: "log", log };
   const timed = (["left", "silent", "heard"] as const).find((line) => line === value.line);

@@ -121,7 +121,8 @@ function isEqual(a: ResultValue, b: ResultValue): boolean {
   if (typeof a === "number" && typeof b === "number" && !(Number.isInteger(a) && Number.isInteger(b)))
     return Math.abs(a - b) <= relativeTolerance * Math.max(Math.abs(a), Math.abs(b));
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return a === b;
-  const [entries, others] = [Object.entries(a), new Map(Object.entries(b))];
+  const entries = Object.entries(a);
+  const others = new Map(Object.entries(b));
   if (Array.isArray(a) !== Array.isArray(b) || entries.length !== others.size) return false;
   return entries.every(([key, value]) => others.has(key) && isEqual(value, others.get(key) as ResultValue));
 }

@@ -102,7 +102,8 @@ export function filesError(name: string, why: Text): StormLabError {
 }
 
 function createCounter(name: string): (size: number) => void {
-  let [entries, bytes] = [0, 0];
+  let entries = 0;
+  let bytes = 0;
   return (size) => {
     bytes += size;
     if (++entries <= entriesMax && bytes <= bytesMax) return;

@@ -43,7 +43,8 @@ export async function createHomeworkLab(
 ): Promise<Omit<FolderLab, "number">> {
   const { id, minutes, folder, checks } = homework;
   const has = async (name: string) => (await fs.stat(join(folder, name))) !== null;
-  const [judgeVisible, judgeHidden] = [createJudge(homework, "inputs"), createJudge(homework, "hidden")];
+  const judgeVisible = createJudge(homework, "inputs");
+  const judgeHidden = createJudge(homework, "hidden");
   const thorough = (await has("hidden")) ? { thorough: createCheck(homework, checks.length - 1, judgeHidden) } : {};
   const steps = [...new Set([...headings, ...checks.map(({ name }) => name)])].map(
     (step): LabStep<FolderCheckContext> => {
@@ -111,7 +112,8 @@ function createJudge(homework: Homework, kind: "inputs" | "hidden"): Judge {
   return async ({ runtime, folder }) => {
     const inputs = await readInputs(runtime.fs, homework, kind);
     const createChecker = (files: FileTree): CheckInput => {
-      const [hash, checkInput] = [hashFiles(files), createInputChecker(runtime, homework, files, inputs, ownCode)];
+      const hash = hashFiles(files);
+      const checkInput = createInputChecker(runtime, homework, files, inputs, ownCode);
       return async (input) => {
         const report = reports.get(`${hash} ${input}`) ?? (await checkInput(input));
         reports.set(`${hash} ${input}`, report);

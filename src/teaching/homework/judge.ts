@@ -90,7 +90,8 @@ export async function judgeTopology(
   const toUnbroken = (name: CheckName): CheckResult => {
     if (isPrecomputed)
       return { name, verdict: "unknown", input: null, sentence: describePrecomputed(homework.result), run: null };
-    const [count, inputs] = [runs.get(name), [...expected.keys()].join(", ")];
+    const count = runs.get(name);
+    const inputs = [...expected.keys()].join(", ");
     const sentence = {
       en: `It held in ${count} runs on ${inputs}.`,
       zh: `在 ${inputs} 上的 ${count} 次运行中都成立。`,

@@ -35,7 +35,8 @@ export async function runLimited(
 ): Promise<LimitedRun> {
   signal?.throwIfAborted();
   const child = await processes.spawn({ ...command, output: "pipe" });
-  const [stdout, stderr]: [string[], string[]] = [[], []];
+  const stdout: string[] = [];
+  const stderr: string[] = [];
   /** The identities of all processes that were seen. A child may outlive its parent, and is then no longer in the tree. */
   const seen = new Map<number, string | null>([[child.pid, processes.getIdentity(child.pid)]]);
   let exceeded: ExceededLimit | null = null;

@@ -36,8 +36,10 @@ const defaultLimits = {
 
 /** A grade gets twice the seeds of a plain `check`. */
 const defaultSeeds = { typescript: 24, java: 4 } as const;
-/** `check` stops a spout after `usualTuples`. A spout may emit more than one tuple for a line. */
-const [usualTuples, tuplesPerLine] = [500, 2];
+/** `check` stops a spout after so many tuples. */
+const usualTuples = 500;
+/** A spout may emit more than one tuple for a line. */
+const tuplesPerLine = 2;
 
 const launchDirectly: Launcher = async (folder, args) => ({
   program: "storm-lab",

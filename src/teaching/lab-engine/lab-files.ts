@@ -44,7 +44,8 @@ export async function readLabTexts(runtime: Runtime, root: string, lab: Lab, mov
 async function readTextFile({ fs }: Runtime, root: string, lab: Lab, language: Language): Promise<Uint8Array> {
   const getPath = (each: Language) => `${getLabFolder(root, lab)}/${textFileName(lab, each)}`;
   const isMissing = lab.folder !== undefined && (await fs.stat(getPath(language))) === null;
-  return fs.readFile(getPath(isMissing ? (language === "en" ? "zh" : "en") : language));
+  const otherLanguage = language === "en" ? "zh" : "en";
+  return fs.readFile(getPath(isMissing ? otherLanguage : language));
 }
 
 function getLabFolder(root: string, lab: Lab): string {

@@ -56,5 +56,7 @@ function isValid({ verb, host, port, peer }: Action, nodes: number): boolean {
 
 function isHost(name: string, nodes: number): boolean {
   const [, kind, number] = /^(zk|nimbus|node)([1-9]\d*)$/.exec(name) ?? [];
-  return Number(number) <= (kind === "zk" ? zooKeepers : kind === "nimbus" ? nimbuses : nodes);
+  if (kind === "zk") return Number(number) <= zooKeepers;
+  if (kind === "nimbus") return Number(number) <= nimbuses;
+  return Number(number) <= nodes;
 }

@@ -79,7 +79,7 @@ export class FaultInjector {
     const { world, workers, zooKeeper, hosts } = this.#cluster;
     const worker = workers.find((each) => each.host === host && each.port === port);
     const target = port === undefined ? this.#cluster.findDaemon(host) : (worker?.process ?? null);
-    const fault = verb === "kill" ? "crash" : verb === "pause" ? "pause" : "partition";
+    const fault = toFault(verb);
     if (fault !== "partition" && (target === null || (fault === "pause" && target.stopped))) return;
     const victim = port === undefined ? this.#cluster.getRole(host) : "worker";
     const details = { ...(port === undefined ? {} : { port }), ...(peer === undefined ? {} : { peer }) };
@@ -87,7 +87,8 @@ export class FaultInjector {
     this.#report(host, { event: "fault", fault, victim, forMs: null, ...details });
     this.#lastMs.set(host, world.nowMs);
     const pid = target?.pid ?? 0;
-    const peers = fault !== "partition" ? [] : peer === undefined ? [...hosts, "client"] : [peer];
+    const cutOff = peer === undefined ? [...hosts, "client"] : [peer];
+    const peers = fault === "partition" ? cutOff : [];
     let undo = () => world.resume(pid);
     if (fault === "pause") world.pause(pid);
     else if (fault === "partition") undo = this.#partition(host, peers, false);
@@ -156,12 +157,8 @@ export class FaultInjector {
     const host = pickOne(hosts[victim].filter((each) => !troubled.has(each)));
     if (host === undefined || !world.host(host).up) return null;
     const daemon = this.#cluster.findDaemon(host);
-    const pids =
-      victim === "node"
-        ? world.processes.filter((process) => process.host.name === host).map(({ pid }) => pid)
-        : daemon === null
-          ? []
-          : [daemon.pid];
+    if (victim !== "node") return { host, pids: daemon === null ? [] : [daemon.pid] };
+    const pids = world.processes.filter((process) => process.host.name === host).map(({ pid }) => pid);
     return { host, pids };
   }
 
@@ -211,4 +208,9 @@ export class FaultInjector {
       else this.#cluster.start(host);
     };
   }
+}
+
+function toFault(verb: Action["verb"]): "crash" | "pause" | "partition" {
+  if (verb === "kill") return "crash";
+  return verb === "pause" ? "pause" : "partition";
 }

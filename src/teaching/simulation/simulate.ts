@@ -168,7 +168,8 @@ export class Simulation {
   async #waitForConvergence(ceasedMs: number): Promise<void> {
     const { world, zooKeeper, timing } = this.cluster;
     const { removed } = this.observer.tracker;
-    let [last, rightMs]: [string | null, number] = ["nothing was looked at", Number.POSITIVE_INFINITY];
+    let last: string | null = "nothing was looked at";
+    let rightMs: number = Number.POSITIVE_INFINITY;
     const isOver = () => {
       last = this.#findDivergence();
       rightMs = last === null ? Math.min(rightMs, world.nowMs) : Number.POSITIVE_INFINITY;

@@ -71,7 +71,8 @@ export class Findings {
     const properties = (Object.keys(propertyTitles) as PropertyName[]).map((name) => this.#toResult(name));
     const judge = (guarantee: Guarantee): Verdict => {
       const verdicts = properties.filter(({ name }) => isNeeded(name, guarantee)).map(({ verdict }) => verdict);
-      return verdicts.includes("fails") ? "fails" : verdicts.includes("unknown") ? "unknown" : "holds";
+      if (verdicts.includes("fails")) return "fails";
+      return verdicts.includes("unknown") ? "unknown" : "holds";
     };
     return {
       expected,
@@ -89,9 +90,10 @@ export class Findings {
     const findings = named.length > 0 ? named : all.slice(0, 1);
     const runs = this.#runs.get(name) ?? 0;
     const reason = findings.length > 0 ? null : (this.#reasons.get(name) ?? (runs === 0 ? reasons.noRuns : null));
+    const withoutFindings = reason === null ? "holds" : "unknown";
     return {
       name,
-      verdict: findings.length > 0 ? "fails" : reason === null ? "holds" : "unknown",
+      verdict: findings.length > 0 ? "fails" : withoutFindings,
       runs,
       reason,
       findings,

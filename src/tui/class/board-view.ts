@@ -44,12 +44,18 @@ export function buildBoardView(
       ),
       buildPinnedRow(
         t("median"),
-        medianMs.map((ms) => (ms === null ? "" : ms < minuteMs ? "<1" : String(Math.round(ms / minuteMs)))),
+        medianMs.map((ms) => formatMedian(ms)),
       ),
     ],
     rows: rows.map((row) => buildStudentRow(row, { t, getName, joinCode })),
     empty: t("nobody", { word: joinCode }),
   };
+}
+
+/** Returns whole minutes, without their unit. */
+function formatMedian(ms: number | null): string {
+  if (ms === null) return "";
+  return ms < minuteMs ? "<1" : String(Math.round(ms / minuteMs));
 }
 
 /** Shows a student's work step by step, with the evidence of the last check. */
@@ -60,7 +66,8 @@ export function buildStudentView({ lab }: Board, row: BoardRow, { t, getName }: 
     const [mark, style] = marks[row.cells[index] ?? "new"];
     const { begunMs = 0, doneMs = null, hints = 0, prediction = null, reality = null } = step ?? {};
     const seen = t.language === "zh" ? step?.seenZh : step?.seen;
-    const tookMs = doneMs === null ? (index === row.step ? row.atStepMs : null) : doneMs - begunMs;
+    const soFarMs = index === row.step ? row.atStepMs : null;
+    const tookMs = doneMs === null ? soFarMs : doneMs - begunMs;
     return {
       cells: [
         cell(`${mark} ${index + 1} ${title}`, style),
@@ -101,14 +108,17 @@ function buildStudentRow(row: BoardRow, { t, getName }: BoardViewContext): Row {
   const seen = broken === null ? checked : `${t("breaks", { promise: broken })} ${checked}`;
   const statusText =
     concern === null ? seen : `${t(concern.kind, { time: formatMinutes(concern.forMs, t) })} ${seen}`.trimEnd();
-  const state = student.hasLeft ? t("hasLeft") : isFinished ? t("isFinished") : statusText;
+  let state = cell(statusText, concern === null ? "plain" : "warn");
+  if (student.hasLeft) state = cell(t("hasLeft"), "dim");
+  else if (isFinished) state = cell(t("isFinished"), "dim");
+  const presence = student.hasLeft ? "dim" : "plain";
   return {
     target: { to: "student", id: student.id },
     cells: [
-      cell(getName(row), isStuck ? "bold" : student.hasLeft ? "dim" : "plain"),
+      cell(getName(row), isStuck ? "bold" : presence),
       ...cells.map((each) => cell(...marks[each])),
       cell(atStepMs === null ? "" : formatMinutes(atStepMs, t), isStuck ? "bad" : "plain"),
-      cell(state, student.hasLeft || isFinished ? "dim" : concern === null ? "plain" : "warn"),
+      state,
     ],
   };
 }

@@ -1,4 +1,5 @@
 /** Prepares the current view as the person wants it: zoomed, filtered and sorted, with the chosen row. This code is pure. */
+import { compareText } from "../../platform/base/index.ts";
 import { type Span, span, toPlainText } from "../cells.ts";
 import { buildEventsView } from "./events-view.ts";
 import { buildLabView } from "./lab-view.ts";
@@ -90,8 +91,9 @@ function mergeSpans(line: readonly Span[]): Span {
 
 /** Numbers are sorted by size, the largest first, and texts by their letters. */
 function compare(a = "", b = ""): number {
-  const [first, second] = [Number.parseFloat(a), Number.parseFloat(b)];
-  return Number.isNaN(first) || Number.isNaN(second) ? (a < b ? -1 : a > b ? 1 : 0) : second - first;
+  const first = Number.parseFloat(a);
+  const second = Number.parseFloat(b);
+  return Number.isNaN(first) || Number.isNaN(second) ? compareText(a, b) : second - first;
 }
 
 /** View 8 shows the same as `storm-lab class board`. If the chosen student has left, it shows all students again. */

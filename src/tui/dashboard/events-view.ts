@@ -19,7 +19,7 @@ export function buildEventsView(model: ClusterModel, t: DashboardTranslator): Vi
   }));
   const run = model.commands.map(({ atMs, text, exitCode, output }) => {
     const end = exitCode === null ? t("running") : t("exited", { code: exitCode });
-    const style = exitCode === null ? "warn" : exitCode === 0 ? "accent" : "bad";
+    const style = getExitStyle(exitCode);
     const outputRows = output.map(
       (line): Row => ({ isWrapped: true, cells: [cell(""), cell(`  ${escapeControls(line)}`)] }),
     );
@@ -34,6 +34,11 @@ export function buildEventsView(model: ClusterModel, t: DashboardTranslator): Vi
     rows: [...happened, ...run].sort((a, b) => b.atMs - a.atMs).flatMap(({ rows }) => rows),
     empty: t("nothing"),
   };
+}
+
+function getExitStyle(exitCode: number | null): "warn" | "accent" | "bad" {
+  if (exitCode === null) return "warn";
+  return exitCode === 0 ? "accent" : "bad";
 }
 
 function mergeIntoCell(spans: readonly Span[]): Span[] {

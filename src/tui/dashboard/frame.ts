@@ -40,7 +40,7 @@ export function renderFrame(
   const status = renderStatus(model, state, width, t).slice(0, Math.max(1, Math.floor(size.rows * errorShareMax)));
   const height = Math.max(1, size.rows - reservedRows - status.length);
   const view = buildCurrentView(model, state, t);
-  const cover = state.isHelp ? createHelpPane(t) : state.menu === null ? null : createMenuPane(state.menu, t);
+  const cover = createCover(state, t);
   const body = cover?.(width, height) ?? arrangePanes({ model: state.frozen ?? model, state, view, width, height, t });
   const last = state.prompt === null ? renderKeyBar(model, state, width, t) : renderPrompt(state.prompt, t);
   const lines = [
@@ -55,16 +55,14 @@ export function renderFrame(
   return { lines: shown, cursor: state.prompt === null ? null : { x, y: shown.length - 1 } };
 }
 
+/** Returns the pane that covers the view. Null: nothing covers it. */
+function createCover({ isHelp, menu }: UiState, t: DashboardTranslator) {
+  if (isHelp) return createHelpPane(t);
+  return menu === null ? null : createMenuPane(menu, t);
+}
+
 function renderHeader(model: ClusterModel, state: UiState, view: View, width: number, t: DashboardTranslator): Line {
-  const seconds = Math.max(0, Math.round((model.nowMs - model.lastReceivedMs) / 1000));
-  const statusText =
-    model.connection === "connecting"
-      ? `◐ ${t("connecting")}`
-      : model.connection === "away"
-        ? `✗ ${t("away", { seconds })}`
-        : model.nowMs - model.lastReceivedMs > staleMs
-          ? `◐ ${t("stale", { seconds })}`
-          : `● ${t("live")}`;
+  const statusText = describeConnection(model, t);
   const marks = [
     ...(state.isRecording ? [`● ${t("recording")}`] : []),
     ...(state.frozen === null ? [] : [`‖ ${t("frozen")}`]),
@@ -76,16 +74,24 @@ function renderHeader(model: ClusterModel, state: UiState, view: View, width: nu
   return [span(fit(left, Math.max(0, width - displayWidth(right))) + right, "bar")];
 }
 
+function describeConnection({ connection, nowMs, lastReceivedMs }: ClusterModel, t: DashboardTranslator): string {
+  const seconds = Math.max(0, Math.round((nowMs - lastReceivedMs) / 1000));
+  if (connection === "connecting") return `◐ ${t("connecting")}`;
+  if (connection === "away") return `✗ ${t("away", { seconds })}`;
+  return nowMs - lastReceivedMs > staleMs ? `◐ ${t("stale", { seconds })}` : `● ${t("live")}`;
+}
+
 function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line {
   const names = Object.entries(viewKeys).map(([key, view]) => ({ key, view, text: t(view) }));
   // If there is room, each name stands apart from its number. At 80 columns, only the current view's does.
   const isRoomy = names.reduce((sum, { text }) => sum + displayWidth(text) + 3, 0) <= width;
   const isStepDone = lab?.activeLab?.isDone === true;
+  const space = isRoomy ? " " : "";
   return names.flatMap(({ key, view, text }): Span[] => [
     { text: ` ${key}`, style: "key", press: key },
     view === state.view
       ? { text: `▸${text}`, style: "selected", press: key }
-      : { text: `${view === "lab" && isStepDone ? "✓" : isRoomy ? " " : ""}${text}`, style: "plain", press: key },
+      : { text: `${view === "lab" && isStepDone ? "✓" : space}${text}`, style: "plain", press: key },
   ]);
 }
 

@@ -75,7 +75,8 @@ export function createLabPoller(source: LabSource, language: Language): () => Pr
     const { current, getSession } = await source.read();
     const labs = source.labs.map(async (lab) => {
       const { isFinished, progress } = getSession(lab);
-      const state = isFinished ? ("finished" as const) : progress === null ? ("new" as const) : ("working" as const);
+      let state: "new" | "working" | "finished" = progress === null ? "new" : "working";
+      if (isFinished) state = "finished";
       return { number: lab.number, title: (await source.loadText(lab)).title, minutes: lab.minutes, state };
     });
     if (current === null || current.isFinished) return { activeLab: null, labs: await Promise.all(labs) };

@@ -38,7 +38,8 @@ function buildLabListView({ labs }: LabSnapshot, t: DashboardTranslator): View {
 
 function buildStepView(lab: ActiveLab, t: DashboardTranslator): View {
   const { step, steps, hints, hintsMax, isDone, why, stepTitle } = lab;
-  const marks = steps.map((done, index) => (done ? "✓" : index === step - 1 ? "▸" : "·")).join(" ");
+  const markOpenStep = (index: number) => (index === step - 1 ? "▸" : "·");
+  const marks = steps.map((done, index) => (done ? "✓" : markOpenStep(index))).join(" ");
   const buildHeading = (text: string): Row[] => [{ cells: [cell("")] }, { cells: [cell(text, "heading")] }];
   const bodyRows = [
     ...buildTextRows(lab.body),

@@ -29,5 +29,6 @@ export function buildLogsView(model: ClusterModel, { log }: UiState, t: Dashboar
 }
 
 function logStyle(line: string): Style {
-  return /\bERROR\b/.test(line) ? "bad" : /\bWARN\b/.test(line) ? "warn" : "plain";
+  if (/\bERROR\b/.test(line)) return "bad";
+  return /\bWARN\b/.test(line) ? "warn" : "plain";
 }

@@ -92,7 +92,8 @@ function renderWrappedRow(
       const lines = parts[column] ?? [];
       return span((isCut ? lines.slice(part).join(" ") : lines[part]) ?? "", style);
     });
-    return renderRow(cells, index, columns, layout, !isChosen ? "other" : part === 0 ? "chosen" : "goes on");
+    const chosenKind = part === 0 ? "chosen" : "goes on";
+    return renderRow(cells, index, columns, layout, isChosen ? chosenKind : "other");
   });
 }
 
@@ -104,7 +105,8 @@ function renderRow(
   kind: "chosen" | "goes on" | "other",
 ): Line {
   return cells.map(({ text, style }, index) => {
-    const lead = index > 0 ? gap : kind === "chosen" ? "▸ " : "  ";
+    const marker = kind === "chosen" ? "▸ " : "  ";
+    const lead = index > 0 ? gap : marker;
     const own = lead + fit(text, widths[index] ?? 0, columns[index]?.align);
     const shown = { text: own, style: kind === "other" ? style : "selected" } as const;
     return row === null ? shown : { ...shown, press: `row ${row}` };

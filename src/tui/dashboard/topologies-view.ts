@@ -8,7 +8,8 @@ export function buildTopologiesView({ topologies, snapshot }: ClusterModel, t: D
   const titles = ["name", "status", "workers", "executors", "tasks", "uptime", "scheduling"] as const;
   const rows = (topologies ?? []).map((each): Row => {
     const seen = snapshot.topologies.find(({ id }) => id === each.id);
-    const [beating, slots] = [seen?.beating.length ?? each.workersTotal, seen?.slots.length ?? each.workersTotal];
+    const beating = seen?.beating.length ?? each.workersTotal;
+    const slots = seen?.slots.length ?? each.workersTotal;
     const [mark, style] = getStatusMark(each.status, beating, slots);
     return {
       target: { to: "topology", id: each.id },

@@ -49,7 +49,8 @@ export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): 
   const { topology, graph, snapshot } = model;
   if (topology === null || graph === null) return null;
   const seen = snapshot.topologies.find(({ id }) => id === topology.id);
-  const [beating, slots] = [seen?.beating.length ?? topology.workersTotal, seen?.slots.length ?? topology.workersTotal];
+  const beating = seen?.beating.length ?? topology.workersTotal;
+  const slots = seen?.slots.length ?? topology.workersTotal;
   const [mark, style] = getStatusMark(topology.status, beating, slots);
   const facts = [
     formatCountWithNoun(topology.executorsTotal, "executors", t),
@@ -98,10 +99,15 @@ function summarizeComponent(id: string, type: ComponentSummary["type"], topology
   const bolt = topology.bolts.find(({ boltId }) => boltId === id);
   const { executors = 0, emitted = 0, failed = 0, lastError = "" } = spout ?? bolt ?? {};
   const load = Number(bolt?.capacity ?? 0);
-  const [mark, style]: [string, Style] =
-    lastError !== "" ? ["✗", "bad"] : load >= 0.8 ? ["●", "bad"] : load >= 0.5 ? ["◐", "warn"] : ["○", "good"];
+  const [mark, style] = chooseHealthMark(lastError, load);
   const latencyMs = bolt?.executeLatency ?? spout?.completeLatency ?? null;
   return { id, type, mark, style, executors, emitted, failed, capacity: bolt?.capacity ?? null, latencyMs };
+}
+
+function chooseHealthMark(lastError: string, load: number): [mark: string, style: Style] {
+  if (lastError !== "") return ["✗", "bad"];
+  if (load >= 0.8) return ["●", "bad"];
+  return load >= 0.5 ? ["◐", "warn"] : ["○", "good"];
 }
 
 function summarizeInputs(

@@ -107,8 +107,7 @@ export function toFlags(answers: Answers, start: Answers): string[] {
   const { target, hosts } = answers;
   // The number of hosts already decides the sizes, so these need no flags.
   const usual = { ...mergeAnswers(start, { target, hosts }), target: start.target, hosts: start.hosts };
-  const locationKeys =
-    target === "ssh" ? (["hosts", "home", "allow"] as const) : target === "containers" ? (["home"] as const) : [];
+  const locationKeys = listLocationKeys(target);
   const rest = ["name", "zookeeper", "nimbus", "supervisors", "slots", "pace", "ports", "drpc", "ui"] as const;
   // Without --home, the users of the hosts would decide the folder.
   const needsHome = target === "ssh" && start.target !== "ssh";
@@ -116,6 +115,11 @@ export function toFlags(answers: Answers, start: Answers): string[] {
     .filter((key) => answers[key] !== usual[key] || (key === "home" && needsHome))
     .flatMap((key) => [`--${key}`, String(answers[key])]);
   return answers.ending === "save" ? flags : [...flags, `--${answers.ending}`];
+}
+
+function listLocationKeys(target: Answers["target"]): readonly ("hosts" | "home" | "allow")[] {
+  if (target === "ssh") return ["hosts", "home", "allow"];
+  return target === "containers" ? ["home"] : [];
 }
 
 export function computeFootprint(answers: Answers): Footprint {

@@ -22,6 +22,7 @@ export async function parseAnswerFlags(runtime: Runtime, options: Flags): Promis
       .filter((key) => options[key] !== undefined)
       .map((key) => [key, parseInteger(`--${key}`, options[key])]),
   );
+  const printing = options.print === true ? ({ ending: "print" } as const) : {};
   return {
     ...counts,
     ...(options.nodes === undefined ? {} : { supervisors: parseInteger("--nodes", options.nodes) - 1 }),
@@ -33,7 +34,7 @@ export async function parseAnswerFlags(runtime: Runtime, options: Flags): Promis
     ...(options.name === undefined ? {} : { name: String(options.name) }),
     ...(options.pace === undefined ? {} : { pace: options.pace === "storm" ? "storm" : "classroom" }),
     ...(options.ports === undefined ? {} : { ports: await parsePorts(runtime, String(options.ports)) }),
-    ...(options.up === true ? { ending: "up" } : options.print === true ? { ending: "print" } : {}),
+    ...(options.up === true ? { ending: "up" } : printing),
   };
 }
 

@@ -154,7 +154,8 @@ const sizesQuestion: Question = {
     const sized = withSizes(text, answers);
     if (sized === null) return { fault: t("sizesFault") };
     if (needsMoreMachines(toClusterSpec(sized))) return { fault: t("sizesNimbus") };
-    const [hosts, needed] = [parseHosts(sized.hosts)?.length ?? 0, countNodes(toClusterSpec(sized))];
+    const hosts = parseHosts(sized.hosts)?.length ?? 0;
+    const needed = countNodes(toClusterSpec(sized));
     return hasTooFewHosts(sized) ? { fault: t("sizesHosts", { hosts, needed }) } : sized;
   },
 };

@@ -153,7 +153,8 @@ class Wizard implements AsyncDisposable {
     const { context } = this.#options;
     if (key === "hosts") {
       const reached = await this.#logins.reach(answers);
-      return reached === "reached" ? null : reached === "left" ? "" : reached.fault;
+      if (reached === "reached") return null;
+      return reached === "left" ? "" : reached.fault;
     }
     if (key === "home") {
       const node = await this.#logins.findRefusingHost(answers.home);

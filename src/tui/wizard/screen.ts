@@ -153,7 +153,7 @@ export class Screen {
     );
     const painted = Array.from({ length: Math.min(rows - 1, paneRows) }, (_, index) => {
       const line = lines[index];
-      const text = line === undefined ? "" : line.marked ? this.#paint("cyan", line.text) : line.text;
+      const text = line?.marked ? this.#paint("cyan", line.text) : (line?.text ?? "");
       return `${esc}[${index + 1};${columns - width + 1}H${esc}[K${this.#paint("dim", bar)} ${text}`;
     });
     return `${esc}7${painted.join("")}${esc}8`;

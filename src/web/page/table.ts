@@ -76,6 +76,9 @@ function TableView<T>({ caption, columns, rows, getKey }: TableProps<T>): View {
   );
 }
 
+/** The keys are the values of `aria-sort`. */
+const orderMarks = { none: "", descending: " ▼", ascending: " ▲" } as const;
+
 function renderColumnTitle<T>(
   { title: text, isNumber, sortBy }: Column<T>,
   column: number,
@@ -87,13 +90,18 @@ function renderColumnTitle<T>(
   const isDown = order?.column === column ? order.isDown : null;
   // For numbers, people usually want the largest first.
   const onClick = (): void => setOrder({ column, isDown: isDown === null ? isNumber === true : !isDown });
-  const sort = isDown === null ? "none" : isDown ? "descending" : "ascending";
-  const mark = isDown === null ? "" : isDown ? " ▼" : " ▲";
+  const sort = describeOrder(isDown);
+  const mark = orderMarks[sort];
   return h(
     "th",
     { ...attributes, "aria-sort": sort },
     h("button", { type: "button", class: "sort", onClick }, text, h("span", { "aria-hidden": "true" }, mark)),
   );
+}
+
+function describeOrder(isDown: boolean | null): keyof typeof orderMarks {
+  if (isDown === null) return "none";
+  return isDown ? "descending" : "ascending";
 }
 
 function sortRows<T>(rows: readonly T[], columns: readonly Column<T>[], order: SortOrder | null): readonly T[] {

@@ -11,7 +11,8 @@ export function renderBadge(kind: "good" | "warn" | "bad" | "idle", text: string
 const marks = { good: "●", warn: "◐", bad: "▲", idle: "○" } as const;
 
 export function renderStatusBadge(status: string): View {
-  return renderBadge(status === "ACTIVE" ? "good" : status === "INACTIVE" ? "idle" : "warn", status);
+  if (status === "ACTIVE") return renderBadge("good", status);
+  return renderBadge(status === "INACTIVE" ? "idle" : "warn", status);
 }
 
 export function renderLoading(t: Translate, failure: string | null): View {

@@ -33,12 +33,16 @@ export function buildFigure(curves: UiCurves, language: Language): Figure {
   const width = 2 * (chartSize.width + margin);
   const shapes: ChartShape[] = [];
   const write = (text: string, ...at: ChartPoint) => shapes.push({ text: escapeControls(text), at, anchor: "start" });
-  let [x, y] = [margin, margin + 10];
+  let x = margin;
+  let y = margin + 10;
   write(curves.id, x, y);
   y += lineHeight;
   for (const { text, ...line } of buildLegend(curves, t)) {
     const needed = 50 + displayWidth(text) * charWidth;
-    if (x + needed > width) [x, y] = [margin, y + lineHeight];
+    if (x + needed > width) {
+      x = margin;
+      y = y + lineHeight;
+    }
     shapes.push({ points: [x, x + 24].map((at) => [at, y - 4]), ...line });
     write(text, x + 30, y);
     x += needed;

@@ -60,7 +60,8 @@ function draw(
   cover: BlendPixel,
 ): void {
   const [radius, opacity] = colour === undefined ? [0.5, 0.2] : [isDashed ? 0.75 : 1, 1];
-  const [dx, dy] = [x1 - x0, y1 - y0];
+  const dx = x1 - x0;
+  const dy = y1 - y0;
   const length = Math.hypot(dx, dy);
   for (let y = Math.floor(Math.min(y0, y1)) - 2; y <= Math.max(y0, y1) + 2; y++) {
     for (let x = Math.floor(Math.min(x0, x1)) - 2; x <= Math.max(x0, x1) + 2; x++) {

@@ -46,12 +46,13 @@ function buildTree(all: readonly { readonly worker: string; readonly step: Tuple
     const ends = endsById.get(step.id) ?? [];
     const executed = ends.find((each) => each.step.step === "executed");
     const settled = ends.find((each) => each.step.step !== "executed");
+    const outcome = settled?.step.step === "acked" ? ("acked" as const) : ("failed" as const);
     return {
       ...fields,
       worker: executed?.worker ?? settled?.worker ?? null,
       emittedMs,
       executedMs: executed?.step.timeMs ?? null,
-      settled: settled === undefined ? null : settled.step.step === "acked" ? ("acked" as const) : ("failed" as const),
+      settled: settled === undefined ? null : outcome,
       settledMs: settled?.step.timeMs ?? null,
     };
   });

@@ -207,8 +207,9 @@ function createRequest(
   const mode = options.mode ?? "persistent";
   checkPath(path, mode.includes("equential"));
   const ttl = mode === "persistentWithTtl" || mode === "persistentSequentialWithTtl";
+  const withoutTtl = mode === "container" ? "createContainer" : plain;
   return {
-    op: ttl ? "createTtl" : mode === "container" ? "createContainer" : plain,
+    op: ttl ? "createTtl" : withoutTtl,
     path,
     data,
     acl: options.acl ?? openAcl,

@@ -20,7 +20,8 @@ function createSimulatedHarness(name: string, address: string, seed: number): Da
     run: async (body) => {
       const world = new SimulatedWorld({ seed });
       world.start({ host: "db", program: redisServer });
-      const [runtime, peer] = [world.start({ host: "a" }).runtime, world.start({ host: "a" }).runtime];
+      const runtime = world.start({ host: "a" }).runtime;
+      const peer = world.start({ host: "a" }).runtime;
       await world.finish(body({ runtime, peer, address }), {
         what: "the end of the body",
         deadlineMs: timeouts.command,

@@ -118,7 +118,8 @@ for (const side of [...bothSides, withFaultGates(createSimulatedHarness(1)), wit
       { skip: linuxOnly("/proc/net/tcp") },
       () =>
         side.run(async ({ runtime, peer, host }) => {
-          const [left, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+          const left = Promise.withResolvers<void>();
+          const ended = Promise.withResolvers<void>();
           const accepted = Promise.withResolvers<Socket>();
           let receivedBytes = 0;
           const listener = await runtime.net.listen({ port: 0 }, (socket) => {

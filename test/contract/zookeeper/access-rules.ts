@@ -57,7 +57,8 @@ export const accessRules: readonly Rule[] = [
   {
     name: "digest authentication opens what its identity may",
     async run(world) {
-      const [ada, other] = [world.openClient(), world.openClient()];
+      const ada = world.openClient();
+      const other = world.openClient();
       ada.addAuth("digest", "ada:pw");
       const path = world.createPath();
       await ada.create(path, Buffer.from("x"), { acl: [{ perms: 31, scheme: "auth", id: "" }] });

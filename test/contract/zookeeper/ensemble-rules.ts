@@ -53,10 +53,8 @@ export const ensembleRules: readonly Rule[] = [
     name: "a watch at one server tells of a change made through another",
     async run(world) {
       const [first, second] = world.ensemble.servers;
-      const [watcher, writer] = [
-        world.openClient({ servers: getAddress(first) }),
-        world.openClient({ servers: getAddress(second) }),
-      ];
+      const watcher = world.openClient({ servers: getAddress(first) });
+      const writer = world.openClient({ servers: getAddress(second) });
       const path = await writer.create(world.createPath());
       await watcher.sync(path);
       const seen = new Events();

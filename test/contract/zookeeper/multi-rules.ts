@@ -7,7 +7,9 @@ export const multiRules: readonly Rule[] = [
     name: "a multi carries out all of its parts with one zxid",
     async run(world) {
       const client = world.openClient();
-      const [a, b, gone] = [world.createPath(), world.createPath(), world.createPath()];
+      const a = world.createPath();
+      const b = world.createPath();
+      const gone = world.createPath();
       await client.create(gone);
       const outcome = await client.multi([
         { op: "create", path: a, data: Buffer.from("x") },
@@ -21,7 +23,8 @@ export const multiRules: readonly Rule[] = [
         outcome.results.map(({ op }) => op),
         ["create", "create", "setData", "check", "delete"],
       );
-      const [first, second] = [await client.getData(a), await client.exists(b)];
+      const first = await client.getData(a);
+      const second = await client.exists(b);
       assert.equal(first?.data?.toString(), "yy");
       assert.deepEqual([first.stat.czxid, first.stat.mzxid], [second?.czxid, second?.czxid]);
       assert.equal(await client.exists(gone), null);
@@ -31,7 +34,8 @@ export const multiRules: readonly Rule[] = [
     name: "a multi with one impossible part does nothing and names the part",
     async run(world) {
       const client = world.openClient();
-      const [a, b] = [world.createPath(), world.createPath()];
+      const a = world.createPath();
+      const b = world.createPath();
       await client.create(a, Buffer.from("old"));
       const outcome = await client.multi([
         { op: "setData", path: a, data: Buffer.from("new") },

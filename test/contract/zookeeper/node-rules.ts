@@ -30,10 +30,12 @@ export const nodeRules: readonly Rule[] = [
     name: "no data and empty data are two things",
     async run(world) {
       const client = world.openClient();
-      const [without, empty] = [world.createPath(), world.createPath()];
+      const without = world.createPath();
+      const empty = world.createPath();
       await client.create(without);
       await client.create(empty, Buffer.alloc(0));
-      const [a, b] = [await client.getData(without), await client.getData(empty)];
+      const a = await client.getData(without);
+      const b = await client.getData(empty);
       assert.equal(a?.data, null);
       assert.equal(b?.data?.length, 0);
       assert.deepEqual([a.stat.dataLength, b.stat.dataLength], [0, 0]);
@@ -171,7 +173,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "sync lets a client read what another has written",
     async run(world) {
-      const [writer, reader] = [world.openClient(), world.openClient()];
+      const writer = world.openClient();
+      const reader = world.openClient();
       const path = await writer.create(world.createPath(), Buffer.from("0"));
       for (const value of ["1", "2", "3"]) {
         await writer.setData(path, Buffer.from(value));
@@ -233,7 +236,8 @@ export const nodeRules: readonly Rule[] = [
       const top = await client.create(world.createPath());
       await client.create(`${top}/a`);
       await client.create(`${top}/a/b`);
-      const [one, two] = [`${top}/a/e1`, `${top}/e2`];
+      const one = `${top}/a/e1`;
+      const two = `${top}/e2`;
       await client.create(one, null, { mode: "ephemeral" });
       await client.create(two, null, { mode: "ephemeral" });
       assert.deepEqual([...(await client.getEphemerals(top))].sort(), [one, two].sort());

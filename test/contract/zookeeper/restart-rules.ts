@@ -52,7 +52,8 @@ export const restartRules: readonly Rule[] = [
     name: "sessions, their ephemeral nodes and watches live on over a restart",
     async run(world) {
       const lasting = { connectionTimeoutMs: timeouts.response, sessionTimeoutMs: 60_000 };
-      const [owner, writer] = [world.openClient(lasting), world.openClient(lasting)];
+      const owner = world.openClient(lasting);
+      const writer = world.openClient(lasting);
       const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const watched = await writer.create(world.createPath());
       const session = await owner.session();
@@ -86,10 +87,8 @@ export const restartRules: readonly Rule[] = [
   {
     name: "ACLs and credentials hold over a restart",
     async run(world) {
-      const [ada, other] = [
-        world.openClient({ connectionTimeoutMs: timeouts.response }),
-        world.openClient({ connectionTimeoutMs: timeouts.response }),
-      ];
+      const ada = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const other = world.openClient({ connectionTimeoutMs: timeouts.response });
       ada.addAuth("digest", "ada:pw");
       const path = world.createPath();
       await ada.create(path, null, { acl: [{ perms: 31, scheme: "auth", id: "" }] });

@@ -28,7 +28,8 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "closing a client removes its ephemeral nodes at once",
     async run(world) {
-      const [owner, watcher] = [world.openClient(), world.openClient()];
+      const owner = world.openClient();
+      const watcher = world.openClient();
       const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const seen = new Events();
       await watcher.exists(path, { watch: seen.handler });
@@ -41,7 +42,8 @@ export const sessionRules: readonly Rule[] = [
     name: "a short cut of the connection leaves the session and its ephemeral nodes",
     async run(world) {
       const link = await world.openLink();
-      const [owner, other] = [world.openClient({ servers: link.address }), world.openClient()];
+      const owner = world.openClient({ servers: link.address });
+      const other = world.openClient();
       const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await owner.session();
       const states = new Events<ConnectionState>();
@@ -75,7 +77,8 @@ export const sessionRules: readonly Rule[] = [
     name: "a watch survives a cut connection and tells what was missed",
     async run(world) {
       const link = await world.openLink();
-      const [watcher, writer] = [world.openClient({ servers: link.address }), world.openClient()];
+      const watcher = world.openClient({ servers: link.address });
+      const writer = world.openClient();
       const paths = [world.createPath(), world.createPath(), world.createPath(), world.createPath()] as const;
       const [data, ended, parent, coming] = paths;
       for (const path of [data, ended, parent]) await writer.create(path);
@@ -104,10 +107,8 @@ export const sessionRules: readonly Rule[] = [
     name: "a session that is away for its time-out ends, here and at the servers",
     async run(world) {
       const link = await world.openLink();
-      const [owner, watcher] = [
-        world.openClient({ servers: link.address, sessionTimeoutMs: 1000 }),
-        world.openClient(),
-      ];
+      const owner = world.openClient({ servers: link.address, sessionTimeoutMs: 1000 });
+      const watcher = world.openClient();
       const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await owner.session();
       assert.ok(session.assuredMs() > 0);
@@ -130,11 +131,14 @@ export const sessionRules: readonly Rule[] = [
     name: "watches set through the client live on in the next session",
     async run(world) {
       const link = await world.openLink();
-      const [watcher, writer] = [
-        world.openClient({ servers: link.address, sessionTimeoutMs: 1000, connectionTimeoutMs: timeouts.response }),
-        world.openClient(),
-      ];
-      const [missed, later] = [await writer.create(world.createPath()), await writer.create(world.createPath())];
+      const watcher = world.openClient({
+        servers: link.address,
+        sessionTimeoutMs: 1000,
+        connectionTimeoutMs: timeouts.response,
+      });
+      const writer = world.openClient();
+      const missed = await writer.create(world.createPath());
+      const later = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.getData(missed, { watch: seen.handler });
       await watcher.getData(later, { watch: seen.handler });
@@ -154,13 +158,16 @@ export const sessionRules: readonly Rule[] = [
     name: "watches set through a session end with it",
     async run(world) {
       const link = await world.openLink();
-      const [watcher, writer] = [
-        world.openClient({ servers: link.address, sessionTimeoutMs: 1000, connectionTimeoutMs: timeouts.response }),
-        world.openClient(),
-      ];
+      const watcher = world.openClient({
+        servers: link.address,
+        sessionTimeoutMs: 1000,
+        connectionTimeoutMs: timeouts.response,
+      });
+      const writer = world.openClient();
       const path = await writer.create(world.createPath());
       const session = await watcher.session();
-      const [bound, free] = [new Events(), new Events()];
+      const bound = new Events();
+      const free = new Events();
       await session.getData(path, { watch: bound.handler });
       await watcher.getChildren(path, { watch: free.handler });
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));

@@ -7,7 +7,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "a data watch tells of the next change only",
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = await writer.create(world.createPath(), Buffer.from("0"));
       const seen = new Events();
       await watcher.getData(path, { watch: seen.handler });
@@ -22,7 +23,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "exists watches a missing node for its creation, and a present one for its end",
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = world.createPath();
       const seen = new Events();
       assert.equal(await watcher.exists(path, { watch: seen.handler }), null);
@@ -36,7 +38,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "reading a missing node sets no watch",
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = world.createPath();
       const seen = new Events();
       assert.equal(await watcher.getData(path, { watch: seen.handler }), null);
@@ -51,7 +54,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "a child watch tells of children that come and go, not of their data",
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.getChildren(path, { watch: seen.handler });
@@ -69,9 +73,11 @@ export const watchRules: readonly Rule[] = [
   {
     name: "the end of a node is told to its data and child watches",
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = await writer.create(world.createPath());
-      const [data, children] = [new Events(), new Events()];
+      const data = new Events();
+      const children = new Events();
       await watcher.getData(path, { watch: data.handler });
       await watcher.getChildren(path, { watch: children.handler });
       await writer.delete(path);
@@ -82,7 +88,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "changing an ACL tells nobody",
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.getData(path, { watch: seen.handler });
@@ -96,7 +103,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "an event comes before any answer that shows the change",
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = await writer.create(world.createPath(), Buffer.from("0"));
       for (let value = 1; value <= 50; value++) {
         const seen = new Events();
@@ -127,7 +135,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "many watchers of one node are all told",
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = await writer.create(world.createPath());
       const seen = Array.from({ length: 100 }, () => new Events());
       await Promise.all(seen.map((one) => watcher.getData(path, { watch: one.handler })));
@@ -139,7 +148,8 @@ export const watchRules: readonly Rule[] = [
     name: "a persistent watch stays, for the node and its children",
     needs38: true,
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = await writer.create(world.createPath());
       const seen = new Events();
       const remove = await watcher.addWatch(path, "persistent", seen.handler);
@@ -168,7 +178,8 @@ export const watchRules: readonly Rule[] = [
     name: "a recursive watch covers everything below, without child events",
     needs38: true,
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const top = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.addWatch(top, "persistentRecursive", seen.handler);
@@ -194,7 +205,8 @@ export const watchRules: readonly Rule[] = [
     name: "removed watches are silent, and only set ones can be removed",
     needs38: true,
     async run(world) {
-      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const watcher = world.openClient();
+      const writer = world.openClient();
       const path = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.getData(path, { watch: seen.handler });

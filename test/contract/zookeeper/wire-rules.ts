@@ -38,7 +38,8 @@ export const wireRules: readonly Rule[] = [
     name: "each refusal has its number",
     async run(world) {
       const wire = await world.openWire();
-      const [path, missing] = [world.createPath(), world.createPath()];
+      const path = world.createPath();
+      const missing = world.createPath();
       await wire.request(create(path));
       await wire.request(create(`${path}/e`, 1));
       const numbers = {
@@ -108,7 +109,8 @@ export const wireRules: readonly Rule[] = [
     name: "a failed multi answers 0, the culprit's number, then −2",
     async run(world) {
       const wire = await world.openWire();
-      const [a, b] = [world.createPath(), world.createPath()];
+      const a = world.createPath();
+      const b = world.createPath();
       const answer = await wire.request({
         op: "multi",
         operations: [create(a), { op: "delete", path: b, version: -1 }, create(b), create(`${a}/x`)],
@@ -183,7 +185,8 @@ export const wireRules: readonly Rule[] = [
   {
     name: "setWatches tells what changed since, and arms the rest",
     async run(world) {
-      const [wire, other] = [await world.openWire(), await world.openWire()];
+      const wire = await world.openWire();
+      const other = await world.openWire();
       const path = world.createPath();
       await other.request(create(path));
       const names = ["same", "changed", "gone", "came", "absent", "parent", "calm"] as const;

@@ -19,7 +19,8 @@ class Merge extends BaseBasicBolt {
   private readonly totals = new Map<string, number>();
 
   execute(tuple: Tuple): void {
-    const [customer, count] = [tuple.getString(0), tuple.getNumber(2)];
+    const customer = tuple.getString(0);
+    const count = tuple.getNumber(2);
     const part = `${customer} ${tuple.getNumber(1)}`;
     this.totals.set(customer, (this.totals.get(customer) ?? 0) + count - (this.parts.get(part) ?? 0));
     this.parts.set(part, count);

@@ -35,7 +35,8 @@ export class CountedFile {
   compare(): { readonly missing: number; readonly surplus: number } {
     const read = (path: string): [string, number][] => (existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : []);
     const totals = new Map(this.#paths.flatMap(read));
-    let [missing, surplus] = [0, 0];
+    let missing = 0;
+    let surplus = 0;
     for (const [word, count] of this.#truth) {
       missing += Math.max(0, count - (totals.get(word) ?? 0));
       surplus += Math.max(0, (totals.get(word) ?? 0) - count);

@@ -83,7 +83,8 @@ export async function assertRefused(
   ) as unknown[];
   assert.ok(sockets.length >= explained.size, `only ${targets}`);
   for (const [index, { port }] of sockets.entries()) {
-    const [answer, service] = [answers[index], explained.get(port)];
+    const answer = answers[index];
+    const service = explained.get(port);
     const command = `storm-lab allow ${stranger}${service === null ? "" : ` --service ${service}`} --cluster three`;
     if (service === undefined) assert.equal(answer, "", targets[index]);
     else assert.ok(String(answer).includes(command), `${targets[index]}: ${answer}`);

@@ -154,7 +154,8 @@ class Reader extends BaseRichBolt {
   }
 
   override execute(tuple: Tuple): void {
-    const [source, stream] = [tuple.getSourceComponent(), tuple.getSourceStreamId()];
+    const source = tuple.getSourceComponent();
+    const stream = tuple.getSourceStreamId();
     if (stream === "__tick") this.note("ticks tick");
     else if (source === "lines") this.note(`files ${tuple.getString(0)}`);
     else if (source === "program") this.note(`programs ${tuple.getValue(0)}`);

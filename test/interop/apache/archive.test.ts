@@ -118,7 +118,9 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
 
 /** Publishes a release like Apache, signed by a new key. Returns its folder. */
 async function publish({ join: at }: TemporaryDirectory): Promise<string> {
-  const [release, keys, content] = [at("dist", "apache-storm-2.8.3"), at("keys"), at("content", "apache-storm-2.8.3")];
+  const release = at("dist", "apache-storm-2.8.3");
+  const keys = at("keys");
+  const content = at("content", "apache-storm-2.8.3");
   for (const folder of ["bin", "lib", "lib-worker"]) await mkdir(join(content, folder), { recursive: true });
   await writeFile(join(content, "lib", "storm-server.jar"), "a jar");
   await mkdir(release, { recursive: true });

@@ -13,7 +13,8 @@ export type JavaCheck = Awaited<ReturnType<typeof createJavaCheck>>;
 
 export async function createJavaCheck() {
   const directory = await createTemporaryDirectory();
-  const [home, temporary] = [directory.join("home"), directory.join("tmp")];
+  const home = directory.join("home");
+  const temporary = directory.join("tmp");
   await Promise.all([shareStorm(home), mkdir(temporary)]);
   const env = { STORM_LAB_HOME: home, TMPDIR: temporary, NO_COLOR: "1" };
   const start = (...args: readonly string[]) => startStormLab(["check", ...args], { cwd: corpusFolder, env });

@@ -5,7 +5,9 @@ import { startProcess, startStormLab, type TemporaryDirectory, timeouts } from "
 
 /** It has every byte value, and takes several calls. */
 const content = Buffer.from(Uint8Array.from({ length: 700_000 }, (_, index) => (index * 7) % 256));
-const [usage, conflict, refused] = [2, 5, 11];
+const usage = 2;
+const conflict = 5;
+const refused = 11;
 
 /** `address`: storm-lab's options that name nimbus. `stock`: the command behind `storm blobstore`. */
 export async function checkBlobstoreCommand(

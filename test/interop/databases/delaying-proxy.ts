@@ -69,7 +69,10 @@ export class DelayingProxy implements AsyncDisposable {
     const pair: Pair = { client, server, late: null };
     this.#pairs.push(pair);
     client.on("data", (bytes) => {
-      if (this.#trigger !== null && bytes.includes(this.#trigger)) [pair.late, this.#trigger] = [[], null];
+      if (this.#trigger !== null && bytes.includes(this.#trigger)) {
+        pair.late = [];
+        this.#trigger = null;
+      }
       if (pair.late === null) server.write(bytes);
       else {
         pair.late.push(bytes);

@@ -101,10 +101,8 @@ describe("Redis", { skip: interopSkipped }, () => {
       await using server = new RedisServer(directory, await findFreePort());
       await server.start("--maxmemory", "8mb", "--maxmemory-policy", "allkeys-lru");
       const address = `redis://127.0.0.1:${server.port}/0`;
-      const [strict, lenient] = [
-        await runtime.databases.open(address),
-        await runtime.databases.open(`${address}?eviction=allow`),
-      ];
+      const strict = await runtime.databases.open(address);
+      const lenient = await runtime.databases.open(`${address}?eviction=allow`);
       await assert.rejects(strict.scan("a"), { code: "SL-DATABASE-REFUSED", message: /allkeys-lru/ });
       await assert.rejects(strict.write(new Map([["a", "1"]])), { message: /allkeys-lru/ });
       assert.deepEqual(await strict.run([["SET", "b", "2"]]), ["OK"]);

@@ -44,7 +44,8 @@ export function toMessages(topic: string, partition: number, values: readonly st
 
 /** Runs a KafkaSpout on a LocalCluster. `waitForEnd` rejects if the spout does not open. */
 export async function startSpout(config: KafkaSpoutConfig) {
-  const [values, errors]: [string[], string[]] = [[], []];
+  const values: string[] = [];
+  const errors: string[] = [];
   const builder = new TopologyBuilder();
   builder.setSpout("records", new KafkaSpout({ offsetCommitPeriodMs: 200, ...config }));
   const collect = basicBolt({ execute: (tuple) => void values.push(tuple.getStringByField("value")) });

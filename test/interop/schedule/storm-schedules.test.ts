@@ -8,7 +8,8 @@ import { formatByComponent, type StormCase, toAssignments } from "../../unit/sto
 import { interopSkipped } from "../interop.ts";
 
 test("Apache Storm still produces the schedules recorded in the fixture", { skip: interopSkipped }, async () => {
-  const [now, recorded] = [await captureSchedules(), readFileSync(schedulesFixture, "utf8")];
+  const now = await captureSchedules();
+  const recorded = readFileSync(schedulesFixture, "utf8");
   if (Number(/ (\d+)/.exec(execFileSync("java", ["--version"]).toString())?.[1]) < 19)
     assert.ok(now === recorded, "storm-schedules.json differs");
   else assert.deepEqual(toComparable(now), toComparable(recorded));

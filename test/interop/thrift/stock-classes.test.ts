@@ -141,7 +141,8 @@ test("our client calls Apache Storm's ThriftServer", { skip: interopSkipped }, a
     await Promise.all(many),
     many.map((_, index) => `${index}`),
   );
-  const [typed, untyped] = [await catchFailure("typed"), await catchFailure("untyped")];
+  const typed = await catchFailure("typed");
+  const untyped = await catchFailure("untyped");
   assert.ok(DRPCExecutionException.is(typed) && DRPCExecutionException.is(untyped));
   assert.deepEqual([typed.value, untyped.value], [{ msg: "too late", type: "SERVER_TIMEOUT" }, { msg: "no" }]);
   assert.ok(isApplicationError(await catchFailure("null"), "MISSING_RESULT"));

@@ -127,17 +127,13 @@ test("zkCli prints the same output against our server as against Apache's", { sk
   const ours = await startOurs(1);
   try {
     const commands = [...nodes, ...rights, ...quotas, ...rest];
-    const [theirRun, ourRun] = [
-      await runZooKeeperMain(apache.connectString, commands),
-      await runZooKeeperMain(ours.connectString, commands),
-    ];
+    const theirRun = await runZooKeeperMain(apache.connectString, commands);
+    const ourRun = await runZooKeeperMain(ours.connectString, commands);
     assert.equal(ourRun.code, theirRun.code);
     assert.equal(normalise(ourRun.stderr, commands), normalise(theirRun.stderr, commands));
     assert.equal(normalise(ourRun.stdout, commands), normalise(theirRun.stdout, commands));
-    const [theirEvents, ourEvents] = [
-      await runZooKeeperMain(apache.connectString, watching),
-      await runZooKeeperMain(ours.connectString, watching),
-    ];
+    const theirEvents = await runZooKeeperMain(apache.connectString, watching);
+    const ourEvents = await runZooKeeperMain(ours.connectString, watching);
     assert.ok(parseEvents(theirEvents.stdout).length > 4, theirEvents.stdout);
     assert.deepEqual(parseEvents(ourEvents.stdout), parseEvents(theirEvents.stdout));
   } finally {

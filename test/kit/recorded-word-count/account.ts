@@ -36,7 +36,10 @@ export async function readAccount(folder: string, sentences?: number): Promise<A
     sentences === undefined ? [...records.emits.keys()] : Array.from({ length: sentences }, (_, at) => at);
   const unacked = indexes.filter((index) => !records.acks.has(index));
   assert.deepEqual(unacked, [], "sentences that were never acked");
-  let [words, surplus, replays, afterRestart] = [0, 0, 0, 0];
+  let words = 0;
+  let surplus = 0;
+  let replays = 0;
+  let afterRestart = 0;
   for (const index of indexes) {
     const sentence = generateSentence(index);
     const attempts = records.emits.get(index) ?? [];

@@ -88,7 +88,8 @@ export class SimulatedMachine {
   }
 
   async #runDaemon(runtime: Runtime, args: readonly string[]): Promise<number> {
-    const [role = "", pidFile = ""] = [args[0], args.at(-1)];
+    const role = args[0] ?? "";
+    const pidFile = args.at(-1) ?? "";
     if (this.crashingRoles.has(role)) return 1;
     const context = { ...this.context, runtime };
     const { daemons } = await loadCluster(context, "c");

@@ -161,7 +161,8 @@ describe("a stream", () => {
       for (let i = 0; i < 20; i++) line.send("0123456789");
       await world.until(() => line.received.length === 200, { what: "200 bytes" });
       assert.equal(line.received, "0123456789".repeat(20));
-      pieces.add(line.chunks === 20 ? "as written" : line.chunks < 20 ? "merged" : "split");
+      if (line.chunks === 20) pieces.add("as written");
+      else pieces.add(line.chunks < 20 ? "merged" : "split");
     }
     assert.ok(pieces.has("merged"), [...pieces].join());
   });

@@ -50,7 +50,8 @@ describe("a leader whose follower lacks a large tree", () => {
       ensemble.kill(follower);
       const made = Array.from({ length: nodeCount }, (_, index) => client.create(`/n${index}`, data));
       await world.finish(Promise.all(made), { what: "the tree is made" });
-      [zxids.length, logs.length] = [0, 0];
+      zxids.length = 0;
+      logs.length = 0;
 
       const change = async (first: number) => {
         for (let turn = first; !ensemble.isHealthy; turn += 10) {

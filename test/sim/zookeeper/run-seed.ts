@@ -212,7 +212,8 @@ function describe(database: Database): string {
 }
 
 function describeDifference(found: string, expected: string): string {
-  const [mine, theirs] = [found.split("\n"), expected.split("\n")];
+  const mine = found.split("\n");
+  const theirs = expected.split("\n");
   const listOnlyIn = (a: string[], b: string[], sign: string) =>
     a.filter((line) => !b.includes(line)).map((line) => `  ${sign} ${line.slice(0, 160)}`);
   return [...listOnlyIn(mine, theirs, "+"), ...listOnlyIn(theirs, mine, "-")].slice(0, 6).join("\n");

@@ -85,7 +85,8 @@ export class ZabMonitor {
     // A leader that was paused during its election may wake up in an old epoch. It has no followers to commit with.
     const before = this.#getCommittedBefore(epoch);
     if (historyZxid < before) {
-      const [mine, all] = [toHex(historyZxid), toHex(before)];
+      const mine = toHex(historyZxid);
+      const all = toHex(before);
       this.#history.recordViolation(`${server} leads epoch ${epoch} with ${mine}, though ${all} was committed`);
     }
     const oldest = committed.length === 0 ? historyZxid : committed.minZxid;

@@ -4,7 +4,8 @@ import { it } from "node:test";
 import { getErrorExplanations } from "../../../src/cli/error-registry.ts";
 
 it("explains every error code in Chinese and in English", () => {
-  const [english, chinese] = [getErrorExplanations("en"), getErrorExplanations("zh")];
+  const english = getErrorExplanations("en");
+  const chinese = getErrorExplanations("zh");
   assert.ok(Object.keys(english).length > 200);
   for (const [code, { meaning, hint }] of Object.entries(chinese)) {
     assert.match(meaning, /\p{Script=Han}.*。$/u, code);

@@ -29,7 +29,9 @@ async function collectScreens(runtime: Runtime, promises: object, saves: readonl
   const session = new LabSession(runtime, lab, file, () => assert.fail("no cluster"));
   await fs.makeDirectory("/lab");
   await session.start({ folder: "/lab", cluster: null, content: "", move: 0 });
-  const [stdout, quit, t] = [createRecordedTerminal(), new AbortController(), createTranslator(labMessages, "en")];
+  const stdout = createRecordedTerminal();
+  const quit = new AbortController();
+  const t = createTranslator(labMessages, "en");
   const context = { stdout, interrupted: quit.signal, globals: { language: "en" } };
   const labContext = { context, runtime, file, t, catalog: { labs: labTable } } as unknown as LabContext;
   const text = { title: "", about: "", goals: [], steps: new Map() };

@@ -8,7 +8,9 @@ const megabyte = 1024 * 1024;
 
 it("an idle worker releases memory after loading and after work, but not while it is busy", () => {
   let poll = (): void => assert.fail("no timer");
-  let [cpuMs, held, times] = [0, 100 * megabyte, 0];
+  let cpuMs = 0;
+  let held = 100 * megabyte;
+  let times = 0;
   const processes = { pid: 7, getCpuMs: () => cpuMs, getResidentBytes: () => held };
   const timers = { every: (_: number, callback: () => void) => (poll = callback) };
   releaseMemoryWhenIdle({ processes, timers } as unknown as Runtime, () => {
@@ -16,7 +18,8 @@ it("an idle worker releases memory after loading and after work, but not while i
     held = 70 * megabyte;
   });
   const pollAfter = (tookMs: number, holds: number): number => {
-    [cpuMs, held] = [cpuMs + tookMs, holds * megabyte];
+    cpuMs = cpuMs + tookMs;
+    held = holds * megabyte;
     poll();
     return times;
   };

@@ -127,7 +127,8 @@ describe("the leak check", () => {
 
 describe("seeds", () => {
   it("count up from 1, unless STORM_LAB_SEED selects one", () => {
-    const [seed, minutes] = [process.env.STORM_LAB_SEED, process.env.STORM_LAB_MINUTES];
+    const seed = process.env.STORM_LAB_SEED;
+    const minutes = process.env.STORM_LAB_MINUTES;
     try {
       delete process.env.STORM_LAB_SEED;
       delete process.env.STORM_LAB_MINUTES;

@@ -63,7 +63,8 @@ describe("the texts of the labs", () => {
     const outline = (text: string) =>
       [...parseLabText(text).steps].map(([id, { hints }]) => `${id} ${hints.filter((hint) => hint !== "").length}`);
     for (const text of texts) {
-      const [posix, windows] = [selectShellLines(text, "posix"), selectShellLines(text, "windows")];
+      const posix = selectShellLines(text, "posix");
+      const windows = selectShellLines(text, "windows");
       assert.deepEqual(outline(windows), outline(posix));
       assert.doesNotMatch(posix + windows, /<!--/);
     }

@@ -28,7 +28,8 @@ describe("the user in ssh's configuration is the one that ssh finds", { skip }, 
   for (const [title, template] of Object.entries(cases))
     it(title, async () => {
       await using folder = await createTemporaryDirectory();
-      const [included, includedText] = [folder.join("included"), "User included\n"];
+      const included = folder.join("included");
+      const includedText = "User included\n";
       const text = `${template.replace("INCLUDED", included)}Host *\n User fallback\n`;
       await writeFile(included, includedText, { mode: 0o600 });
       await writeFile(folder.join("config"), text);

@@ -14,6 +14,7 @@ function fill(batch: object[]): object[] {
 
 export const kept = Array.from({ length: 2000 }, () => fill(new Array(1000)));
 globalThis.gc?.();
-const [batch, before] = [new Array<object>(1000), readOldBytes()];
+const batch = new Array<object>(1000);
+const before = readOldBytes();
 for (let round = 0; round < 200; round++) fill(batch);
 process.stdout.write(`${readOldBytes() - before}\n`);

@@ -23,7 +23,8 @@ describe("the plan of a test run", () => {
   });
 
   it("divides the files that need only Node between npm test and npm run long", () => {
-    const [quick, long] = [plan({}), plan({ set: "long" })];
+    const quick = plan({});
+    const long = plan({ set: "long" });
     const needOnlyNode = allFiles.filter((file) =>
       /^test\/(tidy|unit|scenarios|differential|e2e|contract|sim)\//.test(file),
     );

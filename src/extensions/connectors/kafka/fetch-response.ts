@@ -19,8 +19,10 @@ interface FetchResponsePartition {
 
 /** Kafka's error code OFFSET_OUT_OF_RANGE. */
 const outOfRange = 1;
-/** Bits of a batch's attributes. A control batch holds only the marker that ends a transaction. */
-const [transactionalBit, controlBit] = [0x10, 0x20];
+/** These are bits of a batch's attributes. */
+const transactionalBit = 0x10;
+/** A control batch holds only the marker that ends a transaction. */
+const controlBit = 0x20;
 
 /** `offset`: what was requested. A batch may begin before it. */
 export function parsePartition(response: FetchResponsePartition, offset: number, level: IsolationLevel): FetchResult {

@@ -32,7 +32,9 @@ export function createLagConf({
 
 /** `conf` is the conf of a spout, in any language. Null: it is no Kafka spout. Never rejects. */
 export async function fetchKafkaLag({ timers }: Pick<Runtime, "timers">, conf: Conf): Promise<KafkaLag | null> {
-  const [topics, groupId, bootstrapServers] = [conf[keys.topics], conf[keys.group], conf[keys.servers]];
+  const topics = conf[keys.topics];
+  const groupId = conf[keys.group];
+  const bootstrapServers = conf[keys.servers];
   if (typeof topics !== "string" || typeof groupId !== "string" || typeof bootstrapServers !== "string") return null;
   const toErrorInfo = (reason: string) => ({ errorInfo: `Unable to get offset lags for kafka. Reason: ${reason}` });
   if ((conf["config.security.protocol"] ?? "PLAINTEXT") !== "PLAINTEXT")
@@ -59,7 +61,8 @@ async function fetchLags(options: KafkaReaderOptions): Promise<Record<string, Re
     const earliest = uncommitted.length === 0 ? null : await reader.listOffsets("earliest", uncommitted);
     const heads = await reader.listOffsets("latest", partitions);
     const computeLag = (name: string): PartitionLag => {
-      const [consumerCommittedOffset, logHeadOffset] = [committed.get(name) ?? -1, heads.get(name) ?? 0];
+      const consumerCommittedOffset = committed.get(name) ?? -1;
+      const logHeadOffset = heads.get(name) ?? 0;
       const start = committed.get(name) ?? earliest?.get(name) ?? 0;
       return { consumerCommittedOffset, logHeadOffset, lag: logHeadOffset - start };
     };

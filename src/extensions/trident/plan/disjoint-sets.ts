@@ -12,7 +12,8 @@ export class DisjointSets {
   }
 
   join(first: Node, second: Node): void {
-    const [a, b] = [this.find(first), this.find(second)];
+    const a = this.find(first);
+    const b = this.find(second);
     if (a === b) return;
     // The node with the lowest number stands for the set.
     if (a.number < b.number) this.parents.set(b, a);

@@ -55,7 +55,8 @@ export class EventParser {
   }
 
   #dispatch(): void {
-    const [event, data] = [this.#event, this.#data];
+    const event = this.#event;
+    const data = this.#data;
     this.#event = "";
     this.#data = [];
     if (data.length > 0)

@@ -80,7 +80,8 @@ export class HttpRequestReader {
       this.#expectsContinue = true;
       return "continue";
     }
-    const body = length === null ? this.#readChunks() : this.#bytes.length < length ? null : this.#bytes.take(length);
+    if (length !== null && this.#bytes.length < length) return null;
+    const body = length === null ? this.#readChunks() : this.#bytes.take(length);
     if (body === null || "status" in body) return body;
     this.#head = null;
     this.#expectsContinue = false;

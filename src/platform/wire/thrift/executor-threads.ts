@@ -61,10 +61,10 @@ export function findBottlenecks(info: TopologyInfo): Bottleneck[] {
     const rebalance = `storm-lab rebalance ${quoteTypedArg(info.name)} -w 0`;
     const moreThreads = `${rebalance} -c storm-lab.worker.threads=${cores}`;
     const moreExecutors = `${rebalance} -e ${quoteTypedArg(`${component}=${Math.min(tasks, all.length * cores)}`)}`;
-    found.set(component, {
-      component,
-      command: computing.length > 1 ? moreThreads : tasks > all.length ? moreExecutors : null,
-    });
+    let command: string | null = null;
+    if (computing.length > 1) command = moreThreads;
+    else if (tasks > all.length) command = moreExecutors;
+    found.set(component, { component, command });
   }
   return [...found.values()];
 }

@@ -28,7 +28,8 @@ const defaultInflatedBytesMax = 16 * 1024 * 1024;
 /** Tells by the first bytes. Null: neither. Source: RFC 1952 and RFC 8878. */
 export function detectCompression(bytes: Uint8Array): "gzip" | "zstd" | null {
   const start = Buffer.from(bytes.subarray(0, 4)).toString("hex");
-  return start === "28b52ffd" ? "zstd" : start.startsWith("1f8b") ? "gzip" : null;
+  if (start === "28b52ffd") return "zstd";
+  return start.startsWith("1f8b") ? "gzip" : null;
 }
 
 /** Throws `SL-THRIFT-BYTES`. `name`: what the bytes should hold. */

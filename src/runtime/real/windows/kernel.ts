@@ -102,7 +102,8 @@ function loadKernel(): Kernel {
 
 function declareFunctions() {
   const koffi = loadKoffi();
-  const [kernel32, ntdll] = [koffi.load("kernel32.dll"), koffi.load("ntdll.dll")];
+  const kernel32 = koffi.load("kernel32.dll");
+  const ntdll = koffi.load("ntdll.dll");
   const declare = (prototype: string, library = kernel32): ((...args: unknown[]) => number) => library.func(prototype);
   return {
     openProcess: declare("intptr_t OpenProcess(uint32_t, int, uint32_t)"),

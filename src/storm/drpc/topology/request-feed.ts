@@ -79,7 +79,8 @@ export class RequestFeed {
           signal,
         });
         if (lastLogged !== "") runtime.log.info(`The DRPC server at ${where} answers again`);
-        [retryMs, lastLogged] = [firstRetryMs, ""];
+        retryMs = firstRetryMs;
+        lastLogged = "";
         await this.#serve(connection, signal);
       } catch (error) {
         if (signal.aborted) return;

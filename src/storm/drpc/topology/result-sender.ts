@@ -137,7 +137,8 @@ export class RemoteSender implements ResultSender {
   }
 
   #nextBatch(): PendingResult[] {
-    let [count, bytes] = [0, 0];
+    let count = 0;
+    let bytes = 0;
     for (const { result } of this.#waiting) {
       bytes += countBytes(result);
       if (count > 0 && (count === batchMax || bytes > this.#maxFrameBytes * batchShare)) break;

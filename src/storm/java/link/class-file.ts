@@ -35,7 +35,12 @@ export interface Instruction {
 
 /** The bytes of each constant behind its tag, by the tag. A text has its own length. */
 const constantBytes = [0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4, 4, 4, 0, 0, 3, 2, 4, 4, 2, 2];
-const [ldc, ldcWide, increment, tableSwitch, lookupSwitch, wide] = [18, 19, 132, 170, 171, 196];
+const ldc = 18;
+const ldcWide = 19;
+const increment = 132;
+const tableSwitch = 170;
+const lookupSwitch = 171;
+const wide = 196;
 /** The length of each instruction by its opcode, twenty in a row. 0: it varies. */
 const instructionBytes = [
   ...["11111111111111112323", "32222211111111111111", "11111111111111222221", "11111111111111111111"],
@@ -104,7 +109,8 @@ export class ClassFile {
   listInstructions({ codeAt }: Member): Instruction[] {
     if (codeAt === null) return [];
     const { bytes } = this;
-    const [start, instructions] = [codeAt + 8, [] as Instruction[]];
+    const start = codeAt + 8;
+    const instructions: Instruction[] = [];
     const end = start + bytes.readUInt32BE(codeAt + 4);
     for (let at = start; at < end; at += measureInstruction(bytes, start, at)) {
       const opcode = bytes.readUInt8(at);
@@ -127,7 +133,8 @@ export class ClassFile {
   }
 
   #readConstants(): void {
-    for (let [index, count] = [1, this.#next()]; index < count; index++) {
+    const count = this.#next();
+    for (let index = 1; index < count; index++) {
       const tag = this.bytes.readUInt8(this.#at);
       const length = tag === tags.utf8 ? 2 + this.bytes.readUInt16BE(this.#at + 1) : constantBytes[tag];
       if (!length) throw new RangeError(`a constant has the unknown tag ${tag}`);
@@ -138,14 +145,17 @@ export class ClassFile {
   }
 
   #readMember(): Member {
-    const [flags, name, descriptor] = [this.#next(), this.#getText(this.#next()), this.#getText(this.#next())];
+    const flags = this.#next();
+    const name = this.#getText(this.#next());
+    const descriptor = this.#getText(this.#next());
     return { flags, name, descriptor, codeAt: this.#findAttribute("Code") };
   }
 
   /** Reads a list of attributes, and returns where the content of this one begins. */
   #findAttribute(name: string): number | null {
     const starts = this.#readList(() => {
-      const [isWanted, start] = [this.#getText(this.#next()) === name, this.#at + 4];
+      const isWanted = this.#getText(this.#next()) === name;
+      const start = this.#at + 4;
       this.#at = start + this.bytes.readUInt32BE(this.#at);
       return isWanted ? start : null;
     });

@@ -25,7 +25,8 @@ export class ClassPath {
   readonly #hierarchies = new Map<string, readonly string[]>();
 
   constructor(storm: readonly JarFile[], jars: readonly JarFile[]) {
-    [this.#storm, this.#jars] = [storm, jars];
+    this.#storm = storm;
+    this.#jars = jars;
   }
 
   isInStorm(name: string): boolean {

@@ -27,7 +27,9 @@ const primitives: Readonly<Record<string, string>> = {
 /** Returns SL-JAR-LINK. */
 export function linkError(facts: LinkFacts, problems: readonly LinkProblem[]): StormLabError {
   const { stormVersion } = facts;
-  const [file, built, list] = [basename(facts.jar), formatBuiltFor(facts, problems), formatProblems(problems)];
+  const file = basename(facts.jar);
+  const built = formatBuiltFor(facts, problems);
+  const list = formatProblems(problems);
   const steps = join(
     [
       ...pickExamples(problems).map(advise),
@@ -49,7 +51,8 @@ export function linkError(facts: LinkFacts, problems: readonly LinkProblem[]): S
 
 /** For problems in code that may never run. */
 export function formatLinkWarning({ jar, stormVersion }: LinkFacts, problems: readonly LinkProblem[]): Text {
-  const [file, list] = [basename(jar), formatProblems(problems)];
+  const file = basename(jar);
+  const list = formatProblems(problems);
   return {
     en: `a part of ${file} may fail with Storm ${stormVersion}: ${list.en}. If it does, use its version for Storm ${stormVersion}`,
     zh: `${file} 的一部分在 Storm ${stormVersion} 上可能出错：${list.zh}。如果出错，请改用这部分适用于 Storm ${stormVersion} 的版本`,
@@ -57,7 +60,8 @@ export function formatLinkWarning({ jar, stormVersion }: LinkFacts, problems: re
 }
 
 export function formatBundledStormWarning({ jar, stormVersion }: LinkFacts): Text {
-  const [file, scope] = [basename(jar), "<scope>provided</scope>"];
+  const file = basename(jar);
+  const scope = "<scope>provided</scope>";
   return {
     en: `${file} contains Apache Storm itself, and Storm ${stormVersion} runs in its place. Write ${scope} for Storm in pom.xml`,
     zh: `${file} 里包含 Apache Storm 本身，实际运行的是 Storm ${stormVersion}。请在 pom.xml 里给 Storm 写上 ${scope}`,

@@ -82,7 +82,8 @@ function checkOverrides(classPath: ClassPath, { name: className }: ClassFile): L
         problems.push({ kind: "unimplemented", className, method: null, target });
     }
   // The new `start` has an empty default, so Java notices nothing.
-  const [before, now] = [hookStart("WorkerTopologyContext"), hookStart("WorkerUserContext")];
+  const before = hookStart("WorkerTopologyContext");
+  const now = hookStart("WorkerUserContext");
   if (
     parents.includes(workerHook) &&
     find(before) &&

@@ -197,7 +197,8 @@ export class JavaProgram {
     const { timers, clock, fs } = this.#options.runtime;
     // StormLabLocalMode.java makes this file before it ends a topology, and waits until it is gone.
     const countsFile = `${this.#folder}/counts`;
-    let [before, movedMs] = ["", clock.monotonicMs()];
+    let before = "";
+    let movedMs = clock.monotonicMs();
     /** The counts after the last ticks. If they change again, the bolts have got more, and need another tick. */
     let afterTicks = "";
     let hasJustTicked = false;
@@ -224,7 +225,10 @@ export class JavaProgram {
       const now = `${serializeCounts(isDraining ? withoutTicks : withoutTickEmits)} ${this.#startedTasks.size}`;
       if (hasJustTicked) afterTicks = now;
       if (hasJustTicked && !isDraining) before = now;
-      if (now !== before || counts === "" || !this.#hasReturned) [before, movedMs] = [now, clock.monotonicMs()];
+      if (now !== before || counts === "" || !this.#hasReturned) {
+        before = now;
+        movedMs = clock.monotonicMs();
+      }
       const isStarting = counted?.executors.some((task) => !this.#startedTasks.has(task)) === true;
       const settledMs = hasTuples(withoutTicks) ? idleMs : firstTupleMs;
       const idleTimeoutMs = isStarting || (counted?.pending ?? 0) > 0 ? pendingIdleMs : settledMs;

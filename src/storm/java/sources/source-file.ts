@@ -79,7 +79,9 @@ function readTypes(code: string) {
   const mains: string[] = [];
   /** The type of each open brace. Null: another block. */
   const open: (string | null)[] = [];
-  let [declared, publicType, isPublic] = [null as string | null, null as string | null, false];
+  let declared: string | null = null;
+  let publicType: string | null = null;
+  let isPublic = false;
   for (const { 0: token, groups = {} } of code.matchAll(structure)) {
     if (token === "public") isPublic = true;
     else if (groups.type !== undefined) {
@@ -91,7 +93,8 @@ function readTypes(code: string) {
     } else {
       if (token === "{") open.push(declared);
       if (token === "}") open.pop();
-      [declared, isPublic] = [null, false];
+      declared = null;
+      isPublic = false;
     }
   }
   return { types, publicType, mains: mains.sort((a, b) => a.split("$").length - b.split("$").length) };

@@ -41,9 +41,10 @@ export function planFromHandshake({ conf: handshakeConf, context }: Handshake, k
       return new StreamInfo(streams.length, id, streamId, fields, id === context.componentid && isDirect);
     });
     pushAll(streams, own);
+    const userKind = id === context.componentid ? kind : "rich-bolt";
     components.set(id, {
       id,
-      kind: isSystem ? "acker" : id === context.componentid ? kind : "rich-bolt",
+      kind: isSystem ? "acker" : userKind,
       conf,
       inputs: listInputs(context, id).map((input) => restore(id, input)),
       tasks: componentOfTask.flatMap((name, index) => (name === id ? [index + 1] : [])),

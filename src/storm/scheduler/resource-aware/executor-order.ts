@@ -3,6 +3,7 @@
  * ExecSorterByConnectionCount and ExecSorterByProximity, 2.8.
  */
 
+import { compareText } from "../../../platform/base/index.ts";
 import { isSystemId } from "../../topology/index.ts";
 import type { PlannedExecutor, PlannedTopology } from "../planned-topology.ts";
 
@@ -112,5 +113,5 @@ function getNeighbours({ parents, children }: Vertex): Set<Vertex> {
 }
 
 function compareById(a: Vertex, b: Vertex): number {
-  return a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
+  return compareText(a.id, b.id);
 }

@@ -106,7 +106,9 @@ function isBetter(a: ScoredGroup, b: ScoredGroup): boolean {
  * count against the node.
  */
 function computeShare(offer: Offer, overall: Offer, request: Request): { average: number; minimum: number } {
-  let [sum, count, minimum] = [0, 0, 1];
+  let sum = 0;
+  let count = 0;
+  let minimum = 1;
   const take = (here: number, all: number): void => {
     if (all === 0) return;
     sum += here / all;
@@ -128,7 +130,8 @@ function sumAvailable([first = "", ...others]: readonly string[], cluster: Clust
 
 function sumOffers(offers: readonly Offer[]): Offer {
   if (offers.some(({ generic }) => generic.size > 0)) return offers.reduce(addOffers);
-  let [memory, cpu] = [0, 0];
+  let memory = 0;
+  let cpu = 0;
   for (const offer of offers) {
     memory += offer.memory;
     cpu += offer.cpu;

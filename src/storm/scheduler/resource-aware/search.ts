@@ -86,7 +86,10 @@ export class Search {
         this.#add(slot, executor);
         this.#ackers.bind(slot, executor, (acker) => this.#canFit(slot, acker) && this.#add(slot, acker));
         this.#placed[this.#index++] = slot;
-        if (this.#index > this.#furthest) [this.#furthest, this.#visits] = [this.#index, 0];
+        if (this.#index > this.#furthest) {
+          this.#furthest = this.#index;
+          this.#visits = 0;
+        }
         return true;
       }
     }
@@ -202,7 +205,8 @@ class BoundAckers {
     const perWorker = conf["topology.ras.acker.executors.per.worker"];
     const apart = ["topology.ras.one.executor.per.worker", "topology.ras.one.component.per.worker"];
     this.#topology = topology;
-    this.#perWorker = apart.some((key) => conf[key] === true) ? 0 : typeof perWorker === "number" ? perWorker : 1;
+    if (apart.some((key) => conf[key] === true)) this.#perWorker = 0;
+    else this.#perWorker = typeof perWorker === "number" ? perWorker : 1;
     this.#free = [...ackers];
   }
 

@@ -69,7 +69,10 @@ export class Ring {
       const at = read & (this.#bytes.length - 1);
       const length = this.#heads[at / 4] as number;
       const frameLength = this.#heads[at / 4 + 1] as number;
-      if (frameLength !== continuationChunk) [this.#frame, this.#filled] = [Buffer.allocUnsafe(frameLength), 0];
+      if (frameLength !== continuationChunk) {
+        this.#frame = Buffer.allocUnsafe(frameLength);
+        this.#filled = 0;
+      }
       const frame = this.#frame;
       frame?.set(this.#bytes.subarray(at + headBytes, at + headBytes + length), this.#filled);
       Atomics.store(cells, readCell, read + computeChunkBytes(length));

@@ -6,7 +6,8 @@ import { listUserSources, type PackedCode } from "./pack.ts";
 /** Throws SL-CODE-ARCHIVE and SL-CODE-VERSION. */
 export async function readArchive(archive: Uint8Array<ArrayBuffer>): Promise<PackedCode> {
   const { unzip } = await import("./zip.ts");
-  const [manifestPath, codePrefix] = [`${resourcesFolder}/${manifestFile}`, `${resourcesFolder}/${codeFolder}/`];
+  const manifestPath = `${resourcesFolder}/${manifestFile}`;
+  const codePrefix = `${resourcesFolder}/${codeFolder}/`;
   const shouldExtract = (path: string) => path === manifestPath || path.startsWith(codePrefix);
   const files = unzip(archive, shouldExtract, { bytesMax: 2 * codeBytesMax, filesMax: codeFilesMax + 1 });
   const manifest = files.get(manifestPath);

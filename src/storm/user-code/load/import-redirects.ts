@@ -22,7 +22,8 @@ export function redirectImports(resources: string, imports: readonly RecordedImp
     resolve: (specifier, context, next) => {
       const require = context.conditions?.includes("require") === true;
       const target = targets.get(JSON.stringify([context.parentURL, specifier, require]));
-      return next(target === undefined ? specifier : require ? fileURLToPath(target) : target, context);
+      if (target === undefined) return next(specifier, context);
+      return next(require ? fileURLToPath(target) : target, context);
     },
   });
 }

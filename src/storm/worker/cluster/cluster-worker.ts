@@ -275,7 +275,9 @@ export class ClusterWorker {
       );
     }
     this.#worker?.setActive(false);
-    const delayMs = isNew ? unassignedMsMax : this.#heartbeats.isSupervisorUp ? leavingMsMax : 0;
+    let delayMs = 0;
+    if (isNew) delayMs = unassignedMsMax;
+    else if (this.#heartbeats.isSupervisorUp) delayMs = leavingMsMax;
     this.#leaving = this.#runtime.timers.after(delayMs, () => {
       this.#runtime.log.info(`The slot is not assigned to this worker: ${this.#name} ends`);
       this.#end.resolve();

@@ -12,7 +12,8 @@ export class FailingSpouts {
     return entries.map(([info, stats]) => {
       const { spout } = stats.specific;
       if (spout === undefined) return [info, stats];
-      const [acked, failed] = [sumAllTime(spout.acked), sumAllTime(spout.failed)];
+      const acked = sumAllTime(spout.acked);
+      const failed = sumAllTime(spout.failed);
       const last = this.#last.get(info.task_start) ?? { acked: 0, failed: 0, sinceMs: null };
       const sinceMs = acked > last.acked ? null : (last.sinceMs ?? (failed > last.failed ? nowMs : null));
       this.#last.set(info.task_start, { acked, failed, sinceMs });

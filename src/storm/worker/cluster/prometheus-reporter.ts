@@ -36,8 +36,12 @@ export async function serveMetrics(options: ReporterOptions): Promise<AsyncDispo
   let older = { atMs: runtime.clock.monotonicMs(), tasks: [] as readonly TaskCounters[] };
   let newer = older;
   const page = createMetricsPage(runtime, async () => {
-    const [now, atMs] = [await counters(), runtime.clock.monotonicMs()];
-    if (atMs - newer.atMs >= recentMs) [older, newer] = [newer, { atMs, tasks: now }];
+    const now = await counters();
+    const atMs = runtime.clock.monotonicMs();
+    if (atMs - newer.atMs >= recentMs) {
+      older = newer;
+      newer = { atMs, tasks: now };
+    }
     return buildTaskFamilies({
       worker,
       now,

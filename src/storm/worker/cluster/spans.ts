@@ -67,7 +67,8 @@ export class Spans {
     }
     const startMs = this.#rootedMs.get(root) ?? timeMs;
     this.#rootedMs.delete(root);
-    const outcome = step.step === "completed" ? "ack" : step.timedOut === true ? "timeout" : "fail";
+    let outcome = "ack";
+    if (step.step !== "completed") outcome = step.timedOut === true ? "timeout" : "fail";
     const latency = `,"attributes":[{"key":"storm.tuple.latency_ms","value":{"doubleValue":${timeMs - startMs}}}]`;
     const more = outcome === "ack" ? latency : latency + failure;
     this.#end(root, [deriveSpanId(root, 1), root], `${component} ${outcome}`, [startMs, timeMs], more);

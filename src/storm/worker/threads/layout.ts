@@ -7,8 +7,10 @@ const computingMsMin = 0.25;
 const evidenceMs = 20;
 /** Fewer calls than this must take ten times as long, since they load and compile code. */
 const callsMin = 4;
-/** When no time is left, `callsMin` calls of the first length are enough, or two of the second. */
-const [likelyMs, clearMs] = [0.75, 5];
+/** When no time is left, `callsMin` calls of this length are enough. */
+const likelyMs = 0.75;
+/** When no time is left, two calls of this length are enough. */
+const clearMs = 5;
 
 /** `timesMs`: the durations of a bolt's first calls. `isLast`: no more will be timed. Null: they do not tell yet. */
 export function isCpuBound(timesMs: readonly number[], isLast = false): boolean | null {

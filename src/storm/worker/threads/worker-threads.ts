@@ -223,7 +223,10 @@ export class WorkerThreads {
       pool.kill();
       return endpoint.close(0);
     }
-    [this.pool, this.#loading, this.#endpoint, inner.endpoint] = [pool, null, endpoint, endpoint];
+    this.pool = pool;
+    this.#loading = null;
+    this.#endpoint = endpoint;
+    inner.endpoint = endpoint;
     for (const { order } of plans) endpoint.connect(order.thread, formatRingAddress(order.thread));
     peers.bridge(inner);
     for (const executor of dealt.flat()) runner.release(executor);

@@ -59,7 +59,8 @@ export async function gradeSubmissions(
   const { fs } = runtime;
   const { lab, output, labHome, limits, language, signal } = options;
   const homework = await requireHomework(runtime, lab);
-  const [inputs, solution] = [await readInputs(fs, homework, "hidden"), await readSolution(fs, homework)];
+  const inputs = await readInputs(fs, homework, "hidden");
+  const solution = await readSolution(fs, homework);
   const submissions = await requireSubmissions(runtime, options, homework);
   const takesJava = homework.mainClass !== null;
   if (takesJava) await callbacks.installStorm();

@@ -24,7 +24,9 @@ export type Status =
 export function getStatus({ judgement }: Grade): Status {
   if (judgement === null) return "pending";
   const kind = judgement.failure?.kind;
-  if (kind !== undefined) return kind === "time" ? "timeout" : kind === "files" ? "unreadable" : kind;
+  if (kind === "time") return "timeout";
+  if (kind === "files") return "unreadable";
+  if (kind !== undefined) return kind;
   const verdicts = judgement.checks.map(({ verdict }) => verdict);
   if (verdicts.includes("unknown")) return "review";
   if (!verdicts.includes("fails")) return "passed";
@@ -35,7 +37,8 @@ export function getStatus({ judgement }: Grade): Status {
 export function getPoints({ checks }: Pick<Homework, "checks">, { judgement }: Grade) {
   const earned = checks.map(({ points }, index) => {
     const verdict = judgement?.checks[index]?.verdict ?? "unknown";
-    return verdict === "unknown" ? null : verdict === "holds" ? points : 0;
+    if (verdict === "unknown") return null;
+    return verdict === "holds" ? points : 0;
   });
   // Without rounding, 0.1 and 0.2 points would not be 0.3.
   const add = (all: readonly (number | null)[]) =>

@@ -14,7 +14,8 @@ export function snapshotHosts(cluster: SimulatedCluster, disturber: FaultInjecto
   return hosts.map((name) => {
     const role = cluster.getRole(name);
     const leads = leaders.includes(name) || serving.get(name)?.role?.mode === "leader";
-    const running = leads ? "leads" : role === "zookeeper" && !serving.has(name) ? "looking" : "runs";
+    const following = role === "zookeeper" && !serving.has(name) ? "looking" : "runs";
+    const running = leads ? "leads" : following;
     const daemon = { name, state: getState(cluster.findDaemon(name), running), topology: "" };
     const own = workers.filter(({ host }) => host === name).sort((a, b) => a.port - b.port);
     const ofWorkers = own.map(({ port, process, topologyId }) => ({
@@ -29,5 +30,6 @@ export function snapshotHosts(cluster: SimulatedCluster, disturber: FaultInjecto
 }
 
 function getState(process: SimulatedProcess | null, running: ProcessSnapshot["state"]): ProcessSnapshot["state"] {
-  return process === null ? "down" : process.stopped ? "paused" : running;
+  if (process === null) return "down";
+  return process.stopped ? "paused" : running;
 }

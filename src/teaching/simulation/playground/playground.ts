@@ -95,7 +95,8 @@ class PausedRun {
 
   takeSnapshot(): ClusterSnapshot {
     const { cluster, injector, observer, faultySinceMs } = this.#simulation;
-    const [messages, lines] = [[...this.#messages.values()], this.#lines];
+    const messages = [...this.#messages.values()];
+    const lines = this.#lines;
     this.#messages.clear();
     this.#lines = [];
     return {
@@ -117,7 +118,8 @@ class PausedRun {
   async #runUntil(isThere: () => boolean): Promise<void> {
     if (this.#report !== null) return;
     const { promise, resolve } = Promise.withResolvers<void>();
-    [this.#isAtTarget, this.#arrived] = [isThere, resolve];
+    this.#isAtTarget = isThere;
+    this.#arrived = resolve;
     this.#goOn();
     await Promise.race([promise, this.#ended]);
   }

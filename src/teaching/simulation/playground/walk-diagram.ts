@@ -28,8 +28,10 @@ function buildElectionDiagram({ servers, votes }: ElectionView, t: Translate<Ste
   const nodes = servers.map(({ name, standing, serves }): DiagramNode => {
     if (standing === null) return { name, state: t("down"), tone: "bad", lines: [] };
     const { state, vote, isAboutToDecide } = standing;
-    const remark = serves ? [t("serving")] : isAboutToDecide ? [t("decides")] : [];
-    const tone = state === "LEADING" ? "good" : state === "LOOKING" ? "warn" : "plain";
+    const remark: string[] = [];
+    if (serves) remark.push(t("serving"));
+    else if (isAboutToDecide) remark.push(t("decides"));
+    const tone = getServerTone(state);
     return { name, state, tone, lines: [...formatVote(vote), ...remark] };
   });
   return {
@@ -39,6 +41,11 @@ function buildElectionDiagram({ servers, votes }: ElectionView, t: Translate<Ste
       tone: isCut ? "bad" : "plain",
     })),
   };
+}
+
+function getServerTone(state: string): DiagramNode["tone"] {
+  if (state === "LEADING") return "good";
+  return state === "LOOKING" ? "warn" : "plain";
 }
 
 function buildAckDiagram(
@@ -81,10 +88,15 @@ function buildAckDiagram(
     tree: tree.map(({ id, values, depth, state }, index) => ({
       title: `${formatIds(id)}  ${values.replace(/^\[(.*)\]$/, "$1")}`,
       lines: [id, t(state)],
-      tone: state === "acked" ? "good" : state === "failed" ? "bad" : "warn",
+      tone: getTupleTone(state),
       parent: tree.findLastIndex((other, at) => at < index && other.depth < depth),
     })),
   };
+}
+
+function getTupleTone(state: string): DiagramNode["tone"] {
+  if (state === "acked") return "good";
+  return state === "failed" ? "bad" : "warn";
 }
 
 /** Only the oldest message between two boxes can arrive next. The others are counted. */

@@ -65,7 +65,8 @@ const kinds: Readonly<Record<string, Message["kind"]>> = {
 /** The acker's answers to the spout use streams of the same names. */
 export function createMessage(streamId: string, isAnswer: boolean, fields: Omit<Message, "kind">): Message {
   const kind = kinds[streamId] ?? "tuple";
-  return { ...fields, kind: !isAnswer ? kind : kind === "ack" ? "complete" : "failed" };
+  if (!isAnswer) return { ...fields, kind };
+  return { ...fields, kind: kind === "ack" ? "complete" : "failed" };
 }
 
 /** Returns the tree that was begun last. */

@@ -119,16 +119,25 @@ export class JavaRun {
 
   async #watch(signal: AbortSignal): Promise<RunRecord["ending"]> {
     const { messageTimeoutMs, hasSteadySpouts, flow } = this.#options;
-    let [activity, activeMs, wasIdle] = ["", this.#now(), false];
+    let activity = "";
+    let activeMs = this.#now();
+    let wasIdle = false;
     for (;;) {
       const statuses = await this.#probe(signal);
-      const [nowMs, isStarting] = [this.#now(), this.#slots.some(({ isReady }) => !isReady)];
+      const nowMs = this.#now();
+      const isStarting = this.#slots.some(({ isReady }) => !isReady);
       if (isStarting && nowMs - this.#startedMs > startMsMax) throw workerLateError(startMsMax);
-      if (isStarting) [wasIdle, activity] = [false, ""];
-      else if (this.#isExhausted()) return "unfinished";
+      if (isStarting) {
+        wasIdle = false;
+        activity = "";
+      } else if (this.#isExhausted()) return "unfinished";
       if (statuses === null) continue;
       const current = statuses.map((status) => status.activity).join();
-      if (current !== activity) [activity, activeMs, wasIdle] = [current, nowMs, false];
+      if (current !== activity) {
+        activity = current;
+        activeMs = nowMs;
+        wasIdle = false;
+      }
       // A tuple may have passed between two workers' answers. Then the next round differs.
       const isIdle = statuses.every((status) => status.isIdle);
       const isCertain = isIdle && wasIdle;

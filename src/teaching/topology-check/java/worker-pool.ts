@@ -58,7 +58,9 @@ export class WorkerPool implements AsyncDisposable {
   }
 
   constructor(options: PoolOptions, agent: AgentJars, env: Readonly<Record<string, string>>) {
-    [this.#options, this.#agent, this.#env] = [options, agent, env];
+    this.#options = options;
+    this.#agent = agent;
+    this.#env = env;
   }
 
   /** Starts the user's `main`. */

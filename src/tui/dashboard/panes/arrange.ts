@@ -88,8 +88,10 @@ function arrangeOverview(context: ArrangeContext, topology: TopologySummary | nu
   const events = createEventsPane(model, t);
   const isOnly = model.snapshot.topologies.length === 1;
   const isWide = width >= wideMin;
-  const lastRows = isOnly ? eventRowsMin : isWide ? Math.max(list.rows, eventRowsMin) : list.rows + eventRowsMin;
-  const last = isOnly ? events : isWide ? placeSideBySide([list.pane, events]) : stack(list, events);
+  const rowsWithList = isWide ? Math.max(list.rows, eventRowsMin) : list.rows + eventRowsMin;
+  const lastRows = isOnly ? eventRowsMin : rowsWithList;
+  let last = events;
+  if (!isOnly) last = isWide ? placeSideBySide([list.pane, events]) : stack(list, events);
   const rowsMax = height - nodes.rows - lastRows;
   const graph = topology && createPreview(context, isOnly ? { ...topology, facts: slots } : topology, rowsMax);
   if (topology === null || graph === null) return stack(nodes, list, events);

@@ -45,7 +45,8 @@ export function createCurvePane(
     footer: legend.length === 0 ? [] : [span(legend.join("  "), "bad")],
   };
   return createPane(options, (width, height) => {
-    const [columns, rows] = [width - scaleWidth - 1, height - 1];
+    const columns = width - scaleWidth - 1;
+    const rows = height - 1;
     if (columns < 1 || rows < 1) return [];
     // A point tells of the time before it.
     const shown = Array.from({ length: columns }, (_, x) => {
@@ -57,7 +58,8 @@ export function createCurvePane(
     const canvas = new Canvas(width, height);
     for (const [y, line] of renderArea(shown, top, rows, styles[measure]).entries()) canvas.write(0, y, ...line);
     canvas.write(0, rows, span("0".padStart(scaleWidth - 1)), span(`└${"─".repeat(columns)}`, "frame"));
-    const [past, now] = [` ${t("minutesAgo", { minutes })} `, ` ${t("now")} `];
+    const past = ` ${t("minutesAgo", { minutes })} `;
+    const now = ` ${t("now")} `;
     if (displayWidth(past + now) < columns) {
       canvas.write(scaleWidth, rows, span(past));
       canvas.write(width - displayWidth(now), rows, span(now));

@@ -21,7 +21,8 @@ type Edge = StreamSummary & { readonly width: number };
 
 /** A dot moves by one cell in this time. */
 export const dotStepMs = 250;
-const [fullBoxRows, smallBoxRows] = [5, 3];
+const fullBoxRows = 5;
+const smallBoxRows = 3;
 const nameWidthMax = 24;
 /** The width of `12.3k/s` and one more. The boxes must not move when a rate changes. */
 const rateWidth = 8;
@@ -53,11 +54,9 @@ export function createGraphPane(
   const full = place(fullBoxRows);
   const { layout, boxRows, rows, isWhole } = full.isWhole ? full : place(smallBoxRows);
   const chosenId = selection?.ids[selection.chosen];
-  const footer = !isWhole
-    ? [span(t(selection === undefined ? "graphPart" : "graphPartMoves"), "warn")]
-    : boxRows === fullBoxRows
-      ? [span("█░", "good"), span(` ${t("gaugeLegend")}`)]
-      : [];
+  const legend = boxRows === fullBoxRows ? [span("█░", "good"), span(` ${t("gaugeLegend")}`)] : [];
+  const partKey = selection === undefined ? "graphPart" : "graphPartMoves";
+  const footer = isWhole ? legend : [span(t(partKey), "warn")];
   const pane = createPane({ title: topology.title, note: topology.facts, footer }, (columns, height) => {
     const box = layout.boxes.find(({ id }) => id === chosenId);
     const left = findOffset(layout.width, columns, box === undefined ? 0 : box.x + box.width / 2);
@@ -106,7 +105,8 @@ function drawBox(
   { type, style }: ComponentSummary,
   { text, row, isChosen }: { readonly text: readonly Line[]; readonly row: number; readonly isChosen: boolean },
 ): void {
-  const [across = "", down = "", ...corners] = isChosen ? "═║╔╗╚╝" : type === "spout" ? "─│╭╮╰╯" : "─│┌┐└┘";
+  const thinBorder = type === "spout" ? "─│╭╮╰╯" : "─│┌┐└┘";
+  const [across = "", down = "", ...corners] = isChosen ? "═║╔╗╚╝" : thinBorder;
   const inner = width - frameSize;
   const above = Math.floor((height - frameSize - text.length) / 2);
   const inside = Array.from({ length: height - frameSize }, (_, index): Line => {
@@ -123,7 +123,10 @@ function drawBox(
     canvas.write(x, y + index, ...line.map((each) => (row < 0 ? each : { ...each, press: `row ${row}` })));
 }
 
-const [up, right, down, left] = [1, 2, 4, 8];
+const up = 1;
+const right = 2;
+const down = 4;
+const left = 8;
 /** The index is the sum of the directions in which a line leaves the cell. */
 const junctions = " │─└││┌├─┘─┴┐┤┬┼";
 
@@ -156,7 +159,8 @@ function drawLane(canvas: Canvas, wires: readonly Wire<Edge>[]): void {
   const [first] = wires;
   if (first === undefined) return;
   const ends = new Set(wires.map(({ end }) => end.y));
-  const [top, bottom] = [Math.min(first.start.y, ...ends), Math.max(first.start.y, ...ends)];
+  const top = Math.min(first.start.y, ...ends);
+  const bottom = Math.max(first.start.y, ...ends);
   for (let y = top; y <= bottom; y++) {
     const vertical = (y > top ? up : 0) + (y < bottom ? down : 0);
     const horizontal = (y === first.start.y ? left : 0) + (ends.has(y) ? right : 0);

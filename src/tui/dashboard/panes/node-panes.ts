@@ -78,7 +78,10 @@ function renderSlots(model: ClusterModel, { host = "", cells }: Row, width: numb
 }
 
 function renderShortSlot(text: string): Span[] {
-  return text === ""
-    ? []
-    : [span(" "), span(text, text.startsWith("■") ? "goodField" : text.startsWith("✗") ? "badField" : "plain")];
+  return text === "" ? [] : [span(" "), span(text, getMarkStyle(text))];
+}
+
+function getMarkStyle(text: string): "goodField" | "badField" | "plain" {
+  if (text.startsWith("■")) return "goodField";
+  return text.startsWith("✗") ? "badField" : "plain";
 }

@@ -100,7 +100,8 @@ interface TimelineProps {
 
 /** Tab stops once at the timeline. The arrow keys then choose a line, beginning with the last one, and Enter goes back to it. */
 function onTimelineKey(event: KeyboardEvent): void {
-  const [log, line] = [event.currentTarget as HTMLElement, event.target as HTMLElement];
+  const log = event.currentTarget as HTMLElement;
+  const line = event.target as HTMLElement;
   if (event.key === "Enter" && line !== log) line.click();
   if (event.key !== "ArrowUp" && event.key !== "ArrowDown") return;
   event.preventDefault();

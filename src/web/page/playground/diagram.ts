@@ -61,7 +61,8 @@ export function renderDiagram(
 
 /** Each level of the tree is a row. */
 export function renderTupleTree(tree: readonly DiagramTuple[], t: PlaygroundTranslator): View {
-  const [width, rowHeight] = [400, 130];
+  const width = 400;
+  const rowHeight = 130;
   const getDepth = (index: number): number => (index < 0 ? -1 : getDepth(tree[index]?.parent ?? -1) + 1);
   const depths = tree.map((_, index) => getDepth(index));
   const centres = depths.map((depth, index): Point => {
@@ -91,10 +92,13 @@ function findEnds(
   [width, height]: Size,
   offset: number,
 ): [Point, Point] {
-  const [[fromX, fromY], [toX, toY]] = [getPlace(from), getPlace(to)];
+  const [fromX, fromY] = getPlace(from);
+  const [toX, toY] = getPlace(to);
   const length = Math.hypot(toX - fromX, toY - fromY);
-  const [alongX, alongY] = [(toX - fromX) / length, (toY - fromY) / length];
-  const [sideX, sideY] = [-alongY * offset, alongX * offset];
+  const alongX = (toX - fromX) / length;
+  const alongY = (toY - fromY) / length;
+  const sideX = -alongY * offset;
+  const sideY = alongX * offset;
   const leave = (x: number, y: number, sign: number): Point => {
     const getRoom = (half: number, side: number, along: number) =>
       (half + 4 - side * Math.sign(along)) / Math.abs(along);
@@ -130,7 +134,8 @@ function renderMessage(
   // A letter is about this wide. The text is not measured, since it is not yet on the page.
   const width = Math.max(...lines.map(displayWidth)) * 8.2 + 24;
   const height = lines.length * lineHeight + 4;
-  const [cornerX, cornerY] = [x + width / 2 + 6, y - height / 2 + 4];
+  const cornerX = x + width / 2 + 6;
+  const cornerY = y - height / 2 + 4;
   return h(
     "g",
     { class: onClick === null ? "message" : "message ready", "data-way": `${from} ${to}`, onClick },

@@ -30,7 +30,9 @@ function renderHost({ name, processes, cutFrom }: HostSnapshot, props: HostsProp
   const { hosts, t } = props;
   const alone = hosts.filter((host) => host.cutFrom.length === hosts.length - 1).map((host) => host.name);
   const links = cutFrom.filter((other) => !alone.includes(other));
-  const cut = alone.includes(name) ? t("cutOff") : links.length > 0 ? t("cutFrom", { hosts: links.join(", ") }) : "";
+  let cut = "";
+  if (alone.includes(name)) cut = t("cutOff");
+  else if (links.length > 0) cut = t("cutFrom", { hosts: links.join(", ") });
   return h(
     "div",
     { class: cut === "" ? "host" : "host cut", "data-host": name, key: name },

@@ -60,7 +60,8 @@ function renderNewRunForm(
     event.preventDefault();
     const values = new FormData(event.currentTarget as HTMLFormElement);
     const isRandom = values.has("isRandom");
-    const [seed, nodes] = [Number(values.get("seed")), Number(values.get("nodes"))];
+    const seed = Number(values.get("seed"));
+    const nodes = Number(values.get("nodes"));
     begin({
       scene: route.scene,
       seed,

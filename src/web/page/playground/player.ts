@@ -31,7 +31,9 @@ export class Player {
   #waiting = 0;
 
   constructor(route: PlaygroundRoute, language: Language, changed: () => void) {
-    [this.#route, this.#language, this.#changed] = [route, language, changed];
+    this.#route = route;
+    this.#language = language;
+    this.#changed = changed;
     this.isPlaying = route.atMs === null;
     this.#open(route.atMs ?? 0);
     this.#frame = requestAnimationFrame(this.#onFrame);
@@ -92,8 +94,10 @@ export class Player {
     this.#waiting++;
     void this.#world.request(order).then((answer) => {
       this.#waiting--;
-      if ("texts" in answer) [this.failure, this.isPlaying] = [answer.texts, false];
-      else this.#show(answer.snapshot, order.order === "open");
+      if ("texts" in answer) {
+        this.failure = answer.texts;
+        this.isPlaying = false;
+      } else this.#show(answer.snapshot, order.order === "open");
       this.#changed();
     });
   }

@@ -47,8 +47,12 @@ export class Traffic {
   measure(): void {
     const canvas = this.#canvas;
     const box = canvas.getBoundingClientRect();
-    const [width, height] = [Math.round(box.width), Math.round(box.height)];
-    if (canvas.width !== width || canvas.height !== height) [canvas.width, canvas.height] = [width, height];
+    const width = Math.round(box.width);
+    const height = Math.round(box.height);
+    if (canvas.width !== width || canvas.height !== height) {
+      canvas.width = width;
+      canvas.height = height;
+    }
     for (const host of canvas.parentElement?.querySelectorAll<HTMLElement>("[data-host]") ?? []) {
       const { x, y, width, height } = host.getBoundingClientRect();
       this.#positions.set(host.dataset.host ?? "", { x: x - box.x + width / 2, y: y - box.y + height / 2 });
@@ -67,11 +71,13 @@ export class Traffic {
     const pen = this.#canvas.getContext("2d");
     if (pen === null) return;
     pen.clearRect(0, 0, this.#canvas.width, this.#canvas.height);
-    [pen.strokeStyle, pen.lineWidth] = [this.#colours.cut, 3];
+    pen.strokeStyle = this.#colours.cut;
+    pen.lineWidth = 3;
     pen.setLineDash([8, 8]);
     pen.beginPath();
     for (const [from, to] of this.#cuts) {
-      const [a, b] = [this.#positions.get(from), this.#positions.get(to)];
+      const a = this.#positions.get(from);
+      const b = this.#positions.get(to);
       if (a === undefined || b === undefined) continue;
       pen.moveTo(a.x, a.y);
       pen.quadraticCurveTo(...computeControlPoint(a, b), b.x, b.y);
@@ -79,7 +85,8 @@ export class Traffic {
     pen.stroke();
     this.#dots = this.#dots.filter(({ sinceMs }) => nowMs - sinceMs < flightMs);
     for (const { from, to, sinceMs } of this.#dots) {
-      const [a, b] = [this.#positions.get(from), this.#positions.get(to)];
+      const a = this.#positions.get(from);
+      const b = this.#positions.get(to);
       if (a === undefined || b === undefined) continue;
       const [x, y] = computeControlPoint(a, b);
       const share = Math.max(0, nowMs - sinceMs) / flightMs;

@@ -91,16 +91,17 @@ const nimbusList = memo(({ t }: TranslatedProps) => {
         { key: `${host}:${port}` },
         h("code", { title: `${host}:${port}` }, `${t.formatAddress(host)}:${port}`),
         " ",
-        status === "Leader"
-          ? renderBadge("good", t("leads"))
-          : status === "Offline"
-            ? renderBadge("bad", t("offline"))
-            : renderBadge("idle", t("ready")),
+        renderNimbusBadge(t, status),
         h("span", { class: "note" }, ` ${translateDuration(nimbusUpTime, t.language)}`),
       ),
     ),
   );
 });
+
+function renderNimbusBadge(t: Translate, status: UiNimbus["status"]): View {
+  if (status === "Leader") return renderBadge("good", t("leads"));
+  return status === "Offline" ? renderBadge("bad", t("offline")) : renderBadge("idle", t("ready"));
+}
 
 const ensemble = memo(({ t }: TranslatedProps) => {
   const members = useQuery<{ members: readonly UiMember[] }>("storm-lab/ensemble", everyMs).value?.members ?? [];
@@ -113,16 +114,19 @@ const ensemble = memo(({ t }: TranslatedProps) => {
         { key: server },
         h("code", null, server),
         " ",
-        mode === "leader" || mode === "standalone"
-          ? renderBadge("good", mode === "standalone" ? t(mode) : mode)
-          : mode === "follower" || mode === "observer"
-            ? renderBadge("idle", mode)
-            : renderBadge("bad", t("offline")),
+        renderMemberBadge(t, mode),
         zxid === null ? null : h("span", { class: "note" }, ` zxid ${zxid}`),
       ),
     ),
   );
 });
+
+function renderMemberBadge(t: Translate, mode: UiMember["mode"]): View {
+  if (mode === "leader") return renderBadge("good", mode);
+  if (mode === "standalone") return renderBadge("good", t(mode));
+  if (mode === "follower" || mode === "observer") return renderBadge("idle", mode);
+  return renderBadge("bad", t("offline"));
+}
 
 const topologyTable = memo(({ t }: TranslatedProps) => {
   const [filter, setFilter] = useState("");

@@ -115,12 +115,11 @@ function renderNode(t: Translate, { id, type, x, y }: LayoutNode, page: UiTopolo
   const capacity = Number(bolt?.capacity ?? 0);
   const level = numbers?.lastError ? "bad" : getCapacityLevel(capacity);
   const { executors = 0, tasks = 0 } = numbers ?? {};
-  const below =
-    bolt === undefined
-      ? numbers === undefined
-        ? ""
-        : t("nodeLatency", { ms: Number((numbers as UiSpoutNumbers).completeLatency).toFixed(1) })
-      : `${marks[getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: capacity.toFixed(2) })}`;
+  let below = "";
+  if (bolt !== undefined)
+    below = `${marks[getCapacityLevel(capacity)]} ${t("nodeCapacity", { capacity: capacity.toFixed(2) })}`;
+  else if (numbers !== undefined)
+    below = t("nodeLatency", { ms: Number((numbers as UiSpoutNumbers).completeLatency).toFixed(1) });
   const name = numbers?.lastError ? `${errorMark} ${id}` : id;
   const label = t("nodeLabel", { type, id, executors, tasks, capacity: capacity.toFixed(2) });
   const renderLine = (dy: number, kind: string, text: string) =>
@@ -154,5 +153,6 @@ const marks: Readonly<Record<Level, string>> = { good: "○", warn: "◐", bad: 
 
 /** Above one half, the bolt needs attention. Near 1, it slows down the whole topology. */
 function getCapacityLevel(capacity: number): Level {
-  return capacity >= 0.8 ? "bad" : capacity >= 0.5 ? "warn" : "good";
+  if (capacity >= 0.8) return "bad";
+  return capacity >= 0.5 ? "warn" : "good";
 }

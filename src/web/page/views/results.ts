@@ -41,7 +41,9 @@ function renderNote(text: string, command: string | undefined): View {
 
 function renderResult(t: Translate, { name, text, total, size, isCut, head, rows }: UiResultTable): View {
   const values = { total: total ?? "", count: count(size), shown: rows.length };
-  const key = total !== null ? (isCut ? "resultTotalCut" : "resultTotal") : size > rows.length ? "resultRows" : null;
+  const totalKey = isCut ? "resultTotalCut" : "resultTotal";
+  const rowsKey = size > rows.length ? "resultRows" : null;
+  const key = total === null ? rowsKey : totalKey;
   const caption = h(
     "figcaption",
     null,

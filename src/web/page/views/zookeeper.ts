@@ -19,15 +19,15 @@ const firingsMax = 20;
 
 export function ZooKeeperView({ t, path }: { readonly t: Translate; readonly path: string }): View {
   const { znode, firings } = useZnode(t, path);
+  const renderContent = () => {
+    if (znode === undefined) return renderLoading(t, null);
+    return znode === null ? h("p", { class: "note" }, t("noZnode")) : renderZnode(t, znode);
+  };
   return h(
     "div",
     null,
     h("h2", { class: "title" }, ...renderBreadcrumbs(path)),
-    znode === undefined
-      ? renderLoading(t, null)
-      : znode === null
-        ? h("p", { class: "note" }, t("noZnode"))
-        : renderZnode(t, znode),
+    renderContent(),
     renderHeading(t("watches")),
     firings.length === 0
       ? h("p", { class: "note" }, t("noWatchFired"))

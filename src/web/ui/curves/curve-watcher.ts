@@ -93,6 +93,6 @@ function toMark({ atMs, event, status, place, component, error }: UiClusterEvent
   if (event === "worker-ended") return { atMs, kind: "worker-ended", text: `${place?.host}:${place?.port}` };
   if (event === "error") return { atMs, kind: "error", text: `${component}: ${error}` };
   if (event !== "topology-status") return null;
-  const kind = status === "REBALANCING" ? "rebalance" : status === "KILLED" ? "kill" : null;
-  return kind === null ? null : { atMs, kind, text: "" };
+  if (status === "REBALANCING") return { atMs, kind: "rebalance", text: "" };
+  return status === "KILLED" ? { atMs, kind: "kill", text: "" } : null;
 }

@@ -1,5 +1,5 @@
 /** Finds the events between two pictures of a cluster. This code is pure. */
-import { pushAll } from "../../../platform/base/index.ts";
+import { compareText, pushAll } from "../../../platform/base/index.ts";
 import type { UiAddress } from "../../../storm/client/index.ts";
 import type { ClusterSnapshot, TopologySnapshot, WorkerSnapshot } from "./cluster-snapshot.ts";
 import type { NewEvent } from "./event-log.ts";
@@ -94,5 +94,5 @@ function toAddress({ host, port }: UiAddress): UiAddress {
 }
 
 function compareAddresses(a: UiAddress, b: UiAddress): number {
-  return a.host < b.host ? -1 : a.host > b.host ? 1 : a.port - b.port;
+  return compareText(a.host, b.host) || a.port - b.port;
 }

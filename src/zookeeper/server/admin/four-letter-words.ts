@@ -44,7 +44,7 @@ const words: ReadonlyMap<string, (server: ZooKeeperServer) => WordResponse> = ne
   ],
   ["gtmk", (server) => String(server.traceMask)],
   ["hash", (server) => runIfServing(server, () => "\n")],
-  ["isro", (server) => (isServing(server) ? (server.role?.mode === "read-only" ? "ro" : "rw") : "null")],
+  ["isro", (server) => describeWritability(server)],
   ["mntr", (server) => runIfServing(server, () => renderMonitor(server))],
   ["ruok", () => "imok"],
   ["srst", (server) => runIfServing(server, () => resetStats(server))],
@@ -55,6 +55,12 @@ const words: ReadonlyMap<string, (server: ZooKeeperServer) => WordResponse> = ne
   ["wchp", (server) => runIfServing(server, () => renderWatchesByPath(server))],
   ["wchs", (server) => runIfServing(server, () => watchCounts(server))],
 ]);
+
+/** Returns the answer to `isro`. */
+function describeWritability(server: Parameters<typeof isServing>[0]): string {
+  if (!isServing(server)) return "null";
+  return server.role?.mode === "read-only" ? "ro" : "rw";
+}
 
 const wordsByNumber = new Map([...words.keys()].map((word) => [Buffer.from(word, "latin1").readInt32BE(0), word]));
 

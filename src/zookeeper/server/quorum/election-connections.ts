@@ -303,7 +303,8 @@ export class ElectionConnections {
         if (peer.link !== socket) return;
         peer.link = null;
         if (this.#closed) return;
-        const [sid, me] = [peer.sid, this.#ensemble.myId];
+        const sid = peer.sid;
+        const me = this.#ensemble.myId;
         const reason = error === undefined ? {} : { error: error.message };
         this.#runtime.log.warn(`Connection broken for id ${sid}, my id = ${me}`, reason);
         this.#runtime.log.warn(`Interrupting SendWorker thread from RecvWorker. sid: ${sid}. myId: ${me}`);

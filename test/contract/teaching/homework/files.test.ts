@@ -126,10 +126,8 @@ describe("a lab's folder", () => {
   });
 
   it("keeps its number, and spoils no other lab when it breaks", async () => {
-    const [first, second] = [
-      await write(labFiles),
-      await write({ ...labFiles, "lab.yaml": yaml.replace("sums", "more") }),
-    ];
+    const first = await write(labFiles);
+    const second = await write({ ...labFiles, "lab.yaml": yaml.replace("sums", "more") });
     const catalog = await openCatalog("numbers");
     for (const folder of [first, second, first]) await catalog.add(await catalog.resolve(folder));
     await fs.remove(`${first}/lab.yaml`);

@@ -45,7 +45,8 @@ describe("local state", () => {
 
   it("shows each new version to a reader that polls", async () => {
     const disk = new Disk(3);
-    const [writer, reader] = [disk.open().state, disk.open().state];
+    const writer = disk.open().state;
+    const reader = disk.open().state;
     for (const supervisor_id of ["first", "second"]) {
       await disk.finish(writer.put("supervisor-id", LSSupervisorId, { supervisor_id }));
       for (let poll = 0; poll < 2; poll++)

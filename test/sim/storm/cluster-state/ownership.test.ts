@@ -90,7 +90,8 @@ describe("cluster state with ACLs", () => {
       await fixture.finish(Promise.all([state.admit(admission), state.admit(admission)]));
       return connectAs(login);
     };
-    const [first, second] = [await start("a-1-9", "spout-lines"), await start("b-2-9", "spout-new")];
+    const first = await start("a-1-9", "spout-lines");
+    const second = await start("b-2-9", "spout-new");
     for (const path of ["/storm/workerbeats/a-1-9/s1", "/storm/errors/a-1-9/x", "/transactional/lines/user/1"]) {
       await fixture.assertRefused(second.create(path), `another topology creates ${path}`);
       await fixture.finish(first.create(path));

@@ -117,7 +117,10 @@ function createClientProgram(world: SimulatedWorld, name: string, watch: Watch) 
     const callAgain = async (): Promise<void> => {
       for (;;) {
         const kind = runtime.random.below(40);
-        const args = `${name}/${++number}${kind < 4 ? failing : kind === 4 ? silent : ""}`;
+        let ending = "";
+        if (kind < 4) ending = failing;
+        else if (kind === 4) ending = silent;
+        const args = `${name}/${++number}${ending}`;
         const beganMs = world.nowMs;
         waiting.add(args);
         await executeAndRecord(client, args, watch);

@@ -65,7 +65,8 @@ for (const kind of ["ours", "stock"] as const) {
     it("answers the calls of several servers", async () => {
       const { topology, createClient, all, fetchCount } = createFixture(kind);
       topology(() => buildUniqueWords().createRemoteTopology());
-      const [one, two] = [createClient("one"), createClient("two")];
+      const one = createClient("one");
+      const two = createClient("two");
       const calls = Array.from({ length: 200 }, (_, size) => {
         const text = Array.from({ length: size }, (_, each) => `w${each}`).join(" ");
         return (size % 2 === 0 ? one : two).execute("unique-words", text);

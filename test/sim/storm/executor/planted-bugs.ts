@@ -85,7 +85,8 @@ function dropTuples(inner: Method<ExecutorQueue, "push">): Method<ExecutorQueue,
 function withoutChildren(inner: Method<TaskOutputs, "emitAnchored">): Method<TaskOutputs, "emitAnchored"> {
   return function (out, values, anchor) {
     const { root } = anchor;
-    const [hi, lo] = [root?.xorHi ?? 0, root?.xorLo ?? 0];
+    const hi = root?.xorHi ?? 0;
+    const lo = root?.xorLo ?? 0;
     const tasks = inner.call(this, out, values, anchor);
     if (root !== null) Object.assign(root, { xorHi: hi, xorLo: lo });
     return tasks;

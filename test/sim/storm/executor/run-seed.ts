@@ -75,7 +75,8 @@ function scheduleFaults(world: SimulatedWorld, coordinator: Coordinator, workers
     });
   }
   if (random.chance(0.3)) {
-    const [from, to] = [coordinator.getHost(random.below(workers)), coordinator.getHost(random.below(workers))];
+    const from = coordinator.getHost(random.below(workers));
+    const to = coordinator.getHost(random.below(workers));
     const startMs = random.below(faultyMs / 2);
     world.at(startMs, () => world.partition([from], [to], { oneWay: random.chance(0.3) }));
     world.at(startMs + random.below(faultyMs / 2), () => world.heal());

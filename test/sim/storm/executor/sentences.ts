@@ -122,7 +122,8 @@ export class Sentences {
       if (end === null && livingLives.has(life)) this.violations.push(`emission ${number} of ${life} was forgotten`);
     }
     if (this.duplicates > 0) this.violations.push(`${this.duplicates} words were executed twice in one emission`);
-    const [truth, counted] = [new Map<string, number>(), new Map<string, number>()];
+    const truth = new Map<string, number>();
+    const counted = new Map<string, number>();
     const emits = new Map<number, number>();
     for (const { sentence, words, counted: positions } of this.emissions) {
       emits.set(sentence, (emits.get(sentence) ?? 0) + 1);

@@ -10,7 +10,9 @@ const smoke = { smoke: 200 };
 
 describe("a word count whose workers are killed", () => {
   it("acks every fully processed sentence, fails and replays the rest, and loses none", async () => {
-    let [runs, deaths, replays] = [0, 0, 0];
+    let runs = 0;
+    let deaths = 0;
+    let replays = 0;
     for (const seed of generateSeeds(smoke)) {
       runs++;
       const result = await runSeed(seed);

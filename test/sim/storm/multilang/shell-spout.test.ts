@@ -29,7 +29,8 @@ function createNumberProgram(
   return (runtime) =>
     new Promise((resolve) => {
       const pipe = runtime.processes.openStdio();
-      const [reader, writer] = [jsonCodec.createReader(), jsonCodec.createWriter()];
+      const reader = jsonCodec.createReader();
+      const writer = jsonCodec.createWriter();
       let isGreeted = false;
       let waiting = 0;
       const send = (message: unknown): void => {

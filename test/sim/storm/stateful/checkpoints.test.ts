@@ -55,7 +55,9 @@ const plantedBugs = [
 
 describe("states whose workers are killed", () => {
   it("have every acked item, and none more often than it was emitted", async () => {
-    let [runs, deaths, replays] = [0, 0, 0];
+    let runs = 0;
+    let deaths = 0;
+    let replays = 0;
     for (const seed of generateSeeds({ smoke: 30 })) {
       const result = await runCounted(seed, planKills(seed));
       assert.deepEqual(result.violations, [], `npm run sim -- --seed ${seed} sim/stateful`);

@@ -82,7 +82,8 @@ class Working {
       return made;
     });
     const work = bolt(() => {
-      let [done, taskId] = [0, 0];
+      let done = 0;
+      let taskId = 0;
       return {
         declares: ["value"],
         prepare: async (_out, context) => {

@@ -18,7 +18,12 @@ describe("a cluster under faults", () => {
   it("holds every invariant, and converges in time after the faults end", async (context) => {
     const print = (line: string) => process.stderr.write(`${line}\n`);
     const faults = new Map<string, number>();
-    let [runs, largest, worstMs, killed, writes, leaders] = [0, 0, 0, 0, 0, 0];
+    let runs = 0;
+    let largest = 0;
+    let worstMs = 0;
+    let killed = 0;
+    let writes = 0;
+    let leaders = 0;
     for (const seed of generateSeeds({ smoke: smokeSeeds })) {
       const report = await runSeed(seed, replayed ? print : undefined);
       const broken = report.checks.filter(({ holds }) => !holds).map(({ check }) => check);
@@ -31,7 +36,10 @@ describe("a cluster under faults", () => {
       for (const check of report.checks) {
         if (check.check === "converged") worstMs = Math.max(worstMs, check.tookMs);
         if (check.check === "killed-is-killed") killed += check.topologies;
-        if (check.check === "one-writer") [writes, leaders] = [writes + check.writes, leaders + check.leaders];
+        if (check.check === "one-writer") {
+          writes = writes + check.writes;
+          leaders = leaders + check.leaders;
+        }
       }
     }
     const kinds = [...faults].sort().map(([kind, count]) => `${count} ${kind}`);

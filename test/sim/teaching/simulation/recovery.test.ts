@@ -17,7 +17,8 @@ describe("a cluster that has not run for a while", () => {
       const running = await startWordCount(seed);
       const { world, cluster } = running;
       const listPids = () => cluster.workers.map(({ process }) => process.pid);
-      const [before, processes] = [listPids(), world.processes];
+      const before = listPids();
+      const processes = world.processes;
       for (const { pid } of processes) world.pause(pid);
       await world.run({ forMs: 180_000 });
       // The daemons wake first, so they judge before any worker has sent a heartbeat.

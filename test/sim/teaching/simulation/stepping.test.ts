@@ -70,7 +70,8 @@ describe("a step-by-step election", () => {
   });
 
   it("never has two leaders with a quorum, and replays identically for the same choices", async () => {
-    let [lost, reasons] = [0, 0];
+    let lost = 0;
+    let reasons = 0;
     for (const seed of generateSeeds({ smoke: 5 })) {
       const random = new SeededRandom(seed, "hand");
       const walk = await startElection(seed);

@@ -95,7 +95,8 @@ describe("KafkaSpout, with a fake Kafka", () => {
   });
 
   it("replays a failing record 12 times in 15 s, like storm-kafka-client 2.8.3, and completes after its ack", async () => {
-    let [emits, isBroken] = [0, true];
+    let emits = 0;
+    let isBroken = true;
     const { cluster, values, running } = await begin(
       new Topic(createRecords([0], "a")),
       1,

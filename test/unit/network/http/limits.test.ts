@@ -69,7 +69,8 @@ const get = (path: string) => `GET ${path} HTTP/1.1\r\nHost: server\r\n\r\n`;
 
 it("at the connection limit, the most idle connection is closed for a new one, with a warning", async () => {
   const harness = await Harness.create({ connectionsMax: 3 });
-  const [stream, idle] = [await harness.connect(get("/stream")), await harness.connect()];
+  const stream = await harness.connect(get("/stream"));
+  const idle = await harness.connect();
   await harness.world.run({ forMs: 30_000 });
   const recent = await harness.connect(get("/"));
   await harness.waitForResponse(recent, /0 bytes/);

@@ -81,7 +81,8 @@ describe("bundle export and import", () => {
     await using test = await setUp();
     const { directory, context } = test;
     const installation = { ...test.installation, system: "win32-x64" };
-    const [file, folder] = [directory.join("lab.zip"), directory.join("unpacked")];
+    const file = directory.join("lab.zip");
+    const folder = directory.join("unpacked");
     await exportBundle(context, installation, { ...test.options, file });
     await importBundle(context, installation, { file, folder });
     const expected = [...Object.keys(installed), "SHA256SUMS", "storm-lab.cmd"];

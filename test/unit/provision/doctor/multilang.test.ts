@@ -36,7 +36,10 @@ const goodBolt: Script = {
 };
 /** This spout does not know tuples. */
 const goodSpout: Script = {
-  respond: ({ command }) => (command === undefined ? 1 : command === "next" ? emit({ id: 0 }) + sync : sync),
+  respond: ({ command }) => {
+    if (command === undefined) return 1;
+    return command === "next" ? emit({ id: 0 }) + sync : sync;
+  },
 };
 const onTuple = (text: string | number): Script => ({
   respond: ({ stream }) => (stream === "__heartbeat" ? sync : text),

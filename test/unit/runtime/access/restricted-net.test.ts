@@ -145,7 +145,8 @@ describe("a listener with an allow list", () => {
     const explainRefusal: ListenOptions["explainRefusal"] = (request, refusal) =>
       request.length < 4 ? null : Buffer.from(describeRefusal(refusal).en);
     const { open, advance } = await createMachine([], { service: "nimbus", explainRefusal });
-    const [client, silent] = [open("::ffff:10.0.0.9"), open("10.0.0.9")];
+    const client = open("::ffff:10.0.0.9");
+    const silent = open("10.0.0.9");
     await advance(0);
     for (const part of ["ru", "ok"]) client.handlers?.data(Buffer.from(part));
     assert.match(client.sent, /storm-lab allow 10\.0\.0\.9 --service nimbus --cluster blue$/);

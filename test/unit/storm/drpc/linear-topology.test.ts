@@ -60,7 +60,8 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
   it("rejects only the call that failed", async () => {
     const { cluster, drpc, submit, call } = createFixture();
     await submit(buildExclamation());
-    const [failed, fine] = [drpc.execute("exclamation", "fail"), drpc.execute("exclamation", "fine")];
+    const failed = drpc.execute("exclamation", "fail");
+    const fine = drpc.execute("exclamation", "fine");
     await assert.rejects(cluster.finish(failed, "it fails"), { message: "Request failed" });
     assert.equal(await cluster.finish(fine, "it answers"), "fine!");
     assert.equal(await call("exclamation"), "!");
@@ -170,7 +171,8 @@ class NotingBolt extends ExclaimBolt {
   }
 
   override execute(tuple: Tuple, collector: Parameters<ExclaimBolt["execute"]>[1]): void {
-    const [id, name] = [tuple.getValue(0), tuple.getString(1)];
+    const id = tuple.getValue(0);
+    const name = tuple.getString(1);
     this.order.push(name);
     const count = (this.counts.get(id) ?? 0) + 1;
     this.counts.set(id, count);

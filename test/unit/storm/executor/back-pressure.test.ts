@@ -136,7 +136,8 @@ describe("back-pressure", () => {
   it("does not deadlock a cycle of bolts", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
-    let [next, done] = [0, 0];
+    let next = 0;
+    let done = 0;
     builder.setSpout(
       "s",
       spout({
@@ -164,7 +165,8 @@ describe("back-pressure", () => {
   it("does not deadlock a bolt that subscribes to itself", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
-    let [emitted, done] = [false, 0];
+    let emitted = false;
+    let done = 0;
     builder.setSpout(
       "s",
       spout({
@@ -193,7 +195,8 @@ describe("back-pressure", () => {
   it("does not block acks: a full spout queue or acker queue never stops a bolt", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
-    let [next, acked] = [0, 0];
+    let next = 0;
+    let acked = 0;
     builder.setSpout(
       "s",
       spout({

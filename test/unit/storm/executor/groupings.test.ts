@@ -66,10 +66,8 @@ describe("fields grouping", () => {
         assert.equal(route.pick([word, "other", number]), index);
       }),
     );
-    const [byOne, byOther] = [
-      new FieldsRoute(createTargets(1000), [0, 1]),
-      new FieldsRoute(createTargets(1000), [1, 0]),
-    ];
+    const byOne = new FieldsRoute(createTargets(1000), [0, 1]);
+    const byOther = new FieldsRoute(createTargets(1000), [1, 0]);
     assert.notEqual(byOne.pick(["a", "b"]), byOther.pick(["a", "b"]));
   });
 });

@@ -97,7 +97,9 @@ describe("latency statistics", () => {
 
   it("merge to the same result as one recorder of all samples", () => {
     const all = [5, 80, 80, 3000, 1, 0, 999_999_999];
-    const [one, first, second] = [new InputStats().execute, new InputStats().execute, new InputStats().execute];
+    const one = new InputStats().execute;
+    const first = new InputStats().execute;
+    const second = new InputStats().execute;
     for (const [index, us] of all.entries()) {
       one.record(us);
       (index % 2 === 0 ? first : second).record(us);

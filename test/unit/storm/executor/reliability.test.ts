@@ -59,7 +59,9 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
   it("a tuple whose tree is incomplete fails after 1 to 2 message timeouts", async () => {
     for (const startMs of [0, 1500, 2900]) {
       const cluster = new VirtualCluster();
-      let [emitMs, failMs, calls] = [0, 0, 0];
+      let emitMs = 0;
+      let failMs = 0;
+      let calls = 0;
       const source = spout({
         declares: ["v"],
         nextTuple: (out) => {

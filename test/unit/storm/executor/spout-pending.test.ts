@@ -97,7 +97,8 @@ describe("exhausted()", () => {
 
   it("is cancelled when the spout emits again, or when one of its tuples fails", async () => {
     const cluster = new VirtualCluster();
-    let [calls, failed] = [0, false];
+    let calls = 0;
+    let failed = false;
     const source = spout({
       declares: ["v"],
       nextTuple: (out) => {

@@ -46,10 +46,8 @@ describe("LocalCluster (Storm, Local mode)", () => {
   it("runs several topologies at once, and refuses a name while it is in use", async () => {
     const cluster = new VirtualCluster();
     const records = [new ListRecord(), new ListRecord()];
-    const [one, two] = [
-      await cluster.submit(buildCounting(records[0]), {}, "one"),
-      await cluster.submit(buildCounting(records[1], 50), {}, "two"),
-    ];
+    const one = await cluster.submit(buildCounting(records[0]), {}, "one");
+    const two = await cluster.submit(buildCounting(records[1], 50), {}, "two");
     await assert.rejects(cluster.submit(buildCounting(), {}, "one"), withCode("SL-TOPOLOGY-EXISTS"));
     await cluster.finish(Promise.all([one.waitForCompletion(), two.waitForCompletion()]), "both end");
     assert.deepEqual(

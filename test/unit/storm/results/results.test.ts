@@ -50,7 +50,8 @@ describe("published values", () => {
   });
 
   it("are read for a limited share of the time, however often somebody asks", async () => {
-    let [nowMs, reads] = [0, 0];
+    let nowMs = 0;
+    let reads = 0;
     const clock = { monotonicMs: () => nowMs } as Parameters<typeof throttle>[0]["clock"];
     const read = throttle({ clock }, 0.1, async () => {
       nowMs += 100;

@@ -9,7 +9,9 @@ import {
 } from "../../../../src/storm/scheduler/index.ts";
 import { noAssignments, supervisor, topology } from "./clusters.ts";
 
-const [s1, s2, s3] = [supervisor("s1", 2), supervisor("s2", 2), supervisor("s3", 2)];
+const s1 = supervisor("s1", 2);
+const s2 = supervisor("s2", 2);
+const s3 = supervisor("s3", 2);
 const storm = readBlacklistRules({});
 
 /** Returns the avoided supervisors after each round. */
@@ -35,7 +37,8 @@ describe("the rules of the blacklist", () => {
 
 describe("the blacklist", () => {
   it("releases the only host that a topology may use, although other hosts have free slots", () => {
-    const [gone, all] = [cluster(s1, s3), cluster(s1, s2, s3)];
+    const gone = cluster(s1, s3);
+    const all = cluster(s1, s2, s3);
     const withClosedNodes = (closedNodes: ReadonlySet<string>) => ({
       ...all,
       topologies: [topology("t", 1, [1], { closedNodes })],

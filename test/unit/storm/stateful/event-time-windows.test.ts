@@ -13,7 +13,8 @@ const createTumbling = () => new Join().withTumblingWindow(Duration.seconds(5)).
 describe("event-time windows", () => {
   it("order tuples by timestamp, and emit late ones on a separate, type-checked stream", async () => {
     const cluster = new VirtualCluster();
-    const [seen, late] = [new Seen(), new Seen()];
+    const seen = new Seen();
+    const late = new Seen();
     const builder = new TopologyBuilder();
     builder.setSpout("readings", createSlowSpout(cluster, createReadings(1, 4, 3, 8, 2, 12, 6, 10, 17, 1), fields));
     const join = createTumbling().withLag(Duration.seconds(6)).withLateTupleStream("late");

@@ -80,7 +80,8 @@ describe("the generations of a state", () => {
   it("keep a late worker of the replaced topology out of the fresh state, also within one second", async () => {
     for (const before of [0, 5000]) {
       const store = new MemoryStore();
-      const [old, fresh] = [createContext(10, before), createContext(10, 10_500)];
+      const old = createContext(10, before);
+      const fresh = createContext(10, 10_500);
       await put(store, old, "old");
       assert.equal(await get(store, fresh), undefined);
       await put(store, fresh, "new");

@@ -16,7 +16,8 @@ describe("the windows of statistics", () => {
       fc.property(steps, fc.integer({ min: 1, max: 60 }), (history, scale) => {
         const windows = new SnapshotWindows<number>({ startMs: 0, buckets });
         const events: { atMs: number; counted: number }[] = [];
-        let [nowMs, total] = [0, 0];
+        let nowMs = 0;
+        let total = 0;
         for (const { ms, counted } of history) {
           // Some steps are longer, so that whole windows pass within one test.
           nowMs += events.length % 7 === 0 ? ms * scale : ms;

@@ -11,7 +11,8 @@ it("the class server marks a student as silent until a request with that student
   const runLesson = async (): Promise<void> => {
     const store = await ClassStore.create(runtime, "/class", 7800);
     const answer = createClassHandler(runtime, store, { whileServed: new AbortController().signal });
-    const [anna, bob] = ["00112233445566aa", "00112233445566bb"];
+    const anna = "00112233445566aa";
+    const bob = "00112233445566bb";
     const send = (id: string, question: object) =>
       answer(new TextEncoder().encode(JSON.stringify({ v: 1, id, key: "secret", ...question })), "10.0.0.2");
     const sync = { ask: "events", nowMs: runtime.clock.nowMs(), log: "a", from: 0, events: [], note: 0 };

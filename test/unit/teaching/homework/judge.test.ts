@@ -91,7 +91,8 @@ describe("a grade", () => {
 
   it("shows a student's words as text, in pages and in a spreadsheet", async () => {
     const graded = await grade([printReport(7, "hhfh", "<b>bold\u001b")], '=1+"<b>');
-    const [page, table] = [renderStudentPage(context, graded), renderTablePage(context, [graded], { en: "", zh: "" })];
+    const page = renderStudentPage(context, graded);
+    const table = renderTablePage(context, [graded], { en: "", zh: "" });
     assert.match(page, /<svg .*&#60;b&#62;bold\\x1b/s);
     assert.doesNotMatch(`${page}${table}`, /<b>/);
     assert.match(table, /href="students\/%3D1%2B%22%3Cb%3E\.html"/);

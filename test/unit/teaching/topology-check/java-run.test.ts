@@ -12,7 +12,8 @@ function createWorker(commands: string[]): JavaProcess {
     exited: new Promise(() => {}),
     kill: async () => {},
     send: (line: string) => {
-      const [pending, isClosed] = [Number(!commands.includes("expire")), commands.includes("close")];
+      const pending = Number(!commands.includes("expire"));
+      const isClosed = commands.includes("close");
       const flags = { isSpout: true, isInternal: false, hasThreads: false, hasTicks: false, isBlocked: false };
       const tasks = [{ id: 1, component: "orders", pending, held: 0, isClosed, ...flags }];
       if (line.startsWith("{")) worker.onMessage({ type: "ready", tasks: [] });

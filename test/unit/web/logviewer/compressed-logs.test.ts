@@ -75,7 +75,8 @@ describe("a compressed log", () => {
 
   it("gives the same reads at any offset, and the same search results, as a plain one", async () => {
     await using directory = await createTemporaryDirectory();
-    const [plain, packed] = [directory.join("worker.log.1"), directory.join("worker.log.1.gz")];
+    const plain = directory.join("worker.log.1");
+    const packed = directory.join("worker.log.1.gz");
     const range = fc.tuple(fc.nat(700_000), fc.nat(70_000));
     await fc.assert(
       fc.asyncProperty(

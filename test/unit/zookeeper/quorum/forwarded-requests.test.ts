@@ -34,7 +34,8 @@ const closing: Txn = { kind: "closeSession", type: opCode.closeSession, paths: [
 describe("the requests that a learner has forwarded", () => {
   it("are matched to transactions in order, by session and cxid", () => {
     const forwarded = new ForwardedRequests(1000);
-    const [first, second] = [request(1), request(2)];
+    const first = request(1);
+    const second = request(2);
     forwarded.add(first, 10);
     forwarded.add(second, 10);
     assert.equal(forwarded.take(createProposal(11, 9)), null);
@@ -67,7 +68,8 @@ describe("the requests that a learner has forwarded", () => {
 
   it("do not match the session's expiry, whose cxid is 0 like that of a first request", () => {
     const forwarded = new ForwardedRequests(1000);
-    const [write, close] = [request(0), request(0, opCode.closeSession)];
+    const write = request(0);
+    const close = request(0, opCode.closeSession);
     forwarded.add(write, 0);
     assert.equal(forwarded.take(createProposal(1, 0, closing)), null);
     assert.equal(forwarded.take(createProposal(2, 0)), write);

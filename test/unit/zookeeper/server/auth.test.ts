@@ -77,10 +77,8 @@ describe("an ACL", () => {
   });
 
   it("is deduplicated in order, and rejected if it is invalid", () => {
-    const [a, b] = [
-      { perms: 1, scheme: "world", id: "anyone" },
-      { perms: 2, scheme: "ip", id: "10.0.0.1" },
-    ];
+    const a = { perms: 1, scheme: "world", id: "anyone" };
+    const b = { perms: 2, scheme: "ip", id: "10.0.0.1" };
     assert.deepEqual(fixupAcl([a, b, { ...a }], []), [a, b]);
     assert.equal(fixupAcl(null, []), null);
     assert.equal(fixupAcl([{ perms: 1, scheme: "world", id: "somebody" }], []), null);

@@ -188,7 +188,8 @@ describe("delete", () => {
 describe("sessions", () => {
   it("that are closing, unknown or moved have their requests rejected", () => {
     const world = new WorldClient();
-    const [here, there] = [{}, {}];
+    const here = {};
+    const there = {};
     assert.equal(getError(world.create("/a", {}, { owner: here })), errorCode.ok);
     assert.equal(getError(world.create("/b", {}, { owner: there })), errorCode.sessionMoved);
     world.prepare(opCode.closeSession, Buffer.alloc(0));

@@ -69,7 +69,8 @@ describe("session expiry", () => {
 
 describe("a session's owner", () => {
   it("is the first server that uses it, until the session moves", () => {
-    const [one, other] = [{}, {}];
+    const one = {};
+    const other = {};
     const tracker = new SessionTracker(1000, 0);
     tracker.track(1n, 5000, 0);
     assert.equal(tracker.check(1n, one), errorCode.ok);

@@ -41,7 +41,9 @@ export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: T
     const isAnswer = kind === "complete" || kind === "failed";
     const what = kind === "tuple" ? text : t(kindKeys[kind]);
     const behind = messages.filter((other) => other.from === from && other.to === to).length - 1;
-    const remark = of !== root ? t("givenUp") : isAnswer ? "" : `= ${sum(xor)}`;
+    let remark = "";
+    if (of !== root) remark = t("givenUp");
+    else if (!isAnswer) remark = `= ${sum(xor)}`;
     return [
       String(index + 1),
       `${from} → ${to}`,
@@ -54,7 +56,8 @@ export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: T
   const title = t(coming.length === 0 ? "nothingOnTheWay" : "onTheWay");
   const knownAt = tuples.length;
   const comingAt = knownAt + known.length;
-  const [above, between] = [lines.slice(0, knownAt), lines.slice(knownAt, comingAt)];
+  const above = lines.slice(0, knownAt);
+  const between = lines.slice(knownAt, comingAt);
   return [headLine, ...above, "", ...between, "", title, ...lines.slice(comingAt)];
 }
 

@@ -12,7 +12,9 @@ export function renderElection({ servers, votes }: ElectionView, t: Translate<St
   const head = ["", t("server"), t("state"), t("votesFor"), t("epoch"), t("zxid"), t("round"), ""];
   const own: Row[] = servers.map(({ name, standing, serves }) => {
     if (standing === null) return ["", name, t("down"), "", "", "", "", ""];
-    const remark = serves ? t("serving") : standing.isAboutToDecide ? t("decides") : "";
+    let remark = "";
+    if (serves) remark = t("serving");
+    else if (standing.isAboutToDecide) remark = t("decides");
     return ["", name, standing.state, ...formatVoteCells(standing.vote), remark];
   });
   const waiting = votes.filter(({ from, to }, index) => index === findFirstIndex(votes, from, to));
@@ -20,7 +22,9 @@ export function renderElection({ servers, votes }: ElectionView, t: Translate<St
   const coming: Row[] = waiting.map((each) => {
     const { from, to, state, vote, isCut } = each;
     const behind = votes.filter((other) => other.from === from && other.to === to).length - 1;
-    const remark = isCut ? t("isCut") : behind > 0 ? t("behind", { count: behind }) : "";
+    let remark = "";
+    if (isCut) remark = t("isCut");
+    else if (behind > 0) remark = t("behind", { count: behind });
     return [numbers.get(each) ?? "", `${from} → ${to}`, state, ...formatVoteCells(vote), remark];
   });
   const [headLine = "", ...lines] = formatLeftTable([head, ...own, ...coming]);
