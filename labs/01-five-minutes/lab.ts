@@ -18,7 +18,7 @@ export const fiveMinutes: ClusterLab = {
     {
       id: "up",
       kind: "do",
-      check: isUp,
+      check: checkClusterUp,
       proof: { starter: [["stop", "supervisor"]], fails: /^0 supervisors/, solution: [["start"]] },
     },
     {
@@ -32,13 +32,13 @@ export const fiveMinutes: ClusterLab = {
       id: "kill",
       kind: "break",
       baseline: ({ cluster }) => listWorkerSlots(cluster),
-      check: isKilled,
+      check: checkWorkersKilled,
       proof: { fails: /^no worker has ended/, solution: [["fault", "kill", "worker"]] },
     },
     {
       id: "return",
       kind: "observe",
-      check: isBack,
+      check: checkWorkersBack,
       reveals: "guess",
       proof: {
         starter: [
@@ -52,13 +52,13 @@ export const fiveMinutes: ClusterLab = {
     {
       id: "tidy",
       kind: "do",
-      check: isGone,
+      check: checkTopologyGone,
       proof: { fails: /^five-minutes is ACTIVE/, solution: [["kill", topology, "-w", "0"]] },
     },
   ],
 };
 
-async function isUp({ cluster }: CheckContext): Promise<Evidence> {
+async function checkClusterUp({ cluster }: CheckContext): Promise<Evidence> {
   const { ui } = cluster;
   const [{ members }, { nimbuses }, { supervisors }] = await Promise.all([
     ui.get("storm-lab/ensemble"),
@@ -115,7 +115,7 @@ function getKilledWorkers(baselines: CheckContext["baselines"]): readonly Worker
   return (baselines.get("kill") ?? []) as readonly WorkerSlot[];
 }
 
-async function isKilled({ cluster, baselines }: CheckContext): Promise<Evidence> {
+async function checkWorkersKilled({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const before = getKilledWorkers(baselines).map(({ pid }) => pid);
   const now = (await listWorkerSlots(cluster)).map(({ pid }) => pid);
   const ended = before.filter((pid) => !now.includes(pid));
@@ -135,7 +135,7 @@ async function isKilled({ cluster, baselines }: CheckContext): Promise<Evidence>
 }
 
 /** Choice 2: the workers were started again in the same places. Choice 3: in other places. */
-async function isBack({ cluster, baselines }: CheckContext): Promise<Evidence> {
+async function checkWorkersBack({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const before = getKilledWorkers(baselines);
   const now = await listWorkerSlots(cluster);
   const fresh = now.filter(({ pid }) => before.every((worker) => worker.pid !== pid));
@@ -154,7 +154,7 @@ async function isBack({ cluster, baselines }: CheckContext): Promise<Evidence> {
   };
 }
 
-async function isGone({ cluster }: CheckContext): Promise<Evidence> {
+async function checkTopologyGone({ cluster }: CheckContext): Promise<Evidence> {
   const running = await cluster.findTopology(topology);
   return {
     met: running === null,

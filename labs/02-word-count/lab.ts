@@ -79,7 +79,7 @@ export const wordCountTraps: ClusterLab = {
     {
       id: "acked",
       kind: "do",
-      check: isAcked,
+      check: checkAllAcked,
       proof: {
         starter: again,
         fails: /^0 of 8 lines acked/,
@@ -221,7 +221,7 @@ async function checkFieldsGrouping(context: CheckContext): Promise<Evidence> {
   };
 }
 
-async function isAcked(context: CheckContext): Promise<Evidence> {
+async function checkAllAcked(context: CheckContext): Promise<Evidence> {
   const { lines } = await countText(context);
   const expected = {
     en: `${lines} of ${lines} lines acked with their words, none failed`,

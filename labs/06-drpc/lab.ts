@@ -54,7 +54,7 @@ export const functionCalls: ClusterLab = {
     {
       id: "parts",
       kind: "do",
-      check: isShared,
+      check: checkShared,
       reveals: "guess-parts",
       proof: {
         starter: ["starter", ["submit", "reach-topology.ts"]],
@@ -131,7 +131,7 @@ async function countFollowersByTask({ cluster }: CheckContext): Promise<readonly
   return tasks.filter(({ componentId }) => componentId === uniquer).map(({ executed }) => executed);
 }
 
-async function isShared(context: CheckContext): Promise<Evidence> {
+async function checkShared(context: CheckContext): Promise<Evidence> {
   const expected = { en: "reach was called, and several tasks have counted", zh: "调用了 reach，有多个 task 参与计数" };
   const where = "storm-lab list   storm-lab open";
   const counted = await countFollowersByTask(context);

@@ -5,14 +5,14 @@ import { checkTakeover } from "./election.ts";
 import { mistakes } from "./mistakes.ts";
 import { checkImok, checkNode, checkStandalone, isRefused, readNodeBaseline } from "./one-server.ts";
 import {
-  areWritten,
+  checkConfigsWritten,
   checkFollower,
   checkLeader,
   checkStillWrites,
   checkWaitsAlone,
-  isBack,
-  isCopied,
-  isLost,
+  checkMajorityBack,
+  checkNodeCopied,
+  checkMajorityLost,
   readEnsemble,
   readEnsembleNode,
 } from "./three-servers.ts";
@@ -79,7 +79,7 @@ export const zooKeeperLab: FolderLab = {
     {
       id: "files",
       kind: "do",
-      check: areWritten,
+      check: checkConfigsWritten,
       proof: {
         starter: [{ stop: "one" }, { write: "8003/zoo.cfg", text: "dataDirr=./zk-data/8003/data\n" }],
         fails: /^\d+\/zoo.cfg, line 1: "dataDirr" is not a key of ZooKeeper/,
@@ -113,7 +113,7 @@ export const zooKeeperLab: FolderLab = {
     {
       id: "copies",
       kind: "do",
-      check: isCopied,
+      check: checkNodeCopied,
       proof: {
         fails: /^there is no node \/lab/,
         solution: [["zk", "create", "/lab", "three servers", "--server", "127.0.0.1:2181"]],
@@ -134,14 +134,14 @@ export const zooKeeperLab: FolderLab = {
       id: "lose-two",
       kind: "break",
       baseline: readEnsembleNode,
-      check: isLost,
+      check: checkMajorityLost,
       reveals: "guess-lost",
       proof: { fails: /^server 1 follows, 2 is silent, 3 leads/, solution: [{ stop: "8003" }] },
     },
     {
       id: "back",
       kind: "do",
-      check: isBack,
+      check: checkMajorityBack,
       proof: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
     },
     {

@@ -7,7 +7,7 @@ import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerSt
 
 const node = "/lab";
 
-export async function areWritten(context: FolderCheckContext): Promise<Evidence> {
+export async function checkConfigsWritten(context: FolderCheckContext): Promise<Evidence> {
   const found = await readServerConfigs(context);
   const wrong = findMistake(found);
   const ports = found.flatMap((server) => ("id" in server ? [server.clientPort] : []));
@@ -36,18 +36,18 @@ export async function areWritten(context: FolderCheckContext): Promise<Evidence>
 }
 
 export function checkWaitsAlone(context: FolderCheckContext): Promise<Evidence> {
-  return isAlone(context, {
+  return checkAlone(context, {
     en: "one server that runs, the others not yet",
     zh: "只有一个服务器在运行，其他的还没启动",
   });
 }
 
-export function isLost(context: FolderCheckContext): Promise<Evidence> {
-  return isAlone(context, { en: "one server is left, and serves nobody", zh: "只剩一个服务器，而且不再提供服务" });
+export function checkMajorityLost(context: FolderCheckContext): Promise<Evidence> {
+  return checkAlone(context, { en: "one server is left, and serves nobody", zh: "只剩一个服务器，而且不再提供服务" });
 }
 
 /** One server runs, and serves nobody. */
-async function isAlone(context: FolderCheckContext, expected: Evidence["expected"]): Promise<Evidence> {
+async function checkAlone(context: FolderCheckContext, expected: Evidence["expected"]): Promise<Evidence> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const running = statuses.filter(({ mode }) => mode !== "silent");
   const met = running.length === 1 && running[0]?.mode === "waits";
@@ -77,7 +77,7 @@ export async function checkFollower(context: FolderCheckContext): Promise<Eviden
   };
 }
 
-export async function isCopied(context: FolderCheckContext): Promise<Evidence> {
+export async function checkNodeCopied(context: FolderCheckContext): Promise<Evidence> {
   const { runtime } = context;
   const answers = (await fetchStatuses(runtime, await readValidConfigs(context))).filter(isServing);
   const texts = await Promise.all(answers.map(({ port }) => readNode(runtime, port, node)));
@@ -134,7 +134,7 @@ export async function checkStillWrites(context: FolderCheckContext): Promise<Evi
   };
 }
 
-export async function isBack(context: FolderCheckContext): Promise<Evidence> {
+export async function checkMajorityBack(context: FolderCheckContext): Promise<Evidence> {
   const { statuses, ...observation } = await observeEnsemble(context);
   const text = await readEnsembleNode(context);
   const before = context.baselines.get("lose-two") ?? null;

@@ -118,7 +118,7 @@ async function checkStillCounting(
   };
 }
 
-export async function isKnownAgain({ cluster, baselines }: CheckContext): Promise<Evidence> {
+export async function checkKnownAgain({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const rows = await cluster.listProcesses();
   const expected = { en: "nimbus leads again, and knows words", zh: "nimbus 重新当选 leader，并且认得 words" };
   const where = "storm-lab list";
@@ -146,7 +146,7 @@ export async function isKnownAgain({ cluster, baselines }: CheckContext): Promis
 }
 
 /** Nothing may be left where no supervisor runs, and everything must run elsewhere. */
-export async function isMoved({ cluster, baselines }: CheckContext): Promise<Evidence> {
+export async function checkWorkersMoved({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const rows = await cluster.listProcesses();
   const orphaned = listDeadSupervisors(rows).map(({ node }) => node);
   const workers = filterWorkers(rows);

@@ -5,7 +5,7 @@ import { createMissingFileEvidence, walkIn } from "./replay.ts";
 /** Choice 3: the acker's value became 0 when it received an ack. */
 const zeroOnAckChoice = "3";
 
-export async function isAcked(context: FolderCheckContext): Promise<Evidence> {
+export async function checkAcked(context: FolderCheckContext): Promise<Evidence> {
   const file = "ack.steps";
   const where = "storm-lab simulate --step ack --steps ack.steps";
   const expected = { en: "the spout's ack() is called, its fail() is not", zh: "spout 的 ack() 被调用，fail() 没有" };
@@ -24,7 +24,7 @@ export async function isAcked(context: FolderCheckContext): Promise<Evidence> {
 }
 
 /** An ack was lost, not a word, so every word is counted again. */
-export async function isTwice(context: FolderCheckContext): Promise<Evidence> {
+export async function checkCountedTwice(context: FolderCheckContext): Promise<Evidence> {
   const file = "lost.steps";
   const where = "storm-lab simulate --step ack --steps lost.steps";
   const expected = {

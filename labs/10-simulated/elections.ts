@@ -5,11 +5,11 @@ import { createMissingFileEvidence, walkIn } from "./replay.ts";
 const all = 3;
 const majority = 2;
 
-export function isElected(context: FolderCheckContext): Promise<Evidence> {
+export function checkElected(context: FolderCheckContext): Promise<Evidence> {
   return checkLeader(context, "election.steps", all, null);
 }
 
-export function isUpset(context: FolderCheckContext): Promise<Evidence> {
+export function checkUpset(context: FolderCheckContext): Promise<Evidence> {
   return checkLeader(context, "upset.steps", majority, "zk1");
 }
 

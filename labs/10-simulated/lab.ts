@@ -1,9 +1,9 @@
 /** Lab 10: an election and an ack, step by step, and simulated clusters that repeat from their seeds. */
 import type { Action, FolderLab } from "storm-lab/lab";
-import { isAcked, isTwice } from "./acks.ts";
-import { isElected, isUpset } from "./elections.ts";
+import { checkAcked, checkCountedTwice } from "./acks.ts";
+import { checkElected, checkUpset } from "./elections.ts";
 import { mistakes } from "./mistakes.ts";
-import { isFound, isReplayed } from "./runs.ts";
+import { checkTakeoverFound, checkReplayed } from "./runs.ts";
 
 export const simulated: FolderLab = {
   id: "simulated",
@@ -16,21 +16,21 @@ export const simulated: FolderLab = {
     {
       id: "elect",
       kind: "do",
-      check: isElected,
+      check: checkElected,
       reveals: "candidates",
       proof: { starter: [beginWalk("election", "election.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
     },
     {
       id: "upset",
       kind: "break",
-      check: isUpset,
+      check: checkUpset,
       proof: { starter: [beginWalk("election", "upset.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
     },
     { id: "ledger", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "ack",
       kind: "do",
-      check: isAcked,
+      check: checkAcked,
       reveals: "ledger",
       proof: { starter: [beginWalk("ack", "ack.steps")], fails: /^calls of ack\(\): 0/, solution: ["solution"] },
     },
@@ -38,14 +38,14 @@ export const simulated: FolderLab = {
     {
       id: "lose",
       kind: "break",
-      check: isTwice,
+      check: checkCountedTwice,
       reveals: "twice",
       proof: { starter: [beginWalk("ack", "lost.steps")], fails: /fail\(\): 0;/, solution: ["solution"] },
     },
     {
       id: "replay",
       kind: "do",
-      check: isReplayed,
+      check: checkReplayed,
       proof: {
         starter: [saveRun("5", "one.txt"), saveRun("6", "two.txt")],
         fails: /^the two files differ/,
@@ -55,7 +55,7 @@ export const simulated: FolderLab = {
     {
       id: "search",
       kind: "do",
-      check: isFound,
+      check: checkTakeoverFound,
       proof: {
         starter: [[...saveRun("1", "found.txt"), "--faults", "crash"]],
         fails: /^with seed 1: nimbus\d$/,

@@ -11,7 +11,7 @@ async function replayRun(name: string, text: string) {
   return memoize(name, text, () => replay(text));
 }
 
-export async function isReplayed(context: FolderCheckContext): Promise<Evidence> {
+export async function checkReplayed(context: FolderCheckContext): Promise<Evidence> {
   const where = `${textPrograms.compare} one.txt two.txt`;
   const expected = {
     en: "one.txt and two.txt are the same, and what their seed gives",
@@ -35,7 +35,7 @@ export async function isReplayed(context: FolderCheckContext): Promise<Evidence>
   return { met: isTrue && one === two, expected, seen, where };
 }
 
-export async function isFound(context: FolderCheckContext): Promise<Evidence> {
+export async function checkTakeoverFound(context: FolderCheckContext): Promise<Evidence> {
   const where = `${textPrograms.search} leader found.txt`;
   const expected = { en: "two nimbuses gain leadership, one after the other", zh: "先后有两个 nimbus 成为 leader" };
   const text = await readText(context, "found.txt");

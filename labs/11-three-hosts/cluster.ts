@@ -19,7 +19,7 @@ const expectedWorkers = 2;
 const responseTimeoutMs = 5000;
 const notRunningText = { en: `no topology ${topology} runs`, zh: `没有名为 ${topology} 的 topology 在运行` };
 
-export async function isUp({ runtime }: FolderCheckContext): Promise<Evidence> {
+export async function checkDaemonsRun({ runtime }: FolderCheckContext): Promise<Evidence> {
   const expected = {
     en: "3 ZooKeeper servers, nimbus, 2 supervisors",
     zh: "3 个 ZooKeeper 服务器、nimbus、2 个 supervisor",
@@ -44,9 +44,9 @@ export async function isUp({ runtime }: FolderCheckContext): Promise<Evidence> {
 }
 
 /** Checks the cluster that `storm-lab up` has made. */
-export async function isUpByItself(context: FolderCheckContext): Promise<Evidence> {
+export async function checkMadeByUp(context: FolderCheckContext): Promise<Evidence> {
   const { code } = await runRemote(context.runtime, "node1", `test -d ${cluster}`);
-  const evidence = await isUp(context);
+  const evidence = await checkDaemonsRun(context);
   const where = "storm-lab ps --cluster three";
   if (code === 0) return { ...evidence, where };
   const seen = { en: "there is no cluster three on node1", zh: "node1 上没有集群 three" };
@@ -116,7 +116,7 @@ export async function checkFailover({ runtime }: FolderCheckContext): Promise<Ev
   };
 }
 
-export async function isGone({ runtime }: FolderCheckContext): Promise<Evidence> {
+export async function checkHostsClean({ runtime }: FolderCheckContext): Promise<Evidence> {
   const answers = await runOnAll(runtime, `ls -d ${byHand} ${home} ${textFile} 2>/dev/null`);
   const left = answers.filter(({ stdout }) => stdout !== "");
   const locations = left.map(({ name, stdout }) => `${name}: ${stdout.trim().split("\n").join(" ")}`).join("; ");

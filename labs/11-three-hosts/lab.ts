@@ -5,14 +5,14 @@ import {
   checkFileMissing,
   checkManualCluster,
   checkUpCluster,
-  isGone,
-  isUp,
-  isUpByItself,
+  checkHostsClean,
+  checkDaemonsRun,
+  checkMadeByUp,
   textFile,
 } from "./cluster.ts";
 import { home, machines } from "./machines.ts";
 import { mistakes } from "./mistakes.ts";
-import { areConfigured, areNamed, areOpen, checkHostNames, checkProgram } from "./setup-checks.ts";
+import { checkConfigured, checkHostsReachable, checkLogins, checkHostNames, checkProgram } from "./setup-checks.ts";
 
 const choices = ["1", "2", "3"];
 const submit = ["submit", "driver.ts", "cluster", "--input", textFile];
@@ -48,7 +48,7 @@ export const threeHosts: FolderLab = {
     {
       id: "names",
       kind: "do",
-      check: areNamed,
+      check: checkHostsReachable,
       proof: {
         fails: /^this machine knows no node1/,
         solution: [
@@ -64,7 +64,7 @@ export const threeHosts: FolderLab = {
     {
       id: "keys",
       kind: "do",
-      check: areOpen,
+      check: checkLogins,
       proof: { fails: /^node1 asks for a password/, solution: [onEachMachine("ssh-copy-id $node")] },
     },
     {
@@ -90,7 +90,7 @@ export const threeHosts: FolderLab = {
     {
       id: "files",
       kind: "do",
-      check: areConfigured,
+      check: checkConfigured,
       proof: {
         starter: [onEachMachine("ssh $node 'mkdir -p by-hand/zk-data; echo 1 >by-hand/zk-data/myid'"), copy],
         fails: /^zoo.cfg on node1 has no server node2/,
@@ -105,7 +105,7 @@ export const threeHosts: FolderLab = {
     {
       id: "start",
       kind: "do",
-      check: isUp,
+      check: checkDaemonsRun,
       proof: { fails: /node1:8080/, solution: [{ shell: "bash start-all.sh" }] },
     },
     { id: "guess-file", kind: "predict", choices },
@@ -128,7 +128,7 @@ export const threeHosts: FolderLab = {
     {
       id: "up",
       kind: "do",
-      check: isUpByItself,
+      check: checkMadeByUp,
       proof: { fails: /^there is no cluster three/, solution: [{ shell: "bash stop-all.sh" }, ["up", "--yes"]] },
     },
     {
@@ -151,7 +151,7 @@ export const threeHosts: FolderLab = {
     {
       id: "back",
       kind: "do",
-      check: isUp,
+      check: checkDaemonsRun,
       proof: {
         fails: /^2 ZooKeeper servers, nimbus, 1 supervisors/,
         solution: [
@@ -164,7 +164,7 @@ export const threeHosts: FolderLab = {
     {
       id: "gone",
       kind: "do",
-      check: isGone,
+      check: checkHostsClean,
       proof: {
         fails: /^node1: \/opt\/storm-lab by-hand/,
         solution: [["down", "--cluster", "three", "--yes"], onEachMachine(`ssh $node rm -rf by-hand ${textFile}`)],

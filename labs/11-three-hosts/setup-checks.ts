@@ -6,7 +6,7 @@ type Text = Evidence["seen"];
 
 const all = { en: machines.join(", "), zh: machines.join("、") };
 
-export async function areNamed({ runtime }: FolderCheckContext): Promise<Evidence> {
+export async function checkHostsReachable({ runtime }: FolderCheckContext): Promise<Evidence> {
   const answers = await runOnAll(runtime, "true");
   // A machine that asks for a password, or shows its key, is reachable.
   const missing = findSshProblem(answers.filter(({ trouble }) => trouble !== "password" && trouble !== "unseen"));
@@ -18,7 +18,7 @@ export async function areNamed({ runtime }: FolderCheckContext): Promise<Evidenc
   };
 }
 
-export function areOpen({ runtime }: FolderCheckContext): Promise<Evidence> {
+export function checkLogins({ runtime }: FolderCheckContext): Promise<Evidence> {
   const expected = { en: "a login to each machine, without a password", zh: "登录每台机器都不用密码" };
   return checkEachMachine(runtime, "true", expected, "ssh node1", () => null);
 }
@@ -49,7 +49,7 @@ export function checkProgram({ runtime }: FolderCheckContext): Promise<Evidence>
   return checkEachMachine(runtime, `${program} version`, expected, `ssh node1 ${program} version`, describeFailure);
 }
 
-export function areConfigured({ runtime }: FolderCheckContext): Promise<Evidence> {
+export function checkConfigured({ runtime }: FolderCheckContext): Promise<Evidence> {
   const expected = {
     en: "zoo.cfg with three servers and storm.yaml on each machine, and a myid of its own",
     zh: "每台机器都有写着三个服务器的 zoo.cfg 和 storm.yaml，以及自己的 myid",

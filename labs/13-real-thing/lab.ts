@@ -68,7 +68,7 @@ export const realThing: ClusterLab = {
       id: "calls",
       kind: "do",
       baseline: ({ cluster }) => countAnsweredCalls(cluster),
-      check: isMeasured,
+      check: checkMeasured,
       proof: {
         fails: /^0 calls answered/,
         solution: [
@@ -140,7 +140,7 @@ async function countAnsweredCalls(cluster: LabCluster): Promise<number> {
   return (await cluster.fetchDrpcCounts("exclamation")).answered;
 }
 
-async function isMeasured({ cluster, baselines }: CheckContext): Promise<Evidence> {
+async function checkMeasured({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const answered = (await countAnsweredCalls(cluster)) - Number(baselines.get("calls") ?? 0);
   return {
     met: answered >= expectedCalls,

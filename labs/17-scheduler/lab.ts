@@ -47,7 +47,7 @@ export const ownScheduler: ClusterLab = {
     {
       id: "back",
       kind: "do",
-      check: isGivenBack,
+      check: checkGivenBack,
       proof: {
         fails: /^nimbus uses .*scheduler\.ts$/,
         solution: [
@@ -61,7 +61,7 @@ export const ownScheduler: ClusterLab = {
 
 const stormsOwn = { en: "nimbus uses Storm's scheduler", zh: "nimbus 用的是 Storm 的调度器" };
 
-async function isGivenBack({ cluster }: CheckContext): Promise<Evidence> {
+async function checkGivenBack({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: `${stormsOwn.en}, and placed is gone`, zh: `${stormsOwn.zh}，placed 已经终止` };
   const file = findSchedulerFile(cluster.layout.spec.storm);
   if (file !== null) {

@@ -23,7 +23,7 @@ export const ownSink: ClusterLab = {
     {
       id: "real",
       kind: "break",
-      check: areCountsTrue,
+      check: checkCountsTrue,
       proof: {
         starter: ["starter", submit],
         fails: /^the worker was killed 2 times; storm (?!80)\d+, /,
@@ -33,7 +33,7 @@ export const ownSink: ClusterLab = {
   ],
 };
 
-async function areCountsTrue({ cluster }: CheckContext): Promise<Evidence> {
+async function checkCountsTrue({ cluster }: CheckContext): Promise<Evidence> {
   const expected = {
     en: `the worker is killed, and each word is counted ${truth} times`,
     zh: `worker 被杀掉过，而每个词正好数了 ${truth} 次`,

@@ -1,5 +1,5 @@
 /** Makes the routes from the plan: which queues and which tasks of other workers each task of this worker feeds. */
-import { pushAll } from "../../platform/base/index.ts";
+import { pushAll, AssertionFailure } from "../../platform/base/index.ts";
 import { findCycles, type InputSpec, type StormTopology } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { Executor } from "./executor.ts";
@@ -172,8 +172,10 @@ export class Wiring {
         custom.prepare(context, { componentId: info.componentId, streamId: info.streamId }, consumer.tasks);
         return new CustomRoute(targets, custom, context.thisTaskId);
       }
-      default:
+      case "shuffle":
         return this.#createShuffleRoute(targets, context);
+      case "direct":
+        throw new AssertionFailure("a direct grouping has no route, since the emit names the task");
     }
   }
 

@@ -56,7 +56,10 @@ function toHandshakeGrouping(grouping: GroupingSpec): HandshakeGrouping {
     case "partial-key":
     case "custom":
       return { type: "CUSTOM_OBJECT" };
-    default:
+    case "shuffle":
+    case "all":
+    case "none":
+    case "direct":
       return { type: grouping.type.toUpperCase() };
   }
 }

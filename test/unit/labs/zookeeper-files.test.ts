@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { areWritten } from "../../../labs/07-zookeeper/three-servers.ts";
+import { checkConfigsWritten } from "../../../labs/07-zookeeper/three-servers.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import type { FolderCheckContext } from "../../../src/teaching/lab-engine/index.ts";
 
@@ -33,7 +33,7 @@ async function runCheck(files: Files): Promise<{ met: boolean; text: string }> {
       await runtime.fs.writeFile(path, new TextEncoder().encode(text));
     }
     const context: FolderCheckContext = { runtime, folder, baselines: new Map() };
-    return areWritten(context);
+    return checkConfigsWritten(context);
   };
   const { met, seen } = await world.finish(writeAndCheck(), { what: "the check" });
   return { met, text: seen.en };

@@ -2,6 +2,7 @@
  * Writes ZooKeeper's requests for a client: every request of ZooKeeper 3.8 as data, and its bytes with frame and header. Only
  * src/zookeeper/client uses it; the server reads request records where it carries them out.
  */
+import { assertNever } from "../../base/index.ts";
 import { addWatchMode, opCode, specialXid, watcherType } from "./codes.ts";
 import { JuteWriter } from "./jute.ts";
 import { type Acl, type ConnectRequest, writeAcls, writeConnectRequest } from "./records.ts";
@@ -155,12 +156,17 @@ function writeNodeRequest(writer: JuteWriter, request: NodeRequest): void {
     case "setData":
       writer.buffer(request.data).int(request.version);
       return;
-    default:
+    case "create":
+    case "create2":
+    case "createContainer":
+    case "createTtl":
       writer.buffer(request.data);
       writeAcls(writer, request.acl);
       writer.int(request.flags);
       if (request.op === "createTtl") writer.number(request.ttlMs ?? 0);
       return;
+    default:
+      assertNever(request);
   }
 }
 

@@ -216,7 +216,12 @@ export class ThreadPool {
       case "call":
         this.#call(member, message);
         break;
+      case "opened":
+      case "stopped":
+        // `passed` has recorded it.
+        break;
       default:
+        message satisfies never;
     }
   }
 
