@@ -1,4 +1,4 @@
-/** The published package `storm-lab`, which authors, lab starters and solutions import. */
+/** The published package `storm-lab`, which users, lab starters and solutions import. */
 
 export {
   FileSpout,

@@ -2,10 +2,10 @@
 import type { Action, ClusterLab } from "storm-lab/lab";
 import {
   checkCounting,
+  checkKnownAgain,
   checkRecovered,
   checkRunsWithoutNimbus,
   checkRunsWithoutSupervisor,
-  checkKnownAgain,
   checkWorkersMoved,
   listWorkerAddresses,
   listWorkerPids,

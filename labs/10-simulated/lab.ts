@@ -3,7 +3,7 @@ import type { Action, FolderLab } from "storm-lab/lab";
 import { checkAcked, checkCountedTwice } from "./acks.ts";
 import { checkElected, checkUpset } from "./elections.ts";
 import { mistakes } from "./mistakes.ts";
-import { checkTakeoverFound, checkReplayed } from "./runs.ts";
+import { checkReplayed, checkTakeoverFound } from "./runs.ts";
 
 export const simulated: FolderLab = {
   id: "simulated",

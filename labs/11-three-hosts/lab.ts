@@ -1,18 +1,18 @@
 /** Lab 11: a cluster on three machines of the student, as in the tutorial: first by hand, then with one command. */
 import type { Action, FolderLab } from "storm-lab/lab";
 import {
+  checkDaemonsRun,
   checkFailover,
   checkFileMissing,
+  checkHostsClean,
+  checkMadeByUp,
   checkManualCluster,
   checkUpCluster,
-  checkHostsClean,
-  checkDaemonsRun,
-  checkMadeByUp,
   textFile,
 } from "./cluster.ts";
 import { home, machines } from "./machines.ts";
 import { mistakes } from "./mistakes.ts";
-import { checkConfigured, checkHostsReachable, checkLogins, checkHostNames, checkProgram } from "./setup-checks.ts";
+import { checkConfigured, checkHostNames, checkHostsReachable, checkLogins, checkProgram } from "./setup-checks.ts";
 
 const choices = ["1", "2", "3"];
 const submit = ["submit", "driver.ts", "cluster", "--input", textFile];

@@ -39,7 +39,7 @@ export function restoreSubmittedConf(
   const users = conf["topology.users"];
   // Without logins, Storm stores null as the owner's name.
   if (Array.isArray(users)) conf["topology.users"] = users.filter((user) => user !== null && user !== owner);
-  // Only Storm's keys are removed when they are empty. An author's own key may be empty on purpose.
+  // Only Storm's keys are removed when they are empty. A user's own key may be empty on purpose.
   for (const [key, value] of Object.entries(conf))
     if (key.startsWith("topology.") && isEmptyValue(value)) delete conf[key];
   // Nimbus stores the serializers by class, but Storm's takes only a list. Null: Kryo's own.

@@ -15,7 +15,7 @@ export async function buildPlayground(root: string): Promise<Buffer<ArrayBuffer>
       entryPoints: ["scripts/playground/world.ts"],
       inject: ["scripts/playground/globals.ts"],
       plugins: [browserShimsPlugin(root)],
-      // The code that loads an author's files is never called, but it looks at this when it is loaded.
+      // The code that loads a user's files is never called, but it looks at this when it is loaded.
       define: { "import.meta": JSON.stringify({ url: "file:///playground.js" }) },
     }),
   ]);

@@ -5,7 +5,7 @@
 const { Buffer } = require("buffer");
 const { gunzipSync, gzipSync, inflateSync } = require("fflate");
 
-/** The daemons use scopes only to name the author of an error, and the playground runs no author's code. */
+/** The daemons use scopes only to name the code that caused an error, and the playground runs no user code. */
 class AsyncLocalStorage {
   run = (_store, call) => call();
   getStore = () => undefined;

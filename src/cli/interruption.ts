@@ -66,7 +66,7 @@ export function watchForInterruption(
 }
 
 /**
- * Lets a closed terminal end the process at once, from now on. It is for a command that has nothing to clean up, and that runs an author's
+ * Lets a closed terminal end the process at once, from now on. It is for a command that has nothing to clean up, and that runs user
  * code: a listener is never called while that code does not return.
  */
 export function exitAtHangup(process: NodeJS.Process): void {

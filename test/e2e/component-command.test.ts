@@ -122,7 +122,7 @@ describe("storm-lab component", () => {
     assert.deepEqual((await component.waitForMessages(2))[1]?.tuple, ["STORM", 10]);
     component.sendWord("2", 7);
     assert.equal(await component.exitCode(), 11);
-    // Errors name the file in the author's own folder.
+    // Errors name the file in the user's own folder.
     assert.match(
       String(component.received.at(-1)?.msg),
       new RegExp(`at Count.execute .*${encodeURI(folder.path)}/my%20code/topology.ts`),

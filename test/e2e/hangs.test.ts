@@ -1,4 +1,4 @@
-/** Checks that an author's call that never returns is named, in a local run and on a cluster. */
+/** Checks that a user's call that never returns is named, in a local run and on a cluster. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";

@@ -76,7 +76,7 @@ export default () => {
   return path;
 }
 
-/** Checks that standard error ends with the three lines of an error, without colours. Stack frames of the author may follow. */
+/** Checks that standard error ends with the three lines of an error, without colours. Stack frames of user code may follow. */
 export function assertThreeLines(stderr: string, code: string): void {
   const lines = stderr.trimEnd().split("\n");
   const first = lines.findIndex((line) => line.startsWith(`✗ ${code} `));

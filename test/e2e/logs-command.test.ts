@@ -1,4 +1,4 @@
-/** Tests `storm-lab logs` on a cluster, with the output of an author's code and of daemons. */
+/** Tests `storm-lab logs` on a cluster, with the output of user code and of daemons. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";

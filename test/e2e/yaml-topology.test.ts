@@ -1,5 +1,5 @@
 /**
- * Runs topologies in YAML with `storm-lab local` and `submit`: with Flux's options, the author's classes and a program. The workers must
+ * Runs topologies in YAML with `storm-lab local` and `submit`: with Flux's options, the user's classes and a program. The workers must
  * get all of it.
  */
 import assert from "node:assert/strict";

@@ -82,7 +82,7 @@ function toPartialSpec({ aggregator, output }: AggregateSpec): AggregateSpec {
   return { input: output, aggregator: toPartialCombiner(aggregator as CombinerAggregator<unknown>), output };
 }
 
-/** Combines the results of partitions or batches. A null is no result, so the author's `combine` does not get it. */
+/** Combines the results of partitions or batches. A null is no result, so the user's `combine` does not get it. */
 export function toPartialCombiner<T>(aggregator: CombinerAggregator<T>): CombinerAggregator<T> {
   return {
     init: (tuple) => tuple.getValue(0) as T,

@@ -1,4 +1,4 @@
-/** A flow is a place in the author's plan where tuples come out, and where further operations can be added. */
+/** A flow is a place in the user's plan where tuples come out, and where further operations can be added. */
 import { exitCodes, findNearest, StormLabError } from "../../platform/base/index.ts";
 import { copyComponent, type FieldList, toFieldNames } from "../../storm/topology/index.ts";
 import type { Edge, Node, Repartition } from "./plan/node.ts";

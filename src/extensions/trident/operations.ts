@@ -1,5 +1,5 @@
 /**
- * These are the operations that an author can pass to a Trident stream. An operation with one method and nothing to prepare may be a plain
+ * These are the operations that a user can pass to a Trident stream. An operation with one method and nothing to prepare may be a plain
  * function. Source: the operations of Storm 2.8 (org.apache.storm.trident.operation).
  */
 import type { MaybeAsync } from "../../platform/base/index.ts";

@@ -39,7 +39,7 @@ export interface ErrorParts {
   readonly exitCode?: ExitCode;
   /** Whether the same call may succeed later without a change by the caller. Default: false. */
   readonly retriable?: boolean;
-  /** Stack frames of the author's own code, shown under the three lines. Default: none. */
+  /** Stack frames of the user's own code, shown under the three lines. Default: none. */
   readonly trace?: readonly string[];
   /** Values for code that handles the error. They cross threads and processes. Default: none. */
   readonly details?: Readonly<Record<string, string>>;

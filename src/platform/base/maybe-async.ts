@@ -1,2 +1,2 @@
-/** A method of the author's may return its result at once or a promise of it. */
+/** A method of user code may return its result at once or a promise of it. */
 export type MaybeAsync<T = void> = T | Promise<T>;

@@ -32,7 +32,7 @@ export interface RealRuntimeOptions {
   readonly self: { readonly command: readonly string[] };
   /** ZeroMQ's links, from `transport`. Without them, using `links` throws `SL-LINKS-ABSENT`. */
   readonly links?: Links;
-  /** True when this process runs an author's code, which may never return. The process then still ends with its parent. Default false. */
+  /** True when this process runs user code, which may never return. The process then still ends with its parent. Default false. */
   readonly runsCodeOfOthers?: boolean;
   /** True: only this user can read the files and folders that this process makes. Default false: the umask decides. */
   readonly keepsFilesPrivate?: boolean;
@@ -47,7 +47,7 @@ export interface RealRuntimeOptions {
 let isParentWatched = false;
 
 /**
- * The first Runtime of a process watches the parent, if the process must end with it, and has the channel to it. An author's code may make
+ * The first Runtime of a process watches the parent, if the process must end with it, and has the channel to it. User code may make
  * more of them, for its clients.
  */
 export function createRealRuntime(options: RealRuntimeOptions): Runtime {

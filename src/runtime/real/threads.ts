@@ -12,7 +12,7 @@ import { setV8Flag } from "./v8-flags.ts";
 import { createPulse, watchThread } from "./watchdogs.ts";
 
 /**
- * V8 inlines this much bytecode into one optimized function; its default is 920 bytes. A tuple's path through an executor, the author's
+ * V8 inlines this much bytecode into one optimized function; its default is 920 bytes. A tuple's path through an executor, the user's
  * component and its collector is longer. Inlined whole, it is a sixth faster (`npm run bench -- word-count`).
  */
 const inlinedBytes = 3000;

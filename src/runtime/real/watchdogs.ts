@@ -1,4 +1,4 @@
-/** Watchdogs still work while an author's code never returns, and so blocks an event loop. */
+/** Watchdogs still work while user code never returns, and so blocks an event loop. */
 import { closeSync } from "node:fs";
 import { createRequire } from "node:module";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
@@ -12,7 +12,7 @@ const blockedKey = "storm-lab.blocked";
 const callBlocked = { expression: `globalThis[Symbol.for("${blockedKey}")]?.()` };
 
 /**
- * Ends this process when its parent has died. POSIX gives such a process another parent. Call it once in a process, before an author's code
+ * Ends this process when its parent has died. POSIX gives such a process another parent. Call it once in a process, before user code
  * runs.
  */
 export function startParentWatchdog(): void {

@@ -14,7 +14,7 @@ export type LocateKey = (key: string) => string;
  * mistake in the calling code.
  */
 export class StormConf {
-  /** All known keys with their values, and the author's own keys. */
+  /** All known keys with their values, and the user's own keys. */
   readonly values: Conf;
 
   constructor(values: Conf) {

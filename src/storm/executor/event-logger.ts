@@ -49,7 +49,7 @@ export function formatValue(value: unknown): string {
   try {
     return JSON.stringify(value)?.slice(0, charactersMax + 1) ?? String(value);
   } catch {
-    // The value is circular, or the author's toJSON throws.
+    // The value is circular, or the user's toJSON throws.
     return "[object]";
   }
 }

@@ -40,7 +40,7 @@ export class StreamInfo {
   readonly streamId: string;
   readonly fields: Fields;
   readonly direct: boolean;
-  /** True: the stream carries acks, ticks or samples. It is not counted as the author's. */
+  /** True: the stream carries acks, ticks or samples. It is not counted as the user's. */
   readonly system: boolean;
   /** True: the stream carries acks. All its values are integers, and the two halves of the root come first. */
   readonly acks: boolean;
@@ -172,7 +172,7 @@ export function computeDepths(plan: TopologyPlan): Map<string, number> {
   return found;
 }
 
-/** True: a component of the system, not of the author. */
+/** True: a component of the system, not of the user's topology. */
 export function isSystemKind(kind: PlannedComponent["kind"]): kind is "acker" | "event-logger" {
   return kind === "acker" || kind === "event-logger";
 }

@@ -43,7 +43,7 @@ export interface RunnerOptions {
   readonly threadTasks?: readonly number[];
   readonly remote: RemoteOutlet;
   readonly listener: RunnerListener;
-  /** Every task of the author gets these hooks. */
+  /** Every task that runs user code gets these hooks. */
   readonly hooks: readonly TaskHook[];
   /** Takes what debugging sees. Without it nothing is reported. */
   readonly sightings?: DebugSink;
@@ -79,7 +79,7 @@ export class TaskRunner {
   #made = false;
   #halted = false;
   #failed = false;
-  /** The error of an author's constructor or grouping, thrown while the tasks were made. `open` reports it. */
+  /** The error of a user's constructor or grouping, thrown while the tasks were made. `open` reports it. */
   #unmade: ComponentFailure | null = null;
   readonly #cleanups: FailureCleanups;
 
@@ -162,7 +162,7 @@ export class TaskRunner {
       for (const task of tasks) if (!this.#halted) await calls.open(task.context, () => task.open());
   }
 
-  /** The executors of the author's components. */
+  /** The executors of the user's components. */
   get executors(): (SpoutExecutor | BoltExecutor)[] {
     return [...this.#spouts, ...this.#bolts];
   }
@@ -200,7 +200,7 @@ export class TaskRunner {
     return this.#calls.awaited;
   }
 
-  /** Stops at once and for good: no turn and no timer runs, and none of the author's code is called any more. */
+  /** Stops at once and for good: no turn and no timer runs, and no user code is called any more. */
   abandon(): void {
     this.#failed = true;
     this.#halt();
@@ -255,7 +255,7 @@ export class TaskRunner {
     if (!held) this.loop.wake();
   }
 
-  /** The component and tasks whose code runs now, also in a timer or after an `await`. Null: no author's code runs. */
+  /** The component and tasks whose code runs now, also in a timer or after an `await`. Null: no user code runs. */
   get executing(): ExecutorPlan | null {
     const scope = getUserCodeScope();
     const executor = scope === null || scope === "module" ? undefined : this.#executorOfTask.get(scope.taskIds[0] ?? 0);
@@ -267,7 +267,7 @@ export class TaskRunner {
     return this.#loads.busyShare;
   }
 
-  /** Throws the error of an author's gauge, after the listener was told. `results` does the same. */
+  /** Throws the error of a user's gauge, after the listener was told. `results` does the same. */
   metrics(): TaskMetrics[] {
     const readUserMetrics = (context: TaskContext) => this.#calls.runSync(context, () => context.userMetrics());
     return this.#mapSnapshots((snapshot, context) => summarizeTask(snapshot, readUserMetrics(context)));
@@ -278,7 +278,7 @@ export class TaskRunner {
     return this.#ackers.flatMap(({ entries }) => entries);
   }
 
-  /** Returns the counts by stream. It calls none of the author's code. */
+  /** Returns the counts by stream. It calls no user code. */
   counters(): TaskCounters[] {
     return this.#mapSnapshots((snapshot) => snapshot);
   }
@@ -291,7 +291,7 @@ export class TaskRunner {
     ];
   }
 
-  /** The contexts of the tasks that run the author's code. */
+  /** The contexts of the tasks that run user code. */
   get contexts(): TaskContext[] {
     return [...this.#spouts, ...this.#bolts].flatMap(({ tasks }) => tasks.map(({ context }) => context));
   }

@@ -1,5 +1,5 @@
 /**
- * Calls the author's methods other than `execute` and `nextTuple`. Each call runs in its task's scope, and its errors are reported as the
+ * Calls the user's methods other than `execute` and `nextTuple`. Each call runs in its task's scope, and its errors are reported as the
  * task's.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";

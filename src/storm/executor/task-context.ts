@@ -42,7 +42,7 @@ export type TaskSystem = Pick<
   "runtime" | "wakeUp" | "fail" | "reportError" | "isBlocked" | "addFailureCleanup"
 >;
 
-/** The author's counters and gauges by name. Gauges are read now. */
+/** The user's counters and gauges by name. Gauges are read now. */
 export interface UserMetrics {
   readonly counters: Readonly<Record<string, number>>;
   readonly gauges: Readonly<Record<string, number>>;
@@ -196,7 +196,7 @@ export class TaskContext implements SystemContext {
     return new Map([...this.#published].map(([name, source]) => [name, read(source)]));
   }
 
-  /** Returns the sizes of the registered states, and of the published maps and lists. It calls none of the author's code. */
+  /** Returns the sizes of the registered states, and of the published maps and lists. It calls no user code. */
   measureStates(): StateSize[] {
     const published = [...this.#published].flatMap(([name, value]): RegisteredState[] => {
       if (value instanceof Map) return [{ name, countKeys: () => value.size }];

@@ -1,4 +1,4 @@
-/** Knows whose code runs. A timer or a promise that an author's call leaves behind still belongs to its task when it runs. */
+/** Knows whose code runs. A timer or a promise that a user's call leaves behind still belongs to its task when it runs. */
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 
 export interface TaskScope {
@@ -14,12 +14,12 @@ export type UserCodeScope = TaskScope | "module";
 
 const scopes = new AsyncLocalStorage<UserCodeScope>();
 
-/** The scope of the code that runs now. Null: it is not the author's code. */
+/** The scope of the code that runs now. Null: it is not user code. */
 export function getUserCodeScope(): UserCodeScope | null {
   return scopes.getStore() ?? null;
 }
 
-/** The author's module is loaded in this scope. */
+/** The user's module is loaded in this scope. */
 export function runInModuleScope<T>(call: () => T): T {
   return scopes.run("module", call);
 }

@@ -1,5 +1,5 @@
 /** Makes the routes from the plan: which queues and which tasks of other workers each task of this worker feeds. */
-import { pushAll, AssertionFailure } from "../../platform/base/index.ts";
+import { AssertionFailure, pushAll } from "../../platform/base/index.ts";
 import { findCycles, type InputSpec, type StormTopology } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { Executor } from "./executor.ts";

@@ -19,8 +19,8 @@ import { loadFromSource, type SourceResult } from "./topology-source.ts";
 type Built = TopologyDefinition | Promise<TopologyDefinition>;
 
 /**
- * Throws SL-FLUX-FILE, SL-FLUX-CLASS, SL-TOPOLOGY-NAME and the errors of `createTopology`, each with its line. It also throws what the
- * author's code throws.
+ * Throws SL-FLUX-FILE, SL-FLUX-CLASS, SL-TOPOLOGY-NAME and the errors of `createTopology`, each with its line. It also throws what user
+ * code throws.
  */
 export function buildTopology({ definition, locations, warnings }: FluxTopology, modules: ModulesExports): Built {
   const maker = new ObjectFactory(modules, locations);

@@ -27,7 +27,7 @@ export class ObjectFactory {
     this.#components.set(def.id, this.make(def));
   }
 
-  /** Throws SL-FLUX-CLASS, SL-FLUX-FILE and what the author's code throws. */
+  /** Throws SL-FLUX-CLASS, SL-FLUX-FILE and what user code throws. */
   make(def: ObjectDef): unknown {
     const made = this.#construct(def, this.resolveClass(def)) as Members;
     for (const property of def.properties ?? []) {

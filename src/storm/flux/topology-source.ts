@@ -11,7 +11,7 @@ import type { SourceLocations } from "./source-locations.ts";
 
 export type SourceResult = Omit<TopologyDefinition, "name"> & Partial<Pick<TopologyDefinition, "name">>;
 
-/** Throws SL-FLUX-CLASS and what the author's code throws. */
+/** Throws SL-FLUX-CLASS and what user code throws. */
 export function loadFromSource(
   source: TopologySourceDef,
   config: Readonly<Record<string, unknown>>,

@@ -65,7 +65,7 @@ export interface CompletedTopology {
 
 /**
  * Runs a topology with mocked spouts to its end, and returns what its components have emitted. Throws SL-MOCK-SOURCE, SL-DEADLINE and
- * errors of the author's code.
+ * errors of user code.
  *
  * @example
  * const builder = new TopologyBuilder();

@@ -39,11 +39,11 @@ const completionPollMs = 10;
 
 export class InProcessTopology {
   /**
-   * Resolves when every spout is exhausted and nothing is pending or queued. Rejects when the author's code has failed. Never settles after
+   * Resolves when every spout is exhausted and nothing is pending or queued. Rejects when user code has failed. Never settles after
    * `stop`.
    */
   readonly completed: Promise<void>;
-  /** An error of the author's code that came after `completed` had settled, or during `stop`. */
+  /** An error of user code that came after `completed` had settled, or during `stop`. */
   lateFailure: StormLabError | null = null;
   readonly #options: InProcessOptions;
   readonly #workers: Worker[];
@@ -111,7 +111,7 @@ export class InProcessTopology {
     return running;
   }
 
-  /** Opens the components, then lets the spouts emit. If the author's code fails, `completed` rejects. */
+  /** Opens the components, then lets the spouts emit. If user code fails, `completed` rejects. */
   async open(): Promise<void> {
     const addresses = await Promise.all(this.#workers.map((worker) => worker.listen()));
     for (const worker of this.#workers) worker.connect(new Map(addresses.entries()));
@@ -126,7 +126,7 @@ export class InProcessTopology {
     return this.#workers.map((worker) => worker.runner.awaited).find((scope) => scope !== null) ?? null;
   }
 
-  /** Throws the error that `completed` rejects with when the author's code fails while its values are read. */
+  /** Throws the error that `completed` rejects with when user code fails while its values are read. */
   report(results = true): TopologyReport {
     const reports = this.#workers.map((worker) => this.#readReport(worker, results));
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
@@ -167,7 +167,7 @@ export class InProcessTopology {
     for (const worker of this.#workers) worker.setActive(false);
   }
 
-  /** Ends the topology with an error that the author's code has thrown outside of the components' methods. */
+  /** Ends the topology with an error that user code has thrown outside of the components' methods. */
   fail(error: StormLabError): void {
     for (const worker of this.#workers) worker.abandon();
     this.#end(error);

@@ -90,7 +90,7 @@ export class LocalCluster implements AsyncDisposable {
 
   /**
    * Waits until `exhausted()` of every spout task has returned true and nothing is pending or queued. `deadlineMs`: default 60,000. Throws
-   * SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of the author's code.
+   * SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of user code.
    */
   async waitForCompletion(name: string, deadlineMs = 60_000): Promise<TopologyReport> {
     const topology = this.#getRunning(name);

@@ -21,7 +21,7 @@ export interface ProcessesOptions {
   readonly workerCommand: string;
   readonly order: Omit<WorkerSpec, "worker">;
   readonly onError: (error: StormLabError) => void;
-  /** Gets the lines that the author's code prints. */
+  /** Gets the lines that user code prints. */
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
 }
 
@@ -87,7 +87,7 @@ export class ProcessesTopology {
     return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
-  /** Ends the topology with an error of the author's code in this process, which only builds the topology. */
+  /** Ends the topology with an error of user code in this process, which only builds the topology. */
   fail(error: StormLabError): void {
     this.#end(error);
   }

@@ -46,7 +46,7 @@ export interface LocalRun {
   readonly flow: readonly string[];
   /** Resolves when the topology is complete; rejects when it failed. */
   readonly completed: Promise<void>;
-  /** Opens the components and lets the spouts emit. Also resolves when the author's code fails; then `completed` rejects. */
+  /** Opens the components and lets the spouts emit. Also resolves when user code fails; then `completed` rejects. */
   open(): Promise<void>;
   /** Describes what `open` waits for. */
   describePending(): Text;
@@ -55,7 +55,7 @@ export interface LocalRun {
    * task's large value. Default: all.
    */
   report(results: boolean, entriesMax?: number): TopologyReport | Promise<TopologyReport>;
-  /** Ends the run with an error of the author's code that nobody has caught, as if a component had thrown it. */
+  /** Ends the run with an error of user code that nobody has caught, as if a component had thrown it. */
   fail(error: StormLabError): void;
   /**
    * May be called at any time and repeatedly. Closes what was opened, and waits a few seconds at most. Returns an error that came

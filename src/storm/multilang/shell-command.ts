@@ -1,4 +1,4 @@
-/** The author says how a component's process is started. */
+/** The user says how a component's process is started. */
 
 export interface ShellCommand {
   readonly args: readonly string[];

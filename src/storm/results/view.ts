@@ -65,7 +65,7 @@ function listNotes(results: TopologyResults, language: Language): Note[] {
   ];
 }
 
-/** Returns the error's first line, and the first line of its stack in the author's code. In Java, that is the stack of the last cause. */
+/** Returns the error's first line, and the first line of its stack in user code. In Java, that is the stack of the last cause. */
 function summarizeError(error: string): string {
   const lines = error.split("\n");
   const causeAt = lines.findLastIndex((line) => line.startsWith("Caused by: "));

@@ -28,7 +28,7 @@ export const wholeResultsFile = "results-all.json";
 const host = "127.0.0.1";
 /** The worker listens on any free port, and writes it into this file. */
 const portFile = "results.port";
-/** A worker that takes longer is in a long call of the author's code. */
+/** A worker that takes longer is in a long call of user code. */
 const answerMsMax = 2000;
 /** The time for a part of a listing, if nobody waits in between. */
 const listingMsMax = 30_000;

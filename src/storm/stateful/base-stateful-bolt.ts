@@ -1,4 +1,4 @@
-/** The stateful bolt that authors extend. Source: BaseStatefulBolt of Storm 2.8. */
+/** The stateful bolt that users extend. Source: BaseStatefulBolt of Storm 2.8. */
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type {
   Conf,

@@ -39,7 +39,7 @@ export interface DryRun {
 export type NameEvent = Extract<SubmitEvent, { readonly type: "killed" | "waitingForName" }>;
 
 export type SubmitEvent =
-  /** The topology is valid, but probably not what its author meant. */
+  /** The topology is valid, but probably not what the user meant. */
   | { readonly type: "warning"; readonly text: Text }
   /** The code uses a feature that does less on Apache Storm. */
   | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }

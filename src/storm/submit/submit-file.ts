@@ -123,7 +123,7 @@ async function submitTopology(
   const { description } = topology;
   const name = options.name ?? submission.name;
   const codeBytes = archive.length;
-  // The caller overrides the author's conf, as Storm's command line does.
+  // The caller overrides the user's conf, as Storm's command line does.
   const conf = { ...toConf(submission.conf), ...pickTopologyKeys(options.conf ?? {}) };
   validateTopologyName(name);
   validateConf(conf, { en: "the topology's conf", zh: "topology 的配置" });

@@ -45,7 +45,7 @@ const provenMs = 60_000;
 /** A process that was found again may take this long to write its process id. */
 const numberWithinMs = 5000;
 /**
- * When a heartbeat is this old, the slot checks whether the worker uses the processor. An author's code that blocks the event loop leaves
+ * When a heartbeat is this old, the slot checks whether the worker uses the processor. User code that blocks the event loop leaves
  * no time for heartbeats; its use of the processor shows that it is alive. Storm's workers send heartbeats from a thread of their own. A
  * worker that does neither is hung.
  */

@@ -51,7 +51,7 @@ export class WorkerHeartbeats {
     if (worker === null) return null;
     const { topology_id, executors } = worker.assignment;
     const beat = await this.#files.readHeartbeat(worker.workerId);
-    // The worker's first heartbeats come before it has read its assignment, and its author's code may block it right after them.
+    // The worker's first heartbeats come before it has read its assignment, and user code may block it right after them.
     return {
       storm_id: topology_id,
       executors: beat === null || beat.executors.length === 0 ? executors : beat.executors,

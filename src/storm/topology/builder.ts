@@ -146,13 +146,13 @@ function createDraft(
 
 type ComponentArg = AnyComponent | HostedBolt;
 
-/** Returns the component that runs as a task. Without a compiler, the author may have passed anything. */
+/** Returns the component that runs as a task. Without a compiler, the user may have passed anything. */
 function toTaskComponent(component: ComponentArg): AnyComponent {
   const isHosted = (component as ComponentArg | null | undefined)?.componentKind === "hosted-bolt";
   return isHosted ? (component as HostedBolt).executor() : (component as AnyComponent);
 }
 
-/** The first task gets the author's own object. So a component with one task need not be copyable. */
+/** The first task gets the user's own object. So a component with one task need not be copyable. */
 function copyOnSecondUse<T extends AnyComponent | CustomStreamGrouping>(
   object: T,
   owner: string,
@@ -164,7 +164,7 @@ function copyOnSecondUse<T extends AnyComponent | CustomStreamGrouping>(
   return object;
 }
 
-/** An author may write `setSpout("a", MySpout)` instead of `new MySpout()`. Calling the class would throw. */
+/** A user may write `setSpout("a", MySpout)` instead of `new MySpout()`. Calling the class would throw. */
 function isClass(made: () => unknown): boolean {
   return Function.prototype.toString.call(made).startsWith("class");
 }

@@ -1,4 +1,4 @@
-/** The spouts and bolts that an author writes. Source: Storm, Concepts, "Spouts" and "Bolts". */
+/** The spouts and bolts that a user writes. Source: Storm, Concepts, "Spouts" and "Bolts". */
 import type { MaybeAsync } from "../../platform/base/index.ts";
 import type { BasicOutputCollector, OutputCollector, SpoutOutputCollector } from "./collectors.ts";
 import type { Conf } from "./config.ts";
@@ -223,7 +223,7 @@ export class ReportedFailedException extends FailedException {
   override readonly name: string = "ReportedFailedException";
 }
 
-/** Checks the name, because an author's module may have its own copy of this package. */
+/** Checks the name, because a user's module may have its own copy of this package. */
 export function isFailedException(thrown: unknown): thrown is FailedException {
   return thrown instanceof Error && (thrown.name === "FailedException" || thrown.name === "ReportedFailedException");
 }

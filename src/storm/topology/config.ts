@@ -163,7 +163,7 @@ export class Config {
   }
 }
 
-/** What an author may pass as conf. */
+/** What a user may pass as conf. */
 export type ConfLike = Conf | Config;
 
 export function toConf(conf: ConfLike | null | undefined): Conf {
@@ -256,13 +256,13 @@ const countingForComponents: ReadonlySet<string> = new Set([
   "topology.state.provider.config",
 ]);
 
-/** Tells whether a key counts in the conf of a single component. The author's own keys do, and those of storm-lab. */
+/** Tells whether a key counts in the conf of a single component. The user's own keys do, and those of storm-lab. */
 export function isComponentKey(key: string): boolean {
   return !Object.hasOwn(topologyRules, key) || key.startsWith("storm-lab.") || countingForComponents.has(key);
 }
 
 /**
- * Throws SL-CONF-VALUE if a key has a value that is not permitted. Keys that Storm does not know are the author's own, and are not checked.
+ * Throws SL-CONF-VALUE if a key has a value that is not permitted. Keys that Storm does not know are the user's own, and are not checked.
  */
 export function validateConf(conf: Conf, where: Text): void {
   for (const [key, value] of Object.entries(conf)) {

@@ -41,10 +41,10 @@ export class Fields<F extends string = string> {
   }
 }
 
-/** What an author may write where Storm wants a `Fields`. */
+/** What a user may write where Storm wants a `Fields`. */
 export type FieldList<F extends string = string> = Fields<F> | readonly F[];
 
-/** Checks `names` instead of using `instanceof`, because an author's module may have its own copy of this package. */
+/** Checks `names` instead of using `instanceof`, because a user's module may have its own copy of this package. */
 export function toFieldNames(fields: FieldList): readonly string[] {
   return (fields as Fields | null | undefined)?.names ?? (fields as readonly string[]);
 }

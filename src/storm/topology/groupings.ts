@@ -26,7 +26,7 @@ export interface LoadMapping {
   load(taskId: number): number;
 }
 
-/** An author's own grouping. Each emitting task has its own instance. */
+/** A user's own grouping. Each emitting task has its own instance. */
 export interface CustomStreamGrouping {
   /** Called once, before the first tuple. `targetTasks` are the ids of the bolt's tasks, among which `chooseTasks` chooses. */
   prepare(context: WorkerTopologyContext, stream: StreamId, targetTasks: readonly number[]): void;

@@ -1,5 +1,5 @@
 /**
- * Task hooks, through which an author sees what a task does (Storm, Hooks). Times are in milliseconds, and undefined if the tuple was not
+ * Task hooks, through which a user sees what a task does (Storm, Hooks). Times are in milliseconds, and undefined if the tuple was not
  * sampled.
  */
 import type { Conf } from "./config.ts";

@@ -34,7 +34,7 @@ export function isTick(tuple: { getSourceStreamId(): string }): boolean {
 }
 
 /**
- * Declares the streams that a component emits. Each call returns the declarer. An author who returns it from `declareOutputFields` lets the
+ * Declares the streams that a component emits. Each call returns the declarer. A user who returns it from `declareOutputFields` lets the
  * compiler check every grouping on the component's handle.
  */
 export interface OutputFieldsDeclarer<S extends StreamFields = Flatten<Record<never, never>>> {

@@ -20,11 +20,11 @@ export const subprocessKeys = {
 export interface SubprocessStream extends StreamId {
   /** True: storm-lab runs the source and all readers, so values that JSON would change travel encoded. */
   readonly isEncoded: boolean;
-  /** The author's grouping of each reader, if the source chooses the tasks. Empty: Storm's worker chooses them. */
+  /** The user's grouping of each reader, if the source chooses the tasks. Empty: Storm's worker chooses them. */
   readonly groupings: readonly (readonly [readerId: string, grouping: GroupingSpec])[];
 }
 
-/** Java hashes other values than we do, and cannot run an author's class. */
+/** Java hashes other values than we do, and cannot run a user's class. */
 const chosenBySource: ReadonlySet<GroupingSpec["type"]> = new Set(["fields", "partial-key", "custom"]);
 
 export function isProgram({ shell, conf }: ComponentSpec): boolean {
@@ -65,7 +65,7 @@ export function restoreGroupings(spec: ComponentSpec): ComponentSpec {
   return { ...spec, inputs, conf };
 }
 
-/** Undefined: Storm has the author's grouping. */
+/** Undefined: Storm has the user's grouping. */
 export function findAuthorsGrouping(
   streams: readonly SubprocessStream[],
   readerId: string,

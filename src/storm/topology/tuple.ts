@@ -2,7 +2,7 @@
 import type { Fields } from "./fields.ts";
 
 /**
- * Maps field names to the types of their values, for authors who want their bolt's input checked: `Tuple<{ word: string; num: number }>`.
+ * Maps field names to the types of their values, for users who want their bolt's input checked: `Tuple<{ word: string; num: number }>`.
  */
 export type Shape = Readonly<Record<string, unknown>>;
 

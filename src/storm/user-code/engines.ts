@@ -16,7 +16,7 @@ import { isFirstField } from "./thrift/grouping.ts";
 
 export type Feature = { readonly name: Text } & (
   | { readonly onApacheStorm: "yes" }
-  /** `word`: finds the feature in an author's source. */
+  /** `word`: finds the feature in a user's source. */
   | { readonly onApacheStorm: "less"; readonly why: Text; readonly pattern?: RegExp }
   | {
       readonly onApacheStorm: "no";
@@ -165,7 +165,7 @@ export function checkForApacheStorm({ components }: TopologyDescription): void {
   }
 }
 
-/** Returns the features in the author's sources that work only partly on Apache Storm, each once. `conf`: the topology's. */
+/** Returns the features in the user's sources that work only partly on Apache Storm, each once. `conf`: the topology's. */
 export function findLimitedFeatures(
   sources: readonly string[],
   conf: Conf = {},

@@ -1,4 +1,4 @@
-/** Brings an author's code from a file to the workers. */
+/** Brings user code from a file to the workers. */
 
 import { findErrorLine } from "./load/module-file.ts";
 import { importOwnPackage } from "./load/program-package.ts";

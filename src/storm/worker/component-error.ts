@@ -1,4 +1,4 @@
-/** Turns what an author's code threw into the error that the author reads: which component, and which line of the author's file. */
+/** Turns what user code threw into the error that the user reads: which component, and which line of the user's file. */
 
 import {
   type ErrorParts,
@@ -24,12 +24,12 @@ export function componentError({ componentId, taskId, thrown }: ComponentFailure
 }
 
 /**
- * Returns the error for something that nobody caught, such as an error in a timer's callback, if the author's code is to blame; null if it
+ * Returns the error for something that nobody caught, such as an error in a timer's callback, if user code is to blame; null if it
  * is storm-lab's. Call it from Node's own event: only then it is known whose code ran.
  */
 export function uncaughtError(thrown: unknown): StormLabError | null {
   const scope = getUserCodeScope();
-  const by = findErrorOrigin(thrown) ?? (scope !== null || !(thrown instanceof Error) ? "author" : "storm-lab");
+  const by = findErrorOrigin(thrown) ?? (scope !== null || !(thrown instanceof Error) ? "user-code" : "storm-lab");
   if (by === "storm-lab") return null;
   return userCodeError(scope ?? "module", thrown, (where, kind, message, trace) => ({
     ...describeFailure(where, kind, message, trace),
@@ -99,7 +99,7 @@ function userCodeError(scope: UserCodeScope, thrown: unknown, describe: Describe
   const where = describeScope(scope);
   const trace = listUserFrames(thrown);
   const details = scope !== "module" && scope.taskIds.length === 1 ? { taskId: String(scope.taskIds[0]) } : {};
-  // Errors of storm-lab that the author's call caused, such as a wrong emit, already say what and why.
+  // Errors of storm-lab that the user's call caused, such as a wrong emit, already say what and why.
   if (isStormLabError(thrown)) {
     const { code, messages, exitCode } = thrown;
     const what = { en: `${where.en}: ${thrown.message}`, zh: `${where.zh}：${messages.what.zh}` };

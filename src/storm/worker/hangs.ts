@@ -1,4 +1,4 @@
-/** Names an author's call that does not return: its component, its task, its method and its line. */
+/** Names a user's call that does not return: its component, its task, its method and its line. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
 import { Constants } from "../topology/index.ts";
@@ -8,7 +8,7 @@ import { describeScope } from "./component-error.ts";
 export interface Hang {
   /** `__system` stands for the module that makes the topology. */
   readonly componentId: string;
-  /** One sentence, then the author's lines of the stack. */
+  /** One sentence, then the user's lines of the stack. */
   readonly text: { readonly en: string; readonly zh: string };
   /** True: the call has lasted as long as `storm-lab.executor.hang.secs` allows. */
   readonly isFatal: boolean;

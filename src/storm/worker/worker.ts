@@ -201,7 +201,7 @@ export class Worker {
     return absent;
   }
 
-  /** Prepares bolts and opens spouts. Returns false when the author's code threw; the listener knows by then. */
+  /** Prepares bolts and opens spouts. Returns false when user code threw; the listener knows by then. */
   async open(): Promise<boolean> {
     try {
       const opened = this.#threads?.open() ?? null;
@@ -252,7 +252,7 @@ export class Worker {
     this.#threads?.abandon();
   }
 
-  /** Storm's name for the thread that would run the author's code now, such as `split-executor[3, 4]`. Null: none does. */
+  /** Storm's name for the thread that would run user code now, such as `split-executor[3, 4]`. Null: none does. */
   get threadName(): string | null {
     const executing = this.runner.executing;
     if (executing === null) return this.#threads?.pool?.speaker ?? null;
@@ -314,7 +314,7 @@ export class Worker {
   }
 
   /**
-   * `entriesMax`: the most entries of a task's large value. Throws what the author's code throws while its values are read, after the
+   * `entriesMax`: the most entries of a task's large value. Throws what user code throws while its values are read, after the
    * listener was told.
    */
   report(results: boolean, entriesMax = Number.POSITIVE_INFINITY): WorkerReport {

@@ -26,7 +26,7 @@ export interface LogLocation {
 const artifacts = "workers-artifacts";
 /** File systems know no longer names. They would report an error, not a missing file. */
 const nameBytesMax = 255;
-/** The files that workers and daemons write as logs. Other files in the folder (pids, results, the author's own) are not served. */
+/** The files that workers and daemons write as logs. Other files in the folder (pids, results, the user's own) are not served. */
 const workerLog = /^(?:worker\.log|events\.log|gc\.log|tuple-steps\.jsonl)(?:\.[\w.]+)?$/;
 const daemonLog = /^[\w-]+\.(?:log|out)(?:\.[\w.]+)?$/;
 

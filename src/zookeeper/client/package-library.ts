@@ -1,5 +1,5 @@
 /**
- * The package node-zookeeper-client, as its own documentation describes it. Authors' programs import it as `storm-lab/zookeeper`, and
+ * The package node-zookeeper-client, as its own documentation describes it. Users' programs import it as `storm-lab/zookeeper`, and
  * package-session.ts builds sessions on it. Only this file loads the package.
  *
  * The package does not ping while events come in. A program that only listens to many watches must ask something in each third of its

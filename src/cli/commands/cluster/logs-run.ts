@@ -37,7 +37,7 @@ function printEntry({ globals, stdout }: CommandContext, { name, entry }: NamedE
     stdout.write(`${JSON.stringify({ v: 1, type: "log", log: name, time, level, text })}\n`);
     return;
   }
-  // An author's output must not send control codes to the terminal.
+  // A user's output must not send control codes to the terminal.
   const lines = entry.text.split("\n").map(sanitizeOutputLine);
   const prefix = named ? `${stdout.style("cyan", name)} | ` : "";
   stdout.write(lines.map((line) => `${prefix}${line}\n`).join(""));

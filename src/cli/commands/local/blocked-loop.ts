@@ -1,4 +1,4 @@
-/** Tells of an author's code that does not return, and lets Ctrl-C end the run all the same. */
+/** Tells of user code that does not return, and lets Ctrl-C end the run all the same. */
 import { isatty } from "node:tty";
 import { startLoopWatchdog, type Timers } from "../../../runtime/index.ts";
 import { hangSecs } from "../../../storm/local/index.ts";

@@ -132,7 +132,7 @@ async function runToItsEnd(context: CommandContext, runContext: LocalRunContext)
       endRun(context, { live: screen.live, flow: run.flow }, report, seconds, last);
     }
     if (closeError === null) return;
-    // After an interruption, errors of the command are not shown. This one is the author's, so it is shown here.
+    // After an interruption, errors of the command are not shown. This one is the user's, so it is shown here.
     if (interrupted.aborted) screen.printError(closeError);
     throw closeError;
   } catch (error) {

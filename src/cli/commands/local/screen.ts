@@ -41,7 +41,7 @@ export class Screen {
     else (globals.output === "text" ? stdout : stderr).write(`${line}\n`);
   }
 
-  /** Prints a line of the author's code. It stays unchanged unless it goes to a terminal. */
+  /** Prints a line of user code. It stays unchanged unless it goes to a terminal. */
   printed = (stream: "stdout" | "stderr", line: string): void => {
     const { globals, stdout, stderr } = this.#context;
     const to = stream === "stdout" && globals.output === "text" ? stdout : stderr;

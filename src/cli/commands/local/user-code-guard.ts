@@ -1,6 +1,6 @@
 /**
- * The author's code runs in this process. This class catches its uncaught errors, its attempts to end the process, and what it prints. So
- * these are shown as the author's, and do not damage the screen or the result.
+ * User code runs in this process. This class catches its uncaught errors, its attempts to end the process, and what it prints. So
+ * these are shown as the user's, and do not damage the screen or the result.
  */
 import { exitCodes, type StormLabError } from "../../../platform/base/index.ts";
 import { userCodeExitError } from "../../../storm/user-code/index.ts";

@@ -47,7 +47,7 @@ function getOnly(neighbours: ReadonlySet<Group | null> | undefined): Group | nul
   return neighbours?.size === 1 ? first : null;
 }
 
-/** Sorts topologically and breadth first. Where that leaves a choice, the author's order counts. */
+/** Sorts topologically and breadth first. Where that leaves a choice, the user's order counts. */
 function sortByFinishing(group: Group): Group {
   const written = group.toSorted((a, b) => a.number - b.number);
   const listParents = ({ inputs }: Node) =>

@@ -6,7 +6,7 @@ import { type Selection, TridentTuple } from "../trident-tuple.ts";
 import { wrongValuesError } from "./function-step.ts";
 
 export interface Aggregation {
-  /** The author's own object: each kind has its fastest way to run. */
+  /** The user's own object: each kind has its fastest way to run. */
   readonly aggregator: AnyAggregator;
   readonly input: Selection;
   readonly output: readonly string[];

@@ -63,7 +63,7 @@ class FunctionCollector implements TridentCollector {
     this.step = step;
   }
 
-  /** An arrow function, since an author may pass `emit` on by itself. */
+  /** An arrow function, since a user may pass `emit` on by itself. */
   readonly emit = (values: Values): void => {
     const { output, isAdded } = this.options;
     if (!Array.isArray(values) || values.length !== output.length) throw wrongValuesError(output, values);

@@ -8,7 +8,7 @@ export interface WorkerThreadInfo {
   /** 0: the worker's first thread. */
   readonly thread: number;
   readonly busyPercent: number;
-  /** The number of executors of each of the author's components. */
+  /** The number of executors of each of the user's components. */
   readonly executors: Readonly<Record<string, number>>;
 }
 

@@ -228,7 +228,7 @@ function toRichBoltDraft(functionName: string, bolt: LinearBolt | (() => LinearB
     const rich = toRichBolt(functionName, bolt);
     return { bolt: rich, example: rich };
   }
-  // Authors may pass a class by mistake, where an object of it was meant.
+  // Users may pass a class by mistake, where an object of it was meant.
   if (Function.prototype.toString.call(bolt).startsWith("class"))
     throw notABoltError(functionName, `the class ${bolt.name}`);
   const example = bolt();

@@ -35,7 +35,7 @@ export interface ChildTask {
 export interface TaskParts<C extends AnyComponent = AnyComponent> {
   readonly runtime: Runtime;
   readonly component: C;
-  /** The topology that the author's code has made. Null: there is only the component. */
+  /** The topology that user code has made. Null: there is only the component. */
   readonly topology: StormTopology | null;
   /** The tasks of the worker. Empty: they are unknown. */
   readonly workerTasks: readonly number[];
@@ -75,7 +75,7 @@ function createRoutedStream(
   info: StreamInfo,
 ): OutStream {
   const made = must(topology, "the topology of a component that chooses its target tasks");
-  // The plan has only those inputs of a reader that come from this component, so their indexes differ from the author's.
+  // The plan has only those inputs of a reader that come from this component, so their indexes differ from the user's.
   const makeGrouping = (readerId: string) => {
     const { inputs } = must(
       made.description.components.find(({ id }) => id === readerId),

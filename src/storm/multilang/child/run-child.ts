@@ -127,7 +127,7 @@ export class ComponentProcess {
     return [this.#task.metrics()];
   }
 
-  /** Returns what the component has published, by name. Throws errors of the author's code. */
+  /** Returns what the component has published, by name. Throws errors of user code. */
   results(): Map<string, Published[]> {
     return new Map([...this.#context.results()].map(([name, value]) => [name, [value]]));
   }

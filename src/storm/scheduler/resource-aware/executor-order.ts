@@ -23,7 +23,7 @@ export function isAcker({ component }: PlannedExecutor): boolean {
   return component.id === ackerId;
 }
 
-/** One of the author's components. */
+/** One of the user's components. */
 interface Vertex {
   readonly id: string;
   /** The number of its executors, placed or not. */

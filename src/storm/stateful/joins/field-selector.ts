@@ -4,7 +4,7 @@ import type { Tuple } from "../../topology/index.ts";
 import { invalidFieldError, notNestedError } from "./join-errors.ts";
 
 export interface FieldSelector {
-  /** The text that the author wrote. It is also the name of the output field. */
+  /** The text that the user wrote. It is also the name of the output field. */
   readonly name: string;
   /** Null: any input that has the field. */
   readonly input: string | null;

@@ -1,4 +1,4 @@
-/** The bolt over windows that authors extend. Source: BaseWindowedBolt of Storm 2.8. */
+/** The bolt over windows that users extend. Source: BaseWindowedBolt of Storm 2.8. */
 import type { MaybeAsync } from "../../../platform/base/index.ts";
 import type {
   AlsoEmits,

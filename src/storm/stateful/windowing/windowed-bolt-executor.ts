@@ -141,7 +141,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     const originMs = isEventTime ? 0 : this.nowMs() - 1;
     this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
     if (!isEventTime) return;
-    // Checkpoint markers are not the author's tuples.
+    // Checkpoint markers are not the user's tuples.
     const streams = [...context.getSources(context.thisComponentId).values()].flatMap((each) => [...each.keys()]);
     const inputs = streams.filter((streamId) => streamId !== checkpointStreamId).length;
     this.eventTime = new EventTime(inputs, readEventTimeConf(settings).lagMs);

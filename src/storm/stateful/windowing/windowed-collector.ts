@@ -26,7 +26,7 @@ export class WindowedCollector implements OutputCollector {
     return items.length === 1 ? (items[0] as Tuple) : items;
   }
 
-  /** Takes `(values)` or `(stream, values)`, or the author's own anchors as in OutputCollector. */
+  /** Takes `(values)` or `(stream, values)`, or the user's own anchors as in OutputCollector. */
   emit(first: string | Anchors | Values, second?: Anchors | Values, third?: Values): readonly number[] {
     if (typeof first !== "string")
       return second === undefined ? this.forward(this.anchors, first) : this.forward(first, second);

@@ -1,5 +1,5 @@
 /**
- * Collects every file that an author's module needs elsewhere: its imports, files that they name for later, the package.json files that
+ * Collects every file that a user's module needs elsewhere: its imports, files that they name for later, the package.json files that
  * Node reads, and the npm packages that it uses.
  */
 

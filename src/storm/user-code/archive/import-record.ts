@@ -1,5 +1,5 @@
 /**
- * Records the files that an author's module imports, as Node itself resolves them, without storm-lab's own. It sees only what is resolved
+ * Records the files that a user's module imports, as Node itself resolves them, without storm-lab's own. It sees only what is resolved
  * after it began, so it must begin before the module is imported.
  */
 
@@ -15,7 +15,7 @@ export interface RecordedImport {
   readonly specifier: string;
   /** True: by `require`, for which packages may have another file. */
   readonly require: boolean;
-  /** True: the author has named a file of storm-lab by its path, and `to` is the package's specifier for it. Default: false. */
+  /** True: the user has named a file of storm-lab by its path, and `to` is the package's specifier for it. Default: false. */
   readonly isOwn?: boolean;
 }
 

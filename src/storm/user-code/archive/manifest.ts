@@ -19,7 +19,7 @@ export interface Manifest {
   readonly workingDirectory: string;
   /** True: the module is a YAML topology whose variables and includes were filled in. */
   readonly resolved?: boolean;
-  /** The author's folder that became `codeFolder`; errors name it. */
+  /** The user's folder that became `codeFolder`; errors name it. */
   readonly root: string;
   /** Imports that lead elsewhere than Node would look. Paths start at `resources`. */
   readonly imports: readonly RecordedImport[];

@@ -31,7 +31,7 @@ const unneeded =
 
 /**
  * Returns the packages that hold `files`, and the installed packages that they depend on, sorted by folder. A package that holds `entry` is
- * the author's project, and is left out. So is storm-lab, which every worker has.
+ * the user's project, and is left out. So is storm-lab, which every worker has.
  */
 export async function findPackages(fs: FileSystem, entry: string, files: readonly string[]): Promise<NpmPackage[]> {
   const folders = new Set(files.flatMap((path) => findPackageFolder(path) ?? []));
@@ -49,7 +49,7 @@ export async function findPackages(fs: FileSystem, entry: string, files: readonl
   return found.sort((a, b) => (a.folder < b.folder ? -1 : 1));
 }
 
-/** Null: the path is in no `node_modules`, such as the author's own files and those of linked packages. */
+/** Null: the path is in no `node_modules`, such as the user's own files and those of linked packages. */
 function findPackageFolder(path: string): string | null {
   return /^.*\/node_modules\/(?:@[^/]+\/)?[^/@][^/]*(?=\/)/.exec(path)?.[0] ?? null;
 }

@@ -1,4 +1,4 @@
-/** Packs an author's module into the archive that is submitted with the topology. */
+/** Packs a user's module into the archive that is submitted with the topology. */
 import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { reservedFileError } from "../errors/code-errors.ts";
@@ -30,7 +30,7 @@ export interface PackedCode {
   readonly archive: Uint8Array<ArrayBuffer>;
   /** The module's path in the archive, for `topologyToThrift`. */
   readonly entry: string;
-  /** The author's own source texts, without packages. */
+  /** The user's own source texts, without packages. */
   readonly sources: readonly string[];
   /** The npm packages of which only the imported files are in the archive, since they are too large. Default: none. */
   readonly incomplete?: readonly string[];
@@ -79,7 +79,7 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
   };
 }
 
-/** `files`: by path. Returns the author's own texts. */
+/** `files`: by path. Returns the user's own texts. */
 export function listUserSources(files: ReadonlyMap<string, Uint8Array>): string[] {
   const own = [...files].filter(([path]) => sourceName.test(path) && !path.split("/").includes("node_modules"));
   return own.map(([, bytes]) => new TextDecoder().decode(bytes));

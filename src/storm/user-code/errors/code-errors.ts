@@ -59,7 +59,7 @@ export function codeTooLargeError(entry: string, files: ReadonlyMap<string, Uint
   });
 }
 
-/** One of the author's files has a name that the archive itself needs. */
+/** One of the user's files has a name that the archive itself needs. */
 export function reservedFileError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-CODE-RESERVED",

@@ -105,7 +105,7 @@ function needsMainThread(thrown: unknown): boolean {
   return thrown instanceof Error && /is not supported in workers|^Module did not self-register/.test(thrown.message);
 }
 
-/** The author's file has loaded the package already. */
+/** The user's file has loaded the package already. */
 function listOwnExports(): readonly string[] {
   return Object.keys(createRequire(import.meta.url)("storm-lab") as object);
 }

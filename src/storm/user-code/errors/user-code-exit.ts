@@ -1,4 +1,4 @@
-/** Makes the error for a topology's author who has called `process.exit`. */
+/** Makes the error for a user who has called `process.exit`. */
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { listUserFrames } from "./user-frames.ts";
 

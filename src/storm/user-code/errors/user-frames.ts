@@ -1,4 +1,4 @@
-/** Finds the lines of a stack that an author can use: those in the author's own files. */
+/** Finds the lines of a stack that a user can use: those in the user's own files. */
 import { fileURLToPath } from "node:url";
 import { isStormLabError } from "../../../platform/base/index.ts";
 
@@ -8,18 +8,18 @@ export function listUserFrames(thrown: unknown): string[] {
 }
 
 /**
- * Says whose code has caused an error. The uppermost line of the stack that is storm-lab's or the author's decides, since both call
- * packages. An error that storm-lab makes for an author is the author's whenever one of the author's lines is in the stack. Null: the stack
+ * Says whose code has caused an error. The uppermost line of the stack that is storm-lab's or the user's decides, since both call
+ * packages. An error that storm-lab makes for a user is the user's whenever one of the user's lines is in the stack. Null: the stack
  * does not tell.
  */
-export function findErrorOrigin(thrown: unknown): "author" | "storm-lab" | null {
+export function findErrorOrigin(thrown: unknown): "user-code" | "storm-lab" | null {
   const frames = listFrames(thrown).filter(
     (frame) => isOurs(frame) || !(isBuiltIn(frame) || /[/\\]node_modules[/\\]/.test(frame)),
   );
   const isMade = isStormLabError(thrown) && frames.some((frame) => !isOurs(frame));
   const frame = isMade ? frames.find((each) => !isOurs(each)) : frames[0];
   if (frame === undefined) return null;
-  return isOurs(frame) ? "storm-lab" : "author";
+  return isOurs(frame) ? "storm-lab" : "user-code";
 }
 
 /** True when the uppermost line of the stack that is not Node's is storm-lab's. */

@@ -1,9 +1,9 @@
-/** Errors on a worker name files where they were unpacked. This replaces the names by those on the author's machine. */
+/** Errors on a worker name files where they were unpacked. This replaces the names by those on the user's machine. */
 
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { toSlashes } from "../../../platform/base/paths.ts";
 
-/** `entry`: a file below `resources`; both are paths on this machine. `root`: the author's folder that became `resources`. */
+/** `entry`: a file below `resources`; both are paths on this machine. `root`: the user's folder that became `resources`. */
 export function createUserPathMapper(entry: string, resources: string, root: string): (text: string) => string {
   // Node resolves links before it names a file.
   const realPath = toSlashes(fileURLToPath(import.meta.resolve(pathToFileURL(entry).href)));

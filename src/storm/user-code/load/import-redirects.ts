@@ -1,5 +1,5 @@
 /**
- * Some imports on the author's machine led to other places than Node would look, such as linked packages. This leads them to the same files
+ * Some imports on the user's machine led to other places than Node would look, such as linked packages. This leads them to the same files
  * here.
  */
 import { registerHooks } from "node:module";

@@ -1,4 +1,4 @@
-/** Loads a submitted topology on a worker: the unpacked code of the author makes its components. */
+/** Loads a submitted topology on a worker: the unpacked user code makes its components. */
 
 import { type ErrorData, fromErrorData, isStormLabError, must, toErrorData } from "../../../platform/base/index.ts";
 import { dirname, join, resolve } from "../../../platform/base/paths.ts";
@@ -20,9 +20,9 @@ export interface LoadedCode {
   readonly topology: StormTopology;
   /** The folder of the module. */
   readonly codeDirectory: string;
-  /** The paths of the author's modules. Default: none. */
+  /** The paths of the user's modules. Default: none. */
   readonly files?: readonly string[];
-  /** Replaces file names in a text, such as a stack, by those on the author's machine. */
+  /** Replaces file names in a text, such as a stack, by those on the user's machine. */
   mapUserPaths(text: string): string;
 }
 
@@ -32,7 +32,7 @@ export interface LoadedCode {
  */
 export async function loadCode(runtime: Runtime, directory: string, topology: ThriftTopology): Promise<LoadedCode> {
   const given = topologyFromThrift(topology);
-  // The path must be absolute, since the author's code will see another working folder.
+  // The path must be absolute, since user code will see another working folder.
   const resources = resolve(directory, resourcesFolder);
   const manifest = await findManifest(runtime, resources);
   if (manifest === null)

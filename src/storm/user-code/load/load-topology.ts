@@ -82,7 +82,7 @@ function rebuildOnDemand(given: SubmissionArguments, build: TopologyFunction, fi
   return withRebuildPerTask(first, () => (defineTopology(given, build) as TopologyDefinition).topology);
 }
 
-/** The author's function may be asynchronous, but making a component is not. So one topology for each task is built in advance. */
+/** The user's function may be asynchronous, but making a component is not. So one topology for each task is built in advance. */
 async function prebuild(
   given: SubmissionArguments,
   build: TopologyFunction,

@@ -1,4 +1,4 @@
-/** Checks and imports an author's module, and explains in words what is wrong with it. */
+/** Checks and imports a user's module, and explains in words what is wrong with it. */
 
 import { stripTypeScriptTypes } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -91,7 +91,7 @@ export async function importModule(runtime: Runtime, path: string, imported: Ite
     return (await import(pathToFileURL(path).href)) as ModuleExports;
   } catch (thrown) {
     if (isStormLabError(thrown)) throw thrown;
-    // A SyntaxError with lines of the author's was thrown by code that ran, such as `JSON.parse`.
+    // A SyntaxError with lines of user code was thrown by code that ran, such as `JSON.parse`.
     const isAboutText = isSyntaxError(thrown) && listUserFrames(thrown).length === 0;
     throw isAboutText
       ? await sourceError(runtime, path, thrown, imported)

@@ -1,5 +1,5 @@
 /**
- * Lets `import … from "storm-lab"` in an author's file mean the running program, wherever the file lies. It also allows TypeScript below
+ * Lets `import … from "storm-lab"` in a user's file mean the running program, wherever the file lies. It also allows TypeScript below
  * node_modules, which Node alone refuses: a topology may be installed as part of a package.
  */
 import { registerHooks, stripTypeScriptTypes } from "node:module";
@@ -68,7 +68,7 @@ export function isOwnPackage(specifier: string): boolean {
 
 /**
  * Node 24 warns about an ES module whose package.json has no `type`, and then loads it all the same. On a worker, the file that it tells
- * the author to change is only a copy. Node also warns about `stripTypeScriptTypes`, which the author has not called.
+ * the user to change is only a copy. Node also warns about `stripTypeScriptTypes`, which the user has not called.
  */
 function hideLoaderWarnings(): void {
   const { emitWarning } = process;

@@ -1,6 +1,6 @@
 /**
  * Node's type stripper is a large WebAssembly program, and starting it takes a quarter of a worker's start. `submit` has started it anyway.
- * So the archive also has the author's TypeScript without its types, and a worker needs the stripper only for other files.
+ * So the archive also has the user's TypeScript without its types, and a worker needs the stripper only for other files.
  */
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { computeChecksum, type Manifest } from "../archive/manifest.ts";
@@ -21,7 +21,7 @@ export function stripSources(sources: readonly string[]): StrippedSources {
     try {
       stripped[toKey(source)] = stripTypeScriptTypes(source);
     } catch {
-      // The author's program has tried to import this file, and has caught the error. It gets the same error on a worker.
+      // The user's program has tried to import this file, and has caught the error. It gets the same error on a worker.
     }
   }
   return stripped;

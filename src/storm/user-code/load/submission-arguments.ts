@@ -1,5 +1,5 @@
 /**
- * Gives an author's code the arguments and the working folder of the submission while it makes a topology, even on a worker. With the
+ * Gives user code the arguments and the working folder of the submission while it makes a topology, even on a worker. With the
  * worker's own, a relative path in the arguments would name another file.
  */
 

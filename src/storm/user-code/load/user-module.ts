@@ -72,7 +72,7 @@ export async function openModule({ runtime, given, receive, enough }: OpenOption
   }
 }
 
-/** Calls the author's function, which may be asynchronous. Throws SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT and the builder's errors. */
+/** Calls the user's function, which may be asynchronous. Throws SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT and the builder's errors. */
 export function defineTopology(
   given: SubmissionArguments,
   build: TopologyFunction,

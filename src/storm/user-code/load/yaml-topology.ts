@@ -1,5 +1,5 @@
 /**
- * Opens a topology in YAML. `src/storm/flux` reads it, and the author's modules that it names are imported like those of any topology.
+ * Opens a topology in YAML. `src/storm/flux` reads it, and the user's modules that it names are imported like those of any topology.
  */
 import type { Runtime } from "../../../runtime/index.ts";
 import type { TopologyFunction } from "../../topology/index.ts";

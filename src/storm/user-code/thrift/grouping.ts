@@ -7,7 +7,7 @@ import { foreignGroupingError } from "../errors/code-errors.ts";
 /** Storm's class. Without arguments it uses the stream's first field; Apache Storm cannot be given any other key. */
 const partialKeyClass = "org.apache.storm.grouping.PartialKeyGrouping";
 
-/** Stands for an author's own grouping, which the loaded code makes. The argument is the name of its class. */
+/** Stands for a user's own grouping, which the loaded code makes. The argument is the name of its class. */
 const customClass = "storm-lab.CustomStreamGrouping";
 
 export function isFirstField(fields: readonly string[], sourceFields: readonly string[]): boolean {

@@ -13,7 +13,7 @@ import { groupingToThrift } from "./grouping.ts";
 import { confToJson } from "./json-conf.ts";
 
 /**
- * Each component is a ShellComponent. A process has its own command. A component of the author's code has the command `storm-lab`, with
+ * Each component is a ShellComponent. A process has its own command. A component of user code has the command `storm-lab`, with
  * arguments by which the archive's module makes it.
  */
 const shellCommand = "storm-lab";

@@ -1,5 +1,5 @@
 /**
- * A worker of a cluster: one process that its supervisor has started for one slot. It sends heartbeats, loads the author's code, connects
+ * A worker of a cluster: one process that its supervisor has started for one slot. It sends heartbeats, loads user code, connects
  * to the other workers, and runs its executors until it is stopped, loses its assignment, or a component throws. The order and the log
  * lines are those of Storm's Worker.
  */
@@ -37,7 +37,7 @@ const unassignedMsMax = 10_000;
 const supervisorFallbackMs = 1_000;
 /** When the assignment has changed, a supervisor that answers has this long to end the worker. */
 const leavingMsMax = 2_000;
-/** A call of the author's code that lasts this long is reported as an error. */
+/** A call of user code that lasts this long is reported as an error. */
 const hangSecs = 20;
 /** The file of such reports grows only while the supervisor is away. */
 const hangBytesMax = 64 * 1024;
@@ -388,7 +388,7 @@ export class ClusterWorker {
     });
   }
 
-  /** Closes in limited time: an author's `close` may never return, and the supervisor does not wait longer either. */
+  /** Closes in limited time: a user's `close` may never return, and the supervisor does not wait longer either. */
   async #close(): Promise<void> {
     const runtime = this.#runtime;
     const limitMs = this.#conf.getNumber("supervisor.worker.shutdown.sleep.secs") * 1000;

@@ -1,4 +1,4 @@
-/** Reports the errors of an author's components: to the worker's log, with the author's lines, and to ZooKeeper for the UI. */
+/** Reports the errors of a user's components: to the worker's log, with the user's lines, and to ZooKeeper for the UI. */
 import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
 import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
@@ -20,7 +20,7 @@ export interface ErrorReporterOptions {
   readonly port: number;
   /** A name for the executor that has the task. */
   readonly getExecutorName: (taskId: number) => string;
-  /** Replaces file names by those on the author's machine. */
+  /** Replaces file names by those on the user's machine. */
   readonly mapUserPaths: (text: string) => string;
 }
 

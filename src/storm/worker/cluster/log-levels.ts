@@ -1,6 +1,6 @@
 /**
  * Decides which lines a worker's log takes. `set_log_level` sets a level for a logger, possibly for a limited time. A worker has the
- * loggers `ROOT`, `worker` and `STDIO`; the last one gets what the author's code prints, at INFO. Source: LogConfigManager of Storm 2.8.
+ * loggers `ROOT`, `worker` and `STDIO`; the last one gets what user code prints, at INFO. Source: LogConfigManager of Storm 2.8.
  * This code is pure.
  */
 

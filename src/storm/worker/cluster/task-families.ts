@@ -13,7 +13,7 @@ export interface Measurements {
   /** The counters some seconds ago. Latencies and capacity are those of the time since then. */
   readonly before: readonly TaskCounters[];
   readonly elapsedMs: number;
-  /** The counters and gauges that the author has registered. */
+  /** The counters and gauges that the user has registered. */
   readonly registered: readonly Pick<TaskMetrics, "taskId" | "componentId" | "counters" | "gauges">[];
 }
 

@@ -1,5 +1,5 @@
 /**
- * Writes the lines of worker.log in Storm's order: time, logger, thread, level, message. What the author's code prints appears under the
+ * Writes the lines of worker.log in Storm's order: time, logger, thread, level, message. What user code prints appears under the
  * logger STDIO, in the thread of the executor that runs.
  */
 import type { LogLine, LogSink } from "../../../runtime/index.ts";
@@ -27,7 +27,7 @@ export class WorkerLog {
     this.#options.write(formatStormLine(line, "worker", this.threadName() ?? "main"));
   };
 
-  /** Writes a line that the author's code has printed. */
+  /** Writes a line that user code has printed. */
   writeOutput(text: string): void {
     if (!this.levels.isEnabled("STDIO", "info")) return;
     const line: LogLine = { timeMs: this.#options.nowMs(), level: "info", name: "", message: text, fields: {} };

@@ -29,7 +29,7 @@ import {
   thrownToData,
 } from "./messages.ts";
 
-/** Default: imports the author's files. */
+/** Default: imports the user's files. */
 export type LoadThreadCode = (
   runtime: Runtime,
   code: ThreadCode,
@@ -68,7 +68,7 @@ export class ExecutorThread {
     this.#findHang?.(secs);
   };
 
-  /** Passes on a line of the log, or one that the author's code has printed. */
+  /** Passes on a line of the log, or one that user code has printed. */
   forwardOutput(to: LogLevel | "stdout" | "stderr", line: string): void {
     this.#send({ type: "said", speaker: this.#worker?.threadName ?? null, to, line });
   }

@@ -45,7 +45,7 @@ export interface ThreadState {
 export interface ThreadInfo {
   /** The share of the last second that the thread has worked, from 0 to 1. */
   readonly busy: number;
-  /** The tasks of the author's components. */
+  /** The tasks of the user's components. */
   readonly tasks: readonly number[];
 }
 

@@ -59,9 +59,9 @@ const memoryMsMax = 15_000;
 export class ThreadPool {
   /** Storm's name for the executor whose line is being written. */
   speaker: string | null = null;
-  /** The first variable that a module of the author keeps outside its classes. */
+  /** The first variable that one of the user's modules keeps outside its classes. */
   variable: string | null = null;
-  /** The first call in the author's modules that works only in the first thread. */
+  /** The first call in the user's modules that works only in the first thread. */
   mainThreadCall: string | null = null;
   readonly #options: PoolOptions;
   readonly #members: readonly Member[];

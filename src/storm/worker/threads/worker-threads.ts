@@ -48,7 +48,7 @@ export class WorkerThreads {
   readonly #configuredThreads: number | null;
   /** The executors of each bolt that is on trial. All but the first are withheld. */
   #tried: BoltExecutor[][] = [];
-  /** The executors that compute, as their author says. They are withheld, too. */
+  /** The executors that compute, as the user says. They are withheld, too. */
   #declared: BoltExecutor[] = [];
   #state: ThreadState = { started: false, active: false, debug: new Map() };
   #loading: ThreadPool | null = null;
@@ -235,7 +235,7 @@ export class WorkerThreads {
     this.update({});
   }
 
-  /** The author's own number counts in spite of a variable. A number that storm-lab has chosen must not change what a program does. */
+  /** The user's own number counts in spite of a variable. A number that storm-lab has chosen must not change what a program does. */
   #canUseThreads(executors: readonly Executor[], trouble: Text | null, pool: ThreadPool): boolean {
     const { variable } = pool;
     const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);

@@ -131,7 +131,7 @@ function renderOutputTable(t: Translate, { outputStats }: UiComponent): View {
   );
 }
 
-/** Newest first. The first line that names one of the author's files shows where to look. */
+/** Newest first. The first line that names one of the user's files shows where to look. */
 function renderErrorList(t: Translate, { componentErrors }: UiComponent): View {
   if (componentErrors.length === 0) return h("p", { class: "note" }, t("noErrors"));
   return h(

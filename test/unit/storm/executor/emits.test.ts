@@ -62,7 +62,7 @@ async function assertRejected(topology: StormTopology, code: string, message: Re
   });
 }
 
-/** Any value that an author may pass in JavaScript. */
+/** Any value that a user may pass in JavaScript. */
 const asValues = (value: unknown) => value as readonly unknown[];
 
 describe("emit refuses", () => {

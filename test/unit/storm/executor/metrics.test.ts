@@ -41,7 +41,7 @@ describe("the metrics of a run", () => {
       assert.deepEqual([s?.emitted, s?.transferred, s?.acked, s?.failed, s?.tasks], [1000, 1000, 900, 100, 2]);
       assert.deepEqual([b?.executed, b?.acked, b?.failed, b?.emitted, b?.transferred], [1000, 900, 100, 900, 1500]);
       assert.deepEqual([all?.executed, all?.acked, all?.emitted, all?.tasks], [1500, 1500, 0, 3]);
-      assert.deepEqual(Object.keys(components).toSorted(), ["all", "b", "s"], "the ackers are not the author's");
+      assert.deepEqual(Object.keys(components).toSorted(), ["all", "b", "s"], "the ackers are not the user's");
     }
   });
 

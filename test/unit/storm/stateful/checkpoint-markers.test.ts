@@ -82,7 +82,7 @@ describe("a checkpoint marker", () => {
     };
     assert.deepEqual(await bench.receive("COMMIT", 1, 1, 2), ["COMMIT 1", "away", "failed"]);
     bench.answer = () => {
-      throw new TypeError("the author's");
+      throw new TypeError("the user's");
     };
     await assert.rejects(bench.receive("COMMIT", 1, 1, 2), TypeError);
   });

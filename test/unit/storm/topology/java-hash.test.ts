@@ -41,7 +41,7 @@ function parseWritten([kind, what]: StoredState): unknown {
   }
 }
 
-/** Returns a number if it is exact, as an author would write it. */
+/** Returns a number if it is exact, as a user would write it. */
 function toInteger(value: bigint): number | bigint {
   return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }

@@ -33,7 +33,7 @@ it("Storm gets direct groupings for a keyed stream of ours, and plain values whe
   );
 });
 
-it("a migration back from Apache Storm finds the author's groupings and conf", () => {
+it("a migration back from Apache Storm finds the user's groupings and conf", () => {
   assert.deepEqual(
     topologyFromThrift(topologyToThrift(sent, "a.ts")),
     topologyFromThrift(topologyToThrift(description, "a.ts")),

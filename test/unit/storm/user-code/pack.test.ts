@@ -29,7 +29,7 @@ function listNames({ archive }: Packed): string[] {
   return [...unzip(archive, () => true, everything).keys()];
 }
 
-/** Runs the code on a node that has only the archive. The author's folder is deleted first. */
+/** Runs the code on a node that has only the archive. The user's folder is deleted first. */
 async function onAWorker(
   userDir: TemporaryDirectory,
   worker: TemporaryDirectory,

@@ -1,4 +1,4 @@
-/** Writes an author's files into a folder of the test, and takes them to a worker and back. */
+/** Writes a user's files into a folder of the test, and takes them to a worker and back. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "../../../../src/platform/base/paths.ts";
 import type { StormTopology } from "../../../../src/platform/wire/thrift/index.ts";

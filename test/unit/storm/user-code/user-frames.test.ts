@@ -1,4 +1,4 @@
-/** Tests which lines of a stack belong to the author, and whose code has caused an error. */
+/** Tests which lines of a stack belong to the user, and whose code has caused an error. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -39,12 +39,12 @@ describe("an error is attributed to", () => {
   const createError = () =>
     new StormLabError({ code: "SL-USAGE", what: verbatim("w"), why: verbatim("y"), hint: verbatim("h") });
   const cases: ReadonlyArray<readonly [what: string, error: unknown, by: ReturnType<typeof findErrorOrigin>]> = [
-    ["the author, whose line is uppermost", withStack([...nodes, userFrame, ours]), "author"],
-    ["the author, who calls a package", withStack([packaged, userFrame, ours]), "author"],
+    ["the user, whose line is uppermost", withStack([...nodes, userFrame, ours]), "user-code"],
+    ["the user, who calls a package", withStack([packaged, userFrame, ours]), "user-code"],
     ["this program, whose line is uppermost", withStack([ours, userFrame]), "storm-lab"],
     ["this program, which calls a package", withStack([packaged, ours, userFrame]), "storm-lab"],
-    ["the author, for whom this program made it", withStack([ours, userFrame, ours], createError()), "author"],
-    ["this program, when it made it with no author near", withStack([ours, ...nodes], createError()), "storm-lab"],
+    ["the user, for whom this program made it", withStack([ours, userFrame, ours], createError()), "user-code"],
+    ["this program, when it made it with no user near", withStack([ours, ...nodes], createError()), "storm-lab"],
     ["nobody known, when only Node and packages are in it", withStack([...nodes, packaged]), null],
     ["nobody known, when it has no stack", "odd", null],
   ];

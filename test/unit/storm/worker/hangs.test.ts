@@ -1,4 +1,4 @@
-/** Checks which calls count as hangs. This file stands for the author's code. */
+/** Checks which calls count as hangs. This file stands for user code. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { openTaskScope } from "../../../../src/storm/executor/index.ts";

@@ -85,7 +85,7 @@ it("Storm's default of worker.heap.memory.mb is a limit only if the topology set
   assert.throws(() => readMemoryLimitMb(conf("2g")), { code: "SL-CONF-VALUE" });
 });
 
-it("a full Map is explained, and keeps the author's stack", () => {
+it("a full Map is explained, and keeps the user's stack", () => {
   const thrown = new RangeError("Map maximum size exceeded");
   assert.partialDeepStrictEqual({ ...(explainFullMap(thrown) as object) }, { code: "SL-MAP-FULL" });
   assert.equal((explainFullMap(thrown) as Error).stack, thrown.stack);

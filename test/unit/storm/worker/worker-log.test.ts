@@ -31,10 +31,10 @@ describe("a worker's log", () => {
     log.sink({ ...line, level: "warn", message: "a problem" });
     log.sink({ ...line, level: "debug", message: "a detail" });
     log.threadName = () => "split-executor[3, 4]";
-    log.writeOutput("hello from the author");
+    log.writeOutput("hello from the user");
     assert.deepEqual(lines, [
       "2026-01-31 12:00:00.007 worker main [WARN] a problem port=6700",
-      "2026-01-31 12:00:00.000 STDIO split-executor[3, 4] [INFO] hello from the author",
+      "2026-01-31 12:00:00.000 STDIO split-executor[3, 4] [INFO] hello from the user",
     ]);
   });
 });
