@@ -19,10 +19,12 @@ import {
   requireCluster,
   resolveClusterLayout,
 } from "../index.ts";
+import { hasStormKeys } from "./apache/storm-yaml.ts";
 import { checkCluster } from "./cluster-checks.ts";
 import { gatherClusterFacts } from "./cluster-facts.ts";
 import { type ExaminedHosts, examineHosts } from "./examine-hosts.ts";
 import { checkFiles } from "./files/check-files.ts";
+import type { FileVerdict } from "./files/judge-files.ts";
 import { error, type Finding, warning } from "./finding.ts";
 import type { LocalMachine } from "./machine.ts";
 import { checkMachine } from "./machine-checks.ts";
@@ -38,6 +40,8 @@ export interface ExamineResult {
   readonly hosts: readonly ExaminedHosts[];
   /** The files that the user has named. */
   readonly configurations: readonly string[];
+  /** What Apache's programs do with the named zoo.cfg and storm.yaml files. */
+  readonly verdicts: readonly FileVerdict[];
   /** Files from other machines, for a report. */
   readonly files: readonly NamedText[];
   /** Only for a report. */
@@ -58,18 +62,22 @@ export async function examineFiles(
   for (const file of files) {
     const isYaml = /\.ya?ml$/.test(file) && (await context.runtime.fs.stat(file))?.kind === "file";
     const text = isYaml ? await readClusterFileText(context.runtime, file) : "";
-    if (clusterFile.test(text)) plans.push(await parseClusterFile(text, file));
+    if (isYaml && (clusterFile.test(text) || /\/cluster\.ya?ml$/.test(file)) && !hasStormKeys(text))
+      plans.push(await parseClusterFile(text, file));
     else others.push(file);
   }
   const planned = await Promise.all(plans.map((spec) => examinePlan(context, machine, spec)));
-  const { findings, configurations } =
-    others.length === 0 ? { findings: [], configurations: [] } : await checkFiles(context.runtime, machine, others);
+  const { findings, configurations, verdicts } =
+    others.length === 0
+      ? { findings: [], configurations: [], verdicts: [] }
+      : await checkFiles(context.runtime, machine, others);
   const hosts = planned.flatMap((one) => one.hosts);
   return {
     findings: [...planned.flatMap((one) => one.findings), ...findings],
     layouts: [],
     hosts,
     configurations: [...configurations, ...files.filter((file) => !others.includes(file))],
+    verdicts,
     files: [],
     facts: null,
   };
@@ -137,7 +145,15 @@ export async function examineAll(
     machine: local,
     clusters: [...clusters.map((one) => one.facts), ...hosts.flatMap((one) => one.facts)],
   };
-  return { findings, layouts, hosts, configurations: [], files: hosts.flatMap(({ files }) => files), facts };
+  return {
+    findings,
+    layouts,
+    hosts,
+    configurations: [],
+    verdicts: [],
+    files: hosts.flatMap(({ files }) => files),
+    facts,
+  };
 }
 
 async function examineAllowList(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {

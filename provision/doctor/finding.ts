@@ -1,6 +1,6 @@
 /** Defines a finding of the doctor: a code, the place where it was seen, and the fix. The texts in both languages are in `texts/`. */
 import type { StormLabError } from "../../src/platform/base/index.ts";
-import { createTranslator, type Language, localize } from "../../src/platform/i18n/index.ts";
+import { createTranslator, type Language, localize, type Text } from "../../src/platform/i18n/index.ts";
 import { type DoctorCode, doctorTexts } from "./texts/index.ts";
 
 export interface Finding {
@@ -8,11 +8,11 @@ export interface Finding {
   /** An error prevents something from working, and a warning may do so. */
   readonly severity: "error" | "warning";
   /** The values for the text of the code. */
-  readonly values: Readonly<Record<string, string | number>>;
+  readonly values: Readonly<Record<string, string | number | Text>>;
   /** The file, the process or the answer that shows the problem. */
   readonly where: string;
-  /** A command. Null: the code's hint says what a person has to do. */
-  readonly fix: string | null;
+  /** A command, or advice in both languages. Null: the code's hint says what a person has to do. */
+  readonly fix: string | Text | null;
   /** What `--fix` may do by itself. It never ends a running process, and never deletes what somebody has written. */
   readonly safe: SafeFix | null;
   /** The machines that it is about, such as `node2`. Null: this machine, or none. */
@@ -45,7 +45,7 @@ type FindingArgs = readonly [
   code: Finding["code"],
   values: Finding["values"],
   where: string,
-  fix?: string | null,
+  fix?: Finding["fix"],
   safe?: SafeFix | null,
 ];
 
@@ -70,7 +70,11 @@ export function mergeFindings(found: readonly { readonly node: string; readonly 
 }
 
 export function localizeFinding(finding: Finding, language: Language): LocalizedFinding {
-  const { code, severity, values, where, fix, on } = finding;
+  const { code, severity, where, on } = finding;
+  const values = Object.fromEntries(
+    Object.entries(finding.values).map(([name, value]) => [name, typeof value === "object" ? value[language] : value]),
+  );
+  const fix = finding.fix === null ? null : localize(language, finding.fix);
   const t = createTranslator(doctorTexts[code], language);
   const what = addHostPrefix(on, t("what", values), language);
   return { code, severity, what, why: t("why"), where, fix: fix ?? t("hint", values) };

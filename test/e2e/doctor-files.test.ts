@@ -1,8 +1,10 @@
 /** Gives the doctor configurations with typical mistakes of people, and the real servers that they start. */
+
 import assert from "node:assert/strict";
 import { mkdir, readFile, rename, truncate, writeFile } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
+import type { FileVerdict } from "../../provision/doctor/index.ts";
 import { createTemporaryDirectory, eventually, findFreePorts, startStormLab, timeouts } from "../kit/index.ts";
 import { fetchFindingCodes, readFindings } from "./doctor-findings.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
@@ -112,6 +114,35 @@ describe("the doctor's checks of configuration files", () => {
 
     await edit(first, "server.3=127.0.0.1", "server.3=0.0.0.0");
     assert.deepEqual((await fetchFindingCodes(first)).sort(), ["ZK-ABSENT", "ZK-HOST", "ZK-PEER"]);
+  });
+
+  it("give each of zoo1.cfg to zoo3.cfg a verdict, and refuse a file of Compose", async () => {
+    await using directory = await createTemporaryDirectory();
+    const ports = await findFreePorts(9);
+    const servers = [1, 2, 3].map((id) => `server.${id}=127.0.0.1:${ports[id + 2]}:${ports[id + 5]}`);
+    for (const id of [1, 2, 3]) {
+      await mkdir(directory.join(`data${id}`, "version-2"), { recursive: true });
+      const own = [`dataDir=${directory.join(`data${id}`)}`, `clientPort=${ports[id - 1]}`, "audit.enable=true"];
+      await writeFile(directory.join(`zoo${id}.cfg`), ["initLimit=10", "syncLimit=5", ...own, ...servers].join("\n"));
+    }
+    await writeFile(directory.join("zoo_sample.cfg"), "");
+    for (const id of [1, 3]) await writeFile(directory.join(`data${id}`, "myid"), `${id}\n`);
+    // ZooKeeper 3.4.14 leaves such a folder.
+    await writeFile(directory.join("data3", "version-2", "log.100000001"), "");
+    await using child = startStormLab(["doctor", directory.path, "-o", "json"]);
+    await child.assertExit(3, timeouts.command);
+    const { files } = JSON.parse(child.stdout) as { files: FileVerdict[] };
+    assert.deepEqual(
+      files.map(({ apache, stormLab, causes }) => [apache, stormLab, ...causes.map(({ id }) => id)].join(" ")),
+      ["starts refuses", "depends refuses myid", "fails refuses no-snapshot"],
+    );
+    assert.match(child.stdout, /myid is missing; it has to hold 2/);
+    assert.doesNotMatch(child.stdout, /ZOO-SAMPLE/);
+
+    await writeFile(directory.join("docker-compose.yml"), "services:\n  nimbus:\n    image: storm\n");
+    await using compose = startStormLab(["doctor", directory.join("docker-compose.yml")]);
+    await compose.assertExit(2, timeouts.command);
+    assert.match(compose.stderr, /SL-DOCTOR-NO-FILE/);
   });
 
   it("report an unreadable cluster.yaml, and continue with the other checks", async () => {

@@ -1,6 +1,7 @@
 /** Checks configurations of any ZooKeeper and Storm that the user names, and the servers and daemons in them. */
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
+import { knownKeys, type StormConf } from "../../../src/storm/conf/index.ts";
 import { Attempts } from "../attempts.ts";
 import type { Finding } from "../finding.ts";
 import type { Machine } from "../machine.ts";
@@ -8,39 +9,79 @@ import { checkDisk } from "../machine-checks.ts";
 import { checkServices } from "../storm/service-checks.ts";
 import { gatherServiceFacts } from "../storm/service-facts.ts";
 import { checkYamls } from "../storm/yaml-checks.ts";
-import { readYaml } from "../storm/yaml-facts.ts";
+import { gatherYamlFacts } from "../storm/yaml-facts.ts";
 import { checkPeers } from "../zookeeper/peer-checks.ts";
 import { findOwnHosts, gatherPeerFacts } from "../zookeeper/peer-facts.ts";
 import { checkServers } from "../zookeeper/server-checks.ts";
-import { gatherServerFacts } from "../zookeeper/server-facts.ts";
+import { gatherServerFacts, type ServerFacts, type ServerSettings } from "../zookeeper/server-facts.ts";
 import { findFiles } from "./find-files.ts";
+import { type FileVerdict, judgeYamlFile, judgeZooFile } from "./judge-files.ts";
+
+export interface CheckedFiles {
+  readonly findings: readonly Finding[];
+  readonly configurations: readonly string[];
+  readonly verdicts: readonly FileVerdict[];
+}
 
 /** `paths` are absolute paths of files and folders. Throws SL-DOCTOR-NO-FILE. */
-export async function checkFiles(
-  runtime: Runtime,
-  machine: Machine,
-  paths: readonly string[],
-): Promise<{ readonly findings: readonly Finding[]; readonly configurations: readonly string[] }> {
-  const { zooConfigs, stormYamls } = await findFiles(runtime, paths);
+export async function checkFiles(runtime: Runtime, machine: Machine, paths: readonly string[]): Promise<CheckedFiles> {
+  const { zooConfigs, missingZooConfigs, stormYamls } = await findFiles(runtime, paths);
   const attempts = new Attempts(runtime);
+  const judgeAll = async <T>(files: readonly string[], judge: (runtime: Runtime, file: string) => Promise<T>) => {
+    const judged = await Promise.all(
+      files.map((file) => attempts.to<T | null>(file, null, () => judge(runtime, file))),
+    );
+    return judged.filter((one) => one !== null);
+  };
+  const zoos = await judgeAll(zooConfigs, judgeZooFile);
+  const yamls = await judgeAll(stormYamls, judgeYamlFile);
+  const targets = [
+    ...missingZooConfigs.map((file) => ({ file, isSupported: true })),
+    ...zoos.flatMap(({ verdict: { file, apache, stormLab }, settings }) =>
+      settings === null || apache === "no-clients" ? [] : [{ file, settings, isSupported: stormLab === "accepts" }],
+    ),
+  ];
+  const usable = yamls.flatMap(({ verdict, values }) => (values === null ? [] : [{ file: verdict.file, values }]));
   const [ofServers, ofStorm] = await Promise.all([
-    checkZooConfigs(runtime, machine, attempts, zooConfigs),
-    checkStormYamls(runtime, machine, attempts, stormYamls),
+    checkZooConfigs(runtime, machine, attempts, targets),
+    checkStormYamls(runtime, machine, attempts, usable),
   ]);
-  const findings = [...ofServers, ...ofStorm, ...attempts.findings()];
-  return { findings, configurations: [...zooConfigs, ...stormYamls] };
+  const judged = [...zoos, ...yamls];
+  const ofFiles = judged.flatMap(({ findings }) => findings).filter((finding) => !isRepeated(finding, ofServers));
+  return {
+    findings: [...ofFiles, ...[...ofServers, ...ofStorm].map(softenUnknownHost), ...attempts.findings()],
+    configurations: [...zooConfigs, ...missingZooConfigs, ...stormYamls],
+    verdicts: judged.map(({ verdict }) => verdict),
+  };
+}
+
+/** The check of all servers together knows more about a myid: which number it must hold. */
+function isRepeated({ values }: Finding, ofServers: readonly Finding[]): boolean {
+  const has = (code: Finding["code"]) => ofServers.some((finding) => finding.code === code);
+  if (values.cause === "myid") return has("SL-DOCTOR-MYID-MISSING");
+  return values.cause === "myid-unlisted" && has("SL-DOCTOR-MYID");
+}
+
+/** The file may be meant for another machine, which knows the name. */
+function softenUnknownHost(finding: Finding): Finding {
+  const isName = finding.code === "SL-DOCTOR-NAME" || finding.code === "SL-DOCTOR-ZK-HOST";
+  return isName ? { ...finding, severity: "warning" } : finding;
 }
 
 async function checkZooConfigs(
   runtime: Runtime,
   machine: Machine,
   attempts: Attempts,
-  files: readonly string[],
+  targets: readonly { readonly file: string; readonly isSupported: boolean; readonly settings?: ServerSettings }[],
 ): Promise<Finding[]> {
   const found = await Promise.all(
-    files.map((configFile) => {
-      const start = `storm-lab zookeeper --config ${quoteTypedArg(configFile)}`;
-      return attempts.to(configFile, null, () => gatherServerFacts(runtime, { configFile, ownId: null, start }));
+    targets.map(({ file: configFile, isSupported, settings }) => {
+      const program = isSupported ? "storm-lab zookeeper --config" : "zkServer.sh start";
+      const start = `${program} ${quoteTypedArg(configFile)}`;
+      return attempts.to(configFile, null, async () => {
+        const server = await gatherServerFacts(runtime, { configFile, ownId: null, start }, settings);
+        return (await isElsewhere(runtime, server)) ? null : server;
+      });
     }),
   );
   const servers = found.filter((server) => server !== null);
@@ -50,6 +91,12 @@ async function checkZooConfigs(
   // Folders on the same disk have the same free space, so each disk is reported once.
   const fullest = new Map(disks.map((disk) => [disk.freeBytes, disk]));
   return [...checkServers(servers), ...checkPeers(peers, ownHosts), ...[...fullest.values()].flatMap(checkDisk)];
+}
+
+/** Returns whether nothing shows that this server of an ensemble is meant to run on this machine. */
+async function isElsewhere({ fs }: Runtime, { config, ownId, answer }: ServerFacts): Promise<boolean> {
+  if (config === null || config.servers.length < 2 || ownId !== null || answer.state !== "absent") return false;
+  return (await fs.stat(config.dataDir)) === null;
 }
 
 /** If the folder does not exist yet, the server will make it when it starts. */
@@ -64,14 +111,28 @@ async function checkStormYamls(
   runtime: Runtime,
   machine: Machine,
   attempts: Attempts,
-  files: readonly string[],
+  files: readonly { readonly file: string; readonly values: StormConf["values"] }[],
 ): Promise<Finding[]> {
-  const yamls = await Promise.all(files.map((file) => readYaml(runtime, machine, { name: file, file })));
+  const found = await Promise.all(
+    files.map(({ file, values }) =>
+      attempts.to(file, null, () => gatherYamlFacts(runtime, machine, { name: file, file }, omitInvalid(values))),
+    ),
+  );
+  const yamls = found.filter((yaml) => yaml !== null);
   // Files that the user names together belong to one cluster. The first usable one tells where the daemons are.
   const first = yamls.find(({ conf }) => conf !== null);
   const conf = first?.conf ?? null;
   const services =
-    conf === null ? null : await attempts.to(files[0] ?? "", null, () => gatherServiceFacts(runtime, conf));
+    conf === null ? null : await attempts.to(first?.facts.file ?? "", null, () => gatherServiceFacts(runtime, conf));
   const reach = { option: `--config ${first?.facts.file}`, isOurs: false };
   return [...checkYamls(yamls.map(({ facts }) => facts)), ...(services === null ? [] : checkServices(services, reach))];
+}
+
+/** Leaves out the values that Apache Storm takes and our clients do not, and the old key that has its own finding. */
+function omitInvalid(values: StormConf["values"]): StormConf["values"] {
+  const isValid = (key: string, value: unknown) =>
+    !Object.hasOwn(knownKeys, key) || knownKeys[key]?.rule.isValid(value);
+  return Object.fromEntries(
+    Object.entries(values).filter(([key, value]) => key !== "nimbus.host" && isValid(key, value)),
+  );
 }

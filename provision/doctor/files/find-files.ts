@@ -1,10 +1,13 @@
 /** Finds each zoo.cfg and storm.yaml in the files and folders that the user names. */
+
 import { exitCodes, StormLabError, suggest } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
+import { hasStormKeys } from "../apache/storm-yaml.ts";
 
 export interface NamedFiles {
-  /** A missing zoo.cfg is also listed if its folder has only ZooKeeper's example. */
   readonly zooConfigs: readonly string[];
+  /** The folder of each has only ZooKeeper's example. */
+  readonly missingZooConfigs: readonly string[];
   readonly stormYamls: readonly string[];
 }
 
@@ -17,14 +20,20 @@ const entriesMax = 20_000;
 export async function findFiles(runtime: Runtime, paths: readonly string[]): Promise<NamedFiles> {
   const search = new Search(runtime);
   for (const path of paths) await search.addPath(path);
-  return { zooConfigs: [...search.zooConfigs].sort(), stormYamls: [...search.stormYamls].sort() };
+  return {
+    zooConfigs: [...search.zooConfigs].sort(),
+    missingZooConfigs: [...search.missingZooConfigs].sort(),
+    stormYamls: [...search.stormYamls].sort(),
+  };
 }
 
 class Search {
   readonly zooConfigs = new Set<string>();
+  readonly missingZooConfigs = new Set<string>();
   readonly stormYamls = new Set<string>();
   readonly #runtime: Runtime;
   #entries = 0;
+  #found = 0;
 
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
@@ -34,21 +43,35 @@ class Search {
     const kind = (await this.#runtime.fs.stat(path))?.kind ?? null;
     const before = this.#found;
     if (kind === "directory") await this.#scanFolder(path, 0);
-    else if (/\.ya?ml$/.test(path) && kind !== null) this.stormYamls.add(path);
-    else if (path.endsWith(".cfg") && (kind !== null || (await this.#hasSample(path)))) this.zooConfigs.add(path);
+    else if (kind !== null) await this.#addNamedFile(path);
+    else if (path.endsWith(".cfg") && (await this.#hasSample(path))) this.#add(this.missingZooConfigs, path);
     if (this.#found === before) throw noFileError(path, kind);
   }
 
-  get #found(): number {
-    return this.zooConfigs.size + this.stormYamls.size;
+  #add(files: Set<string>, path: string): void {
+    files.add(path);
+    this.#found++;
+  }
+
+  /** A usual name decides. With any other name, the keys in the file do. */
+  async #addNamedFile(path: string): Promise<void> {
+    const name = path.slice(path.lastIndexOf("/") + 1);
+    const text = Buffer.from(await this.#runtime.fs.readFile(path).catch(() => [])).toString("utf8");
+    if (/^storm\.ya?ml/.test(name)) this.#add(this.stormYamls, path);
+    else if (isZooName(name) || /^zoo.*\.cfg/.test(name)) this.#add(this.zooConfigs, path);
+    else if (hasStormKeys(text) || isCommentedStormYaml(name, text)) this.#add(this.stormYamls, path);
+    else if (!/\.ya?ml$/.test(name) && zooKey.test(text)) this.#add(this.zooConfigs, path);
   }
 
   async #scanFolder(folder: string, depth: number): Promise<void> {
     const { fs } = this.#runtime;
     const names = await fs.list(folder).catch((): string[] => []);
     this.#entries += names.length;
-    if (names.includes("zoo.cfg") || names.includes("zoo_sample.cfg")) this.zooConfigs.add(`${folder}/zoo.cfg`);
-    if (names.includes("storm.yaml")) this.stormYamls.add(`${folder}/storm.yaml`);
+    const zooNames = names.filter(isZooName);
+    for (const name of zooNames) this.#add(this.zooConfigs, `${folder}/${name}`);
+    if (zooNames.length === 0 && names.includes("zoo_sample.cfg"))
+      this.#add(this.missingZooConfigs, `${folder}/zoo.cfg`);
+    if (names.includes("storm.yaml")) this.#add(this.stormYamls, `${folder}/storm.yaml`);
     if (depth === depthMax) return;
     for (const name of names) {
       if (this.#entries > entriesMax) return;
@@ -63,6 +86,18 @@ class Search {
   }
 }
 
+const zooKey = /^\W*(dataDir|clientPort|tickTime|initLimit|server\.\d+)\s*[=:]/m;
+
+/** Matches zoo.cfg, zoo1.cfg, zoo-2.cfg and Kafka's zookeeper.properties, but not zoo_sample.cfg. */
+function isZooName(name: string): boolean {
+  return /^zoo(keeper)?[-_.]?\d*\.(cfg|properties)$/.test(name);
+}
+
+/** The storm.yaml that comes with Storm has only comments. */
+function isCommentedStormYaml(name: string, text: string): boolean {
+  return /\.ya?ml$/.test(name) && !/^\s*[^#\s]/m.test(text) && hasStormKeys(text.replace(/^#+ */gm, ""));
+}
+
 function noFileError(path: string, kind: string | null): StormLabError {
   return new StormLabError({
     code: "SL-DOCTOR-NO-FILE",
@@ -73,7 +108,10 @@ function noFileError(path: string, kind: string | null): StormLabError {
     why:
       kind === null
         ? { en: "there is no such file", zh: "没有这个文件" }
-        : { en: "the doctor reads only these two kinds of files", zh: "doctor 只读这两种文件" },
+        : {
+            en: "the doctor reads only files with the keys of ZooKeeper or Storm, and cluster.yaml",
+            zh: "doctor 只读含有 ZooKeeper 或 Storm 配置项的文件，以及 cluster.yaml",
+          },
     hint: suggest(
       {
         en: "give the path of such a file or of its folder; {0}   alone checks this machine and its clusters",

@@ -51,27 +51,37 @@ export async function readYaml(
   try {
     const yaml = parseStormYaml(Buffer.from(await runtime.fs.readFile(file)).toString("utf8"), file);
     const { values } = engine === "storm-lab" ? checkForOwnEngine(yaml) : yaml;
-    const conf = new StormConf(values);
-    const misspelt = Object.keys(values).flatMap((key) => {
-      const guess = suggestKey(key);
-      return guess === null ? [] : [{ key, guess }];
-    });
-    const facts = {
-      name,
-      file,
-      problem: null,
-      misspelt,
-      shared: Object.fromEntries(sharedKeys.map((key) => [key, writeJson(conf.get(key))])),
-      hosts: await resolveHosts(machine, conf),
-      supervisorId: await readSupervisorId(runtime, conf),
-      callSecs: conf.getNumber("drpc.request.timeout.secs"),
-      messageSecs: conf.getNumber("topology.message.timeout.secs"),
-    };
-    return { facts, conf };
+    return await gatherYamlFacts(runtime, machine, { name, file }, values);
   } catch (error) {
     const problem = { what: getErrorMessage(error), hint: isStormLabError(error) ? error.hint : "" };
     return { facts: { ...nothing, problem }, conf: null };
   }
+}
+
+/** `values` must have the types of their keys. */
+export async function gatherYamlFacts(
+  runtime: Runtime,
+  machine: Machine,
+  { name, file }: Pick<YamlFacts, "name" | "file">,
+  values: StormConf["values"],
+): Promise<LoadedYaml> {
+  const conf = new StormConf(values);
+  const misspelt = Object.keys(values).flatMap((key) => {
+    const guess = suggestKey(key);
+    return guess === null ? [] : [{ key, guess }];
+  });
+  const facts = {
+    name,
+    file,
+    problem: null,
+    misspelt,
+    shared: Object.fromEntries(sharedKeys.map((key) => [key, writeJson(conf.get(key))])),
+    hosts: await resolveHosts(machine, conf),
+    supervisorId: await readSupervisorId(runtime, conf),
+    callSecs: conf.getNumber("drpc.request.timeout.secs"),
+    messageSecs: conf.getNumber("topology.message.timeout.secs"),
+  };
+  return { facts, conf };
 }
 
 async function resolveHosts(machine: Machine, conf: StormConf): Promise<YamlFacts["hosts"]> {

@@ -9,6 +9,10 @@ export function text(what: TextPair, why: TextPair, hint: TextPair): DoctorText 
   return { what: toText(what), why: toText(why), hint: toText(hint) };
 }
 
+export function causeText(what: TextPair, hint: TextPair): Omit<DoctorText, "why"> {
+  return { what: toText(what), hint: toText(hint) };
+}
+
 function toText([en, zh]: TextPair): Text {
   return { en, zh };
 }

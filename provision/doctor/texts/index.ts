@@ -1,5 +1,6 @@
 /** The texts of each finding in both languages, by its code. `explain CODE` shows the cause and the fix. */
 import type { DoctorText } from "./doctor-text.ts";
+import { fileTexts } from "./file-texts.ts";
 import { hostTexts } from "./host-texts.ts";
 import { machineTexts } from "./machine-texts.ts";
 import { multilangTexts } from "./multilang-texts.ts";
@@ -12,6 +13,7 @@ export type DoctorCode = keyof typeof doctorTexts;
 export const doctorTexts = {
   ...machineTexts,
   ...hostTexts,
+  ...fileTexts,
   ...zooKeeperTexts,
   ...stormTexts,
   ...topologyTexts,

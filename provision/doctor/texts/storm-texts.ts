@@ -102,7 +102,7 @@ export const stormTexts = {
     ["correct the key, then restart the daemons", "改正它，然后重启守护进程"],
   ),
   "SL-DOCTOR-NAME": text(
-    ["{key} names {host}, and no machine is found by that name", "{key} 写的是 {host}，但找不到这台机器"],
+    ["{key} names {host}, and this machine finds none by that name", "{key} 写的是 {host}，但本机找不到这台机器"],
     ["the name is neither in the hosts file nor known to DNS", "hosts 文件和 DNS 里都没有这个名字"],
     ["add the name to /etc/hosts on every machine", "在每台机器的 /etc/hosts 里加上这个名字"],
   ),

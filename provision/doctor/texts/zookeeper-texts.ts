@@ -108,7 +108,10 @@ export const zooKeeperTexts = {
     ["give all of them the same server.N lines in zoo.cfg", "让所有 zoo.cfg 里的 server.N 行完全一样"],
   ),
   "SL-DOCTOR-ZK-HOST": text(
-    ["server.{id} is on {host}, and no machine is found by that name", "server.{id} 写的是 {host}，但找不到这台机器"],
+    [
+      "server.{id} is on {host}, and this machine finds none by that name",
+      "server.{id} 写的是 {host}，但本机找不到这台机器",
+    ],
     [
       "the name is neither in the hosts file nor known to DNS; 0.0.0.0 names no other machine",
       "hosts 文件和 DNS 里都没有这个名字；0.0.0.0 不能代表别的机器",

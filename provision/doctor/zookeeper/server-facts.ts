@@ -31,6 +31,15 @@ export interface ConfigFacts extends Pick<ZooConfig, "dataDir" | "dataLogDir" | 
   readonly purgeHours: number;
 }
 
+/** What the doctor needs of a zoo.cfg to find its server and its data. */
+export interface ServerSettings
+  extends Pick<
+    ZooConfig,
+    "dataDir" | "dataLogDir" | "clientPort" | "clientAddress" | "servers" | "quorumListenOnAllIps"
+  > {
+  readonly purge: Pick<ZooConfig["purge"], "intervalHours">;
+}
+
 export interface ConfigProblem {
   readonly what: string;
   readonly hint: string;
@@ -56,24 +65,30 @@ export interface ServerTarget {
   readonly start: string;
 }
 
-export async function gatherServerFacts(runtime: Runtime, target: ServerTarget): Promise<ServerFacts> {
-  const read = await readConfig(runtime, target.configFile);
+/** Without `settings`, the file is read as storm-lab's own server reads it. */
+export async function gatherServerFacts(
+  runtime: Runtime,
+  target: ServerTarget,
+  settings?: ServerSettings,
+): Promise<ServerFacts> {
+  const read = settings === undefined ? await readConfig(runtime, target.configFile) : { config: settings };
   if ("problem" in read) {
     const answer = { state: "absent", counters: null } as const;
     return { ...target, ...read, config: null, myid: null, dataBytes: 0, answer, lateClients: 0 };
   }
   const { config } = read;
-  const ownId = target.ownId ?? findIdByPort(config, target.configFile);
+  const ownId = target.ownId ?? findIdByPort(config, target.configFile) ?? findIdByName(config, target.configFile);
   const host = (await loadZooKeeperServer()).getLocalClientHost(config, ownId ?? 0);
-  const [myid, dataBytes, lateClients, answer] = await Promise.all([
-    readTail(runtime, `${config.dataDir}/myid`),
+  const myid = await readTail(runtime, `${config.dataDir}/myid`);
+  const clientPort = config.clientPort ?? config.servers.get(Number(myid ?? ownId ?? -1))?.client?.port ?? null;
+  const [dataBytes, lateClients, answer] = await Promise.all([
     measureData(runtime, [...new Set([config.dataDir, config.dataLogDir])]),
     countLateClients(runtime, target.configFile),
-    config.clientPort === null ? null : queryServer(runtime, { host, port: config.clientPort }),
+    clientPort === null ? null : queryServer(runtime, { host, port: clientPort }),
   ]);
   return {
     ...target,
-    config: toConfigFacts(config),
+    config: toConfigFacts({ ...config, clientPort }),
     problem: null,
     ownId,
     myid: myid?.trim() ?? null,
@@ -109,7 +124,7 @@ async function readConfig(
   }
 }
 
-function toConfigFacts(config: ZooConfig): ConfigFacts {
+function toConfigFacts(config: ServerSettings): ConfigFacts {
   const { dataDir, dataLogDir, clientPort, purge } = config;
   const servers = [...config.servers.values()];
   return {
@@ -124,12 +139,18 @@ function toConfigFacts(config: ZooConfig): ConfigFacts {
 }
 
 /** Folders of servers on one machine are named after a port: 8001 is that of `server.1=127.0.0.1:8001:9001`. */
-function findIdByPort({ servers, dataDir }: ZooConfig, configFile: string): number | null {
+function findIdByPort({ servers, dataDir }: ServerSettings, configFile: string): number | null {
   const folders = new Set([...configFile.split("/"), ...dataDir.split("/")]);
   const named = [...servers.values()].filter(({ quorumPort, electionPort, client }) =>
     [quorumPort, electionPort, client?.port].some((port) => folders.has(String(port))),
   );
   return named.length === 1 ? (named[0]?.id ?? null) : null;
+}
+
+/** Several files in one folder are usually numbered: zoo2.cfg is that of `server.2`. */
+function findIdByName({ servers }: ServerSettings, configFile: string): number | null {
+  const id = Number(/(\d+)\.(?:cfg|properties)$/.exec(configFile)?.[1]);
+  return servers.has(id) ? id : null;
 }
 
 const responseTimeoutMs = 2000;

@@ -64,7 +64,13 @@ export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlTex
     return false;
   };
   const uniqueKeys = version === "1.1" ? recordRepeated : true;
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, uniqueKeys, version });
+  const document = parseDocument(text, {
+    lineCounter: lines,
+    logLevel: "error",
+    prettyErrors: false,
+    uniqueKeys,
+    version,
+  });
   const toPosition = (offset: number): YamlPosition => {
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };

@@ -91,11 +91,11 @@ export const zooKeeperServerErrorCodes: ErrorCodes = {
     },
   },
   "SL-ZK-NO-SNAPSHOT": {
-    meaning: "The data folder has transaction logs, but no readable snapshot. The server needs one to start from.",
-    hint: "Put the snapshot.* files back, from where they were moved to or from a backup. Without them data may be missing.",
+    meaning: "The data folder has transaction logs, but no readable snapshot. ZooKeeper 3.4 often leaves a folder so.",
+    hint: "If ZooKeeper 3.4 wrote it, set snapshot.trust.empty=true for one start. Else put the snapshot.* files back, or data is lost.",
     zh: {
-      meaning: "有事务日志，却没有可读的快照；每个数据文件夹都是从快照开始的。",
-      hint: "把 snapshot.* 文件放回原处（从移走的地方或备份）。没有它们，数据可能不完整。",
+      meaning: "有事务日志，却没有可读的快照；ZooKeeper 3.4 留下的文件夹常常是这样。",
+      hint: "如果是 ZooKeeper 3.4 写的，设置 snapshot.trust.empty=true 启动一次；否则把 snapshot.* 文件放回原处，不然会丢失数据。",
     },
   },
   "SL-ZK-FOLDERS": {

@@ -75,32 +75,56 @@ export function misplacedFileError(path: string, message: string, key: string): 
   });
 }
 
-/** `isComplete`: the logs begin with the very first transaction. */
-export function noSnapshotError(dataDir: string, isComplete: boolean): StormLabError {
+/** Where the oldest log begins: at the very first transaction, at the first one of a later epoch, or anywhere else. */
+export type LogStart = "first" | "epoch" | "later";
+
+/** ZooKeeper 3.4 writes no snapshot at its start, so its folders are often like this. Source: ZOOKEEPER-3056, and a run of 3.4.14. */
+export function noSnapshotError(dataDir: string, start: LogStart): StormLabError {
+  const origin = {
+    en: "ZooKeeper 3.4 writes no snapshot at its start; with later versions, somebody has removed the snapshots",
+    zh: "ZooKeeper 3.4 启动时不写快照；如果是之后的版本，就是有人删掉了快照",
+  };
+  const trust = {
+    en: "add the line snapshot.trust.empty=true to zoo.cfg for one start, to read only the logs",
+    zh: "在 zoo.cfg 里加上 snapshot.trust.empty=true 启动一次，只读取日志",
+  };
+  const restore = {
+    en: `put the snapshot.* files back into ${dataDir}, for example from a backup`,
+    zh: `把 snapshot.* 文件放回 ${dataDir}，比如从备份恢复`,
+  };
+  const texts = {
+    first: {
+      why: {
+        en: `${origin.en}. The logs begin with the first transaction, so they hold all data`,
+        zh: `${origin.zh}。日志从第一个事务开始，所以里面有全部数据`,
+      },
+      hint: trust,
+    },
+    epoch: {
+      why: {
+        en: `${origin.en}. The logs begin with a later epoch, so older data may be missing`,
+        zh: `${origin.zh}。日志从较晚的 epoch 开始，更早的数据可能已经丢失`,
+      },
+      hint: {
+        en: `if ZooKeeper 3.4 wrote the folder and nobody removed files, ${trust.en}; else ${restore.en}`,
+        zh: `如果文件夹是 ZooKeeper 3.4 写的，也没有人删过文件，就${trust.zh}；否则${restore.zh}`,
+      },
+    },
+    later: {
+      why: {
+        en: "the logs do not begin with the first transaction. All snapshots are missing, and with them all older data",
+        zh: "日志不是从第一个事务开始的。所有快照都不见了，更早的数据也随之丢失",
+      },
+      hint: { en: `nothing was changed: ${restore.en}`, zh: `没有做任何改动：${restore.zh}` },
+    },
+  };
   return new StormLabError({
     code: "SL-ZK-NO-SNAPSHOT",
     what: {
       en: `No snapshot found in ${dataDir}, but there are log entries. Something is broken!`,
       zh: `${dataDir} 里有日志，却没有快照（No snapshot found）`,
     },
-    why: isComplete
-      ? {
-          en: "every data folder has a snapshot from the start. This one is missing, but the logs hold all data",
-          zh: "每个数据文件夹从一开始就有快照。这个快照不见了，但日志里有全部数据",
-        }
-      : {
-          en: "every data folder has a snapshot from the start. Here all snapshots are missing, and with them all data older than the logs",
-          zh: "每个数据文件夹从一开始就有快照。这里所有快照都不见了，比日志更早的数据也随之丢失",
-        },
-    hint: isComplete
-      ? {
-          en: "put the snapshot.* files back, or set snapshot.trust.empty=true for one start, to read only the logs",
-          zh: "把 snapshot.* 文件放回去，或在一次启动时设置 snapshot.trust.empty=true，只读取日志",
-        }
-      : {
-          en: `nothing was changed: put the snapshot.* files back into ${dataDir}, for example from a backup`,
-          zh: `没有做任何改动：把 snapshot.* 文件放回 ${dataDir}，比如从备份恢复`,
-        },
+    ...texts[start],
     exitCode: exitCodes.refused,
   });
 }

@@ -16,7 +16,7 @@ import { version } from "../version.ts";
 import { applyFixes } from "./apply-fixes.ts";
 import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
 import { renderHosts, toHostsJson } from "./host-lines.ts";
-import { showFindings } from "./show-findings.ts";
+import { showFindings, showVerdicts } from "./show-findings.ts";
 
 export async function runDoctor(context: CommandContext, input: CommandInput<typeof doctorCommand>): Promise<number> {
   const { globals, stdout } = context;
@@ -33,7 +33,7 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
           getClusterOption(input),
           input.options.report !== undefined,
         );
-  const { findings, hosts } = examined;
+  const { findings, hosts, verdicts } = examined;
   const lost = hosts.flatMap((one) => one.lost);
   const localized = [
     ...lost.map(({ node, error }) => doctor.localizeError(error, node, globals.language)),
@@ -42,8 +42,9 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
   if (globals.output === "text") {
     for (const { inspections } of hosts.filter((one) => one.inspections.length > 0))
       stdout.write(`${renderHosts(inspections, t).join("\n")}\n\n`);
+    showVerdicts(context, verdicts, t);
     showFindings(context, localized, t);
-  } else showData(context, localized, hosts);
+  } else showData(context, localized, examined);
   if (input.options.report !== undefined)
     await report(context, provisionContext, examined, localized, resolve(input.options.report), t);
   const yes = input.options.yes;
@@ -55,13 +56,17 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
 function showData(
   { globals, stdout }: CommandContext,
   findings: readonly doctor.LocalizedFinding[],
-  examined: readonly doctor.ExaminedHosts[],
+  { hosts: examined, verdicts: files }: doctor.ExamineResult,
 ): void {
   const hosts = examined.flatMap(({ inspections }) => toHostsJson(inspections));
   if (globals.output === "ndjson") {
     for (const host of hosts) stdout.write(`${JSON.stringify({ v: 1, type: "host", ...host })}\n`);
+    for (const file of files) stdout.write(`${JSON.stringify({ v: 1, type: "file", ...file })}\n`);
     for (const finding of findings) stdout.write(`${JSON.stringify({ v: 1, type: "finding", ...finding })}\n`);
-  } else stdout.write(`${JSON.stringify({ findings, ...(hosts.length === 0 ? {} : { hosts }) })}\n`);
+  } else
+    stdout.write(
+      `${JSON.stringify({ findings, ...(hosts.length === 0 ? {} : { hosts }), ...(files.length === 0 ? {} : { files }) })}\n`,
+    );
 }
 
 async function report(

@@ -4,6 +4,16 @@ import type { Catalogue, Translate } from "../../../platform/i18n/index.ts";
 export const doctorMessages = {
   well: { en: "Nothing is wrong.", zh: "一切正常。" },
   summary: { en: "errors: {errors}, warnings: {warnings}", zh: "错误 {errors} 个，警告 {warnings} 个" },
+  starts: { en: "{file}: {program} starts with this file.", zh: "{file}：{program} 能用这个文件启动。" },
+  fails: { en: "{file}: {program} does not start with this file.", zh: "{file}：{program} 用这个文件启动不了。" },
+  depends: {
+    en: "{file}: whether {program} starts with this file depends on what is named below.",
+    zh: "{file}：{program} 能否用这个文件启动，取决于下面指出的内容。",
+  },
+  "no-clients": {
+    en: "{file}: {program} starts with this file, but serves no clients.",
+    zh: "{file}：{program} 能用这个文件启动，但不为客户端提供服务。",
+  },
   why: { en: "why ", zh: "原因" },
   seen: { en: "seen", zh: "位置" },
   fix: { en: "fix ", zh: "办法" },

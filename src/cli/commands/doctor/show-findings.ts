@@ -1,10 +1,24 @@
 /** Shows findings to people, each with its cause, its place and its fix. */
 
-import type { LocalizedFinding } from "../../../../provision/doctor/index.ts";
+import type { FileVerdict, LocalizedFinding } from "../../../../provision/doctor/index.ts";
 import { escapeControls } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
 import type { CommandContext } from "../../command.ts";
 import type { DoctorTranslator } from "./doctor-texts.ts";
+
+/** Shortens paths below the current folder. */
+function formatText(text: string): string {
+  const here = `${resolve()}/`;
+  return escapeControls(here === "//" ? text : text.replaceAll(here, ""));
+}
+
+export function showVerdicts({ stdout }: CommandContext, verdicts: readonly FileVerdict[], t: DoctorTranslator): void {
+  for (const { file, kind, apache } of verdicts) {
+    const program = kind === "zoo.cfg" ? "Apache ZooKeeper 3.9" : "Apache Storm 2.8";
+    stdout.write(`${formatText(t(apache, { file, program }))}\n`);
+  }
+  if (verdicts.length > 0) stdout.write("\n");
+}
 
 export function showFindings(
   { globals, stdout }: CommandContext,
@@ -15,8 +29,6 @@ export function showFindings(
     stdout.write(`${stdout.style("green", globals.ascii ? "ok" : "✓")} ${t("well")}\n`);
     return;
   }
-  const here = `${resolve()}/`;
-  const formatText = (text: string) => escapeControls(here === "//" ? text : text.replaceAll(here, ""));
   const explained = new Set<string>();
   for (const { code, severity, what, why, where, fix } of localized) {
     const isError = severity === "error";

@@ -7,14 +7,14 @@ import type { ZooConfig } from "./config.ts";
  * But when the servers reach each other at loopback addresses, all of them and their clients are on one machine, so this server then
  * listens only there.
  */
-export function findClientHost(config: ZooConfig, serverId: number): string | null {
+export function findClientHost(config: Pick<ZooConfig, "servers" | "clientAddress">, serverId: number): string | null {
   const own = config.servers.get(serverId) ?? [...config.servers.values()][0];
   const configured = config.clientAddress ?? own?.client?.host ?? null;
   return configured !== null || own === undefined ? configured : listenHost(own.host);
 }
 
 /** Returns the address for programs on the same machine. */
-export function getLocalClientHost(config: ZooConfig, serverId: number): string {
+export function getLocalClientHost(config: Pick<ZooConfig, "servers" | "clientAddress">, serverId: number): string {
   const host = findClientHost(config, serverId);
   return host === null || host === "0.0.0.0" ? "127.0.0.1" : host;
 }

@@ -36,14 +36,19 @@ export class ConfigReader {
 
   badValueError(key: string, expected: Text): Error {
     const property = this.#byKey.get(key);
+    const hasComment = property?.value.includes("#") === true;
     return configError(
       "SL-ZK-CONFIG-VALUE",
       {
         en: `${this.source}, line ${property?.line ?? 0}: ${key}=${property?.value ?? ""} is not ${expected.en}`,
         zh: `${this.source} 第 ${property?.line ?? 0} 行：${key}=${property?.value ?? ""} 不是${expected.zh}`,
       },
-      { en: "this key needs another kind of value", zh: "这个配置项需要另一种值" },
-      { en: `write ${key}= followed by ${expected.en}`, zh: `在 ${key}= 后面写上${expected.zh}` },
+      hasComment
+        ? { en: "a comment behind a value is a part of the value", zh: "值后面的注释会成为值的一部分" }
+        : { en: "this key needs another kind of value", zh: "这个配置项需要另一种值" },
+      hasComment
+        ? { en: "put the comment on a line of its own", zh: "把注释单独写成一行" }
+        : { en: `write ${key}= followed by ${expected.en}`, zh: `在 ${key}= 后面写上${expected.zh}` },
     );
   }
 

@@ -6,7 +6,13 @@
 
 import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
 import type { FileSystem, Log } from "../../../runtime/index.ts";
-import { misplacedFileError, missingTransactionsError, noSnapshotError, unreadableSnapshotsError } from "../errors.ts";
+import {
+  type LogStart,
+  misplacedFileError,
+  missingTransactionsError,
+  noSnapshotError,
+  unreadableSnapshotsError,
+} from "../errors.ts";
 import { getZxidEpoch } from "../quorum/zxid.ts";
 import type { SnapshotImage } from "./database.ts";
 import { logHeader, parseFileZxid, readLogFile } from "./log-file.ts";
@@ -82,11 +88,16 @@ async function requireCompleteHistory(
   const unreadable = (await fs.list(directory)).filter((name) => name.startsWith("snapshot."));
   if (unreadable.length > 0) throw unreadableSnapshotsError(directory, unreadable);
   if (logs.length === 0 || trustEmpty) return;
-  throw noSnapshotError(directory, firstZxids.includes(logs[0]?.zxid ?? 0));
+  throw noSnapshotError(directory, classifyLogStart(logs[0]?.zxid ?? 0));
 }
 
 /** The first zxid of a standalone server, and that of an ensemble. */
 const firstZxids = [1, 0x1_0000_0001];
+
+function classifyLogStart(zxid: number): LogStart {
+  if (firstZxids.includes(zxid)) return "first";
+  return zxid % 2 ** 32 === 1 ? "epoch" : "later";
+}
 
 /** If somebody adds or changes dataLogDir later, all transactions since the last snapshot become invisible. */
 async function checkFolders(fs: FileSystem, { snapDirectory, logDirectory }: Folders): Promise<void> {

@@ -30,6 +30,11 @@ type Unasked =
   | "SL-DOCTOR-HOST-REFUSED"
   | `SL-DOCTOR-${"NO" | "OLD"}-ALLOW-LIST`
   | `SL-DOCTOR-CODE-${string}`;
+/** Codes about files that the user names. Other tests check them. */
+type OfFiles = Extract<
+  TopologyCode,
+  `SL-DOCTOR-FILE-${"DEPENDS" | "MISTAKE" | "UNSUPPORTED"}` | "SL-DOCTOR-ZK-CLIENT-PORT"
+>;
 /** Codes about components that the doctor talks with. Other tests check them. */
 type Talked = Extract<TopologyCode, `SL-DOCTOR-SHELL-${string}`>;
 
@@ -65,7 +70,7 @@ const taken = {
 const failure = { component: "spout", worker: "127.0.0.2:6700", secondsAgo: 3 };
 const peer = { id: 3, host: "node3", electionPort: 3888, configFile: "/zoo.cfg", address: "10.0.0.3", problem: null };
 
-const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked>, () => Finding[]>> = {
+const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>, () => Finding[]>> = {
   "SL-DOCTOR-NODE": () => onMachine({ nodeVersion: "v22.0.0" }),
   "SL-DOCTOR-LIBC": () => onMachine({ glibc: "2.17" }),
   "SL-DOCTOR-JAVA": () => onMachine({ java: "missing" }),
@@ -277,7 +282,7 @@ describe("the doctor", () => {
   it("infers a server's myid from its folder or by elimination", () => {
     const listSuggestedIds = (...changes: { myid: string | null; ownId: number | null }[]) =>
       checkServers(changes.map((change, index) => createServerFacts(index + 1, change))).map(
-        ({ fix }) => /(?:echo|Set-Content '.*') (\d)/.exec(fix ?? "")?.[1],
+        ({ fix }) => /(?:echo|Set-Content '.*') (\d)/.exec(String(fix))?.[1],
       );
     const none = { myid: null, ownId: null };
     assert.deepEqual(listSuggestedIds({ myid: "1", ownId: 1 }, { myid: "1", ownId: 2 }, { myid: "3", ownId: 3 }), [

@@ -184,7 +184,12 @@ describe("damage", () => {
     assert.equal(await catchError(disk.open()), "SL-ZK-NO-SNAPSHOT");
     assert.equal(await catchError(disk.open({ trustEmptySnapshot: true })), "SL-ZK-NO-SNAPSHOT");
     await disk.run(disk.runtime.fs.remove(`${snapshots}/snapshot.0`));
-    assert.equal(await catchError(disk.open()), "SL-ZK-NO-SNAPSHOT");
+    // ZooKeeper 3.4.14 leaves such a folder, so there may be no snapshot to put back.
+    await assert.rejects(disk.open(), {
+      code: "SL-ZK-NO-SNAPSHOT",
+      why: /ZooKeeper 3\.4/,
+      hint: /^add .*trust\.empty=true/,
+    });
     assert.equal((await disk.open({ trustEmptySnapshot: true })).lastProcessedZxid, 10);
   });
 });

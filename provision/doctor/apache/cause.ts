@@ -1,0 +1,47 @@
+/** Defines what the doctor can notice in a zoo.cfg or storm.yaml, and what follows from it for Apache's own programs. */
+import type { CauseId } from "../texts/cause-texts.ts";
+
+/**
+ * `fails`: Apache's program does not start. `no-clients`: it runs, but opens no port for clients. `depends`: the file alone does not tell
+ * whether it starts. `mistake`: it starts, but probably does not do what the author meant.
+ */
+export type Effect = "fails" | "no-clients" | "depends" | "mistake";
+
+export interface Cause {
+  readonly id: CauseId;
+  readonly effect: Effect;
+  /** Counted from 1. Null: no single line is the cause. */
+  readonly line: number | null;
+  /** The values for the texts of the id. */
+  readonly values: Readonly<Record<string, string | number>>;
+}
+
+export type Verdict = Exclude<Effect, "mistake"> | "starts";
+
+export function createCause(effect: Effect, id: CauseId, line: number | null, values: Cause["values"] = {}): Cause {
+  return { id, effect, line, values };
+}
+
+/** The worst effect decides. */
+export function decideVerdict(causes: readonly Cause[]): Verdict {
+  const worstFirst = ["fails", "no-clients", "depends"] as const;
+  return worstFirst.find((effect) => causes.some((cause) => cause.effect === effect)) ?? "starts";
+}
+
+/** The forms of shells, Jinja, ERB, sed scripts and manuals. */
+const variable =
+  /\$\{[^}]*\}|\$\([^)]*\)|\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$[A-Za-z_]\w+|%+\w+%+|@\w+@|__\w+__|<[\w .-]+>/;
+
+/** Returns the first variable of a template in the text. */
+export function findTemplateVariable(text: string): string | null {
+  return variable.exec(text)?.[0] ?? null;
+}
+
+/** Returns the first character that only looks like a quote, a colon, a comma or a space. Word processors and input methods write them. */
+export function findLookalike(text: string): { readonly character: string; readonly meant: string } | null {
+  const character = /[“”‘’：，＝；\u00a0\u3000]/.exec(text)?.[0];
+  if (character === undefined) return null;
+  const isQuote = "“”‘’".includes(character);
+  const code = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
+  return { character: `${character} (U+${code})`, meant: isQuote ? '"' : character.normalize("NFKC") };
+}

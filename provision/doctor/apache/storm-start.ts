@@ -1,0 +1,126 @@
+/**
+ * Checks what Apache Storm's daemons need at their start, beyond the types of values. This code is pure. Source: Nimbus.launch, and the
+ * constructors of Nimbus and Supervisor, in Storm 2.8.3.
+ */
+import { isRecord } from "../../../src/platform/base/index.ts";
+import type { CauseId } from "../texts/cause-texts.ts";
+import { type Cause, createCause, type Effect, findLookalike, findTemplateVariable } from "./cause.ts";
+import { stormKeyRules } from "./storm-key-rules.ts";
+import { stormPlugins } from "./storm-plugins.ts";
+
+type Values = Readonly<Record<string, unknown>>;
+type Add = (effect: Effect, id: CauseId, key: string, values?: Cause["values"]) => void;
+
+/** Nimbus makes an object of each class that these keys name. */
+const pluginKeys =
+  `storm.scheduler storm.thrift.transport nimbus.thrift.transport nimbus.authorizer nimbus.impersonation.authorizer
+  nimbus.topology.validator nimbus.blobstore.class storm.principal.tolocal storm.group.mapping.service storm.cluster.state.store
+  storm.meta.serialization.delegate nimbus.local.assignments.backend.class nimbus.worker.heartbeats.recovery.strategy.class
+  storm.daemon.metrics.reporter.plugins nimbus.credential.renewers.classes
+  nimbus.autocredential.plugins.classes`.split(/\s+/);
+
+/** An empty value replaces the default, and nimbus cannot do without these. */
+const requiredKeys = `storm.zookeeper.servers storm.zookeeper.port storm.zookeeper.root storm.zookeeper.session.timeout
+  storm.zookeeper.connection.timeout storm.local.hostname storm.cluster.mode nimbus.thrift.port nimbus.thrift.threads
+  nimbus.monitor.freq.secs`.split(/\s+/);
+
+/** Java 17, which Storm 2.8 needs, refuses these options of Java 8. */
+const removedJavaOption =
+  /-XX:[-+]?(Use(ConcMarkSweep|ParNew)GC|\w*(CMS\w+|GCLogFile\w+|PermSize)|PrintGC(Date|Time)Stamps|PrintTenuringDistribution)/;
+
+/** `values` have the types that Storm demands. */
+export function checkStart(values: Values, findLine: (key: string) => number): Cause[] {
+  const causes: Cause[] = [];
+  const add: Add = (effect, id, key, more = {}) => {
+    const own = { key, value: String(values[key]), ...more };
+    const variable = effect === "fails" ? findTemplateVariable(own.value) : null;
+    if (variable === null) causes.push(createCause(effect, id, findLine(key), own));
+    else causes.push(createCause("depends", "template-variable", findLine(key), { key, variable }));
+  };
+  for (const key of requiredKeys) if (values[key] === null) add("fails", "empty-value", key);
+  if ((values["storm.cluster.mode"] ?? "distributed") !== "distributed")
+    add("fails", "local-mode", "storm.cluster.mode");
+  for (const key of ["storm.zookeeper.port", "nimbus.thrift.port"])
+    if (Number(values[key]) > 65_535) add("fails", "not-a-port", key);
+  if (!/^(\/|(\/[^/]+)*)$/.test(String(values["storm.zookeeper.root"] ?? "/")))
+    add("fails", "root-path", "storm.zookeeper.root");
+  checkPairs(values, add);
+  checkHosts(values, add);
+  checkPlugins(values, add);
+  checkNeeds(values, add);
+  return causes;
+}
+
+/** Checks the keys that only work together. */
+function checkPairs(values: Values, add: Add): void {
+  const machines = values["isolation.scheduler.machines"];
+  const hasMachines = isRecord(machines) && Object.keys(machines).length > 0;
+  if (values["storm.scheduler"] === "") add("fails", "empty-value", "storm.scheduler");
+  if (values["storm.scheduler"] === "org.apache.storm.scheduler.IsolationScheduler" && !hasMachines)
+    add("fails", "needs-key", "storm.scheduler", { other: "isolation.scheduler.machines: { my-topology: 1 }" });
+  const checksAcls = ["check", "fixup"].some((name) => values[`storm.nimbus.zookeeper.acls.${name}`] !== false);
+  if (values["storm.zookeeper.auth.scheme"] && checksAcls && !values["storm.zookeeper.superACL"])
+    add("fails", "needs-key", "storm.zookeeper.auth.scheme", { other: 'storm.zookeeper.superACL: "sasl:storm"' });
+}
+
+/** Nimbus starts if it reaches one server of ZooKeeper. It does not ask the other hosts at its start. */
+function checkHosts(values: Values, add: Add): void {
+  for (const key of ["storm.zookeeper.servers", "nimbus.seeds", "drpc.servers", "storm.local.hostname"]) {
+    if ((values[key] ?? null) === null) continue;
+    const isNeeded = key === "storm.zookeeper.servers";
+    const hosts = [values[key]].flat().map((host) => String(host ?? ""));
+    const isBad = (host: string) => !/^[\w.-]+$|^\[?[\da-f]*:[\da-f]*:[\da-f:.]*\]?$/i.test(host.trim());
+    const value = hosts.find(isBad);
+    if (isNeeded && hosts.length === 0) add("fails", "empty-value", key);
+    if (value === undefined) continue;
+    // Storm joins the names with commas, so only the last name of such a text lacks its port.
+    const effect = isNeeded && hosts.every((host) => host.split(",").every(isBad)) ? "fails" : "mistake";
+    const lookalike = findLookalike(value);
+    const variable = findTemplateVariable(value);
+    if (lookalike !== null) add(effect, "lookalike", key, lookalike);
+    else if (variable !== null) add(effect, "template-variable-kept", key, { value, variable });
+    else if (value.includes(",")) add(isNeeded ? "depends" : "mistake", "not-a-host", key, { value });
+    else add(effect, "not-a-host", key, { value });
+  }
+}
+
+function checkPlugins(values: Values, add: Add): void {
+  for (const [key, entry] of Object.entries(values)) {
+    // Storm's validation looks for these classes, and tries the new name for an old one.
+    const isValidated = stormKeyRules.get(key)?.includes("className") === true;
+    const isReplaced = key === "storm.thrift.transport" && typeof values["nimbus.thrift.transport"] === "string";
+    const isLoaded = pluginKeys.includes(key) && !isReplaced;
+    if (!isValidated && !isLoaded && key !== "storm.messaging.transport") continue;
+    for (const value of [entry].flat()) {
+      if (typeof value !== "string" || value === "" || stormPlugins.has(value)) continue;
+      const meant = value.replace(/^backtype\.storm\./, "org.apache.storm.");
+      const isFatal = isLoaded || key === "nimbus.topology.action.notifier.plugin.class";
+      if (meant !== value && stormPlugins.has(meant))
+        add(isFatal ? "fails" : "mistake", "old-class", key, { value, meant });
+      else if (isLoaded || isValidated) add("depends", "class-path", key, { value });
+    }
+  }
+}
+
+function checkNeeds(values: Values, add: Add): void {
+  for (const key of ["storm.thrift.transport", "nimbus.thrift.transport"])
+    if (/(Kerberos|Digest)Sasl/.test(String(values[key]))) add("depends", "sasl", key);
+  if (values["java.security.auth.login.config"]) add("depends", "other-file", "java.security.auth.login.config");
+  if (Number(values["nimbus.thrift.tls.port"]) > 0) add("depends", "tls", "nimbus.thrift.tls.port");
+  if (values["storm.zookeeper.ssl.enable"] === true) add("depends", "tls", "storm.zookeeper.ssl.enable");
+  if (values["nimbus.authorizer"] && !values["supervisor.authorizer"])
+    add("mistake", "authorizer", "nimbus.authorizer");
+  for (const key of ["nimbus.childopts", "supervisor.childopts", "ui.childopts", "worker.childopts"]) {
+    const effect = key === "nimbus.childopts" ? "depends" : "mistake";
+    const option = removedJavaOption.exec(String(values[key]))?.[0];
+    const agent = /-javaagent:[^\s=]+|-Djava\.security\.auth\.login\.config=\S+/.exec(String(values[key]))?.[0];
+    if (option !== undefined) add(effect, "java-option", key, { option });
+    if (agent !== undefined && effect === "depends") add(effect, "other-file", key, { value: agent });
+  }
+  const folder = String(values["storm.local.dir"]);
+  const lookalike = findLookalike(folder);
+  const variable = findTemplateVariable(folder);
+  if (folder.startsWith("~")) add("mistake", "tilde", "storm.local.dir");
+  else if (lookalike !== null) add("mistake", "lookalike", "storm.local.dir", lookalike);
+  else if (variable !== null) add("mistake", "template-variable-kept", "storm.local.dir", { variable });
+}

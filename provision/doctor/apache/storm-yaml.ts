@@ -1,0 +1,99 @@
+/**
+ * Says what Apache Storm's nimbus does with the text of a storm.yaml. This code is pure. Source: Utils.findAndReadConfigFile and
+ * ConfigValidation.validateFields of Storm 2.8.3.
+ */
+import { isRecord, truncateText } from "../../../src/platform/base/index.ts";
+import { isSecretKey } from "../../../src/storm/conf/index.ts";
+import { type Cause, createCause, type Effect, findLookalike, findTemplateVariable } from "./cause.ts";
+import { parseSnakeYaml, type SnakeYaml } from "./snake-yaml.ts";
+import { stormKeyRules } from "./storm-key-rules.ts";
+import { checkStart } from "./storm-start.ts";
+import { stormValueRules } from "./storm-value-rules.ts";
+
+export interface JudgedStormYaml {
+  readonly causes: readonly Cause[];
+  /** Null: Storm cannot start with the file, or it is a template. */
+  readonly values: Readonly<Record<string, unknown>> | null;
+}
+
+export function judgeStormYaml(text: string): JudgedStormYaml {
+  if (text.includes("\0:\0")) return { causes: [createCause("fails", "utf-16", null)], values: null };
+  const yaml = parseSnakeYaml(text);
+  const lines = text.split(/\r\n|\n|\r/).map((line) => line.replace(/(^|\s)#.*/, ""));
+  const values = yaml.value ?? {};
+  if (yaml.fault !== null || !isRecord(values)) return { causes: [explainSyntax(lines, yaml.fault)], values: null };
+  const causes = Object.entries(values).flatMap(([key, value]) => checkEntry(lines, yaml.findLine(key), key, value));
+  const refused = new Set(causes.filter(({ effect }) => effect !== "mistake").map((cause) => cause.values.key));
+  const typed = Object.fromEntries(Object.entries(values).filter(([key]) => !refused.has(key)));
+  causes.push(...checkStart(typed, yaml.findLine));
+  for (const { key, line, earlierLine } of yaml.repeated)
+    causes.push(createCause("mistake", "key-twice", line, { key, earlierLine }));
+  const isUsable = causes.every(({ effect, id }) => effect !== "fails" && id !== "template-variable");
+  return { causes, values: isUsable ? values : null };
+}
+
+/** Returns whether a YAML file of any name is meant for Storm's daemons. A file of Flux or Compose has Storm's keys only further down. */
+export function hasStormKeys(text: string): boolean {
+  const keys = [...text.matchAll(/^([ \t]*)["']?([A-Za-z][\w.-]*)["']?[ \t]*[:：=]/gm)];
+  const indent = Math.min(...keys.map(([, spaces = ""]) => spaces.length));
+  return keys.some(
+    ([, spaces = "", key = ""]) => spaces.length <= indent + 1 && (stormKeyRules.has(key) || key === "nimbus.host"),
+  );
+}
+
+/** A parser often stops one line after the mistake. So this looks for the usual mistakes up to that line. */
+function explainSyntax(lines: readonly string[], fault: SnakeYaml["fault"]): Cause {
+  if (fault?.isTab) return createCause("fails", "tab", fault.line);
+  const filled = lines.map((text, index) => ({ text, line: index + 1 })).filter(({ text }) => /[^\s-]/.test(text));
+  const next = filled.findIndex(({ line }) => line >= (fault?.line ?? 0));
+  const near = fault === null ? filled : filled.slice(Math.max(0, next - 1), next + 2);
+  for (const { text, line } of near) {
+    const variable = findTemplateVariable(text);
+    if (variable !== null && !/["']/.test(text)) return createCause("depends", "template-variable", line, { variable });
+    const cause = explainLine(text, line, "fails");
+    if (cause !== null) return cause;
+  }
+  if (fault === null) return createCause("fails", "no-keys", null);
+  const keys = filled.filter(({ text }) => stormKeyRules.has(/^ *([\w.-]+) *:/.exec(text)?.[1] ?? ""));
+  const getIndent = ({ text }: { readonly text: string }) => text.search(/[^ ]/);
+  const [first] = keys;
+  const odd = keys.find((one) => first !== undefined && getIndent(one) !== getIndent(first));
+  if (first !== undefined && odd !== undefined && odd.line <= (filled[next + 1]?.line ?? lines.length))
+    return createCause("fails", "mixed-indent", odd.line, { otherLine: first.line });
+  return createCause("fails", "not-yaml", fault.line, { problem: fault.message });
+}
+
+function explainLine(text: string, line: number, effect: Effect): Cause | null {
+  const lookalike = findLookalike(text.replace(/"[^"]*"/g, ""));
+  if (lookalike !== null) return createCause(effect, "lookalike", line, lookalike);
+  const key = /^\s*([a-z]\w*\.[\w.-]+)(?::[^\s]|\s*=)/.exec(text)?.[1];
+  if (key !== undefined) return createCause(effect, "colon-space", line, { key });
+  if (/^\s*-[^\s-]/.test(text)) return createCause(effect, "dash-space", line);
+  if (/"[A-Za-z]:\\[^\\]/.test(text)) return createCause(effect, "backslash-in-quotes", line);
+  return null;
+}
+
+function checkEntry(lines: readonly string[], line: number, key: string, value: unknown): Cause[] {
+  const rules = (stormKeyRules.get(key) ?? []).map((name) => stormValueRules[name]);
+  const broken = rules.find(({ isValid }) => !isValid(value));
+  if (broken === undefined) {
+    const lookalike = findLookalike(key);
+    if (lookalike !== null) return [createCause("mistake", "lookalike", line, lookalike)];
+    return key === "nimbus.host" ? [createCause("mistake", "nimbus-host", line, { value: String(value) })] : [];
+  }
+  const rest = lines.slice(line);
+  const end = rest.findIndex((text) => /^\s*[a-z]\w*\.[\w.-]+ *:/.test(text));
+  const own = [lines[line - 1] ?? "", ...(end < 0 ? rest : rest.slice(0, end))];
+  const variable = findTemplateVariable(own.join("\n"));
+  if (variable !== null) return [createCause("depends", "template-variable", line, { key, variable })];
+  const usual = own.map((text, index) => explainLine(text, line + index, "fails")).find((cause) => cause !== null);
+  if (usual !== undefined) return [{ ...usual, values: { key, ...usual.values } }];
+  if (value === null) return [createCause("fails", "empty-value", line, { key })];
+  const written = own
+    .join(" ")
+    .replace(/^[^:]*:/, "")
+    .replace(/\s+/g, " ")
+    .trim();
+  const shown = isSecretKey(key) ? "*****" : truncateText(written, 80);
+  return [createCause("fails", "wrong-type", line, { key, value: shown, example: broken.example })];
+}

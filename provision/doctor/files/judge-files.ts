@@ -1,0 +1,132 @@
+/** Judges a zoo.cfg or storm.yaml: by the rules of Apache's programs, by what this machine has, and by storm-lab's own limits. */
+import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
+import { createTranslator, localize, type Text } from "../../../src/platform/i18n/index.ts";
+import { getHomeFolder, isLoopback, type Runtime, systemFeatures } from "../../../src/runtime/index.ts";
+import { checkForOwnEngine, parseStormYaml } from "../../../src/storm/conf/index.ts";
+import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
+import { type Cause, createCause, decideVerdict, type Verdict } from "../apache/cause.ts";
+import { type JudgedStormYaml, judgeStormYaml } from "../apache/storm-yaml.ts";
+import { type JudgedZooCfg, judgeZooCfg } from "../apache/zoo-cfg.ts";
+import { isLong } from "../apache/zoo-servers.ts";
+import { readTail } from "../file-tail.ts";
+import { error, type Finding, warning } from "../finding.ts";
+import { causeTexts } from "../texts/cause-texts.ts";
+
+export interface FileVerdict {
+  readonly file: string;
+  readonly kind: "zoo.cfg" | "storm.yaml";
+  /** What Apache's ZooKeeper or nimbus does with the file. */
+  readonly apache: Verdict;
+  /** Whether storm-lab's own daemons take the file. */
+  readonly stormLab: "accepts" | "refuses";
+  readonly causes: readonly Cause[];
+}
+
+export interface JudgedFile {
+  readonly verdict: FileVerdict;
+  readonly findings: readonly Finding[];
+}
+
+async function readText({ fs }: Runtime, file: string): Promise<string> {
+  return Buffer.from(await fs.readFile(file)).toString("utf8");
+}
+
+export async function judgeZooFile(
+  runtime: Runtime,
+  file: string,
+): Promise<JudgedFile & Pick<JudgedZooCfg, "settings">> {
+  const { causes, settings } = judgeZooCfg(await readText(runtime, file), systemFeatures.hasDrives);
+  const ofMachine = settings === null ? [] : await checkDataFolders(runtime, settings);
+  const { readZooConfig } = await loadZooKeeperServer();
+  const refusal = await catchRefusal(() => readZooConfig(runtime, file));
+  return { ...toJudgedFile(file, "zoo.cfg", [...causes, ...ofMachine], refusal), settings };
+}
+
+export async function judgeYamlFile(
+  runtime: Runtime,
+  file: string,
+): Promise<JudgedFile & Pick<JudgedStormYaml, "values">> {
+  const text = await readText(runtime, file);
+  const { causes, values } = judgeStormYaml(text);
+  const all = [...causes, ...(await checkFolder(runtime, "storm.local.dir", String(values?.["storm.local.dir"])))];
+  const hosts = [values?.["storm.zookeeper.servers"] ?? "localhost"].flat().map(String);
+  if (!hosts.some((host) => host === "localhost" || isLoopback(host)))
+    all.push(createCause("depends", "zookeeper-hosts", null, { value: hosts.join(", ") }));
+  const refusal = await catchRefusal(async () => checkForOwnEngine(parseStormYaml(text, file)));
+  return { ...toJudgedFile(file, "storm.yaml", all, refusal), values };
+}
+
+async function catchRefusal(read: () => Promise<unknown>): Promise<StormLabError | null> {
+  try {
+    await read();
+    return null;
+  } catch (cause) {
+    if (isStormLabError(cause)) return cause;
+    throw cause;
+  }
+}
+
+/** Both programs make a missing folder. Every user may do that at home and in /tmp. */
+async function checkFolder({ fs }: Runtime, key: string, value: string): Promise<Cause[]> {
+  const isForeign = value.startsWith("/") && ![getHomeFolder(), "/tmp"].some((own) => value.startsWith(`${own}/`));
+  if (!isForeign || (await fs.stat(value).catch(() => null))?.kind === "directory") return [];
+  return [createCause("depends", "folder", null, { key, value })];
+}
+
+async function checkDataFolders(runtime: Runtime, settings: NonNullable<JudgedZooCfg["settings"]>): Promise<Cause[]> {
+  const { dataDir, dataLogDir } = settings;
+  const causes = await checkFolder(runtime, "dataDir", dataDir);
+  if (dataLogDir !== dataDir) causes.push(...(await checkFolder(runtime, "dataLogDir", dataLogDir)));
+  causes.push(...checkMyId(settings, await readTail(runtime, `${dataDir}/myid`)));
+  const has = async (folder: string, prefix: string) =>
+    (await runtime.fs.list(`${folder}/version-2`).catch(() => [])).some((name) => name.startsWith(prefix));
+  if (!settings.trustsEmptySnapshot && (await has(dataLogDir, "log.")) && !(await has(dataDir, "snapshot.")))
+    causes.push(createCause("fails", "no-snapshot", null, { folder: `${dataDir}/version-2` }));
+  return causes;
+}
+
+/** A standalone server needs no myid, but it reads one that is there. */
+function checkMyId(settings: NonNullable<JudgedZooCfg["settings"]>, text: string | null): Cause[] {
+  const { dataDir, isEnsemble, servers, clientPort } = settings;
+  const file = `${dataDir}/myid`;
+  if (text === null) return isEnsemble ? [createCause("depends", "myid", null, { file })] : [];
+  const [id = ""] = text.split(/[\r\n]/);
+  if (!isLong(id)) return [createCause("fails", "myid-text", null, { file, value: JSON.stringify(id.slice(0, 40)) })];
+  const own = servers.get(Number(id));
+  if (own === undefined)
+    return isEnsemble && servers.size > 0 ? [createCause("fails", "myid-unlisted", null, { file, value: id })] : [];
+  if (clientPort === null || own.client === null || own.client.port === clientPort) return [];
+  return [createCause("fails", "client-ports", null, { value: clientPort, id, port: own.client.port })];
+}
+
+function toJudgedFile(
+  file: string,
+  kind: FileVerdict["kind"],
+  causes: readonly Cause[],
+  refusal: StormLabError | null,
+): JudgedFile {
+  const apache = decideVerdict(causes);
+  const findings = causes.map((cause) => toFinding(file, kind, cause));
+  const isExplained = causes.some(
+    ({ effect, id }) => effect === "fails" || effect === "no-clients" || id === "template-variable",
+  );
+  if (refusal !== null && !isExplained) {
+    const { what, hint } = refusal.messages;
+    const problem = { en: localize("en", what), zh: localize("zh", what) };
+    const fix = { en: localize("en", hint), zh: localize("zh", hint) };
+    findings.push(warning("SL-DOCTOR-FILE-UNSUPPORTED", { problem }, file, fix));
+  }
+  return { verdict: { file, kind, apache, stormLab: refusal === null ? "accepts" : "refuses", causes }, findings };
+}
+
+function toFinding(file: string, kind: FileVerdict["kind"], { id, effect, line, values }: Cause): Finding {
+  const fill = (part: "what" | "hint"): Text => ({
+    en: createTranslator(causeTexts[id], "en")(part, values),
+    zh: createTranslator(causeTexts[id], "zh")(part, values),
+  });
+  const parts = [{ problem: fill("what"), cause: id }, line === null ? file : `${file}:${line}`, fill("hint")] as const;
+  if (effect === "depends") return warning("SL-DOCTOR-FILE-DEPENDS", ...parts);
+  if (effect === "mistake") return warning("SL-DOCTOR-FILE-MISTAKE", ...parts);
+  if (effect === "no-clients") return error("SL-DOCTOR-ZK-CLIENT-PORT", ...parts);
+  return error(kind === "zoo.cfg" ? "SL-DOCTOR-ZOO-CFG-BROKEN" : "SL-DOCTOR-YAML-BROKEN", ...parts);
+}

@@ -1,0 +1,93 @@
+/** Checks the verdict and the causes for usual files. test/interop/provision/doctor compares the rules with Apache's parsers. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type Cause, decideVerdict } from "../../../../provision/doctor/apache/cause.ts";
+import { hasStormKeys, judgeStormYaml } from "../../../../provision/doctor/apache/storm-yaml.ts";
+import { judgeZooCfg } from "../../../../provision/doctor/apache/zoo-cfg.ts";
+import { causeTexts } from "../../../../provision/doctor/texts/cause-texts.ts";
+
+/** Also checks that each cause has the values that its texts need. */
+function summarize(causes: readonly Cause[]): string {
+  for (const { id, values } of causes)
+    for (const [, name = ""] of JSON.stringify(causeTexts[id]).matchAll(/\{(\w+)\}/g))
+      assert.ok(name in values, `${id} needs ${name}`);
+  return [decideVerdict(causes), ...causes.map(({ id, line }) => (line === null ? id : `${id}@${line}`))].join(" ");
+}
+
+const alone = "dataDir=data\nclientPort=2181\n";
+const two = "server.1=a:2888:3888\nserver.2=b:2888:3888\n";
+const limits = "initLimit=10\nsyncLimit=5\n";
+
+const zooCfgs: readonly (readonly [text: string, expected: string])[] = [
+  [`${alone}audit.enable=true\nreconfigEnabled=true\nauthProvider.1=a.B`, "starts"],
+  [`zoo.cfg\n${alone}`, "starts stray-line@1"],
+  [`${alone}zookeeper.snapCount=10\nticktime=1`, "starts key-prefix@3 key-case@4"],
+  ["dataDir=data # here\nclientPort=2181", "starts comment-behind-value@1"],
+  ["dataDir=data\nclientPort=2181 # port", "fails comment-behind-value@2"],
+  ["dataDir=~/zk\nclientPort=2181", "starts tilde@1"],
+  ["dataDir=D:\\zk\nclientPort=2181", "starts single-backslash@1"],
+  ["dataDir=C:\\users\\zk\nclientPort=2181", "fails unicode-escape@1 single-backslash@1"],
+  [`\uFEFF${alone}`, "fails byte-order-mark@1 key-missing"],
+  ["dataDir=data\nclientPort={{ port }}", "depends template-variable@2"],
+  [`dataDir=data\n${limits}${two}`, "no-clients key-missing"],
+  [`dataDir=data\n${limits}server.1=a:1:2;3\nserver.2=b:1:2;3`, "starts"],
+  [alone + two, "fails key-missing key-missing"],
+  [`${alone}${limits}${two}server.3=c:2888:3888 `, "fails server-space@7"],
+  [`${alone}${limits}${two}server.3=c：2888：3888`, "fails lookalike@7"],
+  [`${alone}${limits}${two}server.3=b:2888:3889`, "depends address-twice@7"],
+  [`${alone}standaloneEnabled=false`, "fails no-servers@3"],
+  [`${alone}electionAlg=0`, "fails election-algorithm@3"],
+  [`${alone}secureClientPort=2281\nmetricsProvider.className=a.B`, "depends class-path@4 tls@3"],
+  [`${alone}clientPortAddress=192.0.2.1`, "depends own-address@3"],
+];
+
+const stormYamls: readonly (readonly [text: string, expected: string])[] = [
+  ["# only comments", "starts"],
+  ["topology.metrics.consumer.register:\n  - class: a.B\n    parallelism.hint: 1", "starts"],
+  ['nimbus.seeds: [\n"a",\n"b"]\nui.host: n\nstorm.local.dir: .', "starts"],
+  ["nimbus.host: a", "starts nimbus-host@1"],
+  ["ui.port: 1\nui.port: 2", "starts key-twice@2"],
+  ["storm.local.dir: ~/storm", "starts tilde@1"],
+  ["storm.messaging.transport: backtype.storm.messaging.netty.Context", "starts old-class@1"],
+  ["storm.thrift.transport: backtype.storm.security.auth.SimpleTransportPlugin", "fails old-class@1"],
+  ["storm.scheduler: org.apache.storm.scheduler.resource.ResourceAwareScheduler", "starts"],
+  ["storm.scheduler: org.apache.storm.scheduler.IsolationScheduler", "fails needs-key@1"],
+  ["storm.zookeeper.auth.scheme: digest", "fails needs-key@1"],
+  [
+    "storm.cluster.metrics.consumer.register: [{ class: backtype.storm.metric.LoggingClusterMetricsConsumer }]",
+    "starts",
+  ],
+  ["storm.scheduler: a.B", "depends class-path@1"],
+  ["nimbus.childopts: -XX:+UseConcMarkSweepGC", "depends java-option@1"],
+  ["ui.port: %PORT%", "depends template-variable@1"],
+  ["storm.zookeeper.servers:\n  - {{ host }}", "depends template-variable@1"],
+  ["storm.zookeeper.servers:\n  - “a”", "fails lookalike@1"],
+  ['storm.zookeeper.servers: ["a:2181"]', "fails not-a-host@1"],
+  ["storm.zookeeper.servers:\nui.port: 1", "fails empty-value@1"],
+  ["storm.zookeeper.servers:\n  -a", "fails dash-space@2"],
+  ["storm.zookeeper.servers:\n\t- a", "fails tab@2"],
+  [' storm.zookeeper.servers:\n     - "a"\nnimbus.seeds: ["a"]', "fails mixed-indent@3"],
+  ["ui.port: 1\n ui.host: a", "fails mixed-indent@2"],
+  ["ui.port:1\nui.host: a", "fails colon-space@1"],
+  ["ui.port：1", "fails lookalike@1"],
+  ['storm.local.dir: "D:\\data"', "fails backslash-in-quotes@1"],
+  ['nimbus.seeds: "a"\nui.port: "1"', "fails wrong-type@1 wrong-type@2"],
+  ["storm.cluster.mode: local", "fails local-mode@1"],
+  ["storm.zookeeper.root: storm", "fails root-path@1"],
+];
+
+describe("the doctor's rules of Apache's programs", () => {
+  it("judge a zoo.cfg", () => {
+    for (const [text, expected] of zooCfgs) assert.equal(summarize(judgeZooCfg(text).causes), expected, text);
+  });
+
+  it("judge a storm.yaml", () => {
+    for (const [text, expected] of stormYamls) assert.equal(summarize(judgeStormYaml(text).causes), expected, text);
+  });
+
+  it("tell a storm.yaml from other YAML", () => {
+    assert.equal(hasStormKeys(' nimbus.seeds: ["a"]'), true);
+    assert.equal(hasStormKeys("services:\n  nimbus:\n    image: storm"), false);
+    assert.equal(hasStormKeys("name: words\nconfig:\n  topology.workers: 1"), false);
+  });
+});
