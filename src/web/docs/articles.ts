@@ -60,10 +60,11 @@ function createArticle(title: string, html: string): Article {
   return { title, html: `<h1 class="plain">${escapeHtml(title)}</h1>${html}`, outline: [] };
 }
 
-/** Terms have only letters and digits, so they need no escaping in a pattern. */
+/** Terms have only letters and digits, so they need no escaping in a pattern. A term such as "a" is marked only as a whole word. */
 function renderExcerpt({ text, terms }: SearchHit): string {
   const longestFirst = terms.toSorted((one, other) => other.length - one.length);
-  const pattern = new RegExp(`((?:${longestFirst.join("|")})+)`, "i");
+  const choices = longestFirst.map((term) => (/^\w{1,2}$/.test(term) ? `\\b${term}\\b` : term));
+  const pattern = new RegExp(`((?:${choices.join("|")})+)`, "i");
   const start = Math.max(0, text.search(pattern) - excerptLead);
   const end = start + excerptLength;
   const parts = text.slice(start, end).split(pattern).map(escapeHtml);

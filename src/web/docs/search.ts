@@ -5,6 +5,8 @@ import type { Documents } from "./documents.ts";
 import type { LinkTarget } from "./page-paths.ts";
 
 export interface SearchHit extends LinkTarget {
+  /** The position of the section in the index. */
+  readonly id: number;
   readonly title: string;
   readonly heading: string;
   readonly text: string;
@@ -12,7 +14,7 @@ export interface SearchHit extends LinkTarget {
   readonly terms: readonly string[];
 }
 
-type IndexedSection = Omit<SearchHit, "terms"> & { readonly id: number };
+type IndexedSection = Omit<SearchHit, "terms">;
 
 const hitsMax = 30;
 /** Otherwise one long page of reference fills the list. */
@@ -39,17 +41,16 @@ export class SearchIndex {
     this.#index.addAll(this.#sections);
   }
 
-  /** Returns the best sections first. If none has all words of the query, those with some of them count. */
+  /** Returns the best sections first. Those with all words of the query stand before those with some of them. */
   search(query: string): SearchHit[] {
-    const withAll = this.#find(query, "AND");
-    const hits = withAll.length > 0 ? withAll : this.#find(query, "OR");
+    const hits = new Map([...this.#find(query, "AND"), ...this.#find(query, "OR")].map((hit) => [hit.id, hit]));
     const counts = new Map<string, number>();
     const isAmongFirst = ({ path }: SearchHit) => {
       const count = (counts.get(path) ?? 0) + 1;
       counts.set(path, count);
       return count <= hitsPerPageMax;
     };
-    return hits.filter(isAmongFirst).slice(0, hitsMax);
+    return [...hits.values()].filter(isAmongFirst).slice(0, hitsMax);
   }
 
   #find(query: string, combineWith: "AND" | "OR"): SearchHit[] {

@@ -67,6 +67,16 @@ describe("the search", () => {
       assert.deepEqual(findHeadings(query), ["Streams"], query);
   });
 
+  it("lists sections with some of the words after those with all of them", () => {
+    const english = new SearchIndex(documents, paths, "en");
+    assert.deepEqual(english.search("a root").map(({ heading }) => heading), ["The tree", "Install"]);
+  });
+
+  it("marks a short term only as a word", () => {
+    const { html } = renderSearchResults("a", index.search("a"), "en");
+    assert.match(html, /<mark>a<\/mark> b absent/);
+  });
+
   it("shows a query as text", () => {
     const query = '"><b>处理';
     const html = renderLayout(
