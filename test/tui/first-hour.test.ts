@@ -1,11 +1,19 @@
 /**
  * Plays a new user's first hour, from `npm start` to the end of lab 2, in two terminals. The commands are read from the screen. What the
- * lab leaves to the student is written below. `STORM_LAB_TRANSCRIPT=1 npm run tui -- first-hour` writes docs/first-hour.md again.
+ * lab leaves to the student is written below. `STORM_LAB_TRANSCRIPT=1 npm run tui -- first-hour` also plays it in Chinese, and
+ * writes docs/first-hour.md and its translation again.
  */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import {
+  type Catalogue,
+  createTranslator,
+  type Language,
+  languages,
+  type Translator,
+} from "../../src/platform/i18n/index.ts";
 import { createClusterHome } from "../e2e/cluster-processes.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
@@ -44,57 +52,101 @@ const acked: readonly Edit[] = [
   ["word-count-bolt.ts", "this.map.set(word,", "this.collector.ack(tuple);\n    this.map.set(word,"],
 ];
 
-describe("a newcomer", { skip: tuiSkipped }, () => {
-  it("gets from npm start to the end of lab 2 by following the instructions on the screen", async () => {
-    await using home = await createClusterHome();
-    const first = await openShell(home.directory.path, home.home);
-    await using left = first;
-    left.type(`cd ${repositoryRoot}${enter}npm start${enter}`);
-    for (const question of ["called", "How large", "How soon", "Which ports", "What else", "This is the plan"]) {
-      await left.waitFor(new RegExp(question));
-      left.type(enter);
-    }
-    await left.waitFor(/on your PATH\? \[Y\/n\]/);
-    left.type(enter);
-    await left.waitFor(/1,131,840[\s\S]*storm-lab lab start 2[\s\S]*\n\$ *\n/);
-    const began = left.text.length;
-    const setPath = findCommand(left.text, /^ +(export PATH=.*)$/gm);
-    left.type(`cd${enter}${setPath}${enter}${findCommand(left.text, /^ +(storm-lab lab start 2)/gm)}${enter}`);
-    await left.waitFor(/step 1 of 9/);
-    await using right = await openShell(home.directory.path, home.home);
-    // The shells of this test read no startup file by themselves.
-    right.type(`${findCommand(left.text, /^ +(cd .*lab-2-word-count)$/gm)}${enter}. ~/.bashrc${enter}`);
+/** Patterns for what the screen says. */
+const screenTexts = {
+  questions: {
+    en: "called;How large;How soon;Which ports;What else;This is the plan",
+    zh: "叫什么名字;集群多大;多久补上;哪些端口;还要运行什么;方案如下",
+  },
+  path: { en: "on your PATH\\? \\[Y/n\\]", zh: "加入 PATH 吗？ ?\\[Y/n\\]" },
+  step: { en: "step {step} of 9", zh: "第 {step} 步，共 9 步" },
+  predicted: { en: "Your prediction: {answer}\\..*\\n+Enter next", zh: "你的预测：{answer}。.*\\n+回车 下一步" },
+  done: { en: "✓ done[^\\0]*Enter next", zh: "✓ 完成[^\\0]*回车 下一步" },
+  right: { en: "You predicted (\\d)\\. The right answer is \\1\\.", zh: "你预测的是 (\\d)，实际发生的是 \\1。" },
+  finished: { en: "Lab 2 is finished", zh: "实验 2 完成了" },
+} satisfies Catalogue<string>;
 
-    const lab = { left, right, folder: join(home.directory.path, "lab-2-word-count") };
-    await predict(lab, "2");
-    await doStep(lab, 2, []);
-    // A worker must start before it can fail, so a person may have to look twice.
-    right.type(`${findCommand(right.text, /^\$ (storm-lab get-errors .*)$/gm)}${enter}`);
-    await right.waitFor(/ENOENT/);
-    await doStep(lab, 3, []);
-    await doStep(lab, 4, []);
-    await predict(lab, "2");
-    await doStep(lab, 6, readOnce);
-    await predict(lab, "3");
-    await doStep(lab, 8, together);
-    await doStep(lab, 9, acked);
-    await left.waitFor(/Lab 2 is finished/);
-    const text = left.text;
-    assert.equal(text.match(/You predicted (\d)\. The right answer is \1\./g)?.length, 3, text.slice(began));
-    await keep(formatTranscript(left, right, home.directory.path));
-  });
+const pageTexts = {
+  head: {
+    en: `# The first hour
+
+This page shows two terminals, from \`npm start\` in a fresh checkout to the end of lab 2. A test
+(\`npm run tui -- first-hour\`) repeats these steps, and types only what the screen says.`,
+    zh: `# 第一个小时
+
+本页展示两个终端：从在新下载的源码里运行 \`npm start\`，直到实验 2 结束。一个测试
+（\`npm run tui -- first-hour\`）会重复这些步骤，而且只输入屏幕上提示的内容。`,
+  },
+  left: { en: "The terminal where the lab is", zh: "显示实验的终端" },
+  right: { en: "The terminal for commands", zh: "输入命令的终端" },
+  inEditor: { en: "in an editor, {file}: {text}", zh: "在编辑器里修改 {file}：{text}" },
+} satisfies Catalogue<string>;
+
+const writesPages = process.env.STORM_LAB_TRANSCRIPT === "1";
+
+describe("a newcomer", { skip: tuiSkipped }, () => {
+  for (const language of writesPages ? languages : (["en"] as const))
+    it(`gets from npm start to the end of lab 2 by following the instructions on the screen (${language})`, () =>
+      playFirstHour(language));
 });
+
+async function playFirstHour(language: Language): Promise<void> {
+  const t = createTranslator(screenTexts, language);
+  await using home = await createClusterHome();
+  const first = await openShell(home.directory.path, home.home, language);
+  await using left = first;
+  left.type(`cd ${repositoryRoot}${enter}npm start${enter}`);
+  for (const question of t("questions").split(";")) {
+    await left.waitFor(new RegExp(question));
+    left.type(enter);
+  }
+  await left.waitFor(new RegExp(t("path")));
+  left.type(enter);
+  await left.waitFor(/1,131,840[\s\S]*storm-lab lab start 2[\s\S]*\n\$ *\n/);
+  const began = left.text.length;
+  const setPath = findCommand(left.text, /^ +(export PATH=.*)$/gm);
+  left.type(`cd${enter}${setPath}${enter}${findCommand(left.text, /^ +(storm-lab lab start 2)/gm)}${enter}`);
+  await left.waitFor(new RegExp(t("step", { step: 1 })));
+  await using right = await openShell(home.directory.path, home.home, language);
+  // The shells of this test read no startup file by themselves.
+  right.type(`${findCommand(left.text, /^ +(cd .*lab-2-word-count)$/gm)}${enter}. ~/.bashrc${enter}`);
+
+  const lab = { left, right, t, folder: join(home.directory.path, "lab-2-word-count") };
+  await predict(lab, "2");
+  await doStep(lab, 2, []);
+  // A worker must start before it can fail, so a person may have to look twice.
+  right.type(`${findCommand(right.text, /^\$ (storm-lab get-errors .*)$/gm)}${enter}`);
+  await right.waitFor(/ENOENT/);
+  await doStep(lab, 3, []);
+  await doStep(lab, 4, []);
+  await predict(lab, "2");
+  await doStep(lab, 6, readOnce);
+  await predict(lab, "3");
+  await doStep(lab, 8, together);
+  await doStep(lab, 9, acked);
+  await left.waitFor(new RegExp(t("finished")));
+  const text = left.text;
+  assert.equal(text.match(new RegExp(t("right"), "g"))?.length, 3, text.slice(began));
+  const page = join(repositoryRoot, "docs", language === "en" ? "first-hour.md" : `first-hour.${language}.md`);
+  if (writesPages) await writeFile(page, formatTranscript(lab, home.directory.path));
+}
 
 interface LabTerminals {
   /** The terminal that shows the lab. The other one is for commands. */
   readonly left: TestTerminal;
   readonly right: TestTerminal;
+  readonly t: Translator<keyof typeof screenTexts>;
   readonly folder: string;
 }
 
-async function openShell(cwd: string, home: string): Promise<TestTerminal> {
-  const env = { STORM_LAB_HOME: home, HOME: cwd, PS1: prompt, STORM_LAB_LANG: "en", STORM_LAB_CLUSTER: "", CI: "" };
-  const terminal = new TestTerminal(["bash", "--norc", "--noprofile"], { ...env, SHELL: "/bin/bash" }, size, cwd);
+async function openShell(cwd: string, home: string, language: Language): Promise<TestTerminal> {
+  const env = { STORM_LAB_HOME: home, HOME: cwd, PS1: prompt, STORM_LAB_LANG: language, STORM_LAB_CLUSTER: "", CI: "" };
+  const terminal = new TestTerminal(
+    ["bash", "--norc", "--noprofile"],
+    { ...env, SHELL: "/bin/bash", LC_ALL: "C.UTF-8" },
+    size,
+    cwd,
+  );
   await terminal.waitFor(/^\$ *$/m);
   return terminal;
 }
@@ -106,15 +158,15 @@ function findCommand(text: string, pattern: RegExp): string {
   return found.trim();
 }
 
-async function predict({ left }: LabTerminals, answer: string): Promise<void> {
+async function predict({ left, t }: LabTerminals, answer: string): Promise<void> {
   left.type(answer);
-  await left.waitFor(new RegExp(`Your prediction: ${answer}\\..*\\n+Enter next`));
+  await left.waitFor(new RegExp(t("predicted", { answer })));
   left.type(enter);
 }
 
 /** Makes the edits, and then runs the commands in the step's text. If it has none, the commands of the previous step are used. */
-async function doStep({ left, right, folder }: LabTerminals, step: number, edits: readonly Edit[]): Promise<void> {
-  await left.waitFor(new RegExp(`step ${step} of 9`));
+async function doStep({ left, right, t, folder }: LabTerminals, step: number, edits: readonly Edit[]): Promise<void> {
+  await left.waitFor(new RegExp(t("step", { step })));
   for (const [file, from, to] of edits) {
     const path = join(folder, file);
     const text = await readFile(path, "utf8");
@@ -123,20 +175,23 @@ async function doStep({ left, right, folder }: LabTerminals, step: number, edits
       path,
       text.replace(from, () => to),
     );
-    right.type(`# in an editor, ${file}: ${to.replace(/\s+/g, " ")}${enter}`);
+    const note = createTranslator(pageTexts, t.language)("inEditor", { file, text: to.replace(/\s+/g, " ") });
+    right.type(`# ${note}${enter}`);
   }
-  const parts = left.text.split(/step \d of 9/).map((part) => [...part.matchAll(/^ {4}(storm-lab .*)$/gm)]);
+  const parts = left.text
+    .split(new RegExp(t("step", { step: "\\d" })))
+    .map((part) => [...part.matchAll(/^ {4}(storm-lab .*)$/gm)]);
   const commands = parts.findLast((found) => found.length > 0)?.map(([, line = ""]) => line.trim()) ?? [];
   for (const line of commands) {
     const done = right.text.split(`${prompt}storm-lab`).length;
     right.type(`${line}${enter}`);
     await right.waitFor(new RegExp(`(?:^\\$ storm-lab[^\\0]*?){${done}}^\\$ *$`, "m"));
   }
-  await left.waitFor(new RegExp(`step ${step} of 9[^\\0]*✓ done[^\\0]*Enter next`));
+  await left.waitFor(new RegExp(`${t("step", { step })}[^\\0]*${t("done")}`));
   left.type(enter);
 }
 
-function formatTranscript(left: TestTerminal, right: TestTerminal, home: string): string {
+function formatTranscript({ left, right, t: { language } }: LabTerminals, home: string): string {
   const formatScreen = (terminal: TestTerminal): string =>
     terminal.text
       .replaceAll(repositoryRoot, "~/storm-lab")
@@ -146,25 +201,18 @@ function formatTranscript(left: TestTerminal, right: TestTerminal, home: string)
       .replace(/\n{3,}/g, "\n\n")
       .replace(/ +$/gm, "")
       .trim();
-  return `# The first hour
+  return `${pageTexts.head[language]}
 
-This page shows two terminals, from \`npm start\` in a fresh checkout to the end of lab 2. A test
-(\`npm run tui -- first-hour\`) repeats these steps, and types only what the screen says.
-
-## The terminal where the lab is
+## ${pageTexts.left[language]}
 
 \`\`\`
 ${formatScreen(left)}
 \`\`\`
 
-## The terminal for commands
+## ${pageTexts.right[language]}
 
 \`\`\`
 ${formatScreen(right)}
 \`\`\`
 `;
-}
-
-async function keep(text: string): Promise<void> {
-  if (process.env.STORM_LAB_TRANSCRIPT === "1") await writeFile(join(repositoryRoot, "docs", "first-hour.md"), text);
 }
