@@ -1,10 +1,16 @@
-/** Writes docs/dashboard.md. The keys come from the sources. */
+/** Writes docs/dashboard.md, and the keys of its translation. The keys come from the sources. */
+
+import type { Language } from "../src/platform/i18n/index.ts";
 import { dashboardKeys, dashboardMessages } from "../src/tui/dashboard/index.ts";
+import { renderGeneratedPart } from "./translations.ts";
+
+export function renderDashboardKeys(language: Language): string {
+  const head = { en: "| key | what it does |", zh: "| 按键 | 作用 |" }[language];
+  const rows = dashboardKeys.map(([key, messageKey]) => `| \`${key}\` | ${dashboardMessages[messageKey][language]} |`);
+  return renderGeneratedPart("keys", [head, "|---|---|", ...rows].join("\n"));
+}
 
 export function renderDashboardPage(): string {
-  const keys = dashboardKeys.map(
-    ([key, messageKey]) => `| \`${key}\` | ${dashboardMessages[messageKey].en} | ${dashboardMessages[messageKey].zh} |`,
-  );
   return `# The dashboard
 
 Made by \`npm run docs\` from the sources.
@@ -44,9 +50,7 @@ slot. If there are many slots, the overview counts them: \`■×48 □×12\`.
 
 ## Keys
 
-| key | in English | in Chinese |
-|---|---|---|
-${keys.join("\n")}
+${renderDashboardKeys("en")}
 
 You can click a view, or a key in the last line or in the help. Click a row or a box once to select it, and again to open it.
 The wheel scrolls. \`M\` turns the mouse off, so that you can select text.

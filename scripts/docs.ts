@@ -1,6 +1,6 @@
 /** `npm run docs` writes the pages of docs/ that are made from the sources, and NOTICE. */
 
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildGrafanaDashboards } from "../provision/index.ts";
@@ -12,13 +12,14 @@ import { differenceGroups } from "../test/differential/differences/index.ts";
 import { writeApiReference } from "./api-reference.ts";
 import { renderBookPages } from "./book-pages.ts";
 import { renderCommandsPage } from "./commands-page.ts";
-import { renderDashboardPage } from "./dashboard-page.ts";
+import { renderDashboardKeys, renderDashboardPage } from "./dashboard-page.ts";
 import { renderDecisionsPage } from "./decisions-page.ts";
 import { renderDifferencesPage } from "./differences-page.ts";
-import { renderEnginesPage } from "./engines-page.ts";
+import { renderEnginesPage, renderFeatureTable } from "./engines-page.ts";
 import { renderErrorCodeType, renderErrorsPage } from "./errors-page.ts";
 import { renderNotice } from "./notice.ts";
-import { renderStormYamlPage } from "./storm-yaml-page.ts";
+import { renderKeyTables, renderStormYamlPage } from "./storm-yaml-page.ts";
+import { replaceGeneratedPart } from "./translations.ts";
 
 const docs = join(dirname(fileURLToPath(import.meta.url)), "..", "docs");
 writeFileSync(
@@ -29,6 +30,13 @@ writeFileSync(join(docs, "..", "NOTICE"), renderNotice());
 writeFileSync(join(docs, "dashboard.md"), renderDashboardPage());
 writeFileSync(join(docs, "engines.md"), renderEnginesPage(features));
 writeFileSync(join(docs, "storm-yaml.md"), renderStormYamlPage(knownKeys));
+const translatedParts = {
+  "dashboard.zh.md": renderDashboardKeys("zh"),
+  "engines.zh.md": renderFeatureTable(features, "zh"),
+  "storm-yaml.zh.md": renderKeyTables(knownKeys, "zh"),
+};
+for (const [name, part] of Object.entries(translatedParts))
+  writeFileSync(join(docs, name), replaceGeneratedPart(readFileSync(join(docs, name), "utf8"), part));
 for (const [name, text] of Object.entries(buildGrafanaDashboards())) writeFileSync(join(docs, "grafana", name), text);
 for (const language of languages) {
   const ending = language === "en" ? "md" : `${language}.md`;

@@ -1,22 +1,34 @@
-/** Writes docs/engines.md. */
-import type { features as allFeatures, Feature } from "../src/storm/user-code/index.ts";
+/** Writes docs/engines.md, and the table of its translation. */
 
-const yes = "**yes**";
-const onlyOurs = "only in TypeScript";
+import type { Language, Text } from "../src/platform/i18n/index.ts";
+import type { features as allFeatures, Feature } from "../src/storm/user-code/index.ts";
+import { renderGeneratedPart } from "./translations.ts";
+
+const yes = { en: "**yes**", zh: "**是**" };
+const onlyOurs = { en: "only in TypeScript", zh: "只在 TypeScript 里" };
 /** What Java topologies were seen to do on a cluster of our own, with Storm's own classes. */
-const inJava: Readonly<Record<string, string>> = {
+const inJava: Readonly<Record<string, Text>> = {
   ...{ groupings: yes, partialKey: yes, partialKeyElse: yes, customGrouping: yes, coordination: yes, functions: yes },
   ...{ tracking: yes, windows: yes, ticks: yes, hooks: yes, errors: yes, programs: yes },
   ...{ emitAnswer: yes, workerFacts: yes, resetTimeout: yes, files: onlyOurs, publish: onlyOurs },
-  direct: `${yes}, in Java`,
-  groupingsOfPrograms: "not tried",
-  directOfPrograms: "the worker ends here, too; the submit cannot see such a program in a jar",
-  trident: `${yes}, Storm's own`,
-  sinks: "not tried with Storm's own bolts",
-  kafka: "not tried",
-  states: `${yes} in memory and in Redis ([tried](java-programs.md))`,
-  metrics: `${yes}: metrics consumers get them with \`topology.enable.v2.metrics.tick\``,
-} satisfies Record<keyof typeof allFeatures, string>;
+  direct: { en: `${yes.en}, in Java`, zh: `${yes.zh}，在 Java 里` },
+  groupingsOfPrograms: { en: "not tried", zh: "没有试过" },
+  directOfPrograms: {
+    en: "the worker ends here, too; the submit cannot see such a program in a jar",
+    zh: "worker 在这里也会结束；提交时看不出 jar 里有这样的程序",
+  },
+  trident: { en: `${yes.en}, Storm's own`, zh: `${yes.zh}，Storm 自己的` },
+  sinks: { en: "not tried with Storm's own bolts", zh: "没有用 Storm 自己的 bolt 试过" },
+  kafka: { en: "not tried", zh: "没有试过" },
+  states: {
+    en: `${yes.en} in memory and in Redis ([tried](java-programs.md))`,
+    zh: `${yes.zh}，在内存和 Redis 里（[试过](java-programs.zh.md)）`,
+  },
+  metrics: {
+    en: `${yes.en}: metrics consumers get them with \`topology.enable.v2.metrics.tick\``,
+    zh: `${yes.zh}：设置 \`topology.enable.v2.metrics.tick\` 后，指标消费者能收到它们`,
+  },
+} satisfies Record<keyof typeof allFeatures, Text>;
 
 export function renderEnginesPage(features: Readonly<Record<string, Feature>>): string {
   return `# Where a topology runs
@@ -28,9 +40,7 @@ Made by \`npm run docs\` from the table that \`storm-lab submit\` uses.
 [Java topologies](#topologies-in-java) run there, too. Apache Storm's workers run TypeScript components as separate processes, with
 Storm's multilang protocol. The middle column shows what works that way. The last column shows what works in a Java topology on storm-lab.
 
-| | on Apache Storm | Java on our cluster |
-|---|---|---|
-${Object.entries(features).map(renderRow).join("\n")}
+${renderFeatureTable(features, "en")}
 
 \`submit\` refuses a topology that uses a feature marked **no** (\`SL-ENGINE-LACKS\`). It accepts a feature marked **less**, and warns if
 it finds that feature in your source files.
@@ -176,7 +186,15 @@ The blob stays when its topologies are gone: \`storm-lab blobstore list\` shows 
 `;
 }
 
-function renderRow([key, feature]: [string, Feature]): string {
-  const why = feature.onApacheStorm === "yes" ? "" : `: ${feature.why.en}`;
-  return `| ${feature.name.en} | **${feature.onApacheStorm}**${why} | ${inJava[key]} |`;
+const head = { en: "| | on Apache Storm | Java on our cluster |", zh: "| | 在 Apache Storm 上 | 我们集群上的 Java |" };
+const supportLabels = { yes, less: { en: "**less**", zh: "**受限**" }, no: { en: "**no**", zh: "**否**" } };
+const colon = { en: ": ", zh: "：" };
+
+export function renderFeatureTable(features: Readonly<Record<string, Feature>>, language: Language): string {
+  const rows = Object.entries(features).map(([key, feature]) => {
+    const label = supportLabels[feature.onApacheStorm][language];
+    const why = feature.onApacheStorm === "yes" ? "" : colon[language] + feature.why[language];
+    return `| ${feature.name[language]} | ${label}${why} | ${inJava[key]?.[language]} |`;
+  });
+  return renderGeneratedPart("features", [head[language], "|---|---|---|", ...rows].join("\n"));
 }

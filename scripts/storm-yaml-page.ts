@@ -1,10 +1,18 @@
-/** Writes docs/storm-yaml.md. */
-import type { KeySpec, KeySupport, Keys } from "../src/storm/conf/index.ts";
+/** Writes docs/storm-yaml.md, and the tables of its translation. */
 
-const supportLabels: Readonly<Record<KeySupport, string>> = { yes: "yes", no: "no", refused: "refused" };
+import type { Language, Text } from "../src/platform/i18n/index.ts";
+import type { KeySpec, KeySupport, Keys } from "../src/storm/conf/index.ts";
+import { renderGeneratedPart } from "./translations.ts";
+
+const supportLabels: Readonly<Record<KeySupport, Text>> = {
+  yes: { en: "yes", zh: "是" },
+  no: { en: "no", zh: "否" },
+  refused: { en: "refused", zh: "拒绝" },
+};
+const head = { en: "| key | default | what it is | honoured |", zh: "| 配置项 | 默认值 | 含义 | 是否生效 |" };
+const colon = { en: ": ", zh: "：" };
 
 export function renderStormYamlPage(keys: Keys): string {
-  const families = Map.groupBy(Object.entries(keys), ([key]) => key.split(".")[0] ?? key);
   return `# storm.yaml
 
 Made by \`npm run docs\` from the keys in the sources. Names and defaults are those of Apache Storm 2.8.
@@ -48,20 +56,21 @@ engine.
 | 3.2 | gone | \`storm.metrics.reporters\`, \`topology.backpressure.enable\`, \`nimbus.supervisor.timeout.secs\` |
 | 3.2 | gone | \`blobstore.hdfs.principal\`, \`blobstore.hdfs.keytab\` |
 
-${[...families].map(([family, entries]) => renderSection(family, entries)).join("\n")}`;
-}
-
-function renderSection(family: string, entries: readonly (readonly [string, KeySpec])[]): string {
-  return `## ${family}
-
-| key | default | what it is | honoured |
-|---|---|---|---|
-${entries.map(([key, spec]) => renderRow(key, spec)).join("\n")}
+${renderKeyTables(keys, "en")}
 `;
 }
 
-function renderRow(key: string, { default: byDefault, meaning, honoured, why }: KeySpec): string {
-  const label = supportLabels[honoured] + (why.en === "" ? "" : `: ${why.en}`);
+export function renderKeyTables(keys: Keys, language: Language): string {
+  const families = Map.groupBy(Object.entries(keys), ([key]) => key.split(".")[0] ?? key);
+  const sections = [...families].map(([family, entries]) => {
+    const rows = entries.map(([key, spec]) => renderRow(key, spec, language));
+    return [`## ${family}`, "", head[language], "|---|---|---|---|", ...rows].join("\n");
+  });
+  return renderGeneratedPart("keys", sections.join("\n\n"));
+}
+
+function renderRow(key: string, { default: byDefault, meaning, honoured, why }: KeySpec, language: Language): string {
+  const label = supportLabels[honoured][language] + (honoured === "yes" ? "" : colon[language] + why[language]);
   const shown = byDefault === undefined ? "–" : `\`${JSON.stringify(byDefault)}\``;
-  return `| \`${key}\` | ${shown} | ${meaning.en} | ${label} |`;
+  return `| \`${key}\` | ${shown} | ${meaning[language]} | ${label} |`;
 }

@@ -4,13 +4,13 @@ import { existsSync, readdirSync } from "node:fs";
 import { describe, it } from "node:test";
 import ts from "typescript";
 import { renderCommandsPage } from "../../scripts/commands-page.ts";
-import { renderDashboardPage } from "../../scripts/dashboard-page.ts";
+import { renderDashboardKeys, renderDashboardPage } from "../../scripts/dashboard-page.ts";
 import { renderDifferencesPage } from "../../scripts/differences-page.ts";
-import { renderEnginesPage } from "../../scripts/engines-page.ts";
+import { renderEnginesPage, renderFeatureTable } from "../../scripts/engines-page.ts";
 import { renderErrorCodeType, renderErrorsPage } from "../../scripts/errors-page.ts";
 import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
 import { soaks } from "../../scripts/soak-table.ts";
-import { renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
+import { renderKeyTables, renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
 import { allErrorCodes, commandTable, getErrorExplanations, globalOptionSpecs } from "../../src/cli/index.ts";
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import { knownKeys } from "../../src/storm/conf/index.ts";
@@ -83,6 +83,7 @@ describe("error codes and generated documents", () => {
 
   it("match the known keys in docs/storm-yaml.md (npm run docs)", () => {
     assert.equal(read("docs/storm-yaml.md"), renderStormYamlPage(knownKeys));
+    assert.ok(read("docs/storm-yaml.zh.md").includes(renderKeyTables(knownKeys, "zh")));
   });
 
   it("match the command table in docs/commands.md and commands.zh.md (npm run docs)", () => {
@@ -92,10 +93,12 @@ describe("error codes and generated documents", () => {
 
   it("match the dashboard in docs/dashboard.md (npm run docs)", () => {
     assert.equal(read("docs/dashboard.md"), renderDashboardPage());
+    assert.ok(read("docs/dashboard.zh.md").includes(renderDashboardKeys("zh")));
   });
 
   it("match the feature table in docs/engines.md (npm run docs)", () => {
     assert.equal(read("docs/engines.md"), renderEnginesPage(features));
+    assert.ok(read("docs/engines.zh.md").includes(renderFeatureTable(features, "zh")));
   });
 
   it("match the allowed differences in docs/differences.md and differences.zh.md (npm run docs)", () => {
