@@ -1,5 +1,6 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
 
+import { type Text } from "../../src/platform/i18n/index.ts";
 import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { pause, type Runtime } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
@@ -16,7 +17,7 @@ const javaTimeoutMs = 120_000;
 const pollMs = 50;
 /** A cluster that has waited this long for a leading nimbus is searched for lost code, and again after this time. */
 const lostCodeEveryMs = 4000;
-const leadingNimbus = "a nimbus that leads";
+const leadingNimbus = { en: "a nimbus that leads", zh: "一个成为 leader 的 nimbus" };
 
 export interface VerifyOptions {
   /** The daemons that were just started. The wait fails if one of them ends. Default: none. */
@@ -61,11 +62,11 @@ async function findUnmetCondition(
   runtime: Runtime,
   layout: ClusterLayout,
   needsAllServers: boolean,
-): Promise<string | null> {
+): Promise<Text | null> {
   const roles = await Promise.all(layout.zooKeepers.map((server) => fetchServerRole(runtime, server)));
-  if (!isServing(roles)) return `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`;
+  if (!isServing(roles)) return { en: `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`, zh: `过半的 ZooKeeper 服务器（它们的状态：${roles.join(", ")}）` };
   const idle = layout.ensemble.servers.find((_, index) => roles[index] === "stopped" || roles[index] === "looking");
-  if (needsAllServers && idle !== undefined) return `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`;
+  if (needsAllServers && idle !== undefined) return { en: `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`, zh: `${idle.host}:${idle.clientPort} 上的 ZooKeeper 服务器 ${idle.id}` };
   const summary = await fetchClusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return leadingNimbus;
@@ -73,15 +74,15 @@ async function findUnmetCondition(
   if ((await selectLostCode(runtime, layout, summary.topologies)).length > 0) return leadingNimbus;
   const expected = layout.daemons.filter(({ role }) => role === "supervisor").length;
   const { length } = summary.supervisors;
-  if (length < expected) return `${expected} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`;
+  if (length < expected) return { en: `${expected} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`, zh: `${expected} 个 supervisor 向 nimbus ${leader.host}:${leader.port} 注册；现在有 ${length} 个` };
   const [drpc, ui] = await Promise.all([
     findSilentDaemons(runtime, layout, "drpc"),
     findSilentDaemons(runtime, layout, "ui"),
   ]);
-  if (drpc.length > 0) return `the DRPC server at ${drpc.join(", ")}`;
-  if (ui.length > 0) return `the UI at ${ui.join(", ")}`;
+  if (drpc.length > 0) return { en: `the DRPC server at ${drpc.join(", ")}`, zh: `${drpc.join(", ")} 上的 DRPC 服务器` };
+  if (ui.length > 0) return { en: `the UI at ${ui.join(", ")}`, zh: `${ui.join(", ")} 上的 UI` };
   const [prometheus] = await findSilentDaemons(runtime, layout, "prometheus");
-  return prometheus === undefined ? null : `Prometheus at ${prometheus}`;
+  return prometheus === undefined ? null : { en: `Prometheus at ${prometheus}`, zh: `${prometheus} 上的 Prometheus` };
 }
 
 function isServing(roles: readonly ServerRole[]): boolean {
@@ -90,7 +91,7 @@ function isServing(roles: readonly ServerRole[]): boolean {
 }
 
 function startTimeoutError(
-  missing: string,
+  missing: Text,
   layout: ClusterLayout,
   waitMs: number,
   isUnchanged: boolean,
@@ -99,8 +100,8 @@ function startTimeoutError(
   return new StormLabError({
     code: "SL-UP-DEADLINE",
     what: {
-      en: `after ${waitMs / 1000} s the cluster ${layout.spec.name} still waits for ${missing}`,
-      zh: `${waitMs / 1000} 秒后集群 ${layout.spec.name} 还在等：${missing}`,
+      en: `after ${waitMs / 1000} s the cluster ${layout.spec.name} still waits for ${missing.en}`,
+      zh: `${waitMs / 1000} 秒后集群 ${layout.spec.name} 还在等：${missing.zh}`,
     },
     why: {
       en: "its processes run, but cannot find each other, or refuse each other",

@@ -1,4 +1,5 @@
 /** Starts, stops and observes the servers of an ensemble on this machine. */
+import { type Text } from "../../src/platform/i18n/index.ts";
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
 import type { NetError, Runtime } from "../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord } from "../../src/zookeeper/index.ts";
@@ -76,12 +77,12 @@ export async function stopEnsembleServer(runtime: Runtime, server: EnsembleServe
 export async function requireFreePorts(runtime: Runtime, servers: readonly EnsembleServer[]): Promise<void> {
   for (const server of servers) {
     for (const [port, use] of [
-      [server.clientPort, "clients"],
-      [server.quorumPort, "the quorum"],
-      [server.electionPort, "the election"],
+      [server.clientPort, { en: "clients", zh: "客户端端口" }],
+      [server.quorumPort, { en: "the quorum", zh: " quorum 端口" }],
+      [server.electionPort, { en: "the election", zh: "选举端口" }],
     ] as const) {
       const problem = await probePort(runtime, server.host, port);
-      if (problem !== null) throw portBusyError(port, `${use} of server ${server.id}`, problem);
+      if (problem !== null) throw portBusyError(port, { en: `${use.en} of server ${server.id}`, zh: `服务器 ${server.id} 的${use.zh}` }, problem);
     }
   }
 }
@@ -111,12 +112,12 @@ export async function askServerRole(
   return answer.includes("not currently serving requests") ? "looking" : null;
 }
 
-function portBusyError(port: number, use: string, cause: NetError): StormLabError {
+function portBusyError(port: number, use: Text, cause: NetError): StormLabError {
   return new StormLabError({
     code: "SL-ZK-PORT-BUSY",
     what: {
-      en: `port ${port} for ${use} cannot be used (${cause.code})`,
-      zh: `端口 ${port}（${use}）无法监听（${cause.code}）`,
+      en: `port ${port} for ${use.en} cannot be used (${cause.code})`,
+      zh: `端口 ${port}（${use.zh}）无法监听（${cause.code}）`,
     },
     why: { en: "another ZooKeeper, or another program, listens there", zh: "那里有另一个 ZooKeeper 或别的程序在监听" },
     hint: {
