@@ -13,6 +13,8 @@ export function renderDashboardKeys(language: Language): string {
 export function renderDashboardPage(): string {
   return `# The dashboard
 
+[中文](dashboard.zh.md)
+
 Made by \`npm run docs\` from the sources.
 
 \`storm-lab dashboard\` shows a cluster live in the terminal. If you have several clusters, choose one with \`--cluster\`. The dashboard

@@ -33,6 +33,8 @@ const inJava: Readonly<Record<string, Text>> = {
 export function renderEnginesPage(features: Readonly<Record<string, Feature>>): string {
   return `# Where a topology runs
 
+[中文](engines.zh.md)
+
 Made by \`npm run docs\` from the table that \`storm-lab submit\` uses.
 
 \`storm-lab submit\` sends a topology to a cluster of \`storm-lab up\`, or to Apache Storm. The configuration names the nimbus:

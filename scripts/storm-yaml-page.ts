@@ -15,6 +15,8 @@ const colon = { en: ": ", zh: "：" };
 export function renderStormYamlPage(keys: Keys): string {
   return `# storm.yaml
 
+[中文](storm-yaml.zh.md)
+
 Made by \`npm run docs\` from the keys in the sources. Names and defaults are those of Apache Storm 2.8.
 
 A daemon reads the first of these files that is there: the one that \`--config\` names, \`storm.yaml\` in \`$STORM_CONF_DIR\`,

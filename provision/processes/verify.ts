@@ -1,7 +1,7 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
 
-import { type Text } from "../../src/platform/i18n/index.ts";
 import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { pause, type Runtime } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
@@ -64,9 +64,17 @@ async function findUnmetCondition(
   needsAllServers: boolean,
 ): Promise<Text | null> {
   const roles = await Promise.all(layout.zooKeepers.map((server) => fetchServerRole(runtime, server)));
-  if (!isServing(roles)) return { en: `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`, zh: `过半的 ZooKeeper 服务器（它们的状态：${roles.join(", ")}）` };
+  if (!isServing(roles))
+    return {
+      en: `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`,
+      zh: `过半的 ZooKeeper 服务器（它们的状态：${roles.join(", ")}）`,
+    };
   const idle = layout.ensemble.servers.find((_, index) => roles[index] === "stopped" || roles[index] === "looking");
-  if (needsAllServers && idle !== undefined) return { en: `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`, zh: `${idle.host}:${idle.clientPort} 上的 ZooKeeper 服务器 ${idle.id}` };
+  if (needsAllServers && idle !== undefined)
+    return {
+      en: `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`,
+      zh: `${idle.host}:${idle.clientPort} 上的 ZooKeeper 服务器 ${idle.id}`,
+    };
   const summary = await fetchClusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return leadingNimbus;
@@ -74,12 +82,17 @@ async function findUnmetCondition(
   if ((await selectLostCode(runtime, layout, summary.topologies)).length > 0) return leadingNimbus;
   const expected = layout.daemons.filter(({ role }) => role === "supervisor").length;
   const { length } = summary.supervisors;
-  if (length < expected) return { en: `${expected} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`, zh: `${expected} 个 supervisor 向 nimbus ${leader.host}:${leader.port} 注册；现在有 ${length} 个` };
+  if (length < expected)
+    return {
+      en: `${expected} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`,
+      zh: `${expected} 个 supervisor 向 nimbus ${leader.host}:${leader.port} 注册；现在有 ${length} 个`,
+    };
   const [drpc, ui] = await Promise.all([
     findSilentDaemons(runtime, layout, "drpc"),
     findSilentDaemons(runtime, layout, "ui"),
   ]);
-  if (drpc.length > 0) return { en: `the DRPC server at ${drpc.join(", ")}`, zh: `${drpc.join(", ")} 上的 DRPC 服务器` };
+  if (drpc.length > 0)
+    return { en: `the DRPC server at ${drpc.join(", ")}`, zh: `${drpc.join(", ")} 上的 DRPC 服务器` };
   if (ui.length > 0) return { en: `the UI at ${ui.join(", ")}`, zh: `${ui.join(", ")} 上的 UI` };
   const [prometheus] = await findSilentDaemons(runtime, layout, "prometheus");
   return prometheus === undefined ? null : { en: `Prometheus at ${prometheus}`, zh: `${prometheus} 上的 Prometheus` };
@@ -90,12 +103,7 @@ function isServing(roles: readonly ServerRole[]): boolean {
   return serving.length > roles.length / 2 && serving.some((role) => role === "leader" || role === "standalone");
 }
 
-function startTimeoutError(
-  missing: Text,
-  layout: ClusterLayout,
-  waitMs: number,
-  isUnchanged: boolean,
-): StormLabError {
+function startTimeoutError(missing: Text, layout: ClusterLayout, waitMs: number, isUnchanged: boolean): StormLabError {
   const doctor = `storm-lab doctor --cluster ${layout.spec.name}`;
   return new StormLabError({
     code: "SL-UP-DEADLINE",

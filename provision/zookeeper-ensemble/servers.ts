@@ -1,6 +1,7 @@
 /** Starts, stops and observes the servers of an ensemble on this machine. */
-import { type Text } from "../../src/platform/i18n/index.ts";
+
 import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import type { NetError, Runtime } from "../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord } from "../../src/zookeeper/index.ts";
 import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
@@ -82,7 +83,12 @@ export async function requireFreePorts(runtime: Runtime, servers: readonly Ensem
       [server.electionPort, { en: "the election", zh: "选举端口" }],
     ] as const) {
       const problem = await probePort(runtime, server.host, port);
-      if (problem !== null) throw portBusyError(port, { en: `${use.en} of server ${server.id}`, zh: `服务器 ${server.id} 的${use.zh}` }, problem);
+      if (problem !== null)
+        throw portBusyError(
+          port,
+          { en: `${use.en} of server ${server.id}`, zh: `服务器 ${server.id} 的${use.zh}` },
+          problem,
+        );
     }
   }
 }
