@@ -69,7 +69,10 @@ describe("the search", () => {
 
   it("lists sections with some of the words after those with all of them", () => {
     const english = new SearchIndex(documents, paths, "en");
-    assert.deepEqual(english.search("a root").map(({ heading }) => heading), ["The tree", "Install"]);
+    assert.deepEqual(
+      english.search("a root").map(({ heading }) => heading),
+      ["The tree", "Install"],
+    );
   });
 
   it("marks a short term only as a word", () => {
