@@ -1,4 +1,5 @@
 /** Storm's `TopologyBuilder`. It collects components, their parallelism and their groupings. */
+import type { Text } from "../../platform/i18n/index.ts";
 import { copyComponent } from "./component-copy.ts";
 import type { AnyComponent, BoltComponent, HostedBolt, SpoutComponent } from "./components.ts";
 import { type Conf, type ConfLike, toConf } from "./config.ts";
@@ -7,7 +8,13 @@ import { withFrames } from "./frames.ts";
 import type { CustomStreamGrouping, GroupingSpec } from "./groupings.ts";
 import { Constants, defaultStreamId, type StreamFields, type StreamsOf } from "./streams.ts";
 import type { StormTopology } from "./topology.ts";
-import { classNotInstanceError, type DraftComponent, describeTopology, fieldsNotListError } from "./validate.ts";
+import {
+  classNotInstanceError,
+  type DraftComponent,
+  describeStream,
+  describeTopology,
+  fieldsNotListError,
+} from "./validate.ts";
 
 /** `setSpout` and `setBolt` return it. A grouping names its source by it, and its type knows the fields. */
 export interface ComponentHandle<S extends StreamFields> {
@@ -26,7 +33,7 @@ type FieldOf<S extends StreamFields, Id extends string> = Id extends keyof S ? S
 interface Draft extends DraftComponent {
   conf: Conf;
   readonly inputs: Array<{ componentId: string; streamId: string; grouping: GroupingSpec }>;
-  readonly replaced: Set<string>;
+  readonly replaced: Map<string, Text>;
   namesTicks: boolean;
   readonly groupings: Map<number, CustomStreamGrouping | (() => CustomStreamGrouping)>;
   readonly make: (() => AnyComponent) | undefined;
@@ -139,7 +146,7 @@ function createDraft(
     conf: {},
     inputs: [],
     groupings: new Map(),
-    replaced: new Set(),
+    replaced: new Map(),
     namesTicks: false,
   };
 }
@@ -396,7 +403,7 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     }
     const known = inputs.findIndex((input) => input.componentId === componentId && input.streamId === streamId);
     const index = known === -1 ? inputs.length : known;
-    if (known !== -1) replaced.add(`stream "${streamId}" of "${componentId}"`);
+    if (known !== -1) replaced.set(`${componentId} ${streamId}`, describeStream({ componentId, streamId }));
     inputs[index] = { componentId, streamId, grouping };
     if (custom === undefined) groupings.delete(index);
     else groupings.set(index, custom);

@@ -24,7 +24,7 @@ export interface DraftComponent {
   readonly conf: Conf;
   readonly inputs: readonly InputSpec[];
   /** These streams got another grouping, which replaced the first one. */
-  readonly replaced: ReadonlySet<string>;
+  readonly replaced: ReadonlyMap<string, Text>;
   /** The bolt subscribes to ticks. */
   readonly namesTicks: boolean;
 }
@@ -53,11 +53,11 @@ export function describeTopology(drafts: readonly DraftComponent[]): TopologyDes
   return Object.freeze({ components: Object.freeze(components), warnings });
 }
 
-function listWarnings({ id, conf }: ComponentSpec, replaced: ReadonlySet<string>): Text[] {
+function listWarnings({ id, conf }: ComponentSpec, replaced: ReadonlyMap<string, Text>): Text[] {
   return [
-    ...[...replaced].map((stream) => ({
-      en: `bolt "${id}" subscribes twice to ${stream}: the last grouping counts`,
-      zh: `bolt“${id}”订阅了 ${stream} 两次：以最后一个 grouping 为准`,
+    ...[...replaced.values()].map((stream) => ({
+      en: `bolt "${id}" subscribes twice to ${stream.en}: the last grouping counts`,
+      zh: `bolt“${id}”两次订阅了${stream.zh}：以最后一个 grouping 为准`,
     })),
     ...Object.keys(conf)
       .filter((key) => !isComponentKey(key) && key !== "topology.tasks")
@@ -300,11 +300,12 @@ function validateInput(id: string, input: InputSpec, byId: ReadonlyMap<string, C
   }
 }
 
+export function describeStream({ componentId, streamId }: Pick<InputSpec, "componentId" | "streamId">): Text {
+  return { en: `stream "${streamId}" of "${componentId}"`, zh: `“${componentId}”的 stream“${streamId}”` };
+}
+
 function directMismatchError(id: string, input: InputSpec, direct: boolean): StormLabError {
-  const stream = {
-    en: `stream "${input.streamId}" of "${input.componentId}"`,
-    zh: `“${input.componentId}”的 stream“${input.streamId}”`,
-  };
+  const stream = describeStream(input);
   const what = direct
     ? {
         en: `bolt "${id}" subscribes to the direct ${stream.en} by ${input.grouping.type} grouping`,
