@@ -125,6 +125,19 @@ export const provisionErrorCodes: ErrorCodes = {
       hint: "启动 Docker（sudo systemctl start docker）或安装它；DOCKER_HOST 可以指定别处的引擎。",
     },
   },
+  "SL-CONTAINER-IMAGE": {
+    meaning: "The engine does not have the image that cluster.yaml names, or the image lacks bash or another tool.",
+    hint: "Pull or build the image, or remove the key containers.image.",
+    zh: {
+      meaning: "容器引擎里没有 cluster.yaml 指定的镜像，或者镜像里缺少 bash 等工具。",
+      hint: "下载或构建这个镜像，或删除 containers.image 这个键。",
+    },
+  },
+  "SL-CONTAINER-MOUNT": {
+    meaning: "A folder that cluster.yaml mounts into the containers does not exist.",
+    hint: "Create it, or correct its path in containers.mounts.",
+    zh: { meaning: "cluster.yaml 要挂载到容器里的文件夹不存在。", hint: "创建它，或改正 containers.mounts 里的路径。" },
+  },
   "SL-CONTAINER-PORT": {
     meaning: "A node's container needs a port of this machine, but the port is taken.",
     hint: "Choose other ports with `storm-lab up --ports free`, or end the other program or cluster.",

@@ -44,6 +44,10 @@ const hostName = safeArgument(encodeMessage("must be the name or address of a ho
 
 const memorySize = encodeMessage("must be a size such as 512m or 2g", "必须是大小，例如 512m 或 2g");
 const processors = encodeMessage("must be a number from 0.1", "必须是不小于 0.1 的数字");
+const mountList = encodeMessage(
+  "must be a list of folders such as ./data:/data or /srv/texts:/texts:ro, without ~",
+  "必须是文件夹的列表，例如 ./data:/data 或 /srv/texts:/texts:ro，不能用 ~",
+);
 
 const serverAddress = encodeMessage(
   "must be a list of servers, host:port each",
@@ -118,9 +122,16 @@ const schema = z.strictObject(
         .min(0.1, processors)
         .optional()
         .describe("The processors of each node. 0.5 is half of one."),
+      image: safeArgument(encodeMessage("must be the name of an image", "必须是镜像的名字"))
+        .optional()
+        .describe("An image that the engine has, with bash and glibc. Without it, storm-lab makes one."),
+      mounts: z
+        .array(z.string(mountList).regex(/^[^:~\n][^:\n]*:\/[^:\n]+(?::r[ow])?$/, mountList), mountList)
+        .optional()
+        .describe("Folders of this machine that every node sees, such as ./data:/data or ./data:/data:ro."),
     })
-      .default(defaultSpec.containers)
-      .describe("The limits of each node, for the target containers."),
+      .default({})
+      .describe("The container of each node, for the target containers."),
     allow: z
       .array(allowEntry, encodeMessage("must be a list", "必须是列表"))
       .default([])

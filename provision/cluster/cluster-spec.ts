@@ -32,12 +32,16 @@ export interface ClusterSpec {
   readonly hosts: readonly SshHostSpec[];
   /** The folder of storm-lab and its clusters, on hosts and in containers. */
   readonly home: string;
-  /** The limits of each node, for the target `containers`. Absent values mean no limit. */
+  /** The container of each node, for the target `containers`. Absent limits mean no limit. */
   readonly containers: {
     /** An amount such as `512m` or `2g`. */
     readonly memory?: string | undefined;
     /** The number of processors; 0.5 is half of one. */
     readonly cpus?: number | undefined;
+    /** An image that the engine has. Absent: storm-lab makes one from this machine's files. */
+    readonly image?: string | undefined;
+    /** Folders of this machine that every node sees, each as `SOURCE:TARGET` or `SOURCE:TARGET:ro`. */
+    readonly mounts?: readonly string[] | undefined;
   };
   /** Who may connect, besides the cluster's own machines. */
   readonly allow: readonly AllowEntry[];

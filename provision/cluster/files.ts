@@ -8,6 +8,7 @@ import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/f
 import { buildAllowList } from "./allow-list.ts";
 import { buildFirewallScript, getFirewallScriptPath } from "./firewall-script.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
+import { getKeepRunningPath, keepRunningScript } from "./keep-running-script.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
 import { listUncheckedDaemons } from "./open-ports.ts";
 import { buildMonitoringFiles } from "./prometheus.ts";
@@ -27,6 +28,8 @@ export function buildClusterFiles(
 ): DesiredFile[] {
   const { folder } = layout;
   const { clientYaml } = part;
+  const isKept = part !== layout;
+  const keepRunning = { path: getKeepRunningPath(folder), text: keepRunningScript(part, program), executable: true };
   const node = {
     path: getNodePartPath(folder),
     text: `${writeJson({ ...part, secret: null, schedulerCode: undefined }, 2)}\n`,
@@ -35,12 +38,13 @@ export function buildClusterFiles(
     { path: `${folder}/cluster.yaml`, text: clusterFile },
     ...(part === layout ? [] : [node]),
     ...buildAccessFiles(layout),
-    ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers),
+    ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers, isKept),
     ...part.nodes.flatMap((each) => buildStormFiles(layout, each)),
     ...(part === layout ? buildMonitoringFiles(layout, folder) : []),
     { path: clientYaml, text: buildClientStormYaml({ ...layout, clientYaml }), isPrivate: true },
-    { path: `${folder}/start-all.sh`, text: startAllScript(part, program), executable: true },
-    { path: `${folder}/stop-all.sh`, text: stopAllScript(part, program), executable: true },
+    { path: `${folder}/start-all.sh`, text: startAllScript(part, program, isKept), executable: true },
+    { path: `${folder}/stop-all.sh`, text: stopAllScript(part, program, isKept), executable: true },
+    ...(isKept ? [keepRunning] : []),
     ...buildBatchFiles(layout, folder, program),
   ];
 }

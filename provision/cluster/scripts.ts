@@ -7,18 +7,12 @@
 import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { platform } from "../../src/runtime/index.ts";
 import { workerFolderProperty } from "../machine/apache-workers.ts";
+import { buildLockLines } from "../machine/keep-script.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
 
-/** `program`: the command that starts storm-lab; the variable STORM_LAB replaces it. */
-export function startAllScript(layout: ClusterLayout, program: readonly string[]): string {
-  const lines = layout.daemons.map((daemon) => startLine(layout, daemon));
-  return `#!/usr/bin/env bash
-# Starts the daemons of the cluster ${layout.spec.name}. storm-lab wrote this file. You can read and run it.
-cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
-${buildProgramLines(program)}
-${pidFileFunctions}
-export STORM_LAB_FAULTS=$PWD/run/faults.json
+/** It needs `pidFileFunctions` and the lines of `buildProgramLines`. */
+export const startFunction = `export STORM_LAB_FAULTS=$PWD/run/faults.json
 # start NODE NAME PIDFILE FOLDER OUTPUT WORDS…: in the background, unless it runs.
 start() {
   export STORM_LAB_NODE=$1
@@ -42,7 +36,20 @@ start() {
   done
   echo "$name started"
 }
+`;
 
+/** `program`: the command that starts storm-lab; the variable STORM_LAB replaces it. `isKept`: the node has keep-running.sh. */
+export function startAllScript(layout: ClusterLayout, program: readonly string[], isKept = false): string {
+  const lines = layout.daemons.flatMap((daemon) => [
+    `start ${formatStartArgs(layout, daemon)}`,
+    ...(isKept ? [`true >run/${daemon.id}.keep`] : []),
+  ]);
+  return `#!/usr/bin/env bash
+# Starts the daemons of the cluster ${layout.spec.name}. storm-lab wrote this file. You can read and run it.
+cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
+${buildProgramLines(program)}
+${pidFileFunctions}
+${startFunction}${isKept ? `\n${buildLockLines("run")}` : ""}
 failed=0
 
 ${lines.join("\n")}
@@ -52,14 +59,17 @@ exit $failed
 
 /**
  * Nimbus would move the work of stopped supervisors, so it ends first; with the argument `nimbus`, nothing else does. A supervisor would
- * restart its workers, so it ends before them.
+ * restart its workers, so it ends before them. With the argument `shutdown`, keep-running.sh starts the daemons again when it runs next.
  */
-export function stopAllScript(layout: ClusterLayout, program: readonly string[]): string {
+export function stopAllScript(layout: ClusterLayout, program: readonly string[], isKept = false): string {
   const listLines = (isNimbus: boolean) =>
     layout.daemons
       .filter(({ role }) => (role === "nimbus") === isNimbus)
       .toReversed()
-      .flatMap((daemon) => stopLines(layout, daemon));
+      .flatMap((daemon) => [
+        ...(isKept ? [`[ "$1" = shutdown ] || rm -f run/${daemon.id}.keep`] : []),
+        ...stopLines(layout, daemon),
+      ]);
   const lines = [
     "# Nimbus ends first, so that every worker keeps its slot.",
     ...listLines(true),
@@ -70,7 +80,7 @@ export function stopAllScript(layout: ClusterLayout, program: readonly string[])
 # Stops the daemons and workers of the cluster ${layout.spec.name}, and keeps the data. storm-lab wrote this file. You can read and run it.
 cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
 ${buildProgramLines(program)}
-${pidFileFunctions}
+${pidFileFunctions}${isKept ? `\n${buildLockLines("run")}` : ""}
 # stop NAME PIDFILE: asks it to end, and after ten seconds makes it.
 stop() {
   local pid left=100
@@ -92,19 +102,20 @@ ${lines.join("\n")}
 `;
 }
 
-function buildProgramLines(program: readonly string[]): string {
+export function buildProgramLines(program: readonly string[]): string {
   return `here=$PWD
 if [ -n "$STORM_LAB" ]; then storm_lab=("$STORM_LAB"); else storm_lab=(${program.map(quoteShellArg).join(" ")}); fi`;
 }
 
-function startLine(layout: ClusterLayout, daemon: Daemon): string {
+/** Returns the arguments of the shell function `start`. */
+export function formatStartArgs(layout: ClusterLayout, daemon: Daemon): string {
   const paths = [daemon.pidFile, daemon.folder, daemon.outputFile].map((path) =>
     quoteShellArg(toRelativePath(layout, path)),
   );
   const quotedArgs = daemon.args.map((arg) =>
     arg.startsWith(`${layout.folder}/`) ? `"$here"/${quoteShellArg(toRelativePath(layout, arg))}` : quoteShellArg(arg),
   );
-  return `start ${daemon.node} ${daemon.id} ${paths.join(" ")} ${quotedArgs.join(" ")}`;
+  return `${daemon.node} ${daemon.id} ${paths.join(" ")} ${quotedArgs.join(" ")}`;
 }
 
 /** Like Storm's, a supervisor leaves its workers running when it ends. Storm's command `kill_workers` ends them. */

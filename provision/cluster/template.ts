@@ -91,6 +91,7 @@ hosts:${list}
 `;
   const limits = `
 # The limits of each node, such as { memory: 2g, cpus: 1.5 }. {}: no limits.
+# Further keys: image: NAME for an image of your own, and mounts: ["./data:/data"] for folders of this machine.
 containers: ${JSON.stringify(containers)}
 `;
   return `${usesHostList ? machines : limits}

@@ -2,7 +2,9 @@
  * Carries out the parts of hosts, on all of them at the same time. After a failure, finished steps stay, and the same command continues
  * from there.
  */
+
 import type { Text } from "../../src/platform/i18n/index.ts";
+import { requireProgram } from "../../src/tools/index.ts";
 import { type Action, describeAction, type HostPart, onHost, type PlanStep } from "../plan/actions.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, getProgramPath } from "./call-node.ts";
@@ -26,7 +28,9 @@ export async function applyOnHosts(
   { do: what, parts }: Extract<Action, { readonly kind: "hosts" }>,
   options: ApplyOnHostsOptions,
 ): Promise<void> {
-  const uploads = parts.map((part) => uploadPrograms(context, part, options));
+  const installs = parts.some(({ actions }) => actions.some(({ kind }) => kind === "install"));
+  const program = installs ? await requireProgram(context) : "";
+  const uploads = parts.map((part) => uploadPrograms(context, part, program, options));
   await Promise.allSettled(uploads);
   const outcomes = await Promise.allSettled(
     parts.map(async (part, index) => {
@@ -40,6 +44,7 @@ export async function applyOnHosts(
 async function uploadPrograms(
   context: ProvisionContext,
   part: HostPart,
+  program: string,
   { steps, software, signal }: ApplyOnHostsOptions,
 ): Promise<void> {
   for (const action of part.actions) {
@@ -48,7 +53,7 @@ async function uploadPrograms(
     const host = await openPartHost(context, part);
     const options = { onProgress: steps.begin(text), signal };
     if (action.kind === "put") await software?.install(host, action.software, options);
-    else await host.upload(context.executable ?? "", getProgramPath(host), { mode: 0o755, ...options });
+    else await host.upload(program, getProgramPath(host), { mode: 0o755, ...options });
     steps.reportDone(text);
   }
 }

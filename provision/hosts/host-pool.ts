@@ -111,6 +111,11 @@ export class HostPool implements Hosts, AsyncDisposable {
     await this[Symbol.asyncDispose]();
   }
 
+  async wake(spec: ClusterSpec, number: number): Promise<void> {
+    if (getTraits(spec).createsMachines)
+      await (await loadContainers()).wakeContainer(this.#access, spec.name, `node${number}`);
+  }
+
   async drop(spec: ClusterSpec, number: number): Promise<void> {
     if (getTraits(spec).createsMachines)
       await (await loadContainers()).removeContainers(spec.name, { ...this.#access, node: `node${number}` });

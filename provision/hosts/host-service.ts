@@ -1,7 +1,8 @@
 /**
- * Makes a systemd unit that restarts a host's part of a cluster when the host starts. It needs systemd and a login as root. The unit runs
- * the host's own start-all.sh and stop-all.sh.
+ * Makes a systemd unit that keeps a host's part of a cluster running, also after the host has booted. It needs systemd and a login as
+ * root. The unit runs the host's own keep-running.sh and stop-all.sh.
  */
+import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Action } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";
@@ -30,9 +31,12 @@ export async function changeService(
   return code === 0 ? null : (stderr.trim().split("\n")[0] ?? "");
 }
 
-/** The daemons go on when the script that has started them ends. Source: systemd.service(5). */
+/**
+ * systemd ends only the script; stop-all.sh then ends the daemons in their order, also those that `up` has started. A worker that runs out
+ * of memory must not end the unit. Source: systemd.service(5), systemd.kill(5).
+ */
 function buildSystemdUnit(cluster: string, folder: string): string {
-  return `# Starts this host's part of the cluster ${cluster} when the host boots. storm-lab up wrote this file; storm-lab down removes it.
+  return `# Keeps this host's part of the cluster ${cluster} running. storm-lab up wrote this file; storm-lab down removes it.
 [Unit]
 Description=Storm cluster ${cluster}
 Wants=network-online.target
@@ -40,10 +44,12 @@ After=network-online.target
 RequiresMountsFor=${folder}
 
 [Service]
-Type=oneshot
-RemainAfterExit=yes
-ExecStart=${folder}/start-all.sh
-ExecStop=${folder}/stop-all.sh
+ExecStart=${getKeepRunningPath(folder)}
+ExecStopPost=-${folder}/stop-all.sh shutdown
+KillMode=process
+OOMPolicy=continue
+Restart=on-failure
+RestartSec=5
 
 [Install]
 WantedBy=multi-user.target
@@ -54,7 +60,9 @@ WantedBy=multi-user.target
 const inspectScript = `[ -d /run/systemd/system ] && [ -w /etc/systemd/system ] || exit 1
 [ -e "/etc/systemd/system/$1" ] || exit 0
 if systemctl is-enabled --quiet "$1" && systemctl is-active --quiet "$1"; then cat "/etc/systemd/system/$1"; else echo inactive; fi`;
-const installScript = `cat >"/etc/systemd/system/$1" && systemctl daemon-reload && systemctl enable --quiet "$1" && systemctl start "$1"`;
+/** The unit of an older version may be active. */
+const installScript = `cat >"/etc/systemd/system/$1" && systemctl daemon-reload &&
+systemctl enable --quiet "$1" && systemctl restart "$1"`;
 /** The daemons end with the unit. */
 const removeScript = `systemctl disable --now --quiet "$1"
 rm -f "/etc/systemd/system/$1" && systemctl daemon-reload`;

@@ -115,7 +115,10 @@ export class HostSite implements Site {
     });
   }
 
-  start(rows: readonly ProcessRow[]): Promise<string[]> {
+  async start(rows: readonly ProcessRow[]): Promise<string[]> {
+    const parts = listClusterParts(this.#layout).filter(({ name }) => rows.some(({ node }) => node === name));
+    if (getTraits(this.#layout.spec).createsMachines)
+      await Promise.all(parts.map(({ spec, number }) => this.#context.hosts.wake(spec, number)));
     return this.#change(rows, { do: "start" });
   }
 

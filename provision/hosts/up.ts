@@ -36,15 +36,17 @@ interface PlannedPart extends HostPart {
   readonly isUpgrade: boolean;
 }
 
-/** Reads and plans, but changes nothing. */
+/** Reads and plans, but changes no cluster. `known`: the program, when the plan is made again after its machines were made. */
 export async function planUpOnHosts(
   context: ProvisionContext,
   layout: ClusterLayout,
   clusterFile: string,
   lostNodes: readonly string[],
-  program: Promise<ProgramFile> = readProgram(context),
+  known?: ProgramFile,
 ): Promise<PreparedUp> {
-  program.catch(() => {});
+  // It may have to be built. That waits until the engine or a host has answered.
+  let reading = known === undefined ? null : Promise.resolve(known);
+  const getProgram = () => (reading ??= readProgram(context));
   const missing = await context.hosts.findMissing(layout);
   const files = await planOwnFiles(context, layout, clusterFile);
   const leaving = (await findAbandonedParts(context, layout)).map((part) => planLeaving(context, part));
@@ -60,11 +62,12 @@ export async function planUpOnHosts(
       );
       const machine = missing.find(({ node }) => node === part.name);
       return machine === undefined
-        ? planNode(context, part, desiredFiles, program)
+        ? planNode(context, part, desiredFiles, getProgram)
         : planMachine(part, machine, desiredFiles);
     }),
   );
   const { allowLists, parts } = separateAllowLists(planned);
+  const program = await getProgram();
   const verify: Action = { kind: "verify", what: verifyText(layout) };
   const actions: Action[] = [
     ...(await planSoftwareHere(context, parts)),
@@ -73,7 +76,9 @@ export async function planUpOnHosts(
     ...allowLists,
     { kind: "hosts", do: "up", parts: parts.filter(({ isUpgrade }) => !isUpgrade) },
   ];
-  if (listSteps({ ...files, actions }).some(({ action }) => action.kind !== "left")) actions.push(verify);
+  // Machines that have just been started may have started their daemons themselves.
+  const hasSteps = listSteps({ ...files, actions }).some(({ action }) => action.kind !== "left");
+  if (hasSteps || known !== undefined) actions.push(verify);
   // One host is upgraded after the other, so that the others work meanwhile.
   const upgrades = parts.filter(({ isUpgrade }) => isUpgrade);
   actions.push(...upgrades.flatMap((part): Action[] => [{ kind: "hosts", do: "up", parts: [part] }, verify]));
@@ -81,7 +86,7 @@ export async function planUpOnHosts(
   const plan = { summary: upgrades.length > 0 ? describeUpgrade(layout) : changed.summary, actions };
   if (missing.length === 0) return { layout, plan };
   const withMachines = async (onMade: (node: string) => void): Promise<PreparedUp> => {
-    await context.hosts.make(layout, await program, onMade);
+    await context.hosts.make(layout, program, onMade);
     return planUpOnHosts(context, layout, clusterFile, lostNodes, program);
   };
   return { layout, plan, withMachines };
@@ -127,7 +132,7 @@ async function planNode(
   context: ProvisionContext,
   part: ClusterPart,
   files: readonly DesiredFile[],
-  program: Promise<ProgramFile>,
+  getProgram: () => Promise<ProgramFile>,
 ): Promise<PlannedPart> {
   const { layout } = part;
   const host = await openPartHost(context, part);
@@ -138,7 +143,7 @@ async function planNode(
       ? deserializeObserved(await callNode(host, { do: "observe", layout, files, folders }))
       : emptyObserved;
   const [isThere, observed, software, service] = await Promise.all([
-    hasSameProgram(host, program),
+    hasSameProgram(host, getProgram()),
     observeHost(),
     listInstalledSoftware(host, layout.software),
     planService(host, layout, "there"),

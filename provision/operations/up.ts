@@ -1,9 +1,11 @@
 /** Plans `up` and the other commands that bring a cluster to the state in its file. */
+
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { readCopy } from "../cluster/file-copy.ts";
+import { withMounts } from "../cluster/mounts.ts";
 import { withScheduler } from "../cluster/scheduler-code.ts";
 import { applyPlan } from "../processes/apply.ts";
-import { type ProvisionContext, prepareLayout } from "../site/provision-context.ts";
+import { getClusterFilePath, type ProvisionContext, prepareLayout } from "../site/provision-context.ts";
 import type { PlanUpOptions, PreparedUp, Site } from "../site/site.ts";
 import { createSite } from "./create-site.ts";
 import { refuseMove } from "./refuse-move.ts";
@@ -38,6 +40,8 @@ export async function writeClusterFolder(
 }
 
 async function createWritableSite(context: ProvisionContext, spec: ClusterSpec, clusterFile: string): Promise<Site> {
-  const layout = await prepareLayout(context, spec);
-  return createSite(context, await withScheduler(context.runtime, layout, readCopy(clusterFile).source));
+  const { source } = readCopy(clusterFile);
+  const file = source ?? getClusterFilePath(context, spec.name);
+  const layout = await withMounts(context.runtime, await prepareLayout(context, spec), file);
+  return createSite(context, await withScheduler(context.runtime, layout, source));
 }

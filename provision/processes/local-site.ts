@@ -4,10 +4,10 @@ import { buildShellArgv, exitCodes, isStormLabError, StormLabError } from "../..
 import { dirname } from "../../src/platform/base/paths.ts";
 import { type NetworkFault, replaceFile, type Signal } from "../../src/runtime/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
-
 import { updateFirewall } from "../access/firewall.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
+import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
 import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
@@ -26,6 +26,7 @@ import type {
 } from "../site/site.ts";
 import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";
+import { KeptDaemons } from "./kept-daemons.ts";
 import { listProcesses } from "./list-processes.ts";
 import { observe, observeProcesses } from "./observe.ts";
 import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
@@ -41,10 +42,12 @@ export class LocalSite implements Site {
   readonly localLayout: ClusterLayout;
   readonly #context: ProvisionContext;
   readonly #layout: ClusterLayout;
+  readonly #kept: KeptDaemons;
 
   constructor(context: ProvisionContext, layout: ClusterLayout) {
     this.#context = context;
     this.#layout = layout;
+    this.#kept = new KeptDaemons(context.runtime, layout.folder);
     this.software = layout.software;
     this.localLayout = layout;
   }
@@ -66,7 +69,41 @@ export class LocalSite implements Site {
   }
 
   /** Checks that ports are free. Undoes its steps when it fails. */
-  async applyUp({ plan }: Pick<PreparedUp, "plan">, { onStep, interrupted, retain }: ApplyUpOptions): Promise<void> {
+  applyUp({ plan }: Pick<PreparedUp, "plan">, options: ApplyUpOptions): Promise<void> {
+    return this.#kept.withLock(async () => {
+      const keptBefore = await this.#kept.list();
+      const desired = this.#layout.daemons.map(({ id }) => id);
+      // A plan that only changes the allow list takes no daemon away.
+      const script = getKeepRunningPath(this.#layout.folder);
+      const changesDaemons = plan.actions.some((action) => action.kind === "file" && action.path === script);
+      const dropped = changesDaemons ? keptBefore.filter((id) => !desired.includes(id)) : [];
+      await this.#endRestarted(plan, keptBefore, dropped);
+      try {
+        await this.#applyUp(plan, options);
+      } catch (error) {
+        const { running } = await observeProcesses(this.#context.runtime, this.#layout.folder);
+        await this.#kept.remove(desired.filter((id) => !keptBefore.includes(id) && !running.has(id)));
+        throw error;
+      }
+      await this.#kept.remove(dropped);
+    });
+  }
+
+  /** Ends daemons that keep-running.sh has started since the plan was made, if the plan starts, stops or drops them. */
+  async #endRestarted({ actions }: Plan, kept: readonly string[], dropped: readonly string[]): Promise<void> {
+    if (kept.length === 0) return;
+    const { runtime } = this.#context;
+    const stops = actions.flatMap((action) => (action.kind === "stop" ? [action.process] : []));
+    const starts = actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
+    for (const one of (await observeProcesses(runtime, this.#layout.folder)).running.values()) {
+      const isConcerned = [...stops, ...starts].some(({ id }) => id === one.id);
+      const isPlanned = stops.some(({ pid, identity }) => pid === one.pid && identity === one.identity);
+      if (kept.includes(one.id) && !isPlanned && (isConcerned || dropped.includes(one.id)))
+        await endProcess(runtime, one);
+    }
+  }
+
+  async #applyUp(plan: Plan, { onStep, interrupted, retain }: ApplyUpOptions): Promise<void> {
     const [layout, { runtime }] = [this.#layout, this.#context];
     const stops = new Set(plan.actions.flatMap((action) => (action.kind === "stop" ? [action.process.id] : [])));
     const starts = plan.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
@@ -87,6 +124,7 @@ export class LocalSite implements Site {
         await recording;
         const one = await launchDaemon(runtime, daemon);
         started.push(one);
+        await this.#kept.add(daemon.id);
         return one;
       },
       verify: () => verifyCluster(runtime, layout, { started, checkpoint }),
@@ -107,6 +145,14 @@ export class LocalSite implements Site {
 
   async applyDown(plan: Plan, { onStep }: ApplyDownOptions): Promise<void> {
     const { runtime } = this.#context;
+    await this.#kept.withLock(async () => {
+      const kept = await this.#kept.list();
+      await this.#kept.remove(kept);
+      const planned = plan.actions.flatMap((action) => (action.kind === "stop" ? [action.process.pid] : []));
+      // keep-running.sh may have started daemons since the plan was made.
+      for (const one of (await observeProcesses(runtime, this.#layout.folder)).running.values())
+        if (kept.includes(one.id) && !planned.includes(one.pid)) await endProcess(runtime, one);
+    });
     /** Supervisors may have launched workers while the plan was shown and carried out. */
     const endLateWorkers = async (): Promise<void> => {
       const { workers } = await observeProcesses(runtime, this.#layout.folder);
@@ -138,16 +184,24 @@ export class LocalSite implements Site {
     return Promise.resolve([]);
   }
 
-  async start(rows: readonly ProcessRow[]): Promise<string[]> {
+  start(rows: readonly ProcessRow[]): Promise<string[]> {
     const { runtime } = this.#context;
     const selectedIds = new Set(rows.flatMap(({ id, state }) => (state === "stopped" ? [id] : [])));
     const daemons = this.#layout.daemons.filter(({ id }) => selectedIds.has(id));
-    await requireFreePorts(this.#context, daemons, (await observeProcesses(runtime, this.#layout.folder)).workers);
-    await recordComputer(this.#context, this.#layout);
-    return (await Promise.all(daemons.map((daemon) => launchDaemon(runtime, daemon)))).map(({ id }) => id);
+    return this.#kept.withLock(async () => {
+      const { running, workers } = await observeProcesses(runtime, this.#layout.folder);
+      // keep-running.sh may have been faster.
+      const missing = daemons.filter(({ id }) => !running.has(id));
+      await requireFreePorts(this.#context, missing, workers);
+      await recordComputer(this.#context, this.#layout);
+      await Promise.all(missing.map((daemon) => launchDaemon(runtime, daemon)));
+      for (const { id } of daemons) await this.#kept.add(id);
+      return daemons.map(({ id }) => id);
+    });
   }
 
   async stop(rows: readonly ProcessRow[]): Promise<string[]> {
+    await this.#stopKeeping(rows);
     const stopped: string[] = [];
     for (const role of stopOrder) {
       const processes = await this.#findRunning(rows.filter((row) => row.role === role));
@@ -159,6 +213,7 @@ export class LocalSite implements Site {
   }
 
   async signal(rows: readonly ProcessRow[], signal: Signal): Promise<string[]> {
+    if (signal === "SIGKILL") await this.#stopKeeping(rows);
     const processes = await this.#findRunning(rows);
     for (const { pid } of processes) this.#context.runtime.processes.signal(pid, signal);
     return processes.map(({ id }) => id);
@@ -200,6 +255,11 @@ export class LocalSite implements Site {
 
   runOnHosts(): Promise<null> {
     return Promise.resolve(null);
+  }
+
+  /** Afterwards nothing but a command starts these daemons. */
+  #stopKeeping(rows: readonly ProcessRow[]): Promise<void> {
+    return this.#kept.withLock(() => this.#kept.remove(rows.map(({ id }) => id)));
   }
 
   /** The processes are looked up again, so that none gets a signal that has ended since. */

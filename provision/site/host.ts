@@ -106,6 +106,8 @@ export interface Hosts {
   findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]>;
   /** Gives every node its machine with this program. `onMade` is called for each node. */
   make(layout: ClusterLayout, program: ProgramFile, onMade: (node: string) => void): Promise<void>;
+  /** Starts the machine of a node if it was made for the cluster and is stopped. */
+  wake(spec: ClusterSpec, number: number): Promise<void>;
   /** Releases one machine that the cluster no longer uses. A machine that was made for it is removed with its data. */
   drop(spec: ClusterSpec, number: number): Promise<void>;
   /** Releases all machines of the cluster. Those that were made for it are removed. `keepData`: their data stays. */

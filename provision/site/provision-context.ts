@@ -21,6 +21,8 @@ export interface ProvisionContext {
   readonly program: readonly string[];
   /** The storm-lab executable, for hosts that have nothing of storm-lab. Null: there is none. */
   readonly executable: string | null;
+  /** Builds the executable unless it is up to date, and returns its path. Absent: it cannot be built here, or the user has named one. */
+  readonly buildExecutable?: (() => Promise<string>) | undefined;
   /** The machines of clusters that run elsewhere. */
   readonly hosts: Hosts;
   /** Returns the program that listens on a port of this machine. Null: unknown. */

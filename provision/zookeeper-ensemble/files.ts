@@ -5,15 +5,23 @@ import { type DesiredFile, makeExecutable, zooKeeperLogging } from "../../src/to
 import { type EnsembleLayout, type EnsembleServer, formatZooConfig } from "./layout.ts";
 import { buildZkServerBatchFile, buildZkServerScript } from "./script.ts";
 
-/** `program`: the command that starts storm-lab. `servers`: the servers whose files are returned. This function is pure. */
+/**
+ * `program`: the command that starts storm-lab. `servers`: the servers whose files are returned. `isKept`: their node has keep-running.sh.
+ * This function is pure.
+ */
 export function buildEnsembleFiles(
   layout: EnsembleLayout,
   program: readonly string[],
   servers: readonly EnsembleServer[] = layout.servers,
+  isKept = false,
 ): DesiredFile[] {
   return servers.flatMap((server) => [
     { path: `${server.dataDir}/myid`, text: `${server.id}\n` },
-    { path: server.scriptFile, text: buildZkServerScript(server, program, layout.apacheHome), executable: true },
+    {
+      path: server.scriptFile,
+      text: buildZkServerScript(server, program, layout.apacheHome, isKept),
+      executable: true,
+    },
     ...(shellKind === "windows"
       ? [{ path: `${server.home}/bin/zkServer.cmd`, text: buildZkServerBatchFile(server, program) }]
       : []),

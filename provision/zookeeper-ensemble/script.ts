@@ -4,15 +4,30 @@
 
 import { formatBatchFile } from "../../src/platform/base/index.ts";
 import { relative } from "../../src/platform/base/paths.ts";
+import { buildLockLines } from "../machine/keep-script.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { EnsembleServer } from "./layout.ts";
 
-/** `program`: the command that starts storm-lab; the variable STORM_LAB replaces it. `apacheHome`: see `EnsembleLayout`. */
+/**
+ * `program`: the command that starts storm-lab; the variable STORM_LAB replaces it. `apacheHome`: see `EnsembleLayout`.
+ * `isKept`: the server belongs to a node that has keep-running.sh.
+ */
 export function buildZkServerScript(
   server: EnsembleServer,
   program: readonly string[],
   apacheHome: string | null,
+  isKept = false,
 ): string {
+  const keepFile = `../../run/zookeeper${server.id}.keep`;
+  const keepLines = `${buildLockLines("../../run")}
+case "$1" in
+  start | restart) true >${keepFile} ;;
+  stop | start-foreground) rm -f ${keepFile} ;;
+esac
+# The server in the foreground keeps this process's number.
+[ "$1" != start-foreground ] || rm -f "$lock"
+
+`;
   const apache = apacheHome === null ? "" : ` --apache ${quoteArg(apacheHome)}`;
   return `#!/usr/bin/env bash
 # Server ${server.id}: start, start-foreground, stop, restart, status. storm-lab wrote this file. You can read, edit and run it.
@@ -25,7 +40,30 @@ address="$(value clientPortAddress)"
 if [ -n "$STORM_LAB" ]; then storm_lab=("$STORM_LAB"); else storm_lab=(${program.map(quoteArg).join(" ")}); fi
 
 ${pidFileFunctions}
-refuse_second() {
+${buildFunctions(apache)}
+${isKept ? keepLines : ""}case "$1" in
+  start) start ;;
+  start-foreground)
+    refuse_second
+    exec "\${storm_lab[@]}" zookeeper --config "$PWD/$config" --pid-file "$pid_file"${apache}
+    ;;
+  stop) stop ;;
+  restart)
+    stop
+    start
+    ;;
+  status) status ;;
+  *)
+    echo "Usage: $0 {start|start-foreground|stop|restart|status}" >&2
+    exit 2
+    ;;
+esac
+`;
+}
+
+/** `apache`: further arguments of the server. */
+function buildFunctions(apache: string): string {
+  return `refuse_second() {
   local pid
   if pid="$(running "$pid_file")"; then
     echo "already running as process $pid."
@@ -85,24 +123,6 @@ status() {
     exit 1
   fi
 }
-
-case "$1" in
-  start) start ;;
-  start-foreground)
-    refuse_second
-    exec "\${storm_lab[@]}" zookeeper --config "$PWD/$config" --pid-file "$pid_file"${apache}
-    ;;
-  stop) stop ;;
-  restart)
-    stop
-    start
-    ;;
-  status) status ;;
-  *)
-    echo "Usage: $0 {start|start-foreground|stop|restart|status}" >&2
-    exit 2
-    ;;
-esac
 `;
 }
 

@@ -5,11 +5,15 @@ import type { Runtime } from "../runtime/index.ts";
 /** Returns the path. Throws SL-HOST-EXECUTABLE. */
 export async function requireProgram({
   runtime,
-  executable,
+  executable: found,
+  buildExecutable,
 }: {
   readonly runtime: Runtime;
   readonly executable: string | null;
+  /** Builds the file unless it is up to date, and returns its path. Absent: it cannot be built here. */
+  readonly buildExecutable?: (() => Promise<string>) | undefined;
 }): Promise<string> {
+  const executable = (await buildExecutable?.()) ?? found;
   const stat = executable === null ? null : await runtime.fs.stat(executable);
   if (executable === null || stat?.kind !== "file") throw notSingleFileError(executable);
   return executable;

@@ -2,20 +2,26 @@
  * A container engine that belongs to one test: Docker or Podman in namespaces of its own. So its processes, networks, mounts and firewall
  * rules always disappear with it. It has no network to the outside, so nothing can come from a registry.
  */
+import { mkdir, writeFile } from "node:fs/promises";
 import {
   createTemporaryDirectory,
   type RunningProcess,
   startProcess,
   type TemporaryDirectory,
   timeouts,
+  waitForOutput,
 } from "../kit/index.ts";
 import { removeCgroup } from "./cgroups.ts";
 
 export interface ContainerEngine extends AsyncDisposable {
   /** The environment for a process that uses the engine. */
-  readonly environment: { readonly DOCKER_HOST: string };
+  readonly environment: { readonly DOCKER_HOST: string; readonly PATH: string };
   /** Runs a program on the engine's network, where published ports are. */
   startInside(program: string, args: readonly string[]): RunningProcess;
+  /** Ends the engine in good order, as `systemctl restart docker` does. Resolves when it answers again. */
+  restart(): Promise<void>;
+  /** Returns the names of all processes in the engine's namespace. */
+  listProcesses(): Promise<string[]>;
   /** Shows this folder of the machine in the volume of Docker's later containers, under this name. */
   share(folder: string, volume: string, name: string): Promise<void>;
 }
@@ -25,7 +31,15 @@ export interface ContainerEngine extends AsyncDisposable {
  * Engines store addresses and names below /run.
  */
 const script = `ip link set lo up && mount -t tmpfs run /run || exit 1
-"$@" & wait $!`;
+while :; do
+  "$@" &
+  echo $! >/run/engine
+  wait $!
+  rm /run/restart 2>/dev/null || exit
+done`;
+const restartScript = `pid=$(cat /run/engine) && touch /run/restart && kill $pid
+while kill -0 $pid 2>/dev/null; do sleep 0.1; done
+until docker --host "$1" ps >/dev/null 2>&1; do sleep 0.1; done`;
 
 export type EngineKind = "Docker" | "Podman";
 
@@ -51,8 +65,19 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
     await end();
     throw error;
   }
+  const enter = ["--net", "--mount", `--pid=/proc/${daemon.pid}/ns/pid_for_children`, "--target", String(daemon.pid)];
+  const runInside = (...argv: string[]) =>
+    waitForOutput(startProcess("nsenter", [...enter, ...argv]), timeouts.largeCluster);
+  // This `podman` sees the engine's containers, as that of a user does.
+  const podman = ["nsenter", ...enter, "/usr/bin/podman", ...buildPodmanOptions(folder)].join(" ");
+  await mkdir(folder.join("bin"));
+  await writeFile(folder.join("bin", "podman"), `#!/bin/sh\nexec ${podman} "$@"\n`, { mode: 0o755 });
   return {
-    environment: { DOCKER_HOST: host },
+    environment: { DOCKER_HOST: host, PATH: `${folder.join("bin")}:${process.env.PATH}` },
+    restart: async () => {
+      await runInside("sh", "-c", restartScript, "sh", host);
+    },
+    listProcesses: async () => (await runInside("ps", "-e", "-o", "comm=")).trim().split("\n"),
     startInside: (program, args) =>
       startProcess("nsenter", ["--net", "--target", String(daemon.pid), program, ...args]),
     share: async (shared, volume, name) => {
@@ -79,9 +104,13 @@ function buildDockerCommand(folder: TemporaryDirectory, host: string, cgroup: st
 }
 
 function buildPodmanCommand(folder: TemporaryDirectory, host: string): string[] {
+  return ["podman", ...buildPodmanOptions(folder), "--log-level", "info", "system", "service", "--time", "0", host];
+}
+
+function buildPodmanOptions(folder: TemporaryDirectory): string[] {
   const pathArgs = ["--root", folder.join("data"), "--runroot", folder.join("run"), "--tmpdir", folder.join("tmp")];
   const network = ["--network-backend", "netavark", "--network-config-dir", folder.join("networks")];
   // Podman's usual runtime does not work on machines that have both versions of cgroups.
-  const runtime = ["--runtime", "runc", "--cgroup-manager", "cgroupfs", "--log-level", "info"];
-  return ["podman", ...pathArgs, ...network, ...runtime, "system", "service", "--time", "0", host];
+  const runtime = ["--runtime", "runc", "--cgroup-manager", "cgroupfs"];
+  return [...pathArgs, ...network, ...runtime];
 }

@@ -5,7 +5,7 @@ import { after, before, it } from "node:test";
 import { type Host, openContainers, removeContainers } from "../../provision/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { createRealRuntime } from "../../src/runtime/index.ts";
-import { createTemporaryDirectory, startProcess, timeouts, withDeadline } from "../kit/index.ts";
+import { createTemporaryDirectory, eventually, startProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { startSshServer } from "../kit/ssh-server.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
 
@@ -79,7 +79,7 @@ export function describeNodesInContainers(kind: EngineKind): void {
     await mkdir(folder.join(".ssh"));
     await writeFile(folder.join(".ssh", "known_hosts"), server.known);
     // The server runs Docker's own client here, which then speaks for the engine.
-    Object.assign(process.env, engine.environment);
+    process.env.DOCKER_HOST = engine.environment.DOCKER_HOST;
     try {
       const there = { DOCKER_HOST: `ssh://me@127.0.0.1:${server.port}` };
       await removeContainers("none", {
@@ -133,16 +133,18 @@ export function describeNodesInContainers(kind: EngineKind): void {
     await withDeadline(node1.run(["sh", "-c", gone]), timeouts.command, "the end of an orphan");
   });
 
-  it("fail their health check when a daemon has died", async () => {
+  it("leave no process of the engine behind for a program that has ended", async () => {
     const [node1] = await open();
-    const check = JSON.parse(
-      await docker("inspect", "--format", "{{json .Config.Healthcheck.Test}}", "storm-lab-c1-node1"),
-    ) as string[];
-    const args = check.slice(1);
-    assert.equal((await node1.run(args)).code, 0);
-    const file = `${node1.home}/clusters/c1/run/nimbus1.pid`;
-    await runOnHost(node1, "sh", "-c", `mkdir -p "\${1%/*}"; echo 1 >"$1"; echo 1 other >"$1.identity"`, "sh", file);
-    assert.deepEqual(await node1.run(args), { code: 1, stdout: "died: nimbus1\n", stderr: "" });
+    const countMonitors = async () => (await engine.listProcesses()).filter((name) => name === "conmon").length;
+    const before = await countMonitors();
+    for (let run = 0; run < 5; run++) await runOnHost(node1, "true");
+    await eventually(async () => (await countMonitors()) <= before || undefined, timeouts.process, "conmon to end");
+  });
+
+  it("have Python with its standard library", async () => {
+    const [node1] = await open();
+    const script = "import json, logging, sqlite3, ssl, zlib; print(json.dumps(['词']))";
+    assert.equal(await runOnHost(node1, "python3", "-c", script), '["\\u8bcd"]');
   });
 
   it("are recreated when their configuration changes, and keep their data", async () => {

@@ -68,7 +68,7 @@ export function describeOutagesContract(machines: () => UnsteadyMachines): void 
       await machines().powerOff("node2");
       assert.match(await run("ps"), /^supervisor1 +node2 +(host not reached|stopped) /m);
       await machines().powerOn("node2");
-      assert.match(await run("up", "--yes"), /✓ node2: start zookeeper2/);
+      assert.match(await run("up", "--yes"), /✓ node2: start (zookeeper2|its container)/);
     });
     context.diagnostic(summary);
   });

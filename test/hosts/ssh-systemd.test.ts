@@ -22,6 +22,8 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
   after(() => lab?.[Symbol.asyncDispose]());
 
   const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
+  const waitForRow = (row: RegExp) =>
+    eventually(async () => row.test(await run("ps")) || undefined, timeouts.largeCluster, `ps to show ${row}`);
 
   it("installs a unit on each host", async () => {
     const text = await run("up", "--yes");
@@ -35,20 +37,25 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
     await node2.powerOff();
     assert.match(await run("ps"), /^supervisor1 +node2 +host not reached /m);
     await node2.powerOn();
-    const isBack = async () => /^supervisor1 +node2 +running /m.test(await run("ps")) || undefined;
-    await eventually(isBack, timeouts.largeCluster, "the daemons of node2");
-    // The unit is still activating when its last daemon has begun to run.
-    const isActive = async () =>
-      (await run("ssh", "node2", `systemctl is-active ${unit} || :`)) === "active\n" || undefined;
-    await eventually(isActive, timeouts.largeCluster, "the unit of node2");
-    assert.match(await run("ssh", "node2", `systemctl status ${unit}`), /Active: active \(exited\).+ supervisor /s);
+    await waitForRow(/^supervisor1 +node2 +running /m);
+    assert.match(await run("ssh", "node2", `systemctl status ${unit}`), /Active: active \(running\).+ supervisor /s);
+  });
+
+  it("starts a daemon again that has died, but not one that fault kill has ended", async () => {
+    await run("fault", "kill", "supervisor2");
+    const pidFile = `${hostsHome}/clusters/three/zk-data/8003/data/zookeeper_server.pid`;
+    const before = (await run("ssh", "node3", `cat ${pidFile}`)).trim();
+    await run("ssh", "node3", `kill -9 ${before}`);
+    await waitForRow(new RegExp(`^zookeeper3 +node3 +running +(?!${before} )\\d`, "m"));
+    assert.match(await run("ps"), /^supervisor2 +node3 +stopped /m);
+    await run("start");
   });
 
   it("is stopped and started by systemctl, too", async () => {
     await run("ssh", "node3", `systemctl stop ${unit}`);
     assert.match(await run("ps"), /^supervisor2 +node3 +stopped /m);
     await run("ssh", "node3", `systemctl start ${unit}`);
-    assert.match(await run("ps"), /^supervisor2 +node3 +running /m);
+    await waitForRow(/^supervisor2 +node3 +running /m);
   });
 
   it("removes its units on down", async () => {

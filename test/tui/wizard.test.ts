@@ -44,6 +44,19 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
     assert.equal(printed.stdout, file);
   });
 
+  it("keeps the highlighted choice after the help, and says at once that no container engine answers", async () => {
+    await using directory = await createTemporaryDirectory();
+    const env = { DOCKER_HOST: `unix://${directory.join("no.sock")}` };
+    await using terminal = startWizard(directory, [], { columns: 100, rows: 40 }, env);
+    await terminal.waitFor(/Where does it run/);
+    terminal.type(down + down);
+    await terminal.waitFor(/❯ in containers/);
+    terminal.type(`?${enter}`);
+    await terminal.waitFor(/✗ no container engine answers[\s\S]*❯ in containers/);
+    terminal.type(ctrlC);
+    assert.equal(await terminal.exit(), 130);
+  });
+
   it("goes back, shows help, rejects an invalid name, and previews the file in a wide terminal", async () => {
     await using directory = await createTemporaryDirectory();
     await using terminal = startWizard(directory, here, { columns: 120, rows: 40 });

@@ -1,7 +1,9 @@
 /** Describes the container of one node for the engine, and compares it with an existing one. This code is pure. */
+
 import type { Text } from "../../../src/platform/i18n/index.ts";
-import type { ContainerConfig, ContainerFacts, HostConfig, Labels } from "./engine.ts";
-import { healthFile, initFile } from "./node-image.ts";
+import { getKeepRunningPath } from "../../cluster/keep-running-script.ts";
+import type { ContainerConfig, ContainerFacts, HostConfig, ImageFacts, Labels } from "./engine.ts";
+import { initScript } from "./node-scripts.ts";
 
 export interface ContainerNode {
   /** A name such as `node1`. It is the host name by which the other nodes find it. */
@@ -28,6 +30,10 @@ export interface DesiredContainer {
   readonly needsJava: boolean;
   /** Absent: any Java will do. */
   readonly javaVersion?: number | undefined;
+  /** The user's image. Absent: storm-lab makes one. */
+  readonly userImage?: ImageFacts | undefined;
+  /** Folders of this machine, each as `SOURCE:TARGET` or `SOURCE:TARGET:ro`, with absolute paths. Default: none. */
+  readonly mounts?: readonly string[] | undefined;
 }
 
 /** Everything that belongs to a cluster is found by these labels. */
@@ -46,26 +52,41 @@ export function getContainerName(cluster: string, node: string): string {
 
 /** This label says that the image contains Java. */
 const javaLabel = "storm-lab.java";
+/** The id of the user's image. */
+const userImageLabel = "storm-lab.user-image";
+/** Engines report mounts in different forms, so this label has them as they were asked for. */
+const mountsLabel = "storm-lab.mounts";
 const nanoseconds = 1e9;
 /** A daemon may take less than this to end in good order (`stopTimeoutMs` of managed-process.ts). */
 export const stopSeconds = 20;
 const logFiles = { "max-size": "10m", "max-file": "2" };
 
 export function buildContainerConfig(desired: DesiredContainer, image: string): ContainerConfig {
-  const { cluster, node, home, needsJava, javaVersion = "yes" } = desired;
+  const { cluster, node, home, needsJava, javaVersion = "yes", userImage, mounts = [] } = desired;
+  const keepRunning = getKeepRunningPath(`${home}/clusters/${cluster}`);
+  const path = userImage?.path ?? "/usr/local/bin:/usr/bin:/bin";
   const name = getContainerName(cluster, node.name);
   return {
     name,
     Hostname: node.name,
     Image: image,
-    Cmd: ["/bin/sh", initFile],
-    Env: [`PATH=${home}/bin:/usr/local/bin:/usr/bin:/bin`, `STORM_LAB_HOME=${home}`, "SHELL=/bin/bash"],
+    Entrypoint: ["/bin/sh"],
+    Cmd: ["-c", initScript, "init", keepRunning, node.name],
+    // The volume belongs to root, whatever user an image names.
+    User: "0",
+    Env: [`PATH=${home}/bin:${path}`, `STORM_LAB_HOME=${home}`, "SHELL=/bin/bash"],
     WorkingDir: home,
-    Labels: { ...buildLabels(cluster, node.name), ...(needsJava ? { [javaLabel]: `${javaVersion}` } : {}) },
+    Labels: {
+      ...buildLabels(cluster, node.name),
+      [userImageLabel]: userImage?.id ?? "",
+      [mountsLabel]: mounts.join("\n"),
+      ...(needsJava ? { [javaLabel]: `${javaVersion}` } : {}),
+    },
     ExposedPorts: Object.fromEntries(node.ports.map((port) => [`${port}/tcp`, {}])),
+    StopSignal: "SIGTERM",
     StopTimeout: stopSeconds,
     Healthcheck: {
-      Test: ["CMD", "/bin/sh", healthFile],
+      Test: ["CMD", keepRunning, "check"],
       Interval: 10 * nanoseconds,
       Timeout: 10 * nanoseconds,
       Retries: 2,
@@ -75,12 +96,14 @@ export function buildContainerConfig(desired: DesiredContainer, image: string): 
   };
 }
 
-function buildHostConfig({ cluster, node, home, limits }: DesiredContainer): HostConfig {
+function buildHostConfig({ cluster, node, home, limits, mounts = [] }: DesiredContainer): HostConfig {
   const toBinding = (port: number) => [{ HostIp: node.address, HostPort: String(port) }];
   return {
     NetworkMode: getNetworkName(cluster),
     PortBindings: Object.fromEntries(node.ports.map((port) => [`${port}/tcp`, toBinding(port)])),
     Mounts: [{ Type: "volume", Source: getContainerName(cluster, node.name), Target: home }],
+    Binds: [...mounts],
+    RestartPolicy: { Name: "unless-stopped" },
     LogConfig: { Type: "json-file", Config: logFiles },
     ...(limits.memoryBytes === undefined ? {} : { Memory: limits.memoryBytes }),
     ...(limits.cpus === undefined ? {} : { NanoCpus: Math.round(limits.cpus * nanoseconds) }),
@@ -88,8 +111,8 @@ function buildHostConfig({ cluster, node, home, limits }: DesiredContainer): Hos
 }
 
 /**
- * Returns the names of the differences; empty: the container is right. Only the image's Java matters, since the program itself is in the
- * volume.
+ * Returns the names of the differences; empty: the container is right. In storm-lab's own image only Java matters, since the program
+ * itself is in the volume.
  */
 export function listConfigDifferences(
   desired: DesiredContainer,
@@ -105,6 +128,10 @@ export function listConfigDifferences(
       desired.needsJava && (java === undefined || `${desired.javaVersion ?? java}` !== java),
       false,
     ],
+    [{ en: "image", zh: "镜像" }, Config.Labels[userImageLabel] ?? "", desired.userImage?.id ?? ""],
+    [{ en: "mounts", zh: "挂载" }, Config.Labels[mountsLabel] ?? "", (desired.mounts ?? []).join("\n")],
+    // A container of an older version starts no daemon. A user may choose another policy.
+    [{ en: "restart policy", zh: "重启策略" }, Config.Cmd?.includes(initScript) === true, true],
     [{ en: "network", zh: "网络" }, getNetworkName(desired.cluster) in NetworkSettings.Networks, true],
   ];
   return compared.flatMap(([what, is, shall]) => (is === shall ? [] : [what]));

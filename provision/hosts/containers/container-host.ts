@@ -30,8 +30,8 @@ done`;
 /** The exit code may come later than the end of the output. */
 const exitCodePollMs = 10;
 const exitCodeWaitMs = 10_000;
-/** The exit code after SIGKILL is 128 plus its number. */
-const killedCode = 137;
+/** A stopped container may cause these exit codes: 128 plus the number of SIGKILL, and the errors of the command `podman`. */
+const doubtfulCodes = [137, 125, 255];
 
 export class ContainerHost implements Host {
   readonly name: string;
@@ -138,7 +138,7 @@ export class ContainerHost implements Host {
     const endMs = clock.monotonicMs() + exitCodeWaitMs;
     for (;;) {
       const code = await execution.exitCode();
-      if (code !== null && code !== killedCode) return code;
+      if (code !== null && !doubtfulCodes.includes(code)) return code;
       const container = await this.#engine.inspectContainer(this.#container).catch(() => null);
       if (container?.State.Running !== true || clock.monotonicMs() > endMs) throw containerLostError(this.name);
       if (code !== null) return code;

@@ -21,9 +21,16 @@ import {
   stopSeconds,
 } from "./container-config.ts";
 import { ContainerHost } from "./container-host.ts";
-import { type ContainerFacts, connectEngine, type Engine, type EngineAccess } from "./engine.ts";
-import { containerLostError, engineRefusedError, portTakenError, programUnsuitableError } from "./errors.ts";
-import { buildNodeImage } from "./node-image.ts";
+import { type ContainerFacts, connectEngine, type Engine, type EngineAccess, type ImageFacts } from "./engine.ts";
+import {
+  containerLostError,
+  engineRefusedError,
+  imageMissingError,
+  imageUnsuitableError,
+  portTakenError,
+  programUnsuitableError,
+} from "./errors.ts";
+import { buildNodeImage, neededTools } from "./node-image.ts";
 
 export interface ContainersOptions extends EngineAccess {
   readonly cluster: string;
@@ -36,6 +43,10 @@ export interface ContainersOptions extends EngineAccess {
   readonly needsJava?: boolean;
   /** They get this one instead of the usual one. */
   readonly newerJava?: Java | undefined;
+  /** The name of an image that the engine has. Default: storm-lab makes one. */
+  readonly image?: string | undefined;
+  /** See `DesiredContainer`. */
+  readonly mounts?: readonly string[] | undefined;
 }
 
 /** The name contains a host that means this machine. Podman would search registries otherwise. */
@@ -48,14 +59,16 @@ const imageName = "localhost/storm-lab-node";
 export async function buildContainersOptions(access: EngineAccess, layout: ClusterLayout): Promise<ContainersOptions> {
   const { spec, nodes, daemons, software } = layout;
   const { java, javaNeeded = javaMin } = await readLocalJavaFacts(access.runtime, software);
-  const { memory, cpus } = spec.containers;
+  const { memory, cpus, image, mounts } = spec.containers;
   const unit = memory?.endsWith("g") === true ? 1024 ** 3 : 1024 ** 2;
   return {
     ...access,
     cluster: spec.name,
     home: spec.home,
     limits: { memoryBytes: memory === undefined ? undefined : Number.parseInt(memory, 10) * unit, cpus },
-    needsJava: software.length > 0 || (typeof java !== "string" && java.version >= javaMin),
+    image,
+    mounts,
+    needsJava: image === undefined && (software.length > 0 || (typeof java !== "string" && java.version >= javaMin)),
     newerJava: javaNeeded > javaMin && typeof java !== "string" ? java : undefined,
     nodes: nodes.map(({ name, address }) => ({
       name,
@@ -76,16 +89,40 @@ export async function reachContainer(options: Omit<ContainersOptions, "nodes">, 
   return new ContainerHost(runtime, engine, { name, home }, container.Id);
 }
 
-/** Returns what `makeContainers` would do. Rejects with SL-CONTAINER-ENGINE. */
+/** Starts or resumes the container of a node. Rejects with SL-CONTAINER-ENGINE, SL-CONTAINER-PORT, and SL-HOST-LOST if there is none. */
+export async function wakeContainer(access: EngineAccess, cluster: string, node: string): Promise<void> {
+  const engine = await connectEngine(access);
+  const container = await engine.inspectContainer(getContainerName(cluster, node));
+  if (container === null) throw containerLostError(node);
+  await startContainer(engine, container, node);
+}
+
+/** Rejects with SL-CONTAINER-IMAGE. */
+async function findUserImage(engine: Engine, { image }: ContainersOptions): Promise<ImageFacts | undefined> {
+  if (image === undefined) return undefined;
+  const found = await engine.inspectImage(image);
+  if (found === null) throw imageMissingError(image, await engine.getClientName());
+  return found;
+}
+
+/** Rejects with SL-CONTAINER-IMAGE. */
+async function requireTools(options: ContainersOptions, node: string, image: string): Promise<void> {
+  const script = 'for tool; do command -v "$tool" >/dev/null || echo "$tool"; done';
+  const { stdout } = await (await reachContainer(options, node)).run(["/bin/sh", "-c", script, "sh", ...neededTools]);
+  if (stdout !== "") throw imageUnsuitableError(image, stdout.trim().split("\n"));
+}
+
+/** Returns what `makeContainers` would do. Rejects with SL-CONTAINER-ENGINE and SL-CONTAINER-IMAGE. */
 export async function findMissingContainers(options: ContainersOptions): Promise<MissingMachine[]> {
   const { cluster, nodes } = options;
   const engine = await connectEngine(options);
+  const userImage = await findUserImage(engine, options);
   const volumes = await engine.listVolumes(buildLabels(cluster));
   const found = await Promise.all(
     nodes.map(async (node): Promise<MissingMachine[]> => {
       const name = getContainerName(cluster, node.name);
       const container = await engine.inspectContainer(name);
-      const what = describePendingAction(buildDesiredContainer(options, node), container);
+      const what = describePendingAction(buildDesiredContainer(options, node, userImage), container);
       if (what === null) return [];
       return [{ node: node.name, what, isNew: !volumes.includes(name), isReplaced: container?.State.Running === true }];
     }),
@@ -109,7 +146,7 @@ function describePendingAction(desired: DesiredContainer, container: ContainerFa
 
 /**
  * Creates missing containers, starts stopped ones, replaces those that differ, and leaves the others alone. Rejects with
- * SL-CONTAINER-ENGINE, SL-CONTAINER-PORT, SL-CONTAINER-PROGRAM and SL-CONTAINER-REFUSED.
+ * SL-CONTAINER-ENGINE, SL-CONTAINER-IMAGE, SL-CONTAINER-PORT, SL-CONTAINER-PROGRAM and SL-CONTAINER-REFUSED.
  */
 export async function makeContainers(
   options: ContainersOptions,
@@ -118,7 +155,8 @@ export async function makeContainers(
 ): Promise<void> {
   const { runtime, cluster, nodes } = options;
   const engine = await connectEngine(options);
-  let image: Promise<string> | null = null;
+  const userImage = await findUserImage(engine, options);
+  let image = options.image === undefined ? null : Promise.resolve(options.image);
   const getImage = () => (image ??= ensureImage(runtime, engine, program, options));
   const bridge = `sl-${createHash("sha256").update(cluster).digest("hex").slice(0, 12)}`;
   await pollUntilFound(runtime, `the network of ${cluster}`, async () => {
@@ -128,17 +166,19 @@ export async function makeContainers(
   });
   await Promise.all(
     nodes.map(async (node) => {
-      await ensureContainer(runtime, engine, buildDesiredContainer(options, node), getImage);
+      await ensureContainer(runtime, engine, buildDesiredContainer(options, node, userImage), getImage);
+      if (options.image !== undefined) await requireTools(options, node.name, options.image);
       onMade(node.name);
     }),
   );
 }
 
 function buildDesiredContainer(
-  { cluster, home, limits = {}, needsJava = false, newerJava }: ContainersOptions,
+  { cluster, home, limits = {}, needsJava = false, newerJava, mounts }: ContainersOptions,
   node: ContainerNode,
+  userImage: ImageFacts | undefined,
 ): DesiredContainer {
-  return { cluster, home, limits, needsJava, javaVersion: newerJava?.version, node };
+  return { cluster, home, limits, needsJava, javaVersion: newerJava?.version, node, userImage, mounts };
 }
 
 async function ensureImage(
@@ -174,12 +214,16 @@ async function ensureContainer(
     await engine.createContainer(config);
     return null;
   });
+  await startContainer(engine, container, node.name);
+}
+
+async function startContainer(engine: Engine, container: ContainerFacts, node: string): Promise<void> {
   if (container.State.Paused) await engine.unpauseContainer(container.Id);
   try {
     if (!container.State.Running) await engine.startContainer(container.Id);
   } catch (error) {
     const isPort = isStormLabError(error) && /port is already allocated|address already in use/.test(error.message);
-    throw isPort ? portTakenError(node.name, error.message, error) : error;
+    throw isPort ? portTakenError(node, error.message, error) : error;
   }
 }
 
@@ -225,5 +269,5 @@ export async function removeContainers(cluster: string, options: RemoveContainer
   for (const id of await engine.listNetworks(labels)) await engine.removeNetwork(id);
   if (!keepData) for (const name of await engine.listVolumes(labels)) await engine.removeVolume(name);
   // Images that other clusters use stay.
-  for (const id of await engine.listImportedImages()) await engine.removeImage(id);
+  for (const id of await engine.listImportedImages(imageName)) await engine.removeImage(id);
 }

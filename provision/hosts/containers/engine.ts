@@ -1,4 +1,5 @@
 /** Speaks Docker's API over a socket, with Docker or Podman. Only this file knows the package dockerode. */
+
 import { type Duplex, Readable } from "node:stream";
 import type Docker from "dockerode";
 import { getErrorMessage } from "../../../src/platform/base/index.ts";
@@ -7,13 +8,22 @@ import type { TerminalSize, UserTerminal } from "../../site/host.ts";
 import { joinTerminal } from "../shell.ts";
 import { type AcceptHostKey, createHostVerifier, openHostKeyCheck } from "../ssh/host-keys.ts";
 import { type LocalUser, resolveTarget } from "../ssh/target.ts";
+import { readDockerContext } from "./docker-context.ts";
 import { type EngineAddress, type EngineEnvironment, listEngineAddresses } from "./engine-address.ts";
 import { engineRefusedError, noEngineError } from "./errors.ts";
+import { findInstalledEngines } from "./installed-engines.ts";
+import { executeWithPodman, isKnownToPodman } from "./podman-exec.ts";
 
 export type ContainerConfig = Docker.ContainerCreateOptions;
 export type ContainerFacts = Docker.ContainerInspectInfo;
 export type HostConfig = Docker.HostConfig;
 export type Labels = Record<string, string>;
+
+export interface ImageFacts {
+  readonly id: string;
+  /** The value of PATH, if the image sets it. */
+  readonly path: string | undefined;
+}
 
 /** A program that runs in a container. */
 export interface Execution {
@@ -38,7 +48,7 @@ const imageLabel = "storm-lab.image";
 /** The information that is needed to reach an engine. */
 export interface EngineAccess {
   readonly runtime: Runtime;
-  /** This process's variables: DOCKER_HOST and XDG_RUNTIME_DIR say where the engine is. */
+  /** This process's variables: DOCKER_HOST, DOCKER_CONTEXT, DOCKER_CONFIG and XDG_RUNTIME_DIR say where the engine is. */
   readonly environment: EngineEnvironment;
   /** The user whose known_hosts identify the machine in `DOCKER_HOST=ssh://…`. */
   readonly localUser: LocalUser;
@@ -50,7 +60,8 @@ export interface EngineAccess {
 export async function connectEngine(access: EngineAccess): Promise<Engine> {
   const { default: Client } = await import("dockerode");
   const tried: { address: string; error: unknown }[] = [];
-  for (const address of listEngineAddresses(access.environment)) {
+  const context = await readDockerContext(access);
+  for (const address of listEngineAddresses(access.environment, context)) {
     let refusal: Error | null = null;
     const options = await buildDockerOptions(access, address, (reason) => {
       refusal = reason;
@@ -58,13 +69,13 @@ export async function connectEngine(access: EngineAccess): Promise<Engine> {
     const client = new Client(...options);
     try {
       await client.ping();
-      return new Engine(client);
+      return new Engine(client, address.kind === "socket" ? access : null);
     } catch (error) {
       if (refusal !== null) throw refusal;
       tried.push({ address: address.kind === "socket" ? address.path : address.host, error });
     }
   }
-  throw noEngineError(tried);
+  throw noEngineError(tried, context?.name ?? null, await findInstalledEngines(access));
 }
 
 /** Returns no options when dockerode should read the environment itself. */
@@ -74,7 +85,12 @@ async function buildDockerOptions(
   onRefused: (reason: Error) => void,
 ): Promise<[] | [Docker.DockerOptions]> {
   if (address.kind === "socket") return [{ socketPath: address.path, host: undefined }];
-  return address.host.startsWith("ssh://") ? [await buildSshOptions(access, address.host, onRefused)] : [];
+  if (address.host.startsWith("ssh://")) return [await buildSshOptions(access, address.host, onRefused)];
+  if (address.kind === "environment") return [];
+  const { hostname, port } = new URL(address.host);
+  const hasTls = Object.keys(address.tls).length > 0;
+  const usualPort = hasTls ? 2376 : 2375;
+  return [{ protocol: hasTls ? "https" : "http", host: hostname, port: port || usualPort, ...address.tls }];
 }
 
 /** Without a check, dockerode accepts any host key. */
@@ -105,9 +121,27 @@ async function buildSshOptions(
 
 export class Engine {
   readonly #docker: Docker;
+  readonly #local: EngineAccess | null;
+  /** For each container, whether this machine's `podman` knows it. */
+  readonly #knownToPodman = new Map<string, Promise<boolean>>();
 
-  constructor(docker: Docker) {
+  /** `local`: null if the engine is on another machine. */
+  constructor(docker: Docker, local: EngineAccess | null) {
     this.#docker = docker;
+    this.#local = local;
+  }
+
+  /** Returns the command with which people use this engine. */
+  async getClientName(): Promise<"docker" | "podman"> {
+    const { Components = [] } = await this.#request(this.#docker.version());
+    return Components.some(({ Name }) => Name.startsWith("Podman")) ? "podman" : "docker";
+  }
+
+  /** Null: the engine has no such image. */
+  async inspectImage(name: string): Promise<ImageFacts | null> {
+    const facts = await this.#request(this.#docker.getImage(name).inspect(), [404]);
+    if (facts === undefined) return null;
+    return { id: facts.Id, path: facts.Config.Env?.find((one) => one.startsWith("PATH="))?.slice("PATH=".length) };
   }
 
   async hasImage(repository: string, tag: string): Promise<boolean> {
@@ -126,9 +160,11 @@ export class Engine {
     if (failure !== undefined) throw engineRefusedError(failure);
   }
 
-  /** Returns all images that were imported here, even those whose name another one has now. */
-  listImportedImages(): Promise<string[]> {
-    return this.#listImages({ label: [imageLabel] });
+  /** Returns the images that were imported here, even those that have lost their name. A user's image may have inherited the label. */
+  async listImportedImages(repository: string): Promise<string[]> {
+    const rows = await this.#request(this.#docker.listImages({ filters: { label: [imageLabel] } }));
+    const isOwn = (tag: string) => tag.startsWith(`${repository}:`) || tag.startsWith("<none>");
+    return rows.filter(({ RepoTags }) => (RepoTags ?? []).every(isOwn)).map(({ Id }) => Id);
   }
 
   /** An image that a container uses stays. */
@@ -202,6 +238,8 @@ export class Engine {
 
   /** Starts a program in a running container. */
   async execute(id: string, argv: string[], env: string[], output: OutputHandlers): Promise<Execution> {
+    if (this.#local !== null && (await this.#isKnownToPodman(this.#local, id)))
+      return executeWithPodman(this.#local, id, argv, env, output);
     const attached = { AttachStdin: true, AttachStdout: true, AttachStderr: true };
     const execution = await this.#docker.getContainer(id).exec({ Cmd: argv, Env: env, ...attached });
     const stream = await execution.start({ hijack: true, stdin: true });
@@ -237,6 +275,14 @@ export class Engine {
     await resize(terminal.size());
     await joinTerminal(stream, terminal, resize);
     return (await execution.inspect()).ExitCode;
+  }
+
+  #isKnownToPodman(access: EngineAccess, id: string): Promise<boolean> {
+    const ask = async () => (await this.getClientName()) === "podman" && isKnownToPodman(access, id);
+    const known = this.#knownToPodman.get(id) ?? ask();
+    this.#knownToPodman.set(id, known);
+    known.catch(() => this.#knownToPodman.delete(id));
+    return known;
   }
 
   async #listImages(filters: Record<string, string[]>): Promise<string[]> {

@@ -1,34 +1,130 @@
 /** The errors of nodes in containers. */
-import { exitCodes, getErrorMessage, StormLabError, suggest } from "../../../src/platform/base/index.ts";
 
-export function noEngineError(tried: readonly { readonly address: string; readonly error: unknown }[]): StormLabError {
+import { exitCodes, getErrorMessage, StormLabError, suggest } from "../../../src/platform/base/index.ts";
+import type { InstalledEngines } from "./installed-engines.ts";
+
+interface Attempt {
+  readonly address: string;
+  readonly error: unknown;
+}
+
+/** `context`: the name of the Docker context that has chosen the address. Null: there is none. */
+export function noEngineError(
+  tried: readonly Attempt[],
+  context: string | null,
+  installed: InstalledEngines,
+): StormLabError {
   const reasons = tried.map(
     ({ address, error }) => `${address}: ${(error as { code?: string }).code ?? getErrorMessage(error)}`,
   );
-  const isClosed = tried.some(({ error }) => (error as { code?: string }).code === "EACCES");
   return new StormLabError({
     code: "SL-CONTAINER-ENGINE",
     what: {
       en: `no container engine answers (${reasons.join("; ")})`,
       zh: `没有容器引擎应答（${reasons.join("；")}）`,
     },
-    why: isClosed
-      ? { en: "Docker runs, but you may not use it", zh: "Docker 在运行，但你没有使用它的权限" }
-      : {
-          en: "neither Docker nor Podman runs here, or DOCKER_HOST has a wrong address",
-          zh: "这里没有运行 Docker 或 Podman，或者 DOCKER_HOST 指向了别处",
-        },
-    hint: isClosed
-      ? {
-          en: 'sudo usermod -aG docker "$USER", then log in again',
-          zh: '运行 sudo usermod -aG docker "$USER"，然后重新登录',
-        }
-      : {
-          en: "start it (sudo systemctl start docker), or install it (sudo apt install docker.io)",
-          zh: "启动它（sudo systemctl start docker），或安装它（sudo apt install docker.io）",
-        },
+    ...(context === null ? adviseOnEngine(tried, installed) : adviseOnContext(context)),
     exitCode: exitCodes.preflight,
     cause: tried.at(-1)?.error,
+  });
+}
+
+function adviseOnContext(name: string) {
+  return {
+    why: {
+      en: `the Docker context ${name} names this address, and its engine does not run`,
+      zh: `Docker context ${name} 指向这个地址，而它的引擎没有运行`,
+    },
+    hint: suggest(
+      {
+        en: "start that engine, such as Docker Desktop; or choose the usual one with   {0}   and unset DOCKER_CONTEXT",
+        zh: "启动那个引擎（例如 Docker Desktop）；或用   {0}   改用默认引擎，并取消 DOCKER_CONTEXT",
+      },
+      "docker context use default",
+    ),
+  };
+}
+
+function adviseOnEngine(tried: readonly Attempt[], { hasDocker, hasPodman, isRoot }: InstalledEngines) {
+  const podman = `systemctl ${isRoot ? "" : "--user "}enable --now podman.socket`;
+  if (hasPodman && !hasDocker)
+    return {
+      why: {
+        en: "Podman is installed, but its socket is off, or DOCKER_HOST has a wrong address",
+        zh: "已安装 Podman，但它的 socket 没有开启，或者 DOCKER_HOST 指向了别处",
+      },
+      hint: suggest({ en: "{0}   switches the socket on", zh: "{0}   会开启 socket" }, podman),
+    };
+  // Only root may use the system's socket of Podman.
+  const isClosed = ({ address, error }: Attempt) =>
+    (error as { code?: string }).code === "EACCES" && !address.endsWith("podman.sock");
+  if (tried.some(isClosed))
+    return {
+      why: { en: "Docker runs, but you may not use it", zh: "Docker 在运行，但你没有使用它的权限" },
+      hint: suggest({ en: "{0}   then log in again", zh: "{0}   然后重新登录" }, 'sudo usermod -aG docker "$USER"'),
+    };
+  const why = {
+    en: "neither Docker nor Podman runs here, or DOCKER_HOST has a wrong address",
+    zh: "这里没有运行 Docker 或 Podman，或者 DOCKER_HOST 指向了别处",
+  };
+  const docker = "sudo systemctl start docker";
+  if (hasPodman)
+    return {
+      why,
+      hint: suggest(
+        { en: "start Docker: {0}; or Podman: {1}", zh: "启动 Docker：{0}；或 Podman：{1}" },
+        docker,
+        podman,
+      ),
+    };
+  if (hasDocker) return { why, hint: suggest({ en: "{0}   starts Docker", zh: "{0}   会启动 Docker" }, docker) };
+  const install = { en: "install Docker or Podman, for example with   {0}", zh: "安装 Docker 或 Podman，例如   {0}" };
+  return { why, hint: suggest(install, "sudo apt install docker.io") };
+}
+
+export function unknownContextError(name: string, folder: string): StormLabError {
+  return new StormLabError({
+    code: "SL-CONTAINER-ENGINE",
+    what: { en: `there is no Docker context ${name} in ${folder}`, zh: `${folder} 里没有 Docker context ${name}` },
+    why: {
+      en: "DOCKER_CONTEXT or config.json names a context that was removed, or is misspelt",
+      zh: "DOCKER_CONTEXT 或 config.json 指定的 context 已被删除，或名字写错了",
+    },
+    hint: suggest(
+      { en: "{0}   shows the contexts; {1}   chooses the usual one", zh: "{0}   列出所有 context；{1}   改用默认的" },
+      "docker context ls",
+      "docker context use default",
+    ),
+    exitCode: exitCodes.preflight,
+  });
+}
+
+export function imageMissingError(image: string, client: "docker" | "podman"): StormLabError {
+  return new StormLabError({
+    code: "SL-CONTAINER-IMAGE",
+    what: { en: `the container engine has no image ${image}`, zh: `容器引擎里没有镜像 ${image}` },
+    why: {
+      en: "containers.image in cluster.yaml names it, and storm-lab downloads no image",
+      zh: "cluster.yaml 的 containers.image 指定了它，而 storm-lab 不会下载镜像",
+    },
+    hint: suggest(
+      { en: "{0}   fetches it; or build it first", zh: "{0}   会下载它；或者先构建它" },
+      `${client} pull ${image}`,
+    ),
+    exitCode: exitCodes.preflight,
+  });
+}
+
+export function imageUnsuitableError(image: string, missing: readonly string[]): StormLabError {
+  return new StormLabError({
+    code: "SL-CONTAINER-IMAGE",
+    what: { en: `the image ${image} has no ${missing.join(", ")}`, zh: `镜像 ${image} 里没有 ${missing.join("、")}` },
+    why: { en: "the scripts of a node need bash and the usual tools", zh: "节点的脚本需要 bash 和常用工具" },
+    hint: {
+      en: "name an image that is based on Debian or Ubuntu in containers.image, or remove that key",
+      zh: "在 containers.image 里写一个基于 Debian 或 Ubuntu 的镜像，或删除这个键",
+    },
+    exitCode: exitCodes.preflight,
   });
 }
 
@@ -41,8 +137,8 @@ export function engineRefusedError(answer: string, cause?: unknown): StormLabErr
       zh: "通常是磁盘已满、引擎无法限制内存或 CPU，或已有同名的容器",
     },
     hint: {
-      en: "correct what it names; docker info shows what the engine supports",
-      zh: "解决它指出的问题；docker info 会显示引擎支持什么",
+      en: "correct what it names; docker info or podman info shows what the engine supports",
+      zh: "解决它指出的问题；docker info 或 podman info 会显示引擎支持什么",
     },
     exitCode: exitCodes.preflight,
     cause,
@@ -75,8 +171,11 @@ export function containerLostError(node: string, cause?: unknown): StormLabError
       zh: "它被停止或删除了，或者容器引擎已结束",
     },
     hint: suggest(
-      { en: "{0}   shows it; {1}   starts it again", zh: "{0}   会列出它；{1}   会重新启动它" },
-      "docker ps --all",
+      {
+        en: "{0}   starts a stopped container; {1}   also makes a missing one",
+        zh: "{0}   启动已停止的容器；{1}   还会创建缺少的容器",
+      },
+      "storm-lab start",
       "storm-lab up",
     ),
     exitCode: exitCodes.access,

@@ -1,6 +1,6 @@
 /**
- * Builds the image for nodes from this machine's files: the storm-lab executable, a shell with the usual tools, and their shared libraries.
- * It needs no registry, and the same files always make the same image.
+ * Builds the image for nodes from this machine's files: the storm-lab executable, a shell with the usual tools, Python, and their shared
+ * libraries. It needs no registry, and the same files always make the same image.
  */
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
@@ -11,7 +11,7 @@ import { readFrom, runTool } from "../../../src/tools/index.ts";
 import type { ProgramFile } from "../../site/host.ts";
 import { programUnsuitableError } from "./errors.ts";
 import { collectJavaFiles } from "./java-files.ts";
-import { healthScript, initScript } from "./node-scripts.ts";
+import { collectPythonFiles } from "./python-files.ts";
 
 export interface NodeImage {
   /** The hash of its content. */
@@ -21,14 +21,12 @@ export interface NodeImage {
 
 /** The tutorial and clusters use this folder by default, so the program need not be uploaded there. */
 const nodeHome = "/export/server/storm-lab";
-export const initFile = "/usr/local/lib/storm-lab/init";
-export const healthFile = "/usr/local/lib/storm-lab/health";
 
 /** Nobody can work on a node without these tools. */
-const neededTools = ["bash", "cat", "chmod", "mkdir", "mv", "rm", "sed", "sh", "sha256sum", "sleep", "wc"];
+export const neededTools = "bash cat chmod cut dirname env mkdir mv nohup rm sed sh sha256sum sleep wc".split(" ");
 /** Further tools for people who look around, and for the scripts of a cluster. Those that this machine has are included. */
-const furtherTools = `awk base64 basename cp cut date dd df dirname du echo env false find free grep gzip head
-  hostname id ip kill less ln ls mktemp nc nice nohup printf ps pwd readlink rmdir seq setsid
+const furtherTools = `awk base64 basename cp date dd df du echo false find free grep gzip head
+  hostname id ip kill less ln ls mktemp nc nice printf ps pwd readlink rmdir seq setsid
   sort ss stat stty tail tar tee test timeout touch tr true uname uniq xargs yes`.split(/\s+/);
 const toolFolders = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"];
 /** Older C libraries load these by name to look up an address, so no program lists them. */
@@ -47,16 +45,21 @@ export async function buildNodeImage(
   if (missing !== undefined)
     throw programUnsuitableError(program, `this machine has no ${missing} to copy into the image`);
   const java = javaHome === null ? { paths: [], libraries: [] } : await collectJavaFiles(runtime, javaHome);
-  const libraries = await findLibraries(runtime, program, [...new Set(tools.values())], java.libraries);
+  const python = await collectPythonFiles(runtime);
+  const loaded = [...java.libraries, ...(python?.libraries ?? [])];
+  const libraries = await findLibraries(runtime, program, [...new Set(tools.values())], loaded);
   const beside = [
     ...buildBaseEntries(),
     ...buildToolEntries(tools, await loadFiles(runtime, tools.values())),
-    ...[...(await loadFiles(runtime, [...libraries, ...java.paths]))].map(([path, content]) => ({
-      path: path.slice(1),
-      mode: 0o755,
-      content,
-    })),
+    ...[...(await loadFiles(runtime, [...libraries, ...java.paths, ...(python?.paths ?? [])]))].map(
+      ([path, content]) => ({
+        path: path.slice(1),
+        mode: 0o755,
+        content,
+      }),
+    ),
     ...(javaHome === null ? [] : [createLinkEntry("usr/bin/java", `${javaHome}/bin/java`)]),
+    ...(python === null ? [] : ["python", "python3"].map((name) => createLinkEntry(`usr/bin/${name}`, python.program))),
   ];
   const hash = createHash("sha256").update(checksum);
   for await (const bytes of writeTar(beside)) hash.update(bytes);
@@ -78,12 +81,12 @@ async function findTools({ fs }: Runtime): Promise<Map<string, string>> {
   return found;
 }
 
-/** Finds libraries with `ldd`, for the program, the tools and Java. Java's own libraries are found only when Java runs. */
+/** Finds libraries with `ldd`, for the program, the tools, and the files of Java and Python. Those may lack some until they run. */
 async function findLibraries(
   runtime: Runtime,
   program: string,
   tools: readonly string[],
-  ofJava: readonly string[],
+  loaded: readonly string[],
 ): Promise<string[]> {
   const runLdd = async (files: readonly string[]) => {
     const lines: string[] = [];
@@ -94,9 +97,9 @@ async function findLibraries(
   };
   const { paths: needed, missing } = await runLdd([program, ...tools]);
   if (missing.length > 0) throw programUnsuitableError(program, `this machine has no ${missing.join(", ")}`);
-  const paths = [...needed, ...(ofJava.length === 0 ? [] : (await runLdd(ofJava)).paths)];
+  const paths = [...needed, ...(loaded.length === 0 ? [] : (await runLdd(loaded)).paths)];
   const cLibrary = paths.find((path) => path.endsWith("/libc.so.6"));
-  const unlisted = [...lookupLibraries, ...(ofJava.length === 0 ? [] : jarLibraries)];
+  const unlisted = [...lookupLibraries, ...(loaded.length === 0 ? [] : jarLibraries)];
   const beside = cLibrary === undefined ? [] : unlisted.map((name) => cLibrary.replace("libc.so.6", name));
   const there = await Promise.all(beside.map(async (path) => ((await runtime.fs.stat(path)) === null ? [] : [path])));
   return [...new Set([...paths, ...there.flat()])].sort();
@@ -127,8 +130,6 @@ function buildBaseEntries(): TarEntry[] {
     createFileEntry("etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
     createFileEntry("etc/group", "root:x:0:\n"),
     createFileEntry("etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n"),
-    createFileEntry(initFile.slice(1), initScript, 0o755),
-    createFileEntry(healthFile.slice(1), healthScript, 0o755),
     // A volume that is mounted here begins with a copy of this folder. A link costs each node nothing.
     createLinkEntry(`${nodeHome.slice(1)}/bin/storm-lab`, "/usr/local/bin/storm-lab"),
   ];

@@ -1,39 +1,24 @@
-/** The scripts that run in a container besides storm-lab: its first process, and its health check. */
-import { pidFileFunctions } from "../../machine/pid-file-script.ts";
+/** The script that is the first process of a container. */
 
 /**
- * While it waits, the shell adopts processes that have lost their parents. When the engine stops the container, it asks all others to end
- * and ends last, since the container ends with its first process. The engine's `StopTimeout` limits how long it may wait.
+ * It runs `$1`, the path of keep-running.sh, as soon as `up` has written that file. `$2` is the node's name. While it waits, the shell
+ * adopts processes that have lost their parents. When the engine stops the container, it asks all others to end and ends last, since the
+ * container ends with its first process. The engine's `StopTimeout` limits how long it may wait.
  */
-export const initScript = `#!/bin/sh
-# The first process of this node. storm-lab wrote this file.
-end_all() {
+export const initScript = `end_all() {
   trap '' TERM INT
-  echo "$(hostname) stops all its processes"
+  echo "$2 stops all its processes"
+  kill $! 2>/dev/null && wait $!
   kill -TERM -1 2>/dev/null
   while kill -0 -1 2>/dev/null; do sleep 0.05; done
-  echo "$(hostname) has stopped"
+  echo "$2 has stopped"
   exit 0
 }
-trap end_all TERM INT
-echo "$(hostname) is up; its logs: storm-lab logs $(hostname)"
+trap 'end_all "$@"' TERM INT
+echo "$2 is up; its logs: storm-lab logs $2"
 while :; do
-  sleep 86400 &
+  if [ -x "$1" ]; then "$1" & wait $!; fi
+  sleep 1 &
   wait $!
 done
-`;
-
-/**
- * Each daemon writes a pid file, and removes it when it ends in good order. A pid file without its process shows a daemon that has died.
- */
-export const healthScript = `#!/bin/sh
-# Fails when a daemon of this node has died. storm-lab wrote this file.
-${pidFileFunctions}
-dead=
-for file in "$STORM_LAB_HOME"/clusters/*/run/*.pid "$STORM_LAB_HOME"/clusters/*/zk-data/*/data/*.pid; do
-  [ -e "$file" ] || continue
-  running "$file" >/dev/null || dead="$dead $(basename "$file" .pid)"
-done
-[ -z "$dead" ] || { echo "died:$dead"; exit 1; }
-echo "every daemon that was started runs"
 `;

@@ -22,8 +22,24 @@ export interface MachineLimits {
 
 /** Returns why hosts and containers cannot get the program. Null: they can. */
 export async function checkProgram(context: ProvisionContext, language: Language): Promise<string | null> {
+  // `up` builds it.
+  if (context.buildExecutable !== undefined) return null;
+  return describeFailure(requireProgram(context), language);
+}
+
+/** Returns why no container can be made now. Null: an engine answers. */
+export async function checkEngine(
+  context: ProvisionContext,
+  answers: Answers,
+  language: Language,
+): Promise<string | null> {
+  const layout = await resolveClusterLayout(context, toClusterSpec(answers));
+  return describeFailure(context.hosts.findMissing(layout), language);
+}
+
+async function describeFailure(work: Promise<unknown>, language: Language): Promise<string | null> {
   try {
-    await requireProgram(context);
+    await work;
     return null;
   } catch (error) {
     if (!isStormLabError(error)) throw error;

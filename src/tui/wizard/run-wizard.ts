@@ -5,7 +5,7 @@
 import { findFreePortBlock, type ProvisionContext } from "../../../provision/index.ts";
 import { type Language, wrapText } from "../../platform/i18n/index.ts";
 import type { Answers } from "./answers.ts";
-import { checkAnswer, checkProgram, listWarnings, type MachineLimits } from "./checks.ts";
+import { checkAnswer, checkEngine, checkProgram, listWarnings, type MachineLimits } from "./checks.ts";
 import type { Draft } from "./draft.ts";
 import { applyReply, beginFlow, type Flow, getCurrentQuestion } from "./flow.ts";
 import { HostLogins, type HostsOptions } from "./host-logins.ts";
@@ -74,6 +74,8 @@ class Wizard implements AsyncDisposable {
   #typed: string | null = null;
   /** True: the person types an answer instead of choosing one. */
   #types = false;
+  /** The highlighted choice, for when the question is drawn again. Null: the question is new. */
+  #pointed: string | null = null;
   #surroundings: MachineState;
   #heading: Heading;
   readonly #subPrompt: SubPrompt;
@@ -105,6 +107,7 @@ class Wizard implements AsyncDisposable {
       if (resume === null) return null;
       if (resume) await this.#replay(kept);
     }
+    await this.#checkGivenTarget();
     await this.#reachGiven();
     for (;;) {
       const question = getCurrentQuestion(this.#flow);
@@ -122,6 +125,15 @@ class Wizard implements AsyncDisposable {
     return this.#flow.answers;
   }
 
+  /** If a flag has chosen containers and no engine answers, the person is asked for the target after all. */
+  async #checkGivenTarget(): Promise<void> {
+    const { answers, given } = this.#flow;
+    const { target, ...others } = given;
+    if (target === undefined) return;
+    const fault = await this.#tryAnswer(getQuestion("target"), answers);
+    if (fault !== null) this.#flow = { ...beginFlow(answers, others), fault };
+  }
+
   /** If the hosts of a flag cannot be reached, the person is asked for hosts after all. */
   async #reachGiven(): Promise<void> {
     const { answers, given } = this.#flow;
@@ -137,6 +149,7 @@ class Wizard implements AsyncDisposable {
     const types = this.#types;
     this.#typed = null;
     this.#types = false;
+    this.#pointed = null;
     if (prompted.kind === "again") this.#flow = { ...this.#flow, fault: null };
     if (prompted.kind === "back") this.#flow = applyReply(this.#flow, { kind: "back" }, this.#t);
     if (prompted.kind !== "answer") return;
@@ -145,12 +158,16 @@ class Wizard implements AsyncDisposable {
     this.#flow = live === null ? next : { ...this.#flow, fault: live === "" ? null : live };
     if (live === null && next.fault === null) return;
     this.#typed = prompted.text;
+    if (question.key === "target") this.#pointed = prompted.text;
     this.#types = types;
   }
 
   /** Returns why the answer does not work now. An empty text means that the person has gone back. Null: it works. */
   async #tryAnswer({ key }: Question, answers: Answers): Promise<string | null> {
-    const { context } = this.#options;
+    const { context, language } = this.#options;
+    // A file that is only printed or saved may be for another machine.
+    const mayStart = (this.#flow.given.ending ?? "up") === "up";
+    if (key === "target" && answers.target === "containers" && mayStart) return checkEngine(context, answers, language);
     if (key === "hosts") {
       const reached = await this.#logins.reach(answers);
       if (reached === "reached") return null;
@@ -226,13 +243,16 @@ class Wizard implements AsyncDisposable {
     const flow = this.#flow;
     const screen = this.#screen;
     const more = question.open ? [{ text: other, label: t("other"), note: "" }] : [];
-    const current = question.getText(flow.answers);
+    const current = this.#pointed ?? question.getText(flow.answers);
     return choose(this.#keys, screen.getPromptStyle(), {
       message: t(`${question.key}Ask`),
       choices: [...choices, ...more],
       current: choices.some(({ text }) => text === current) || !question.open ? current : other,
       tip: t("keysChoice"),
-      onPoint: (text) => this.#preview(question, text),
+      onPoint: (text) => {
+        this.#pointed = text;
+        this.#preview(question, text);
+      },
     });
   }
 

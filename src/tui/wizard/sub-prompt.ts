@@ -43,15 +43,18 @@ export class SubPrompt {
   /** Returns the text of the chosen answer. Null: the person has gone back or has interrupted it. Enter takes the first choice. */
   async choose({ message, choices, notes = [], help }: SubPromptQuestion): Promise<string | null> {
     let shownNotes = notes;
+    let current = choices[0]?.text ?? "";
     return this.#ask(
       () => shownNotes,
       () =>
         choose(this.#keys, this.#screen.getPromptStyle(), {
           message,
           choices,
-          current: choices[0]?.text ?? "",
+          current,
           tip: this.#t("keysChoice"),
-          onPoint: () => {},
+          onPoint: (text) => {
+            current = text;
+          },
         }),
       () => {
         if (help !== undefined) shownNotes = [...notes, help];

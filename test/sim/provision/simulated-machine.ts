@@ -37,6 +37,7 @@ export class SimulatedMachine {
       connect: rejectHosts,
       enter: rejectHosts,
       findMissing: rejectHosts,
+      wake: rejectHosts,
       make: rejectHosts,
       drop: rejectHosts,
       release: rejectHosts,

@@ -40,9 +40,45 @@ describe("a container engine", () => {
     await assert.rejects(opened, (error: Error & { code?: string; hint?: string }) => {
       assert.equal(error.code, "SL-CONTAINER-ENGINE");
       assert.ok(error.message.includes(`${folder.join("docker.sock")}: ENOENT`), error.message);
-      assert.match(error.hint ?? "", /systemctl start docker/);
+      assert.match(error.hint ?? "", /install Docker or Podman/);
       return true;
     });
+  });
+
+  // The files and the order are those of docker 28.2.
+  it("is the one of DOCKER_HOST, else of DOCKER_CONTEXT, else of the current context", async () => {
+    await using folder = await createTemporaryDirectory();
+    const digests = {
+      desk: "49be417ad74080a0031b636b44cfc26fdd0065492d6cd3b033960c4414955cf7",
+      other: "d9298a10d1b0735837dc4bd85dac641b0f3cef27a47e5d53a54f2f3f5b2fcffa",
+    };
+    for (const [Name, digest] of Object.entries(digests)) {
+      const Host = Name === "desk" ? `unix://${folder.join("desk.sock")}` : "tcp://127.0.0.1:1";
+      const meta = folder.join(".docker", "contexts", "meta", digest);
+      await mkdir(meta, { recursive: true });
+      await writeFile(`${meta}/meta.json`, JSON.stringify({ Name, Metadata: {}, Endpoints: { docker: { Host } } }));
+    }
+    await writeFile(folder.join(".docker", "config.json"), '{ "auths": {}, "currentContext": "desk" }');
+    const explain = (environment: Record<string, string>) => explainFailure(folder.path, environment);
+    assert.match(await explain({}), /\([^;]*desk\.sock: \w+\).+context desk .+Docker Desktop/s);
+    assert.match(await explain({ DOCKER_CONTEXT: "other" }), /\(tcp:\/\/127\.0\.0\.1:1: ECONNREFUSED\)/);
+    const DOCKER_HOST = `unix://${folder.join("named.sock")}`;
+    assert.match(await explain({ DOCKER_CONTEXT: "other", DOCKER_HOST }), /\([^;]*named\.sock: \w+\)/);
+    assert.match(await explain({ DOCKER_CONTEXT: "nope" }), /there is no Docker context nope/);
+    assert.match(await explain({ DOCKER_CONTEXT: "desk", DOCKER_CONFIG: folder.path }), /no Docker context desk/);
+  });
+
+  it("that does not run is started with the command of the installed one", {
+    skip: process.platform === "win32",
+  }, async () => {
+    await using folder = await createTemporaryDirectory();
+    const environment = { DOCKER_HOST: `unix://${folder.join("no.sock")}`, PATH: folder.path };
+    for (const name of ["podman", "docker"]) await writeFile(folder.join(name), "");
+    const forPodman = await explainFailure(folder.path, environment);
+    assert.match(forPodman, /systemctl --user enable --now podman\.socket/);
+    assert.doesNotMatch(forPodman, /docker\.io|start docker/);
+    await writeFile(folder.join("dockerd"), "");
+    assert.match(await explainFailure(folder.path, environment), /systemctl start docker/);
   });
 
   it("on another machine must show the host key that known_hosts has", async () => {
@@ -79,11 +115,11 @@ describe("a container engine", () => {
 describe("an existing container", () => {
   const node = { name: "node2", address: "127.0.0.2", ports: [2181, 6627] };
   const desired = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 }, needsJava: false };
-  const { HostConfig } = buildContainerConfig(desired, "i:1");
+  const { HostConfig, Cmd } = buildContainerConfig(desired, "i:1");
   const there = {
     Id: "1",
     State: { Status: "running", Running: true, Paused: false },
-    Config: { Image: "i:0", Labels: {} },
+    Config: { Image: "i:0", Labels: {}, Cmd },
     HostConfig,
     NetworkSettings: { Networks: { "storm-lab-c": { IPAddress: "172.18.0.2" } } },
   } as unknown as ContainerFacts;
@@ -96,10 +132,16 @@ describe("an existing container", () => {
 
   it("differs from the spec if it lacks the Java that is needed", () => {
     assert.deepEqual(listDifferences({ needsJava: true }), ["Java"]);
-    const Config = { Image: "i:0", Labels: buildContainerConfig({ ...desired, needsJava: true }, "i:1").Labels };
+    const Config = { Image: "i:0", Cmd, Labels: buildContainerConfig({ ...desired, needsJava: true }, "i:1").Labels };
     assert.deepEqual(listDifferences({ needsJava: true }, { Config }), []);
     assert.deepEqual(listDifferences({ needsJava: true, javaVersion: 25 }, { Config }), ["Java"]);
     assert.deepEqual(listDifferences({}, { Config }), []);
+  });
+
+  it("differs from the spec if its image or mounts do, or if an older version has made it", () => {
+    assert.deepEqual(listDifferences({ userImage: { id: "sha256:1" } }), ["image"]);
+    assert.deepEqual(listDifferences({ mounts: ["/a:/b"] }), ["mounts"]);
+    assert.deepEqual(listDifferences({}, { Config: { Labels: {}, Cmd: ["/bin/sh", "init"] } }), ["restart policy"]);
   });
 
   it("differs from the spec if its ports, limits or network do", () => {
@@ -123,3 +165,13 @@ describe("the output of a remote program", () => {
     assert.equal(await output.group, "4711");
   });
 });
+
+/** Returns what the error says when no engine answers: what, why and the hint. */
+function explainFailure(home: string, environment: Record<string, string>): Promise<string> {
+  const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+  const access = { runtime, environment, localUser: { name: "me", home }, acceptHostKey: async () => false };
+  return removeContainers("c", access).then(
+    () => assert.fail("an engine has answered"),
+    ({ message, why, hint }: Error & { why: string; hint: string }) => `${message}\n${why}\n${hint}`,
+  );
+}

@@ -14,6 +14,7 @@ describe("removing a cluster", () => {
       connect: rejectHosts,
       enter: rejectHosts,
       findMissing: rejectHosts,
+      wake: rejectHosts,
       make: rejectHosts,
       drop: rejectHosts,
       release: rejectHosts,

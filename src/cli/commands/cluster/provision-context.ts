@@ -77,6 +77,12 @@ export function findOwnExecutable(): string | null {
   return existsSync(built) ? built : null;
 }
 
+/** Only a clone has the scripts. */
+function canBuildExecutable(): boolean {
+  if (process.env.STORM_LAB_EXECUTABLE || isSingleFile()) return false;
+  return existsSync(join(getPackageFolder(), "scripts", "binary.ts"));
+}
+
 export interface ProvisionContextOptions {
   readonly links?: Links;
   /** True: the command changes nothing on the hosts. So it does not wait long for a host that is off. */
@@ -97,6 +103,7 @@ function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: 
     enter: async (spec) => (await pool)?.enter(spec) ?? false,
     findMissing: async (layout) => (await getPool()).findMissing(layout),
     make: async (layout, file, onMade) => (await getPool()).make(layout, file, onMade),
+    wake: async (spec, number) => (await getPool()).wake(spec, number),
     drop: async (spec, number) => (await getPool()).drop(spec, number),
     release: async (spec, keepData) => (await getPool()).release(spec, keepData),
   };
@@ -108,7 +115,9 @@ export function createProvisionContext(
   own: Runtime,
   { isReadOnly = false }: ProvisionContextOptions = {},
 ): ProvisionContext {
-  const file = findOwnExecutable();
+  let building: Promise<string> | null = null;
+  const buildExecutable = () =>
+    (building ??= import("./build-executable.ts").then((module) => module.buildExecutable(context, own)));
   const hosts = createLazyHosts(context, own, isReadOnly);
   const net: Net = {
     listen: (options, onConnection) => own.net.listen(options, onConnection),
@@ -119,7 +128,10 @@ export function createProvisionContext(
     home: getLabHome(),
     hostName: hostname(),
     program: getSelfCommand(),
-    executable: file,
+    get executable() {
+      return findOwnExecutable();
+    },
+    buildExecutable: canBuildExecutable() ? buildExecutable : undefined,
     hosts,
     portHolder: async (host, port) => (await import("../../../runtime/real/machine.ts")).findPortHolder(host, port),
   };

@@ -12,6 +12,7 @@ export function createContext(world: SimulatedWorld): ProvisionContext {
     connect: rejectHosts,
     enter: rejectHosts,
     findMissing: rejectHosts,
+    wake: rejectHosts,
     make: rejectHosts,
     drop: rejectHosts,
     release: rejectHosts,

@@ -1,0 +1,34 @@
+/** Finds the folders that cluster.yaml mounts into containers. */
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { dirname, resolve } from "../../src/platform/base/paths.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import type { ClusterLayout } from "./layout.ts";
+import { getTraits } from "./target-traits.ts";
+
+/** Makes their paths absolute. `file`: the cluster file, from whose folder relative paths start. Throws SL-CONTAINER-MOUNT. */
+export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: string): Promise<ClusterLayout> {
+  const { spec } = layout;
+  if (spec.containers.mounts === undefined || !getTraits(spec).createsMachines) return layout;
+  const mounts: string[] = [];
+  for (const mount of spec.containers.mounts) {
+    const [named = "", ...rest] = mount.split(":");
+    const path = resolve(dirname(file), named);
+    // Docker would create the folder, and give it to root.
+    if ((await fs.stat(path)) === null) throw mountMissingError(path);
+    mounts.push([path, ...rest].join(":"));
+  }
+  return { ...layout, spec: { ...spec, containers: { ...spec.containers, mounts } } };
+}
+
+function mountMissingError(path: string): StormLabError {
+  return new StormLabError({
+    code: "SL-CONTAINER-MOUNT",
+    what: { en: `there is no folder ${path} to mount`, zh: `没有可以挂载的文件夹 ${path}` },
+    why: {
+      en: "containers.mounts in cluster.yaml names it; a relative path starts at the folder of that file",
+      zh: "cluster.yaml 的 containers.mounts 指定了它；相对路径从该文件所在的文件夹算起",
+    },
+    hint: { en: "create the folder, or correct the path", zh: "创建这个文件夹，或改正路径" },
+    exitCode: exitCodes.usage,
+  });
+}

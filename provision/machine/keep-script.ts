@@ -1,0 +1,28 @@
+/** Shell code for the locks that processes/kept-daemons.ts explains. It needs `pidFileFunctions`. */
+
+export const lockFunction = `# is_locked FOLDER KIND: whether a process that still runs has a lock of this kind there.
+is_locked() {
+  local file owner
+  for file in "$1/$2".*.lock; do
+    [ -e "$file" ] || continue
+    owner=\${file#"$1/$2."}
+    [ "\${owner#*.}" != "$(identity "\${owner%%.*}").lock" ] || return 0
+    rm -f "$file"
+  done
+  return 1
+}
+`;
+
+/** Returns lines that keep keep-running.sh from starting a daemon until the script ends. `runFolder`: as the shell gets it. */
+export function buildLockLines(runFolder: string): string {
+  return `${lockFunction}
+# keep-running.sh starts nothing while this script runs.
+lock=${runFolder}/command.$$.$(identity $$).lock
+trap 'rm -f "$lock"' EXIT
+true 2>/dev/null >"$lock"
+for _ in {1..600}; do
+  is_locked ${runFolder} restart || break
+  sleep 0.1
+done
+`;
+}

@@ -1,0 +1,44 @@
+/** Builds the single executable of a clone, as `npm run build:binary` does. Hosts and containers need it. */
+import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { join } from "../../../platform/base/paths.ts";
+import { localize } from "../../../platform/i18n/index.ts";
+import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
+import type { CommandContext } from "../../command.ts";
+
+const announcement = {
+  en: "build storm-lab as one file for the nodes; this takes up to a minute",
+  zh: "正在为节点构建单文件版的 storm-lab，最多需要一分钟",
+};
+const linesShown = 3;
+
+/** Returns the path. Does nothing if the file is newer than the last build of the sources. Throws SL-HOST-EXECUTABLE. */
+export async function buildExecutable(context: CommandContext, { fs, processes }: Runtime): Promise<string> {
+  const root = getPackageFolder();
+  const path = join(root, "dist", "storm-lab");
+  const built = await fs.stat(path);
+  const sources = await fs.stat(join(root, "dist", ".inputs"));
+  if (built !== null && built.modifiedMs >= (sources?.modifiedMs ?? 0)) return path;
+  context.stderr.write(`${localize(context.globals.language, announcement)}\n`);
+  const args = ["scripts/run.mjs", "scripts/binary.ts"];
+  const child = await processes.spawn({ program: process.execPath, args, cwd: root, output: "pipe" });
+  const lines: string[] = [];
+  child.onOutput((_stream, line) => lines.push(line.trim()));
+  if ((await child.exited).code === 0) return path;
+  const output = lines
+    .filter((line) => line !== "")
+    .slice(-linesShown)
+    .join(" · ");
+  throw new StormLabError({
+    code: "SL-HOST-EXECUTABLE",
+    what: { en: `${path} could not be built: ${output}`, zh: `无法构建 ${path}：${output}` },
+    why: {
+      en: "the first build fetches a package from npm, and needs 500 MB on the disk",
+      zh: "第一次构建需要从 npm 下载一个包，并需要 500 MB 磁盘空间",
+    },
+    hint: suggest(
+      { en: `{0}   in ${root} shows all its output`, zh: `在 ${root} 里运行   {0}   可以看到全部输出` },
+      "npm run build:binary",
+    ),
+    exitCode: exitCodes.preflight,
+  });
+}
