@@ -248,7 +248,8 @@ function checkScheduler({ engine, storm }: ClusterSpec): readonly SchemaIssue[] 
 }
 
 function checkHosts(spec: ClusterSpec): readonly SchemaIssue[] | null {
-  const [needed, there] = [countNodes(spec), spec.hosts.length];
+  const needed = countNodes(spec);
+  const there = spec.hosts.length;
   if (spec.target !== "ssh" || there >= needed) return null;
   const message = {
     en: `has ${there} hosts, and the cluster needs ${needed}: one for nimbus, one for each supervisor`,

@@ -243,9 +243,10 @@ function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: num
   // So do the workers of Java topologies.
   const slotShift = isShared || !getTraits(spec).sharesMachine ? shift : (number - 1) % nodesPerBlock;
   const firstSlot = ports.firstSlot + slotShift * Math.max(portsPerNode, spec.supervisors.slots);
+  const loopbackAddress = address ? `127.0.0.${number}` : "127.0.0.1";
   return {
     name,
-    address: typeof address === "string" ? address : address ? `127.0.0.${number}` : "127.0.0.1",
+    address: typeof address === "string" ? address : loopbackAddress,
     folder: `${folder}/${name}`,
     stormYaml: `${folder}/${name}/conf/storm.yaml`,
     nimbusPort: ports.nimbus,
@@ -283,7 +284,8 @@ function createZooKeeperDaemon(folder: string, ensemble: EnsembleLayout, server:
 }
 
 function createPrometheusDaemon(folder: string, { prometheus: port }: Ports): Daemon {
-  const [host, config] = ["127.0.0.1", getPrometheusYamlPath(folder)];
+  const host = "127.0.0.1";
+  const config = getPrometheusYamlPath(folder);
   return {
     id: "prometheus1",
     role: "prometheus",
@@ -308,7 +310,8 @@ export function getPrometheusYamlPath(folder: string): string {
  */
 export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSpec): number {
   if (!getTraits({ target }).sharesMachine) return -1;
-  return ports === "classic" ? 1000 : supervisors.slots <= portsPerNode / 2 ? portsPerNode / 2 : -1;
+  if (ports === "classic") return 1000;
+  return supervisors.slots <= portsPerNode / 2 ? portsPerNode / 2 : -1;
 }
 
 type StormRole = Exclude<Role, "zookeeper" | "prometheus">;

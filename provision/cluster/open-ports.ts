@@ -52,7 +52,8 @@ function describeFirewallPorts({ daemons }: ClusterLayout): Text {
 
 function describeAllowed({ spec: { name, allow } }: ClusterLayout): Text {
   const entries = allow.map(formatAllowEntry);
-  const [open, more] = [`storm-lab open --cluster ${name}`, `storm-lab allow ADDRESS --cluster ${name}`];
+  const open = `storm-lab open --cluster ${name}`;
+  const more = `storm-lab allow ADDRESS --cluster ${name}`;
   return {
     en:
       `storm-lab's ports accept only: ${["the cluster's hosts", ...entries].join(", ")}. Your commands use SSH.\n` +

@@ -104,7 +104,8 @@ export async function requireJava({ runtime }: ProvisionContext): Promise<void> 
 
 async function preflightError(finding: Finding, others: number, file: string): Promise<StormLabError> {
   const { localizeFinding } = await loadChecks();
-  const [en, zh] = [localizeFinding(finding, "en"), localizeFinding(finding, "zh")];
+  const en = localizeFinding(finding, "en");
+  const zh = localizeFinding(finding, "zh");
   const toText = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
   const { en: fix, zh: fixZh } = toText("fix");
   const seeAll = `storm-lab doctor ${quoteTypedArg(file)}`;

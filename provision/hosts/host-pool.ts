@@ -175,7 +175,8 @@ function getHostKey({ name, target, hosts, home }: ClusterSpec, number: number):
 }
 
 async function openHost(spec: ClusterSpec, number: number, access: HostAccess): Promise<Host> {
-  const [name, { home }] = [`node${number}`, spec];
+  const name = `node${number}`;
+  const { home } = spec;
   if (getTraits(spec).createsMachines)
     return (await loadContainers()).reachContainer({ ...access, cluster: spec.name, home }, name);
   return (await import("./ssh/ssh-host.ts")).openSshHost({ ...access, ...getNodeSshEntry(spec, number), name, home });

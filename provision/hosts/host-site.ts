@@ -131,7 +131,8 @@ export class HostSite implements Site {
   }
 
   async setFaults(faults: readonly NetworkFault[]): Promise<ReadonlySet<string>> {
-    const [context, layout] = [this.#context, this.#layout];
+    const context = this.#context;
+    const layout = this.#layout;
     const all = [...faults, ...(await readNetworkFaults(context, layout))];
     const isCut = this.hasFirewalls && all.some(({ kind }) => kind === "partition");
     const cut = isCut ? await applyFirewallRules(context, toInternalLayout(layout), faults) : new Set<string>();

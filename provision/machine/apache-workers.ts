@@ -22,7 +22,8 @@ export async function findApacheWorkers(runtime: Runtime, localDir: string): Pro
   for (const [pid, argv] of platform === "darwin" ? splitBsdCommands() : await readProc(runtime)) {
     if (!argv.includes(`-D${workerFolderProperty}=${localDir}`)) continue;
     const getProperty = (key: string) => argv.find((arg) => arg.startsWith(`-D${key}=`))?.slice(key.length + 3) ?? "";
-    const [workerId, identity] = [getProperty("worker.id"), processes.getIdentity(pid)];
+    const workerId = getProperty("worker.id");
+    const identity = processes.getIdentity(pid);
     if (workerId === "" || identity === null || (found.has(workerId) && argv.includes(logWriter))) continue;
     found.set(workerId, {
       workerId,

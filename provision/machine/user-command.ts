@@ -88,7 +88,8 @@ export async function removeUserCommand(fs: FileSystem, environment: ShellEnviro
     const rest = lines.filter((line) => !line.trimEnd().endsWith(lineMark)).join("");
     if (rest === before) continue;
     // The file may be a link into a repository of settings. That link stays.
-    const [target, folder] = [await fs.realPath(file), await fs.realPath(dirname(file))];
+    const target = await fs.realPath(file);
+    const folder = await fs.realPath(dirname(file));
     if (rest === "" && dirname(target ?? file) === folder) await fs.remove(file);
     else await writeAtomically(fs, target ?? file, Buffer.from(rest, "latin1"), (await fs.stat(target ?? file))?.mode);
     changed.push(file);

@@ -52,7 +52,8 @@ export async function adoptCluster(
 ): Promise<readonly SshHostSpec[] | null> {
   if (!getTraits(spec).isShared) return null;
   const former = await readFormerSpecs(context, spec.name);
-  const [last, knownEngine] = [former.at(-1), await readDeployedEngine(context, spec.name)];
+  const last = former.at(-1);
+  const knownEngine = await readDeployedEngine(context, spec.name);
   // The cluster of this name is somewhere else, and `refuseMove` will say so.
   if (knownEngine !== null && (last === undefined || !getTraits(last).isShared || last.home !== spec.home)) return null;
   const members = await findMembers(context, spec, allowsLostHosts);

@@ -126,7 +126,8 @@ export function useDefaultScheduler(
 ): Promise<UpResult> {
   const edit = ({ text }: ClusterFile) => editClusterFile(text, schedulerKey, defaultScheduler);
   return withClusterLock(context, name, async () => {
-    const [running, own] = [await readRunningFile(context, name), await readEditableFile(context, name)];
+    const running = await readRunningFile(context, name);
+    const own = await readEditableFile(context, name);
     const result = await converge(context, name, { ...running, text: edit(running) }, { mayRestart: true }, callbacks);
     if (own.source !== null) await context.runtime.fs.writeFile(own.source, Buffer.from(edit(own)));
     return result;

@@ -92,7 +92,8 @@ function refuseOrder(last: ClusterSpec, spec: ClusterSpec): void {
 type Deployment = Pick<ClusterSpec, "target" | "home" | "engine">;
 
 function targetChangedError(spec: ClusterSpec, before: Deployment): StormLabError {
-  const [there, here] = [describeDeployment(before), describeDeployment(spec)];
+  const there = describeDeployment(before);
+  const here = describeDeployment(spec);
   return moveRefusedError(
     {
       en: `the cluster ${spec.name} is at ${there}, and cannot move to ${here}`,

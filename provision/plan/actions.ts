@@ -135,7 +135,8 @@ export function describeAction(action: Action): Text {
     case "install":
       return { en: `put storm-lab at ${action.path}`, zh: `把 storm-lab 放到 ${action.path}` };
     case "put": {
-      const [title, { home }] = [formatSoftwareTitle(action.software), action.software];
+      const title = formatSoftwareTitle(action.software);
+      const { home } = action.software;
       return { en: `put ${title} at ${home}`, zh: `把 ${title} 放到 ${home}` };
     }
     case "service":

@@ -53,7 +53,8 @@ export class LocalSite implements Site {
   }
 
   async planUp(clusterFile: string, { upgrade = false }: PlanUpOptions = {}): Promise<PreparedUp> {
-    const [layout, { runtime, program }] = [this.#layout, this.#context];
+    const layout = this.#layout;
+    const { runtime, program } = this.#context;
     await refuseOtherComputer(this.#context, layout);
     const files = buildClusterFiles(layout, clusterFile, program);
     const folders = listClusterFolders(layout);
@@ -104,7 +105,8 @@ export class LocalSite implements Site {
   }
 
   async #applyUp(plan: Plan, { onStep, interrupted, retain }: ApplyUpOptions): Promise<void> {
-    const [layout, { runtime }] = [this.#layout, this.#context];
+    const layout = this.#layout;
+    const { runtime } = this.#context;
     const stops = new Set(plan.actions.flatMap((action) => (action.kind === "stop" ? [action.process.id] : [])));
     const starts = plan.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
     // A daemon that is to be restarted may use its own ports.

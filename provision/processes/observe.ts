@@ -57,10 +57,8 @@ async function findStuckDaemons(runtime: Runtime, { daemons }: ClusterLayout): P
 
 /** Returns what runs from this folder, whatever the cluster's file says now. */
 export async function observeProcesses(runtime: Runtime, folder: string) {
-  const [running, workers] = [
-    await findRunningDaemons(runtime, folder),
-    await findWorkersBySupervisor(runtime, folder),
-  ];
+  const running = await findRunningDaemons(runtime, folder);
+  const workers = await findWorkersBySupervisor(runtime, folder);
   return { running, workers };
 }
 

@@ -23,7 +23,8 @@ export async function findStaleListeners(runtime: Runtime, daemons: readonly Dae
   const tables = await Promise.all(["tcp", "tcp6"].map((name) => readTextIfExists(runtime.fs, `/proc/net/${name}`)));
   const stale = new Map<string, StaleListener>();
   for (const [, hexAddress = "", hexPort = ""] of tables.join("\n").matchAll(listenerLine)) {
-    const [address, port] = [Buffer.from(hexAddress, "hex").reverse().join("."), Number.parseInt(hexPort, 16)];
+    const address = Buffer.from(hexAddress, "hex").reverse().join(".");
+    const port = Number.parseInt(hexPort, 16);
     const daemon = exposed.find(({ ports }) => ports.some((planned) => planned.port === port));
     if (daemon !== undefined && (await isStale(runtime, daemon, address)))
       stale.set(daemon.id, { id: daemon.id, address, port });

@@ -87,7 +87,8 @@ function findCommand(argv: readonly string[], table: readonly CommandSpec[]) {
     const next = findNextOperand(argv, name + 1, listOptions(spec));
     const sub = spec.subcommands.find((each) => each.name === argv[next]);
     if (sub === undefined) break;
-    [name, spec] = [next, sub];
+    name = next;
+    spec = sub;
   }
   return { name, spec };
 }

@@ -40,7 +40,8 @@ export async function resolveCommand(
   }
   const text = new TextDecoder().decode(await fs.readFile(path));
   const own = programs[extname(path)];
-  const args = program.length > 0 ? program : own === undefined ? parseShebang(text) : [own];
+  let args = program;
+  if (program.length === 0) args = own === undefined ? parseShebang(text) : [own];
   if (args.length === 0) throw noProgramError(file, false);
   return { argv: [...args, basename(path)], folder: dirname(path), role: detectRole(text) };
 }

@@ -176,7 +176,8 @@ async function queryServer(runtime: Runtime, host: { host: string; port: number 
 function classifyError(error: unknown): ServerResponse["state"] {
   const cause = error instanceof Error ? error.cause : null;
   if (!(cause instanceof NetError)) return "silent";
-  return cause.code === "ECONNRESET" ? "closed" : cause.code === "ETIMEDOUT" ? "silent" : "absent";
+  if (cause.code === "ECONNRESET") return "closed";
+  return cause.code === "ETIMEDOUT" ? "silent" : "absent";
 }
 
 /** A folder of ZooKeeper's holds a few files, or some thousand if they are never purged. */

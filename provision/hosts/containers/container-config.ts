@@ -118,7 +118,8 @@ export function listConfigDifferences(
   desired: DesiredContainer,
   { Config, HostConfig, NetworkSettings }: ContainerFacts,
 ): Text[] {
-  const [config, java] = [buildHostConfig(desired), Config.Labels[javaLabel]];
+  const config = buildHostConfig(desired);
+  const java = Config.Labels[javaLabel];
   const compared: readonly [what: Text, is: string | number | boolean, shall: string | number | boolean][] = [
     [{ en: "ports", zh: "端口" }, formatPortBindings(HostConfig), formatPortBindings(config)],
     [{ en: "memory", zh: "内存" }, HostConfig.Memory ?? 0, config.Memory ?? 0],

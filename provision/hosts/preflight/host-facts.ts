@@ -82,7 +82,9 @@ export function inspectHosts(
 
 function estimateNeeds({ spec }: ClusterLayout, daemons: readonly Daemon[]): Footprint {
   const count = (targetRole: Daemon["role"]) => daemons.filter(({ role }) => role === targetRole).length;
-  const [zookeeper, nimbus, supervisor] = [count("zookeeper"), count("nimbus"), count("supervisor")];
+  const zookeeper = count("zookeeper");
+  const nimbus = count("nimbus");
+  const supervisor = count("supervisor");
   const counts = { zookeeper, nimbus, supervisor, drpc: count("drpc"), ui: count("ui") };
   return estimateFootprint(counts, spec.supervisors.slots, spec);
 }

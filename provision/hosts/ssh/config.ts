@@ -90,7 +90,9 @@ function matchApplies(
 ): boolean {
   const criterion = keyword.toLowerCase();
   if (criterion === "all") return true;
-  const name = criterion === "host" ? hostName : criterion === "originalhost" ? host : null;
+  let name: string | null = null;
+  if (criterion === "host") name = hostName;
+  else if (criterion === "originalhost") name = host;
   return name !== null && more.length === 0 && matchesPatterns(name, patterns.split(","));
 }
 

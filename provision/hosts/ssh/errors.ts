@@ -123,7 +123,8 @@ export function loginRefusedError(target: Target, tried: readonly Text[], accept
 }
 
 export function hostKeyChangedError(target: Target, shown: HostKey, known: KnownHost): StormLabError {
-  const [now, before] = [computeFingerprint(shown), computeFingerprint(known.key)];
+  const now = computeFingerprint(shown);
+  const before = computeFingerprint(known.key);
   const name = formatKnownHostName(target.keyName, target.keyPort);
   const file = known.location.slice(0, known.location.lastIndexOf(":"));
   return new StormLabError({

@@ -82,7 +82,8 @@ export async function runGrade(
       },
       onSolution: (input) => printText(context, `${context.stdout.style("dim", t("solution", { input }))}\n`),
       onGrade: (lab, grade, { done, all }) => {
-        const [{ total, max }, status] = [getPoints(lab, grade), getStatus(grade)];
+        const { total, max } = getPoints(lab, grade);
+        const status = getStatus(grade);
         const position = `${String(done).padStart(String(all).length)}/${all}`;
         const cells = [
           padEnd(escapeControls(grade.student), 16),

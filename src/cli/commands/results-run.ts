@@ -113,7 +113,8 @@ export async function watchResults(
 
 /** Lines that have scrolled off the screen cannot be replaced. So each task gets as many lines as fit. */
 function fitScreen({ stdout }: CommandContext, render: (linesMax: number) => string[]): string[] {
-  const [rows, columns] = [Math.max(2, stdout.rows - 1), Math.max(1, stdout.columns - 1)];
+  const rows = Math.max(2, stdout.rows - 1);
+  const columns = Math.max(1, stdout.columns - 1);
   // Only notes and titles begin at the margin.
   const fit = (line: string) =>
     line.startsWith(" ") || displayWidth(line) <= columns ? [truncateLine(line, columns)] : wrapText(line, columns);

@@ -231,7 +231,8 @@ async function findClientConfFile(
   );
   if (named === null && storms !== undefined) return storms;
   const clusters = join(getLabHome(), "clusters");
-  const names = named !== null ? [named] : existsSync(clusters) ? readdirSync(clusters) : [];
+  const listClusters = () => (existsSync(clusters) ? readdirSync(clusters) : []);
+  const names = named === null ? listClusters() : [named];
   const [only, ...others] = names.map(getClientYamlPath).filter(existsSync);
   if (only !== undefined && others.length === 0) return only;
   if (named === null && (only === undefined || conf.some((arg) => hostKeys.test(arg)))) return null;

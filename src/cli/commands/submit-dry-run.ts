@@ -32,7 +32,8 @@ function toRow({ id, kind, parallelismHint, inputs, shell }: ComponentSpec): str
 
 function formatInput({ componentId, streamId, grouping }: InputSpec): string {
   const stream = streamId === "default" ? "" : `.${streamId}`;
-  const more =
-    "fields" in grouping ? ` ${grouping.fields.join(", ")}` : "className" in grouping ? ` ${grouping.className}` : "";
+  let more = "";
+  if ("fields" in grouping) more = ` ${grouping.fields.join(", ")}`;
+  else if ("className" in grouping) more = ` ${grouping.className}`;
   return `${componentId}${stream} by ${grouping.type}${more}`;
 }

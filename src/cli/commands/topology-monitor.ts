@@ -60,7 +60,9 @@ export const monitorCommand = defineCommand({
           ["topology", "component", "parallelism", "stream", "time-diff ms", watch, "throughput (Kt/s)"].join("\t"),
         );
       const startMs = performance.now();
-      let [lastMs, nowMs, last] = [startMs, startMs, 0];
+      let lastMs = startMs;
+      let nowMs = startMs;
+      let last = 0;
       for (let nextMs = startMs; !context.interrupted.aborted; ) {
         const own = (await fetchExecutors()).filter(({ component_id }) => component_id === component);
         if (own.length === 0) throw unknownComponentError(name, component);

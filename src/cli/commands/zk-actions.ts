@@ -155,7 +155,8 @@ async function create({ context, client, input, path }: ZkCallContext<"create">)
     });
   }
   const numbered = sequential ? "persistentSequential" : "persistent";
-  const mode = container ? "container" : ttl === undefined ? numbered : (`${numbered}WithTtl` as const);
+  const plainMode = ttl === undefined ? numbered : (`${numbered}WithTtl` as const);
+  const mode = container ? "container" : plainMode;
   if (parents) await createParents(client, path);
   const ttlMs = ttl === undefined ? {} : { ttlMs: ttl };
   const made = await client.create(path, parseData(input), { mode, ...ttlMs });

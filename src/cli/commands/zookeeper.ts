@@ -60,12 +60,10 @@ function printStarted(
   { clientPort, adminPort, server }: RunningServer,
 ): void {
   const t = getCommandTranslator(context);
-  const message =
-    clientPort === null
-      ? t("servesNobody")
-      : server.role === null
-        ? t("looksForEnsemble", { id: server.serverId, port: clientPort })
-        : t("serves", { port: clientPort });
+  let message: string;
+  if (clientPort === null) message = t("servesNobody");
+  else if (server.role === null) message = t("looksForEnsemble", { id: server.serverId, port: clientPort });
+  else message = t("serves", { port: clientPort });
   printResult(
     context,
     { clientPort, adminPort, serverId: server.serverId, pid: runtime.processes.pid },

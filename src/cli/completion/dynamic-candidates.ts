@@ -65,7 +65,8 @@ async function fetchTopologyNames(argv: readonly string[], context: CommandConte
 function findClusterName(argv: readonly string[]): string | null {
   const named = findFlagValue("--cluster", argv) ?? process.env.STORM_LAB_CLUSTER ?? "";
   const names = listDirectory(getClustersFolder());
-  return named !== "" ? named : names.length === 1 ? (names[0] ?? null) : null;
+  if (named !== "") return named;
+  return names.length === 1 ? (names[0] ?? null) : null;
 }
 
 function findFlagValue(flag: string, argv: readonly string[]): string | undefined {

@@ -33,7 +33,9 @@ export async function runServe(
     findDefaultAddress,
     signal: context.interrupted,
     onOpen: ({ joinCodes, port, isAlone, hasMoved }) => {
-      const warning = isAlone ? t("alone") : hasMoved ? t("moved") : null;
+      let warning: string | null = null;
+      if (isAlone) warning = t("alone");
+      else if (hasMoved) warning = t("moved");
       const event = {
         v: 1,
         type: "class-open",

@@ -70,7 +70,8 @@ async function create(
   provisionContext: ProvisionContext,
   given: Partial<Answers>,
 ) {
-  const [file, names] = [input.options.file, await listClusterNames(provisionContext)];
+  const file = input.options.file;
+  const names = await listClusterNames(provisionContext);
   const presetAnswers = mergeAnswers(newDraft.start, given);
   await parseClusterFile(newDraft.toFileText(presetAnswers), null);
   const writes = presetAnswers.ending !== "print";
@@ -96,7 +97,8 @@ async function edit(
   provisionContext: ProvisionContext,
   given: Partial<Answers>,
 ) {
-  const [file, names] = [input.options.file, await listClusterNames(provisionContext)];
+  const file = input.options.file;
+  const names = await listClusterNames(provisionContext);
   const { text, spec } = await readForEditing(provisionContext, file);
   const draft = createDraft(text, spec, file);
   if (!(await canEditInPlace(draft))) throw cannotEditError(file);
@@ -178,7 +180,8 @@ function printSaved(
   const folder = dirname(getClusterFilePath(provisionContext, name));
   const { sharesMachine } = getTraits({ target });
   const extension = sharesMachine ? scriptExtension : ".sh";
-  const [startAll, stopAll] = [`${folder}/start-all${extension}`, `${folder}/stop-all${extension}`];
+  const startAll = `${folder}/start-all${extension}`;
+  const stopAll = `${folder}/stop-all${extension}`;
   const t = getWizardTranslator(context.globals.language, context.globals.ascii);
   const written = (isThere ? [file] : [file, startAll, stopAll]).map((path) => `${t("wrote", { file: path })}\n`);
   // Hosts need `up` first, since it brings them the program and their own scripts.

@@ -94,7 +94,8 @@ function printDevEvent(context: CommandContext, event: DevEvent): void {
   const { stdout, globals } = context;
   const t = getDevTranslator(context);
   if (event.type === "runEnded") {
-    const key = event.signal !== null ? "signalled" : event.hasFailed ? "failed" : "ended";
+    const exitKey = event.hasFailed ? "failed" : "ended";
+    const key = event.signal === null ? exitKey : "signalled";
     printNote(context, stdout.style(key === "ended" ? "green" : "red", t(key, { signal: event.signal ?? "" })));
   } else if (event.changed.length > 0) {
     const names = event.changed.map((path) => escapeControls(relative(".", path)));

@@ -29,7 +29,8 @@ export async function runDoctorMultilang(
   const localized = findings.map((finding) => localizeFinding(finding, globals.language));
   if (globals.output === "text") {
     const t = createTranslator(doctorMessages, globals.language);
-    const [first, more] = [emitted.slice(0, shownMax), emitted.length > shownMax ? " …" : ""];
+    const first = emitted.slice(0, shownMax);
+    const more = emitted.length > shownMax ? " …" : "";
     const tuples = first.length === 0 ? "" : `, ${first.map((values) => JSON.stringify(values)).join(" ")}${more}`;
     if (findings.every(({ severity }) => severity === "warning"))
       stdout.write(`${escapeControls(t("talked", { role, count: emitted.length, tuples }))}\n`);

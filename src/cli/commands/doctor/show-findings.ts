@@ -32,7 +32,8 @@ export function showFindings(
   const explained = new Set<string>();
   for (const { code, severity, what, why, where, fix } of localized) {
     const isError = severity === "error";
-    const mark = globals.ascii ? (isError ? "x" : "!") : isError ? "✗" : "⚠";
+    const marks = globals.ascii ? { error: "x", warning: "!" } : { error: "✗", warning: "⚠" };
+    const mark = isError ? marks.error : marks.warning;
     stdout.write(`${stdout.style(isError ? "red" : "yellow", mark)} ${code} ${formatText(what)}\n`);
     const lines = [
       [t("why"), why],

@@ -36,7 +36,8 @@ export async function runList(labContext: LabContext): Promise<void> {
       const { title } = (await loadLabTexts(labContext, lab))[context.globals.language];
       const { isFinished, number, progress } = createSession(labContext, lab);
       const steps = lab.steps.length;
-      const state = isFinished ? "finished" : progress === null ? "new" : "working";
+      let state: "new" | "working" | "finished" = progress === null ? "new" : "working";
+      if (isFinished) state = "finished";
       return { lab, title, step: number, steps, state };
     }),
   );

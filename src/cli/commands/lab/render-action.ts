@@ -21,7 +21,8 @@ export function renderAction(action: Action, t: Translate<LabMessageKey>, langua
 /** Shows the removed lines, then the new ones. */
 function renderChange({ from, to }: EditAction): string[] {
   const splitLines = (text: string) => text.split("\n").filter((line) => line.trim() !== "");
-  const [before, after] = [splitLines(from), splitLines(to)];
+  const before = splitLines(from);
+  const after = splitLines(to);
   const gone = before.filter((line) => !after.includes(line)).map((line) => `- ${line.trim()}`);
   return [...gone, ...after.filter((line) => !before.includes(line)).map((line) => `+ ${line.trim()}`)];
 }

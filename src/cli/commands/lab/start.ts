@@ -33,7 +33,8 @@ export async function runStart(
   },
 ): Promise<void> {
   const { context, t } = labContext;
-  const [wanted, language] = [await resolveLab(labContext, input.args.lab), input.options.in];
+  const wanted = await resolveLab(labContext, input.args.lab);
+  const language = input.options.in;
   const lab =
     language === undefined ? createSession(labContext, wanted).lab : selectLabVariant(labContext, wanted, language);
   const session = new LabSession(labContext.runtime, lab, labContext.file, () => openCluster(labContext, lab));

@@ -3,6 +3,7 @@
 import { labReadings } from "../../../../labs/lab-table.ts";
 import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { basename, join } from "../../../platform/base/paths.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { type Evidence, getLabFolderName, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
 import { getCommandTranslator, warn } from "../texts.ts";
 import {
@@ -148,12 +149,7 @@ function invalidAnswerError(answer: string, { step }: LabSession): StormLabError
   const choices = (step.choices ?? []).join(", ");
   return new StormLabError({
     code: "SL-LAB-ANSWER",
-    what:
-      choices === ""
-        ? { en: "this step asks for no prediction", zh: "这一步不需要预测" }
-        : answer === ""
-          ? { en: "this step asks for your prediction", zh: "这一步需要你的预测" }
-          : { en: `"${answer}" is not one of the answers ${choices}`, zh: `“${answer}”不是可选的答案 ${choices} 之一` },
+    what: describeInvalidAnswer(answer, choices),
     why:
       choices === ""
         ? { en: "only some steps of a lab ask for one", zh: "实验里只有部分步骤需要预测" }
@@ -170,4 +166,10 @@ function invalidAnswerError(answer: string, { step }: LabSession): StormLabError
           ),
     exitCode: exitCodes.usage,
   });
+}
+
+function describeInvalidAnswer(answer: string, choices: string): Text {
+  if (choices === "") return { en: "this step asks for no prediction", zh: "这一步不需要预测" };
+  if (answer === "") return { en: "this step asks for your prediction", zh: "这一步需要你的预测" };
+  return { en: `"${answer}" is not one of the answers ${choices}`, zh: `“${answer}”不是可选的答案 ${choices} 之一` };
 }

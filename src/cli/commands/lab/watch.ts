@@ -120,7 +120,8 @@ function createFooter(page: Page) {
     shown = "";
   };
   const show = (evidence: Evidence, foot = "") => {
-    const [drawn, sentence] = [renderDiagram(page.context, evidence), `${renderEvidenceStatus(page, evidence)}${foot}`];
+    const drawn = renderDiagram(page.context, evidence);
+    const sentence = `${renderEvidenceStatus(page, evidence)}${foot}`;
     // Lines that wrap, or that have left the screen, cannot be taken away again.
     const fits = stdout.columns > diagramColumns && `${drawn}${sentence}`.split("\n").length <= stdout.rows;
     if (!fits && drawn !== diagram) print(drawn);
