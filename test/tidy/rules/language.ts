@@ -62,6 +62,22 @@ export const languageRules: readonly Rule[] = [
     good: [["src/platform/base/a.ts", "let a = 1;\nexport const getA = () => a;"]],
   },
   {
+    name: "gives each value a declaration or an assignment of its own",
+    check: (file) =>
+      findMatchingNodes(file, isPacking, "a list that is made only to be taken apart; write a line for each value"),
+    bad: [
+      ["src/platform/base/a.ts", "const [a, b] = [x, y];"],
+      ["src/platform/base/a.ts", "let [a, b] = [x, y] as number[];"],
+      ["src/platform/base/a.ts", "[this.a, this.b] = [a, b];"],
+      ["src/platform/base/a.ts", "[a, b] = [b, c];"],
+    ],
+    good: [
+      ["src/platform/base/a.ts", "const [a, b] = await Promise.all([x, y]);"],
+      ["src/platform/base/a.ts", "const [program, ...args] = [...prefix, x];"],
+      ["src/platform/base/a.ts", "[heap[i], heap[j]] = [heap[j] as Item, heap[i] as Item];"],
+    ],
+  },
+  {
     name: "has no default export",
     check: (file) => (mayExportDefault.some((pattern) => pattern.test(file.path)) ? [] : findDefaultExports(file)),
     bad: [
@@ -172,4 +188,25 @@ export function findMatchingLines(text: string, pattern: RegExp, message: string
     const match = pattern.exec(line);
     return match === null ? [] : [`line ${index + 1}: ${match[0]}; ${message}`];
   });
+}
+
+/** A swap packs nothing, and neither does a list with a spread, whose length is not known. */
+function isPacking(node: ts.Node): boolean {
+  if (ts.isVariableDeclaration(node))
+    return ts.isArrayBindingPattern(node.name) && listItems(node.initializer) !== null;
+  if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.EqualsToken) return false;
+  const targets = listItems(node.left);
+  const values = listItems(node.right);
+  return targets !== null && values !== null && targets.join() !== values.toReversed().join();
+}
+
+/** Returns the source of each item. Null: this is no array literal, or it has a spread. */
+function listItems(expression: ts.Expression | undefined): string[] | null {
+  const list = expression && withoutCast(expression);
+  if (list === undefined || !ts.isArrayLiteralExpression(list) || list.elements.some(ts.isSpreadElement)) return null;
+  return list.elements.map((item) => withoutCast(item).getText());
+}
+
+function withoutCast(expression: ts.Expression): ts.Expression {
+  return ts.isAsExpression(expression) ? expression.expression : expression;
 }
