@@ -3,7 +3,7 @@ import type { CauseId } from "../texts/cause-texts.ts";
 
 /**
  * `fails`: Apache's program does not start. `no-clients`: it runs, but opens no port for clients. `depends`: the file alone does not tell
- * whether it starts. `mistake`: it starts, but probably does not do what the author meant.
+ * whether it starts. `mistake`: it starts, but probably does not do what the user meant.
  */
 export type Effect = "fails" | "no-clients" | "depends" | "mistake";
 
