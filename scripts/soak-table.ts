@@ -177,7 +177,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_EVERY_STEP: "1" },
   },
   "second-day": {
-    what: "a stateful and a Java word count on three hosts: stop-all and start-all, reboots, new addresses, full disks, pauses",
+    what: "two word counts on hosts and in containers: reboots, new addresses, full disks, pauses, a restarted engine, an empty node1",
     kind: "hosts",
     tests: "hosts/second-day",
     measure: "seeds 1 to 3, pauses of 180 seconds",

@@ -1,12 +1,16 @@
 /** What happens to three virtual machines on their second day. Each outage ends with what their owner would do. */
+
 import assert from "node:assert/strict";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { ProcessRow } from "../../../provision/index.ts";
-import { createRealRuntime, pause } from "../../../src/runtime/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
+import { pause } from "../../../src/runtime/index.ts";
 import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
 import { hostsHome, type NamedHosts, startStormLab } from "../control-machine.ts";
 import { startAtHome } from "../home-override.ts";
 import type { SshHostMachine } from "../ssh-hosts.ts";
+import { type Machines, repairEmptyNode1, timers } from "./machines.ts";
 
 /** Gives each host a small disk for storm-lab's folder, which keeps its files when the host is switched off. */
 export const smallDisks = {
@@ -15,20 +19,23 @@ export const smallDisks = {
 mkdir -p ${hostsHome} && flock /opt/disk true && mount -o loop /opt/disk ${hostsHome}`,
 };
 
-export const { clock, timers } = createRealRuntime({
-  name: "test",
-  self: { command: [process.execPath] },
-  level: "error",
-});
+export const outageNames = [
+  "stop-all and start-all",
+  "a reboot",
+  "a new address",
+  "a full disk",
+  "a pause",
+  "an empty node1",
+] as const;
+type OutageName = (typeof outageNames)[number];
 
-export const outageNames = ["stop-all and start-all", "a reboot", "a new address", "a full disk", "a pause"] as const;
-export type OutageName = (typeof outageNames)[number];
-
-export class Outages {
+export class Outages implements Machines<OutageName> {
+  readonly shared: string;
   readonly #lab: NamedHosts;
   readonly #pauseMs: number;
 
   constructor(lab: NamedHosts, pauseMs: number) {
+    this.shared = lab.shared;
     this.#lab = lab;
     this.#pauseMs = pauseMs;
   }
@@ -37,8 +44,12 @@ export class Outages {
     return waitForOutput(startStormLab(this.#lab, ...args), timeouts.largeCluster);
   }
 
-  /** Returns what the caller must check once tuples flow again. */
-  async cause(name: OutageName, host: SshHostMachine): Promise<() => Promise<void>> {
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#lab[Symbol.asyncDispose]();
+  }
+
+  async cause(name: OutageName, index: number): Promise<() => Promise<void>> {
+    const host = must(this.#lab.hosts[name === "an empty node1" ? 0 : index], "a host");
     const before = await this.#listWorkers();
     const assertSame = (read: (row: ProcessRow) => string) => async () =>
       assert.deepEqual((await this.#listWorkers()).map(read).sort(), before.map(read).sort(), `workers after ${name}`);
@@ -53,6 +64,12 @@ export class Outages {
         await host.powerOff();
         await host.powerOn();
         await this.run("up", "--yes");
+        break;
+      case "an empty node1":
+        await host.powerOff();
+        await rm(join(host.disk, "opt", "disk"));
+        await host.powerOn();
+        await repairEmptyNode1((...args) => startStormLab(this.#lab, ...args));
         break;
       case "a new address":
         host.changeAddress();
