@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { defaultSpec } from "../../../provision/index.ts";
+import { defaultSpec, type ProcessRow } from "../../../provision/index.ts";
 import { fetchZooKeeperJars } from "../../../scripts/interop/apache-zookeeper-jars.ts";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-lab.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
@@ -54,6 +54,19 @@ describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
 
   it("take over a cluster of storm-lab, with its topologies in both languages", async () => {
     assert.match(await run("migrate", "apache-storm", "--yes", "-w", "1"), /✓ submit java-words again\n/);
+    assert.match(await run("up", "--yes"), /nothing to do\n/);
+  });
+
+  it("start again when they have died", async () => {
+    const getPid = async () =>
+      (JSON.parse(await run("ps", "-o", "json")) as ProcessRow[]).find(({ id }) => id === "supervisor1")?.pid ?? null;
+    const old = await getPid();
+    await run("ssh", "node2", `kill -9 ${old}`);
+    await eventually(
+      async () => ![null, old].includes(await getPid()) || undefined,
+      timeouts.job,
+      "another supervisor",
+    );
     assert.match(await run("up", "--yes"), /nothing to do\n/);
   });
 
