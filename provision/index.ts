@@ -154,6 +154,7 @@ export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
 export { opensPorts } from "./access/opening.ts";
 export type { AllowChange } from "./cluster/allow-list.ts";
 export { getHostName } from "./cluster/node-part.ts";
+export { javaFrame } from "./machine/exit-reason.ts";
 export { listLaxHosts } from "./operations/change-allow-list.ts";
 export { findCodeCopies, forgetTopology, restoreCode } from "./operations/restore-code.ts";
-export { findLostCode } from "./processes/lost-code.ts";
+export { findLostCode, lostCodeError } from "./processes/lost-code.ts";

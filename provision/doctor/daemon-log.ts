@@ -2,13 +2,14 @@
  * Finds in the logs of daemons why they ended, and which workers have exited. It knows the lines of storm-lab and of Apache. This code is
  * pure.
  */
+
 import { splitLines } from "../../src/platform/base/index.ts";
 import { type ServiceName, serviceNames } from "../../src/runtime/index.ts";
 import { readJavaException } from "../../src/storm/java/java-exception.ts";
+import { javaFrame } from "../index.ts";
 
 /** An error that has ended the process is in the last lines of the log. Java's stack frames do not count. */
 const lastLines = 10;
-const javaFrame = /^\s+(?:at |\.\.\. \d+ )/;
 /** Error lines of storm-lab's daemons, Apache Storm's, ZooKeeper's, and Java itself. */
 const errorLine = /(?:^[✗x] |\[ERROR\] | - ERROR +\[[^\]]*\] - |^Error: |^# (?=There is insufficient memory))(.*)/;
 

@@ -10,8 +10,11 @@ import { readLocalJavaFacts } from "../../src/tools/index.ts";
 import {
   type ClusterLayout,
   type ClusterSpec,
+  createSite,
+  findLostCode,
   getTraits,
   listSteps,
+  lostCodeError,
   type Preflight,
   type PreparedUp,
   type ProvisionContext,
@@ -74,6 +77,8 @@ async function throwWithCause(
   error: unknown,
 ): Promise<never> {
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
+  const lostCode = await findLostCode(context.runtime, layout, createSite(context, layout));
+  if (lostCode.length > 0) throw lostCodeError(layout.spec.name, lostCode);
   const { examineHosts } = await loadChecks();
   const { findRefusedHosts } = await import("./refused-host.ts");
   const { findings, lost } = await examineHosts(context, layout);

@@ -3,12 +3,20 @@
 import { type Text, verbatim } from "../../src/platform/i18n/index.ts";
 import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 
+/** A line of a Java stack trace. The exception before it says more. */
+export const javaFrame = /^\s+(?:at |\.\.\. \d+ )/;
+
 /** Reads why a daemon has ended. An error of storm-lab is taken apart; other output gives its last three lines, and no hint. */
 export async function readExitReason(
   { fs }: Runtime,
   outputFile: string,
 ): Promise<{ what: string; why: Text; hint: string | null }> {
-  const lines = ((await readTextIfExists(fs, outputFile).catch(() => null)) ?? "").trim().split("\n").slice(-3);
+  const output = (await readTextIfExists(fs, outputFile).catch(() => null)) ?? "";
+  const lines = output
+    .trim()
+    .split("\n")
+    .filter((line) => !javaFrame.test(line))
+    .slice(-3);
   const [, what, why, hint] = /^\S+ (SL-.+)\n +\S+ +(.+)\n +\S+ +(.+)$/.exec(lines.join("\n")) ?? [];
   if (what !== undefined && why !== undefined && hint !== undefined) return { what, why: verbatim(why), hint };
   const guess = { en: "its configuration, its ports or its data are wrong", zh: "它的配置、端口或数据有问题" };

@@ -48,7 +48,7 @@ export function describeDaemons(layout: ClusterLayout, facts: DaemonFacts): Stat
   return [...parts, { ...processes, hints: [suggest({ en: "{0}   finds the cause", zh: "{0}   查找原因" }, doctor)] }];
 }
 
-function isServing(role: ServerRole | null): boolean {
+export function isServing(role: ServerRole | null): boolean {
   return role !== null && role !== "looking";
 }
 

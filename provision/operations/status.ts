@@ -27,7 +27,7 @@ import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { askServerRole } from "../zookeeper-ensemble/servers.ts";
 import { createSite } from "./create-site.ts";
-import { checkProcesses, type DaemonFacts, describeDaemons, type StatusPart } from "./daemon-status.ts";
+import { checkProcesses, type DaemonFacts, describeDaemons, isServing, type StatusPart } from "./daemon-status.ts";
 import { fetchMissingStates } from "./missing-states.ts";
 import { describeOtherCluster, findOtherNimbus, suggestFreePorts } from "./other-cluster.ts";
 import { findSlotNode, findSlotWorker } from "./slot-workers.ts";
@@ -87,7 +87,8 @@ export async function fetchClusterStatus(context: ProvisionContext, layout: Clus
     createSite(context, layout).list(),
     askDaemons(context, layout),
   ]);
-  const { summary, isLeaderless } = answers;
+  const { summary } = answers;
+  const hasLeader = summary?.nimbuses.some(({ isLeader }) => isLeader) === true;
   if (otherNimbus !== null) {
     const taken = { well: false, text: describeOtherCluster(otherNimbus), hints: [suggestFreePorts(layout.spec.name)] };
     return { name: layout.spec.name, well: false, parts: [checkProcesses(rows), taken], topologies: [] };
@@ -96,7 +97,10 @@ export async function fetchClusterStatus(context: ProvisionContext, layout: Clus
     (summary?.topologies ?? []).map((each) => fetchTopologyStatus(context, layout, each, rows)),
   );
   const missing = summary === null ? [] : await fetchMissingStates(context, layout, summary);
-  const lost = isLeaderless ? await findLostCode(context.runtime, layout) : [];
+  const lost =
+    hasLeader || !answers.roles.some(isServing)
+      ? []
+      : await findLostCode(context.runtime, layout, createSite(context, layout));
   const parts = [
     ...describeDaemons(layout, { rows, ...answers }),
     ...(lost.length === 0

@@ -1,8 +1,7 @@
 /** The site of a cluster whose nodes are folders and processes of this machine. */
 
 import { buildShellArgv, exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
-import { dirname } from "../../src/platform/base/paths.ts";
-import { type NetworkFault, replaceFile, type Signal } from "../../src/runtime/index.ts";
+import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import { updateFirewall } from "../access/firewall.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -28,6 +27,7 @@ import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";
 import { KeptDaemons } from "./kept-daemons.ts";
 import { listProcesses } from "./list-processes.ts";
+import { createLocalFiles } from "./local-files.ts";
 import { observe, observeProcesses } from "./observe.ts";
 import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
 import { requireFreePorts, requireNewPorts } from "./start-errors.ts";
@@ -236,15 +236,7 @@ export class LocalSite implements Site {
   }
 
   openFiles(): Promise<NodeFiles> {
-    const { fs } = this.#context.runtime;
-    return Promise.resolve({
-      has: async (path) => (await fs.stat(path)) !== null,
-      read: (path) => fs.readFile(path),
-      write: async (path, bytes) => {
-        await fs.makeDirectory(dirname(path));
-        await replaceFile(fs, path, bytes);
-      },
-    });
+    return Promise.resolve(createLocalFiles(this.#context.runtime));
   }
 
   async runOnNode({ folder }: Node, line: string | null): Promise<number> {

@@ -1,46 +1,93 @@
 /**
  * Finds topologies whose code no nimbus has, as after the loss of a disk. A nimbus leads only with the code of every topology, so then none
- * leads. Source: LeaderListenerCallback of Storm 2.8.
+ * leads. Apache's does not even start, because its check of ZooKeeper's ACLs needs each topology's conf. So the disks are read, and no
+ * nimbus is asked. Source: LeaderListenerCallback and AclEnforcement of Storm 2.8.
  */
-import { escapeControls, exitCodes, type Hint, StormLabError, suggest } from "../../src/platform/base/index.ts";
+
+import {
+  escapeControls,
+  exitCodes,
+  type Hint,
+  isStormLabError,
+  StormLabError,
+  suggest,
+} from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
 import { getZooKeeperSettings, readStormConf } from "../../src/storm/conf/index.ts";
-import type { ClusterLayout } from "../cluster/layout.ts";
-import { callEachNimbus } from "./call-nimbus.ts";
+import { type ClusterLayout, listNodesWithRole, type Node } from "../cluster/layout.ts";
+import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
+import type { Site } from "../site/site.ts";
 
 export interface LostTopology {
   readonly id: string;
   readonly name: string;
 }
 
+export interface CodeFile {
+  readonly key: string;
+  /** The paths of the blob's two files in the store of a nimbus. */
+  readonly data: string;
+  readonly meta: string;
+  /** The path of a supervisor's copy. */
+  readonly copy: string;
+}
+
+export type Disks = Pick<Site, "openFiles">;
+
 const zooKeeperTimeoutMs = 3000;
 
-/** `clientYaml`: a storm.yaml for this machine. Empty: nothing is lost, or ZooKeeper or a nimbus does not answer. */
+/** With one of these keys, the blobs are not where storm-lab puts them. */
+const blobStoreKeys = ["blobstore.dir", "nimbus.blobstore.class", "storm.local.dir"];
+
+/** `clientYaml`: a storm.yaml for this machine. Empty: nothing is lost, or ZooKeeper or the host of a nimbus does not answer. */
 export async function findLostCode(
   runtime: Runtime,
   layout: ClusterLayout,
+  disks: Disks,
   clientYaml = layout.clientYaml,
 ): Promise<LostTopology[]> {
-  return selectLostCode(runtime, layout, await listTopologies(runtime, clientYaml).catch(() => []));
+  return selectLostCode(layout, disks, await listTopologies(runtime, clientYaml).catch(() => []));
 }
 
-/** Returns those of `topologies` whose code every nimbus lacks. */
+/** Returns those of `topologies` whose code is on the disk of no nimbus. */
 export async function selectLostCode(
-  runtime: Runtime,
   layout: ClusterLayout,
+  disks: Disks,
   topologies: readonly LostTopology[],
 ): Promise<LostTopology[]> {
-  if (topologies.length === 0) return [];
-  const { stormDistFiles } = await import("../../src/storm/cluster-state/index.ts");
-  const answers = await callEachNimbus(runtime, layout, async (calls) => {
-    const missing = new Set<string>();
-    for (const { id } of topologies)
-      for (const file of Object.values(stormDistFiles))
-        if (!(await calls.isRemoteBlobExists({ blobKey: `${id}-${file}` }))) missing.add(id);
-    return missing;
+  if (topologies.length === 0 || blobStoreKeys.some((key) => key in layout.spec.storm)) return [];
+  const lost = new Set(topologies);
+  try {
+    for (const node of listNodesWithRole(layout, "nimbus")) {
+      const files = await disks.openFiles(node);
+      for (const topology of lost) {
+        const blobs = await listCodeFiles(node, topology.id);
+        const present = await Promise.all(blobs.map(({ data }) => files.has(data)));
+        if (!present.includes(false)) lost.delete(topology);
+      }
+    }
+  } catch (error) {
+    if (!isStormLabError(error)) throw error;
+    return [];
+  }
+  return [...lost];
+}
+
+/** Returns where a node has each of the topology's three blobs, or would have it. */
+export async function listCodeFiles(node: Node, topologyId: string): Promise<CodeFile[]> {
+  // Few commands need this code.
+  const { getBlobFolder, NodePaths, stormDistFiles } = await import("../../src/storm/cluster-state/index.ts");
+  const paths = new NodePaths(getLocalStateFolder(node.folder), "");
+  return Object.values(stormDistFiles).map((file) => {
+    const key = `${topologyId}-${file}`;
+    return {
+      key,
+      data: `${getBlobFolder(paths.blobs, `data_${key}`)}/data`,
+      meta: `${getBlobFolder(paths.blobs, `meta_${key}`)}/data`,
+      copy: `${paths.stormDist(topologyId)}/${file}`,
+    };
   });
-  return topologies.filter(({ id }) => answers.every((missing) => missing?.has(id) === true));
 }
 
 async function listTopologies(runtime: Runtime, clientYaml: string): Promise<LostTopology[]> {
@@ -75,8 +122,8 @@ export function lostCodeError(cluster: string, lost: readonly LostTopology[]): S
     code: "SL-DOCTOR-CODE-LOST",
     what: describeLostCode(lost),
     why: {
-      en: "nimbus has lost its disk, and ZooKeeper still knows the topologies. The daemons run",
-      zh: "nimbus 的磁盘内容丢了，而 ZooKeeper 还记得这些 topology。守护进程都在运行",
+      en: "nimbus has lost its disk, and ZooKeeper still knows the topologies",
+      zh: "nimbus 的磁盘内容丢了，而 ZooKeeper 还记得这些 topology",
     },
     hint: suggestCodeRepair(cluster),
     exitCode: exitCodes.partlyDone,

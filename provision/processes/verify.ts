@@ -4,10 +4,12 @@ import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { pause, type Runtime } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
 import { fetchServerRole, type ServerRole } from "../zookeeper-ensemble/servers.ts";
 import { fetchClusterSummary } from "./call-nimbus.ts";
-import { findLostCode, lostCodeError, selectLostCode } from "./lost-code.ts";
+import { createLocalFiles } from "./local-files.ts";
+import { type Disks, findLostCode, lostCodeError, selectLostCode } from "./lost-code.ts";
 import { findSilentDaemons } from "./silent-daemons.ts";
 import { daemonExitedError } from "./start-errors.ts";
 
@@ -42,19 +44,34 @@ export async function verifyCluster(
   for (;;) {
     checkpoint();
     const [first] = ended;
-    if (first !== undefined) throw await daemonExitedError(runtime, first);
+    if (first !== undefined) {
+      await refuseLostCode(runtime, layout);
+      throw await daemonExitedError(runtime, first);
+    }
     const missing = await findUnmetCondition(runtime, layout, isUnchanged);
     // One check can last until the cluster works, and Ctrl-C may have come meanwhile.
     checkpoint();
     if (missing === null) return;
     if (missing === leadingNimbus && runtime.clock.monotonicMs() - searchedMs >= lostCodeEveryMs) {
-      const lost = await findLostCode(runtime, layout, getClientYamlPath(layout.folder));
-      if (lost.length > 0) throw lostCodeError(layout.spec.name, lost);
+      await refuseLostCode(runtime, layout);
       searchedMs = runtime.clock.monotonicMs();
     }
     if (runtime.clock.monotonicMs() > deadlineMs) throw startTimeoutError(missing, layout, waitMs, isUnchanged);
     await pause(runtime.timers, pollMs);
   }
+}
+
+/** Throws SL-DOCTOR-CODE-LOST. */
+async function refuseLostCode(runtime: Runtime, layout: ClusterLayout): Promise<void> {
+  const disks = findNimbusDisks(runtime, layout);
+  const lost = disks === null ? [] : await findLostCode(runtime, layout, disks, getClientYamlPath(layout.folder));
+  if (lost.length > 0) throw lostCodeError(layout.spec.name, lost);
+}
+
+/** A cluster on hosts is verified on node1. Null: another host has a nimbus, too. */
+function findNimbusDisks(runtime: Runtime, { spec }: ClusterLayout): Disks | null {
+  if (!getTraits(spec).sharesMachine && spec.nimbus.count > 1) return null;
+  return { openFiles: () => Promise.resolve(createLocalFiles(runtime)) };
 }
 
 /** Says what is still missing. Null: nothing. */
@@ -79,7 +96,8 @@ async function findUnmetCondition(
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return leadingNimbus;
   // The first nimbus in the queue is called the leader while it still checks whether it has all code.
-  if ((await selectLostCode(runtime, layout, summary.topologies)).length > 0) return leadingNimbus;
+  const disks = findNimbusDisks(runtime, layout);
+  if (disks !== null && (await selectLostCode(layout, disks, summary.topologies)).length > 0) return leadingNimbus;
   const expected = layout.daemons.filter(({ role }) => role === "supervisor").length;
   const { length } = summary.supervisors;
   if (length < expected)

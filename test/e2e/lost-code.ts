@@ -8,7 +8,7 @@ import { solution } from "./local-runs.ts";
 
 /** `lab` has a cluster with one nimbus, and one supervisor on node2. */
 export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> {
-  const runFailing = async (exitCode: number, ...args: string[]) => {
+  const runExpecting = async (exitCode: number, ...args: string[]) => {
     await using command = lab.start(args);
     await command.assertExit(exitCode, timeouts.largeCluster);
     return command.stdout + command.stderr;
@@ -21,9 +21,9 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> 
   await rm(`${lab.getFolder()}/node2/storm-local/supervisor/stormdist/${goneId}/stormjar.jar`);
 
   const names = /no nimbus can lead, because none has the code of gone, kept/;
-  assert.match(await runFailing(exitCodes.partlyDone, "up"), names);
+  assert.match(await runExpecting(exitCodes.partlyDone, "up"), names);
   await lab.runUntilMatch(["status"], names);
-  const findings = await runFailing(exitCodes.preflight, "doctor");
+  const findings = await runExpecting(exitCodes.preflight, "doctor");
   assert.match(findings, /SL-DOCTOR-CODE-LOST.* kept/);
   assert.match(findings, /SL-DOCTOR-CODE-GONE.* gone/);
   assert.doesNotMatch(findings, /SL-DOCTOR-NIMBUS-LEADER/);
@@ -31,7 +31,7 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> 
   const fixed = await lab.run(["doctor", "--fix", "--yes"]);
   assert.match(fixed, /copy the code of kept from the supervisor of node2 to nimbus: done/);
   assert.match(fixed, /forget the topology gone.*: done/);
-  await lab.run(["up"]);
+  await runExpecting(exitCodes.done, "up");
   assert.deepEqual((await lab.run(["list"])).match(/^\w+(?= +ACTIVE)/gm), ["kept"]);
 
   // A supervisor without a copy gets the restored code from nimbus, and the worker runs it.

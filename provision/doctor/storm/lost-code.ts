@@ -1,6 +1,6 @@
 /** Names the topologies whose code no nimbus has, and finds out how each can be repaired. */
 import { escapeControls } from "../../../src/platform/base/index.ts";
-import { type ClusterLayout, findCodeCopies, findLostCode, type ProvisionContext } from "../../index.ts";
+import { type ClusterLayout, createSite, findCodeCopies, findLostCode, type ProvisionContext } from "../../index.ts";
 import { error, type Finding } from "../finding.ts";
 
 /** Returns the findings of one cluster. If lost code is why no nimbus leads, its findings replace the one that only says so. */
@@ -10,8 +10,9 @@ export async function withLostCode(
   findings: readonly Finding[],
 ): Promise<readonly Finding[]> {
   const others = findings.filter(({ code }) => code !== "SL-DOCTOR-NIMBUS-LEADER");
-  if (others.length === findings.length) return findings;
-  const lost = await findLostCode(context.runtime, layout);
+  if (!findings.some(({ severity }) => severity === "error")) return findings;
+  if (findings.some(({ code }) => code === "SL-DOCTOR-ZK-AWAY" || code === "SL-DOCTOR-ZK-MAJORITY")) return findings;
+  const lost = await findLostCode(context.runtime, layout, createSite(context, layout));
   if (lost.length === 0) return findings;
   const cluster = layout.spec.name;
   const fix = `storm-lab doctor --fix --cluster ${cluster}`;
