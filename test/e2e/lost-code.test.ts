@@ -1,5 +1,6 @@
 /** A nimbus that has lost its disk leads again after `doctor --fix`. */
 import assert from "node:assert/strict";
+import { rm } from "node:fs/promises";
 import { it } from "node:test";
 import { timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
@@ -11,6 +12,11 @@ it("fetches lost code from a supervisor, and forgets the topology that has no co
   await using lab = await createClusterHome();
   await lab.up("--zookeeper", "1", "--supervisors", "1");
   await assertLostCodeIsRepaired(lab);
-  await lab.runUntilMatch(["results", "kept"], /^ *\w+ +\d+$/m);
+
+  // A supervisor without a copy gets the restored code from nimbus, and its worker runs it.
+  await lab.run(["stop"]);
+  await rm(`${lab.getFolder()}/node2/storm-local/supervisor/stormdist`, { recursive: true });
+  await lab.run(["up"]);
+  await lab.runUntilMatch(["results", "kept"], /^ +\w+ +[\d,]+$/m);
   assert.match(await lab.run(["status", "--exit-code"]), /kept +ACTIVE/);
 });

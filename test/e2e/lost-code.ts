@@ -1,10 +1,13 @@
 /** Takes the disk of nimbus away while a word count runs, and repairs the cluster as its hints say. Both engines must pass. */
+
 import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
 import { exitCodes } from "../../src/platform/base/index.ts";
-import { timeouts } from "../kit/index.ts";
+import { join } from "../../src/platform/base/paths.ts";
+import { repositoryRoot, timeouts } from "../kit/index.ts";
 import type { ClusterHome } from "./cluster-processes.ts";
-import { solution } from "./local-runs.ts";
+
+export const wordCount = join(repositoryRoot, "labs", "01-five-minutes", "starter", "topology.ts");
 
 /** `lab` has a cluster with one nimbus, and one supervisor on node2. */
 export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> {
@@ -13,7 +16,7 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> 
     await command.assertExit(exitCode, timeouts.largeCluster);
     return command.stdout + command.stderr;
   };
-  for (const name of ["kept", "gone"]) await lab.run(["submit", "--name", name, "-c", "topology.workers=1", solution]);
+  for (const name of ["kept", "gone"]) await lab.run(["submit", "--name", name, "-c", "topology.workers=1", wordCount]);
   const status = await lab.runUntilMatch(["ps"], /(?:worker .* running[\s\S]*){2}/);
   const [goneId] = /gone-\d+-\d+/.exec(status) ?? [];
   await lab.run(["stop", "nimbus1"]);
@@ -33,10 +36,4 @@ export async function assertLostCodeIsRepaired(lab: ClusterHome): Promise<void> 
   assert.match(fixed, /forget the topology gone.*: done/);
   await runExpecting(exitCodes.done, "up");
   assert.deepEqual((await lab.run(["list"])).match(/^\w+(?= +ACTIVE)/gm), ["kept"]);
-
-  // A supervisor without a copy gets the restored code from nimbus, and the worker runs it.
-  await lab.run(["stop"]);
-  await rm(`${lab.getFolder()}/node2/storm-local/supervisor/stormdist`, { recursive: true });
-  await lab.run(["start"]);
-  await lab.runUntilMatch(["ps"], /worker .* running .* kept-/);
 }

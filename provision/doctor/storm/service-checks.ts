@@ -102,6 +102,8 @@ function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAcce
     const more = reach.isOurs ? on(reach, "scale supervisor=+1") : null;
     found.push(warning("SL-DOCTOR-SLOTS", { topology: name, workers, wanted: desired, free }, on(reach, "list"), more));
   }
+  for (const key of topology.missingBlobs ?? [])
+    found.push(warning("SL-DOCTOR-BLOB-LOST", { topology: name, key }, on(reach, "blobstore list")));
   for (const { component, worker, secondsAgo, text, memory, isOver } of errors) {
     if (memory !== undefined) {
       const values = { topology: name, host: worker, error: text, seconds: secondsAgo };

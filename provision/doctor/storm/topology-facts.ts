@@ -3,6 +3,7 @@
 import type { Calls } from "../../../src/network/rpc/index.ts";
 import type { Nimbus, TopologyInfo, TopologySummary } from "../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
+import { listMappedBlobs } from "../../../src/storm/conf/index.ts";
 import { topologyHostKey } from "../../../src/storm/topology/index.ts";
 import { type ComponentError, listRecentErrors } from "../../index.ts";
 
@@ -18,6 +19,8 @@ export interface TopologyFacts {
   /** True: at least one executor has reported its numbers. */
   readonly hasStarted: boolean;
   readonly errors: readonly ComponentError[];
+  /** The keys of `topology.blobstore.map` that nimbus does not have. Default: none. */
+  readonly missingBlobs?: readonly string[];
   /** The numbers of the last ten minutes. */
   readonly spouts: readonly { readonly id: string; readonly failed: number; readonly completeMs: number }[];
 }
@@ -40,6 +43,9 @@ export async function gatherTopologyFacts(
   const errors = listRecentErrors(info, clock.nowMs() / 1000);
   const hasStarted = info.executors.some(({ stats }) => stats !== undefined);
   const host = conf[topologyHostKey];
+  const missingBlobs: string[] = [];
+  for (const { key } of listMappedBlobs(conf))
+    if (!(await calls.isRemoteBlobExists({ blobKey: key }))) missingBlobs.push(key);
   const facts = {
     id,
     name,
@@ -49,6 +55,7 @@ export async function gatherTopologyFacts(
     messageSecs,
     hasStarted,
     errors,
+    missingBlobs,
     spouts: summarizeSpouts(info),
   };
   return typeof host === "string" ? { ...facts, host } : facts;

@@ -166,6 +166,17 @@ export const stormTexts = {
     ],
     ["storm-lab doctor --fix   fetches the code from a supervisor", "storm-lab doctor --fix   从 supervisor 取回代码"],
   ),
+  "SL-DOCTOR-BLOB-LOST": text(
+    ["{topology} needs the blob {key}, and nimbus does not have it", "{topology} 需要 blob {key}，而 nimbus 上没有它"],
+    [
+      "nimbus has lost its disk; workers that run go on, but a node without a copy cannot start one",
+      "nimbus 的磁盘内容丢了；正在运行的 worker 不受影响，但没有副本的节点无法启动 worker",
+    ],
+    [
+      "store your own blobs again with storm-lab blobstore create; for a blob of storm-lab, submit the topology again with --replace",
+      "你自己的 blob 请用 storm-lab blobstore create 重新存入；storm-lab 的 blob，加上 --replace 重新提交 topology 即可",
+    ],
+  ),
   "SL-DOCTOR-CODE-UNREACHABLE": text(
     [
       "no nimbus can lead, because none has the code of {topology}; only {nodes} may still have it",

@@ -159,7 +159,9 @@ export class NimbusDaemon {
   /** Storm's nimbus waits `nimbus.code.sync.freq.secs`, two minutes. Nobody could take over in that time. */
   async #rejoinElection(): Promise<void> {
     const { leader, blobs } = this.#context;
-    if (leader.isBack && (await this.#listCodeKeys()).every((key) => blobs.has(key))) leader.rejoinElection();
+    if (!leader.isBack) return;
+    for (const key of await this.#listCodeKeys()) if (!(await blobs.loadIfPresent(key))) return;
+    leader.rejoinElection();
   }
 
   #begin(term: Term): void {

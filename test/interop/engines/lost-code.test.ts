@@ -1,6 +1,7 @@
 /** Apache's nimbus reads the blobs that `doctor --fix` writes, and leads again. */
+import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertLostCodeIsRepaired } from "../../e2e/lost-code.ts";
+import { assertLostCodeIsRepaired, wordCount } from "../../e2e/lost-code.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { Engine, quickJava } from "./engine.ts";
@@ -13,4 +14,12 @@ test("Apache Storm gets lost code back from its supervisor", {
 }, async () => {
   await using lab = (await Engine.start(plan)).lab;
   await assertLostCodeIsRepaired(lab);
+
+  // On Apache Storm, storm-lab itself is a blob, which no supervisor keeps whole.
+  assert.match(await lab.run(["doctor"]), /SL-DOCTOR-BLOB-LOST kept needs the blob storm-lab-/);
+  assert.match(
+    await lab.run(["submit", "--name", "kept", "--replace", "-c", "topology.workers=1", wordCount]),
+    /tuples flow in kept/,
+  );
+  assert.doesNotMatch(await lab.run(["doctor"]), /SL-DOCTOR-BLOB-LOST/);
 });

@@ -71,6 +71,7 @@ const failure = { component: "spout", worker: "127.0.0.2:6700", secondsAgo: 3 };
 const peer = { id: 3, host: "node3", electionPort: 3888, configFile: "/zoo.cfg", address: "10.0.0.3", problem: null };
 
 const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>, () => Finding[]>> = {
+  "SL-DOCTOR-BLOB-LOST": () => onTopology({ missingBlobs: ["stop-words"] }),
   "SL-DOCTOR-NODE": () => onMachine({ nodeVersion: "v22.0.0" }),
   "SL-DOCTOR-LIBC": () => onMachine({ glibc: "2.17" }),
   "SL-DOCTOR-JAVA": () => onMachine({ java: "missing" }),

@@ -24,9 +24,9 @@ describe("the manual of the server", () => {
       ...Object.entries(keysWithoutEffect).map(([key, why]) => `| \`${key}\` | ${why} |`),
       ...prefixesWithoutEffect.map(([prefix, why]) => `| \`${prefix}*\` | ${why} |`),
       ...Object.entries(refusedKeys).map(
-        ([key, { unless, reason }]) => `| \`${key}\` | ${unless === null ? "none" : `\`${unless}\``} | ${reason} |`,
+        ([key, { unless, reason }]) => `| \`${key}\` | ${unless === null ? "none" : `\`${unless}\``} | ${reason.en} |`,
       ),
-      ...refusedPrefixes.map(([prefix, reason]) => `| \`${prefix}*\` | none | ${reason} |`),
+      ...refusedPrefixes.map(([prefix, reason]) => `| \`${prefix}*\` | none | ${reason.en} |`),
     ];
     assert.deepEqual(
       rows.filter((row) => !text.includes(row)),
