@@ -16,7 +16,7 @@ import {
   type TopologyContext,
   type Tuple,
 } from "storm-lab";
-import { verbatim } from "../../src/platform/i18n/index.ts";
+import { verbatim } from "../../src/platform/base/index.ts";
 import { onRequest, registerProcess } from "./messages.ts";
 import type { Answers } from "./options.ts";
 import { tallyState } from "./stateful-count.ts";

@@ -1,6 +1,6 @@
 /** The errors of `storm-lab bundle`. */
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
-import { type Text, verbatim } from "../../src/platform/i18n/index.ts";
+import { exitCodes, StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 
 export function bundleDamagedError(file: string, why: Text): StormLabError {
   return new StormLabError({

@@ -3,8 +3,7 @@
  * later.
  */
 
-import { exitCodes, isStormLabError, StormLabError, suggest } from "../../src/platform/base/index.ts";
-import { verbatim } from "../../src/platform/i18n/index.ts";
+import { exitCodes, isStormLabError, StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";

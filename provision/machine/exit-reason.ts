@@ -1,6 +1,7 @@
 /** Reads the last output of a daemon that has ended. */
 
-import { type Text, verbatim } from "../../src/platform/i18n/index.ts";
+import { verbatim } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 
 /** A line of a Java stack trace. The exception before it says more. */

@@ -11,9 +11,9 @@ import {
   StormLabError,
   shellKind,
   suggest,
+  verbatim,
 } from "../../src/platform/base/index.ts";
 import { dirname, join, resolve } from "../../src/platform/base/paths.ts";
-import { verbatim } from "../../src/platform/i18n/index.ts";
 import { type FileSystem, listPathFolders } from "../../src/runtime/index.ts";
 
 /** The user's environment variables. HOME, PATH, SHELL, ZDOTDIR, XDG_CONFIG_HOME, APPDATA and LOCALAPPDATA are read. */

@@ -1,7 +1,13 @@
 /** The errors of an ensemble that runs by itself, outside of a cluster. */
 
-import { exitCodes, quoteTypedArg, StormLabError, suggest, suggestCommand } from "../../src/platform/base/index.ts";
-import { verbatim } from "../../src/platform/i18n/index.ts";
+import {
+  exitCodes,
+  quoteTypedArg,
+  StormLabError,
+  suggest,
+  suggestCommand,
+  verbatim,
+} from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
 import { connectString, type EnsembleLayout, type EnsembleServer } from "./layout.ts";

@@ -6,9 +6,8 @@
 import { spawn, spawnSync } from "node:child_process";
 import { chmod, copyFile, mkdir } from "node:fs/promises";
 import type { Host, RunOptions, RunResult } from "../../provision/index.ts";
-import { StormLabError } from "../../src/platform/base/index.ts";
+import { StormLabError, verbatim } from "../../src/platform/base/index.ts";
 import { dirname, join, relative } from "../../src/platform/base/paths.ts";
-import { verbatim } from "../../src/platform/i18n/index.ts";
 
 const namespace = ["--map-root-user", "--mount"];
 

@@ -2,8 +2,8 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { addAbortSignal } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { escapeControls, exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
-import { createTranslator, verbatim } from "../../platform/i18n/index.ts";
+import { escapeControls, exitCodes, getErrorMessage, StormLabError, verbatim } from "../../platform/base/index.ts";
+import { createTranslator } from "../../platform/i18n/index.ts";
 import type { AccessControl, SettableBlobMeta } from "../../platform/wire/thrift/index.ts";
 import {
   detectEngine,

@@ -3,9 +3,8 @@
  * `bin/storm.py` and AetherUtils, 2.8.
  */
 
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, verbatim } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
-import { verbatim } from "../../platform/i18n/index.ts";
 import type { Artifact, ArtifactRepository } from "../../tools/index.ts";
 import { badOptionError } from "./option-values.ts";
 

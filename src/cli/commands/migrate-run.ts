@@ -7,7 +7,8 @@ import {
   migrateCluster,
   titles,
 } from "../../../provision/migrate/index.ts";
-import { type Catalogue, createTranslator, verbatim } from "../../platform/i18n/index.ts";
+import { verbatim } from "../../platform/base/index.ts";
+import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import { parseDatabaseAddress } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";

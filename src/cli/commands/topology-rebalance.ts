@@ -1,7 +1,6 @@
 /** `storm-lab rebalance NAME` changes the numbers of workers and executors, the resources and the conf, with Storm's options. */
 
-import { getErrorMessage, isRecord, readJson, writeJson } from "../../platform/base/index.ts";
-import { verbatim } from "../../platform/i18n/index.ts";
+import { getErrorMessage, isRecord, readJson, verbatim, writeJson } from "../../platform/base/index.ts";
 import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";

@@ -1,7 +1,6 @@
 /** The errors of impossible sources and sinks. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import { verbatim } from "../../platform/i18n/index.ts";
+import { exitCodes, StormLabError, verbatim } from "../../platform/base/index.ts";
 
 export function missingAdditionalKeyError(dataType: string): StormLabError {
   return new StormLabError({

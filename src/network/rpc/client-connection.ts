@@ -3,8 +3,7 @@
  * call ends the connection, since nothing on it can be trusted then.
  */
 
-import { FrameDecoder, getErrorMessage } from "../../platform/base/index.ts";
-import { verbatim } from "../../platform/i18n/index.ts";
+import { FrameDecoder, getErrorMessage, verbatim } from "../../platform/base/index.ts";
 import {
   type Method,
   messageType,

@@ -61,3 +61,4 @@ export {
 } from "./shell.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";
 export { readTaggedJson } from "./tagged-json.ts";
+export { verbatim } from "./verbatim.ts";

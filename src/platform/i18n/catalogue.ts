@@ -7,11 +7,6 @@ import type { Language } from "./language.ts";
 /** The same text in every language. */
 export type Text = Readonly<Record<Language, string>>;
 
-/** Returns a text that is not ours to translate: the message of another program, a command line, or a piece of code. */
-export function verbatim(text: string): Text {
-  return { en: text, zh: text };
-}
-
 /** Returns the text in this language, or the only one that there is. */
 export function localize(language: Language, text: string | Text): string {
   return typeof text === "string" ? text : text[language];

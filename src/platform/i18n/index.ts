@@ -6,7 +6,6 @@ export {
   type Text,
   type Translate,
   type Translator,
-  verbatim,
 } from "./catalogue.ts";
 export { formatLeftTable, formatTable, padEnd, type Row, truncateLine } from "./columns.ts";
 export { detectLanguage, type Language, languages } from "./language.ts";

@@ -6,9 +6,8 @@
 import { createHash } from "node:crypto";
 import { lstatSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
-import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, verbatim } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
-import { verbatim } from "../../platform/i18n/index.ts";
 import { readEmbeddedFiles } from "./embedded-files.ts";
 
 /** Returns the folder. Throws SL-PACKAGE-UNPACK. */

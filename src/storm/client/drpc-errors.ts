@@ -1,7 +1,7 @@
 /** Says for each DRPC server why it did not answer. */
 
-import { exitCodes, getErrorMessage, StormLabError, suggest } from "../../platform/base/index.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, suggest, verbatim } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
 
 export interface ServerFailure {

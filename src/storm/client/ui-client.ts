@@ -10,8 +10,9 @@ import {
   StormLabError,
   suggest,
   suggestCommand,
+  verbatim,
 } from "../../platform/base/index.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { HttpResponseHead } from "../../platform/wire/http/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";

@@ -1,7 +1,7 @@
 /** Describes one key of storm.yaml. */
 
-import { isRecord } from "../../platform/base/index.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import { isRecord, verbatim } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { ConfRule as Rule } from "../topology/index.ts";
 
 /**

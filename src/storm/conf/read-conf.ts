@@ -3,9 +3,9 @@
  * and Utils.readCommandLineOpts, 2.8.
  */
 
-import { exitCodes, getErrorMessage, readJson, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, getErrorMessage, readJson, StormLabError, verbatim } from "../../platform/base/index.ts";
 import { dirname, resolve } from "../../platform/base/paths.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { FsError, type Runtime } from "../../runtime/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";

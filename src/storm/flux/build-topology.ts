@@ -1,6 +1,6 @@
 /** Builds a topology from a definition. It is called for each task, and makes every object anew. Source: Storm's FluxBuilder, 2.8. */
-import { isStormLabError } from "../../platform/base/index.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import { isStormLabError, verbatim } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import {
   Constants,
   type StormTopology,

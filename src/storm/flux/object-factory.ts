@@ -1,6 +1,6 @@
 /** Makes objects from their definitions, as Flux does. Source: Storm's FluxBuilder (buildObject, applyProperties and others), 2.8. */
-import { findNearest } from "../../platform/base/index.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import { findNearest, verbatim } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { parseModuleClass } from "./class-names.ts";
 import type { BeanDef, ObjectDef } from "./definition.ts";
 import { fluxClassError, fluxFileError } from "./flux-errors.ts";

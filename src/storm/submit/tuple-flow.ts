@@ -1,7 +1,6 @@
 /** Waits until a new topology on Apache Storm shows that it works. Nimbus gives out slots whether the processes can start or not. */
 
-import { exitCodes, quoteTypedArg, StormLabError, suggestCommand } from "../../platform/base/index.ts";
-import { verbatim } from "../../platform/i18n/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggestCommand, verbatim } from "../../platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { isSystemId } from "../topology/index.ts";

@@ -1,7 +1,6 @@
 /** Watches a worker's memory: it warns at 80 % of a limit, and tells when the worker must end. Both name the largest state. */
 
-import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
-import { verbatim } from "../../platform/i18n/index.ts";
+import { exitCodes, getErrorMessage, StormLabError, verbatim } from "../../platform/base/index.ts";
 import type { MemoryUsage, Runtime, Timer } from "../../runtime/index.ts";
 import type { LargestState, MemoryProblem } from "../conf/index.ts";
 import type { StateSize } from "../executor/index.ts";

@@ -3,9 +3,9 @@
  * release" of the Apache Software Foundation: a file `.sha512`, a signature `.asc`, and the project's keys in `KEYS`.
  */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, verbatim } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { computeChecksum } from "../local-file.ts";
 import { runTool } from "../tool.ts";

@@ -1,7 +1,7 @@
 /** Sends one of ZooKeeper's four-letter words to a server. The server answers with text and closes the connection. */
 
-import { getErrorMessage } from "../../platform/base/index.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import { getErrorMessage, verbatim } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { type NetError, notAllowedError, parseRefusal, type Runtime, type Timer } from "../../runtime/index.ts";
 import { clientError } from "./client-errors.ts";
 import { formatHost, type Host } from "./connect-string.ts";

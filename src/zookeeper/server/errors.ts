@@ -7,8 +7,9 @@ import {
   getErrorMessage,
   listPortsCommand,
   StormLabError,
+  verbatim,
 } from "../../platform/base/index.ts";
-import { type Text, verbatim } from "../../platform/i18n/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { FsError, NetError, toShortageError } from "../../runtime/index.ts";
 
 export function configError(code: ErrorCode, what: Text, why: Text, hint: Text): StormLabError {

@@ -11,8 +11,8 @@ import {
   StormLabError,
   suggest,
   toErrorData,
+  verbatim,
 } from "../../../src/platform/base/index.ts";
-import { verbatim } from "../../../src/platform/i18n/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const busy = new StormLabError({

@@ -6,8 +6,7 @@
  *   if (NotAliveException.is(error)) …error.value.msg
  */
 
-import { type ErrorCode, type ErrorParts, isStormLabError, StormLabError } from "../../base/index.ts";
-import { verbatim } from "../../i18n/index.ts";
+import { type ErrorCode, type ErrorParts, isStormLabError, StormLabError, verbatim } from "../../base/index.ts";
 import { type Fields, StructType, type StructValue } from "./struct.ts";
 
 /** What the error says besides the exception's own message. */

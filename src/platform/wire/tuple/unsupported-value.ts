@@ -1,7 +1,7 @@
 /** After the writer has refused a tuple, this finds the offending value. The fast path keeps no paths for it. */
 
-import type { StormLabError } from "../../base/index.ts";
-import { type Text, verbatim } from "../../i18n/index.ts";
+import { type StormLabError, verbatim } from "../../base/index.ts";
+import type { Text } from "../../i18n/index.ts";
 import { tupleValueError } from "./errors.ts";
 import { maxBigintBytes, maxDepth } from "./value-tags.ts";
 

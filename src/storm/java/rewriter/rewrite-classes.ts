@@ -3,9 +3,8 @@
  * libraries. Decision 075 says why.
  */
 
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, StormLabError, verbatim } from "../../../platform/base/index.ts";
 import { basename, delimiter } from "../../../platform/base/paths.ts";
-import { verbatim } from "../../../platform/i18n/index.ts";
 import { createTemporaryFolder, type FileSystem, type Runtime } from "../../../runtime/index.ts";
 import { runTool } from "../../../tools/index.ts";
 import { ClassFile, type Reference } from "../link/class-file.ts";

@@ -1,8 +1,8 @@
 /** The errors of a build from Java sources. This code is pure. */
 
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, StormLabError, suggest, verbatim } from "../../../platform/base/index.ts";
 import { basename, relative } from "../../../platform/base/paths.ts";
-import { type Text, verbatim } from "../../../platform/i18n/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { describeMavenFailure, type ToolRun } from "../../../tools/index.ts";
 import type { CompileError } from "./javac.ts";
 import type { ProgramName } from "./program.ts";

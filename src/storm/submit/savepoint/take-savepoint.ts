@@ -1,8 +1,7 @@
 /** Takes a savepoint of a running topology, on either engine. `src/storm/savepoint/protocol.ts` describes the exchange with its tasks. */
 
-import { getErrorMessage } from "../../../platform/base/index.ts";
+import { getErrorMessage, verbatim } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
-import { verbatim } from "../../../platform/i18n/index.ts";
 import { isJavaTopology, type StormTopology } from "../../../platform/wire/thrift/index.ts";
 import { FsError } from "../../../runtime/index.ts";
 import { downloadBlob } from "../../client/index.ts";

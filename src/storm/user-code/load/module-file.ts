@@ -12,9 +12,9 @@ import {
   quoteTypedArg,
   StormLabError,
   suggest,
+  verbatim,
 } from "../../../platform/base/index.ts";
 import { extname } from "../../../platform/base/paths.ts";
-import { verbatim } from "../../../platform/i18n/index.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
 import { missingExportError } from "../errors/missing-export.ts";
 import { findMistakeHint } from "../errors/mistake-hints.ts";

@@ -2,8 +2,15 @@
  * Writes a conf as JSON, as Storm carries it. A value that JSON would lose or change is refused, since a worker would get another value.
  */
 
-import { exitCodes, getErrorMessage, readJson, StormLabError, writeJson } from "../../../platform/base/index.ts";
-import { type Text, verbatim } from "../../../platform/i18n/index.ts";
+import {
+  exitCodes,
+  getErrorMessage,
+  readJson,
+  StormLabError,
+  verbatim,
+  writeJson,
+} from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import type { Conf } from "../../topology/index.ts";
 
 /** `where`: a text such as `the topology's conf`. Throws SL-CONF-JSON. */

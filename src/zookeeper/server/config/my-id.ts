@@ -1,7 +1,6 @@
 /** Reads `dataDir/myid`, which says which of the configured servers this one is. Source: QuorumPeerConfig.setupMyId of ZooKeeper 3.8. */
 
-import { formatMoveCommand, formatWriteCommand } from "../../../platform/base/index.ts";
-import { verbatim } from "../../../platform/i18n/index.ts";
+import { formatMoveCommand, formatWriteCommand, verbatim } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { configError } from "../errors.ts";
 import type { ZooConfig } from "./config.ts";

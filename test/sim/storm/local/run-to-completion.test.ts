@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { verbatim } from "../../../../src/platform/i18n/index.ts";
+import { verbatim } from "../../../../src/platform/base/index.ts";
 import { pause } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { closeTimeoutError, type LocalRun, runToCompletion } from "../../../../src/storm/local/index.ts";

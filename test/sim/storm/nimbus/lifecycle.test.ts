@@ -2,8 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { must, StormLabError } from "../../../../src/platform/base/index.ts";
-import { verbatim } from "../../../../src/platform/i18n/index.ts";
+import { must, StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
 import type { LeaderWrites } from "../../../../src/storm/cluster-state/index.ts";
 import { buildWordCountThrift as wordCount } from "../../../kit/word-count-thrift.ts";
 import { NimbusFixture, paceConf, submit } from "./nimbus-fixture.ts";

@@ -18,8 +18,7 @@ import type { ServiceFacts } from "../../../../provision/doctor/storm/service-fa
 import { checkPeers } from "../../../../provision/doctor/zookeeper/peer-checks.ts";
 import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
 import type { ServerResponse } from "../../../../provision/doctor/zookeeper/server-facts.ts";
-import { StormLabError } from "../../../../src/platform/base/index.ts";
-import { verbatim } from "../../../../src/platform/i18n/index.ts";
+import { StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
 import * as good from "./good-facts.ts";
 
 type TopologyCode = Finding["code"];

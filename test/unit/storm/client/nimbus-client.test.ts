@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { isStormLabError, StormLabError } from "../../../../src/platform/base/index.ts";
-import { verbatim } from "../../../../src/platform/i18n/index.ts";
+import { isStormLabError, StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
 import { NotAliveException } from "../../../../src/platform/wire/thrift/index.ts";
 import { downloadBlob, uploadFile } from "../../../../src/storm/client/index.ts";
 import { assertEvery } from "../../../kit/index.ts";

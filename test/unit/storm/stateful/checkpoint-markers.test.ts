@@ -2,8 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { StormLabError } from "../../../../src/platform/base/index.ts";
-import { verbatim } from "../../../../src/platform/i18n/index.ts";
+import { StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
 import { StreamInfo, TaskTuple } from "../../../../src/storm/executor/index.ts";
 import { CheckpointMarkers, checkpointStreamId } from "../../../../src/storm/stateful/checkpoint-markers.ts";
 import type { CheckpointAction } from "../../../../src/storm/stateful/checkpoint-steps.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { verbatim } from "../../../../src/platform/i18n/index.ts";
+import { verbatim } from "../../../../src/platform/base/index.ts";
 import {
   type Conf,
   Config,

@@ -2,8 +2,7 @@
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { StormLabError } from "../../../../src/platform/base/index.ts";
-import { verbatim } from "../../../../src/platform/i18n/index.ts";
+import { StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
 import { findErrorOrigin, listUserFrames } from "../../../../src/storm/user-code/index.ts";
 
 const program = new URL("../../../../src/", import.meta.url).href;
