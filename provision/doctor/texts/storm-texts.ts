@@ -173,8 +173,8 @@ export const stormTexts = {
       "nimbus 的磁盘内容丢了；正在运行的 worker 不受影响，但没有副本的节点无法启动 worker",
     ],
     [
-      "store your own blobs again with storm-lab blobstore create; for a blob of storm-lab, submit the topology again with --replace",
-      "你自己的 blob 请用 storm-lab blobstore create 重新存入；storm-lab 的 blob，加上 --replace 重新提交 topology 即可",
+      "storm-lab blobstore create KEY   stores a blob of yours again; for one of ours, submit the topology again with --replace",
+      "storm-lab blobstore create KEY   重新存入你自己的 blob；如果是我们的 blob，加上 --replace 重新提交 topology 即可",
     ],
   ),
   "SL-DOCTOR-CODE-UNREACHABLE": text(
