@@ -9,6 +9,7 @@
  * machine has further loopback addresses (Linux), each node has its own. So every node has the same ports, as on real machines.
  */
 
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type ApacheSoftware, resolveSoftware } from "../../src/tools/index.ts";
 import {
   type EnsembleLayout,
@@ -17,6 +18,7 @@ import {
   layoutEnsemble,
 } from "../zookeeper-ensemble/layout.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
+import { describeUse, type PortUse } from "./port-uses.ts";
 import { getTraits } from "./target-traits.ts";
 
 export type Role = "zookeeper" | "nimbus" | "supervisor" | "drpc" | "ui" | "prometheus";
@@ -25,7 +27,7 @@ export interface PlannedPort {
   readonly host: string;
   readonly port: number;
   /** Describes the port's use, for the error when it is taken. */
-  readonly use: string;
+  readonly use: Text;
   /** True: only the cluster's own nodes connect there. */
   readonly isInner?: true;
 }
@@ -275,10 +277,10 @@ function createZooKeeperDaemon(folder: string, ensemble: EnsembleLayout, server:
     configFiles: [server.configFile],
     env: buildFaultEnv(folder, `node${server.id}`),
     ports: [
-      { host, port: server.clientPort, use: `clients of ZooKeeper server ${server.id}` },
-      { host, port: server.quorumPort, use: `the quorum, ZooKeeper server ${server.id}`, isInner: true },
-      { host, port: server.electionPort, use: `the election, ZooKeeper server ${server.id}`, isInner: true },
-      ...(metricsPort === null ? [] : [{ host, port: metricsPort, use: `metrics of ZooKeeper server ${server.id}` }]),
+      { host, port: server.clientPort, use: describeUse("clients", server.id) },
+      { host, port: server.quorumPort, use: describeUse("quorum", server.id), isInner: true },
+      { host, port: server.electionPort, use: describeUse("election", server.id), isInner: true },
+      ...(metricsPort === null ? [] : [{ host, port: metricsPort, use: describeUse("serverMetrics", server.id) }]),
     ],
   };
 }
@@ -296,7 +298,7 @@ function createPrometheusDaemon(folder: string, { prometheus: port }: Ports): Da
     pidFile: `${folder}/run/prometheus1.pid`,
     configFiles: [config],
     env: {},
-    ports: [{ host, port, use: "Prometheus" }],
+    ports: [{ host, port, use: { en: "Prometheus", zh: "Prometheus" } }],
   };
 }
 
@@ -346,27 +348,18 @@ function listPlannedPorts(
   ports: Ports,
   hasMetrics: boolean,
 ): Readonly<Record<StormRole, readonly Omit<PlannedPort, "host">[]>> {
-  const planMetricsPort = (port: number | null, of: string) =>
-    hasMetrics && port !== null ? [{ port, use: `metrics of ${of}` }] : [];
+  const plan = (port: number, use: PortUse) => ({ port, use: describeUse(use, name) });
+  const planInner = (port: number, use: PortUse) => ({ ...plan(port, use), isInner: true as const });
+  const planMetrics = (port: number | null, use: PortUse) => (hasMetrics && port !== null ? [plan(port, use)] : []);
   return {
-    nimbus: [
-      { port: nimbusPort, use: `nimbus on ${name}` },
-      ...planMetricsPort(nimbusMetricsPort, `nimbus on ${name}`),
-    ],
+    nimbus: [plan(nimbusPort, "nimbus"), ...planMetrics(nimbusMetricsPort, "nimbusMetrics")],
     supervisor: [
-      { port: supervisorPort, use: `the supervisor of ${name}`, isInner: true },
-      ...slotPorts.map((port) => ({ port, use: `a worker of ${name}`, isInner: true as const })),
-      ...planMetricsPort(supervisorMetricsPort, `the supervisor of ${name}`),
+      planInner(supervisorPort, "supervisor"),
+      ...slotPorts.map((port) => planInner(port, "worker")),
+      ...planMetrics(supervisorMetricsPort, "supervisorMetrics"),
     ],
-    drpc: [
-      { port: ports.drpc, use: `calls of functions on ${name}` },
-      { port: ports.drpcInvocations, use: `topologies that fetch calls on ${name}` },
-      { port: ports.drpcHttp, use: `calls over HTTP on ${name}` },
-    ],
-    ui: [
-      { port: ports.ui, use: `the UI on ${name}` },
-      { port: ports.logviewer, use: `the log viewer on ${name}` },
-    ],
+    drpc: [plan(ports.drpc, "drpc"), plan(ports.drpcInvocations, "drpcInvocations"), plan(ports.drpcHttp, "drpcHttp")],
+    ui: [plan(ports.ui, "ui"), plan(ports.logviewer, "logviewer")],
   };
 }
 

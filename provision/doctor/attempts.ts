@@ -1,14 +1,13 @@
 /** Asks questions that may fail or never end. Each has a time limit, and a question without an answer becomes a finding. */
-import { getErrorMessage } from "../../src/platform/base/index.ts";
 import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
-import { type Finding, warning } from "./finding.ts";
+import { type Finding, type Problem, toProblem, warning } from "./finding.ts";
 
 /** One question may ask several servers at once, and waits 2 s for each answer. */
 const limitMs = 5000;
 
 export class Attempts {
   readonly #runtime: Runtime;
-  readonly #missed: { readonly subject: string; readonly problem: string }[] = [];
+  readonly #missed: { readonly subject: string; readonly problem: Problem["what"] }[] = [];
 
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
@@ -18,10 +17,12 @@ export class Attempts {
   async to<T>(subject: string, otherwise: T, work: () => Promise<T>): Promise<T> {
     try {
       return await withTimeout(this.#runtime.timers, limitMs, work(), () => {
-        throw new Error(`no end within ${limitMs} ms`);
+        const problem = { en: `no end within ${limitMs} ms`, zh: `${limitMs} ms 内没有结束` };
+        this.#missed.push({ subject, problem });
+        return otherwise;
       });
     } catch (error) {
-      this.#missed.push({ subject, problem: getErrorMessage(error) });
+      this.#missed.push({ subject, problem: toProblem(error).what });
       return otherwise;
     }
   }

@@ -1,6 +1,6 @@
 /** Chooses what the doctor examines: this machine with all its clusters, or what the user names. */
 
-import { getErrorMessage, must } from "../../src/platform/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { getAllowListPath } from "../../src/runtime/index.ts";
 import {
   type ClusterLayout,
@@ -25,7 +25,7 @@ import { gatherClusterFacts } from "./cluster-facts.ts";
 import { type ExaminedHosts, examineHosts } from "./examine-hosts.ts";
 import { checkFiles } from "./files/check-files.ts";
 import type { FileVerdict } from "./files/judge-files.ts";
-import { error, type Finding, warning } from "./finding.ts";
+import { error, type Finding, toProblem, warning } from "./finding.ts";
 import type { LocalMachine } from "./machine.ts";
 import { checkMachine } from "./machine-checks.ts";
 import { gatherMachineFacts } from "./machine-facts.ts";
@@ -113,7 +113,7 @@ export async function examineAll(
     (await listClusterNames(context)).map((name) =>
       loadCluster(context, name).catch((cause: unknown) => {
         const file = getClusterFilePath(context, name);
-        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: getErrorMessage(cause) }, file));
+        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: toProblem(cause).what }, file));
         return null;
       }),
     ),

@@ -1,5 +1,5 @@
 /** Defines a finding of the doctor: a code, the place where it was seen, and the fix. The texts in both languages are in `texts/`. */
-import type { StormLabError } from "../../src/platform/base/index.ts";
+import { getErrorMessage, isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import { createTranslator, type Language, localize, type Text } from "../../src/platform/i18n/index.ts";
 import { type DoctorCode, doctorTexts } from "./texts/index.ts";
 
@@ -55,6 +55,19 @@ export function error(...[code, values, where, fix = null, safe = null]: Finding
 
 export function warning(...parts: FindingArgs): Finding {
   return { ...error(...parts), severity: "warning" };
+}
+
+/** What went wrong, and what to try. Null: the error has no hint. */
+export interface Problem {
+  readonly what: string | Text;
+  readonly hint: string | Text | null;
+}
+
+/** Keeps both languages of storm-lab's own errors. */
+export function toProblem(thrown: unknown): Problem {
+  if (!isStormLabError(thrown)) return { what: getErrorMessage(thrown), hint: null };
+  const { what, hint } = thrown.messages;
+  return { what, hint: { en: hint.en, zh: hint.zh } };
 }
 
 /** Joins equal findings of several machines into one that names them all. */

@@ -2,7 +2,7 @@
  * Finds out what is wrong with this machine, with a cluster on it, or with some files. It checks facts, puts findings into words, and
  * writes reports.
  */
-export type { Cause } from "./apache/cause.ts";
+export { type Cause, isCondition } from "./apache/cause.ts";
 export { stormKeyRules } from "./apache/storm-key-rules.ts";
 export { stormPlugins } from "./apache/storm-plugins.ts";
 export { stormValueRules } from "./apache/storm-value-rules.ts";

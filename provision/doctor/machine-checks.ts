@@ -1,5 +1,7 @@
 /** Finds out what is wrong with this machine, from facts about it. This code is pure. */
+
 import { formatKillCommand } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type BrokenSettings, type JavaFacts, javaMin } from "../../src/tools/index.ts";
 import { error, type Finding, warning } from "./finding.ts";
 
@@ -25,7 +27,7 @@ export interface MachineFacts extends JavaFacts {
 export interface TakenPort {
   readonly host: string;
   readonly port: number;
-  readonly use: string;
+  readonly use: Text;
   /** Null: it cannot be found out. */
   readonly holder: { readonly pid: number; readonly command: string } | null;
   /** True: it answers like the admin server of a ZooKeeper. */
@@ -51,7 +53,7 @@ export function checkMachine(facts: MachineFacts): Finding[] {
     ...checkResources(facts),
     ...checkNames(facts),
     ...facts.brokenMavenSettings.map(({ path, line, why }) =>
-      warning("SL-DOCTOR-MAVEN-SETTINGS", { path, line, problem: why.en, problemZh: why.zh }, `${path}:${line}`),
+      warning("SL-DOCTOR-MAVEN-SETTINGS", { path, line, problem: why }, `${path}:${line}`),
     ),
     ...facts.takenPorts.map(reportTakenPort),
     ...facts.leftPidFiles.map(({ path, pid }) =>
@@ -82,7 +84,7 @@ export function checkJava({ java, javaNeeded: needed = javaMin }: JavaFacts): Fi
 export function checkLibc(glibc: string | null, where: string): Finding[] {
   const [major = 0, minor = 0] = (glibc ?? "").split(".").map(Number);
   const isOld = major < glibcMin[0] || (major === glibcMin[0] && minor < glibcMin[1]);
-  return isOld ? [error("SL-DOCTOR-LIBC", { version: glibc ?? "no glibc" }, where)] : [];
+  return isOld ? [error("SL-DOCTOR-LIBC", { version: glibc ?? { en: "no glibc", zh: "非 glibc" } }, where)] : [];
 }
 
 function checkResources({ availableBytes, openFilesMax, disk, temp }: MachineFacts): Finding[] {

@@ -4,6 +4,8 @@ import type { MachineFacts } from "./machine-checks.ts";
 export interface Machine {
   /** Resolves a name as the system does, with its hosts file first. Null: the name does not resolve. */
   resolveAddress(name: string): Promise<string | null>;
+  /** True: a network interface of this machine has the address. */
+  hasAddress(address: string): boolean;
   /** The free space for this user on the folder's disk. Null: it cannot be found out. */
   readFreeBytes(folder: string): Promise<number | null>;
 }

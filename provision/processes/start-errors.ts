@@ -76,11 +76,11 @@ function portBusyError(
     what:
       by === null
         ? {
-            en: `port ${port} on ${host} for ${use} cannot be used (${cause.code})`,
+            en: `port ${port} on ${host} for ${use.en} cannot be used (${cause.code})`,
             zh: `${daemon} 的端口 ${port}（${host}）无法监听（${cause.code}）`,
           }
         : {
-            en: `port ${port} on ${host} for ${use} is taken by process ${by}`,
+            en: `port ${port} on ${host} for ${use.en} is taken by process ${by}`,
             zh: `${daemon} 的端口 ${port}（${host}）已被进程 ${by} 占用`,
           },
     why: {

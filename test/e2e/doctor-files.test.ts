@@ -113,7 +113,7 @@ describe("the doctor's checks of configuration files", () => {
     assert.ok((await fetchFindingCodes(third)).includes("ZOO-CFG-BROKEN"));
 
     await edit(first, "server.3=127.0.0.1", "server.3=0.0.0.0");
-    assert.deepEqual((await fetchFindingCodes(first)).sort(), ["ZK-ABSENT", "ZK-HOST", "ZK-PEER"]);
+    assert.deepEqual((await fetchFindingCodes(first)).sort(), ["ZK-ABSENT", "ZK-PEER", "ZK-WILDCARD"]);
   });
 
   it("give each of zoo1.cfg to zoo3.cfg a verdict, and refuse a file of Compose", async () => {
@@ -134,7 +134,7 @@ describe("the doctor's checks of configuration files", () => {
     const { files } = JSON.parse(child.stdout) as { files: FileVerdict[] };
     assert.deepEqual(
       files.map(({ apache, stormLab, causes }) => [apache, stormLab, ...causes.map(({ id }) => id)].join(" ")),
-      ["starts refuses", "depends refuses myid", "fails refuses no-snapshot"],
+      ["starts refuses", "starts-if refuses myid", "fails refuses no-snapshot"],
     );
     assert.match(child.stdout, /myid is missing; it has to hold 2/);
     assert.doesNotMatch(child.stdout, /ZOO-SAMPLE/);
@@ -143,6 +143,33 @@ describe("the doctor's checks of configuration files", () => {
     await using compose = startStormLab(["doctor", directory.join("docker-compose.yml")]);
     await compose.assertExit(2, timeouts.command);
     assert.match(compose.stderr, /SL-DOCTOR-NO-FILE/);
+  });
+
+  it("call a missing ZooKeeper an error only if the cluster is in use", async () => {
+    await using directory = await createTemporaryDirectory();
+    const [zooKeeper, nimbus] = await findFreePorts(2);
+    const file = directory.join("storm.yaml");
+    const ports = `storm.zookeeper.port: ${zooKeeper}\nnimbus.thrift.port: ${nimbus}`;
+    await writeFile(file, `${ports}\nstorm.local.dir: ${directory.path}\nnimbus.host: localhost`);
+    const list = async (exitCode: number) => {
+      const found = await readFindings(startStormLab(["doctor", file, "-o", "json"]), exitCode);
+      return found.map(({ severity, code }) => `${severity} ${code}`);
+    };
+    assert.deepEqual(await list(0), ["warning SL-DOCTOR-FILE-MISTAKE", "warning SL-DOCTOR-ZK-AWAY"]);
+    await mkdir(directory.join("nimbus"));
+    assert.deepEqual(await list(3), ["warning SL-DOCTOR-FILE-MISTAKE", "error SL-DOCTOR-ZK-AWAY"]);
+  });
+
+  it("name a condition or a template in the verdict, and give each finding its own reason", async () => {
+    await using directory = await createTemporaryDirectory();
+    const [port] = await findFreePorts(1);
+    await writeFile(directory.join("zoo.cfg"), `dataDir=/no/such/folder\nclientPort=${port}\nserver.1=127.0.0.1:1:2`);
+    await writeFile(directory.join("storm.yaml"), 'nimbus.host: a\nstorm.zookeeper.servers: ["%zk%"]');
+    await using child = startStormLab(["doctor", directory.path], { env: { NO_COLOR: "1" } });
+    await child.assertExit(3, timeouts.command);
+    assert.match(child.stdout, /zoo\.cfg: .* starts with this file, provided that it may create \/no\/such\/folder\./);
+    assert.match(child.stdout, /storm\.yaml: .* does not start with this file as it stands/);
+    assert.equal(child.stdout.match(/why +this does not keep/g)?.length, 2, child.stdout);
   });
 
   it("report an unreadable cluster.yaml, and continue with the other checks", async () => {
@@ -173,7 +200,13 @@ describe("the doctor's checks of configuration files", () => {
     const [nimbus] = await findFreePorts(1);
     const usual = ['storm.zookeeper.servers: ["127.0.0.1"]', `nimbus.thrift.port: ${nimbus}`];
     await write(...usual, "storm.local.hostname: 192.0.2.7", `drpc.servers: [${lost}]`, "nimbus.seed: [a]");
-    assert.deepEqual((await fetchFindingCodes(file)).sort(), ["LOOPBACK", "LOOPBACK", "NAME", "YAML-KEY", "ZK-AWAY"]);
+    assert.deepEqual((await fetchFindingCodes(file)).sort(), [
+      "LOOPBACK",
+      "LOOPBACK-DEFAULT",
+      "NAME",
+      "YAML-KEY",
+      "ZK-AWAY",
+    ]);
 
     await using _server = await zooKeeper.waitUntilServing();
     await write(...usual, "drpc.request.timeout.secs: 10");

@@ -91,6 +91,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       await createSite(context, layout).stop(second);
       const machine = {
         resolveAddress: () => Promise.resolve("127.0.0.1"),
+        hasAddress: () => false,
         readFreeBytes: () => Promise.resolve(null),
       };
       const { findings, files } = await examineParts(context, machine, layout, true);

@@ -16,7 +16,15 @@ export interface Cause {
   readonly values: Readonly<Record<string, string | number>>;
 }
 
-export type Verdict = Exclude<Effect, "mistake"> | "starts";
+/** `starts-if`: it starts, provided that the machine has what every such file needs. */
+export type Verdict = Exclude<Effect, "mistake"> | "starts" | "starts-if";
+
+const conditionIds = ["folder", "myid", "zookeeper-hosts"] as const satisfies readonly CauseId[];
+
+/** Returns whether the cause is a usual step of setting up a machine, and no doubt about the file. */
+export function isCondition(cause: Cause): cause is Cause & { readonly id: (typeof conditionIds)[number] } {
+  return conditionIds.some((id) => id === cause.id);
+}
 
 export function createCause(effect: Effect, id: CauseId, line: number | null, values: Cause["values"] = {}): Cause {
   return { id, effect, line, values };
@@ -25,7 +33,9 @@ export function createCause(effect: Effect, id: CauseId, line: number | null, va
 /** The worst effect decides. */
 export function decideVerdict(causes: readonly Cause[]): Verdict {
   const worstFirst = ["fails", "no-clients", "depends"] as const;
-  return worstFirst.find((effect) => causes.some((cause) => cause.effect === effect)) ?? "starts";
+  const doubts = causes.filter((cause) => !isCondition(cause));
+  const worst = worstFirst.find((effect) => doubts.some((cause) => cause.effect === effect));
+  return worst ?? (causes.some(isCondition) ? "starts-if" : "starts");
 }
 
 /** The forms of shells, Jinja, ERB, sed scripts and manuals. */

@@ -11,7 +11,8 @@ export interface SnakeYaml {
   readonly value: unknown;
   readonly fault: { readonly line: number; readonly message: string; readonly isTab: boolean } | null;
   readonly repeated: YamlText["repeated"];
-  findLine(key: string): number;
+  /** `index`: the line of this item of the key's list. */
+  findLine(key: string, index?: number): number;
 }
 
 export function parseSnakeYaml(source: string): SnakeYaml {
@@ -28,7 +29,7 @@ export function parseSnakeYaml(source: string): SnakeYaml {
     value: restoreStrings(yaml, yaml.value, []),
     fault: faults[0] ?? null,
     repeated: yaml.repeated,
-    findLine: (key) => yaml.locate([key]).line,
+    findLine: (key, index) => yaml.locate(index === undefined ? [key] : [key, index]).line,
   };
 }
 

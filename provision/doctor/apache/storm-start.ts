@@ -2,14 +2,17 @@
  * Checks what Apache Storm's daemons need at their start, beyond the types of values. This code is pure. Source: Nimbus.launch, and the
  * constructors of Nimbus and Supervisor, in Storm 2.8.3.
  */
+
 import { isRecord } from "../../../src/platform/base/index.ts";
 import type { CauseId } from "../texts/cause-texts.ts";
 import { type Cause, createCause, type Effect, findLookalike, findTemplateVariable } from "./cause.ts";
+import type { SnakeYaml } from "./snake-yaml.ts";
 import { stormKeyRules } from "./storm-key-rules.ts";
 import { stormPlugins } from "./storm-plugins.ts";
 
 type Values = Readonly<Record<string, unknown>>;
-type Add = (effect: Effect, id: CauseId, key: string, values?: Cause["values"]) => void;
+/** `index`: the cause is this item of the key's list. */
+type Add = (effect: Effect, id: CauseId, key: string, values?: Cause["values"], index?: number) => void;
 
 /** Nimbus makes an object of each class that these keys name. */
 const pluginKeys =
@@ -26,16 +29,20 @@ const requiredKeys = `storm.zookeeper.servers storm.zookeeper.port storm.zookeep
 
 /** Java 17, which Storm 2.8 needs, refuses these options of Java 8. */
 const removedJavaOption =
-  /-XX:[-+]?(Use(ConcMarkSweep|ParNew)GC|\w*(CMS\w+|GCLogFile\w+|PermSize)|PrintGC(Date|Time)Stamps|PrintTenuringDistribution)/;
+  /-XX:[-+]?(Use(ConcMarkSweep|ParNew)GC|\w*(CMS\w+|GCLogFile\w+|PermSize)|PrintGC(Date|Time)Stamps|PrintTenuringDistribution)\S*/g;
+
+/** The packages of Storm before 1.0, and the state stores that Storm 1 had in Clojure. */
+const removedClass = /^(backtype\.storm\.|org\.apache\.storm\.(cluster_state\.|pacemaker\.pacemaker_state_factory$))/;
 
 /** `values` have the types that Storm demands. */
-export function checkStart(values: Values, findLine: (key: string) => number): Cause[] {
+export function checkStart(values: Values, findLine: SnakeYaml["findLine"]): Cause[] {
   const causes: Cause[] = [];
-  const add: Add = (effect, id, key, more = {}) => {
+  const add: Add = (effect, id, key, more = {}, index) => {
+    const line = findLine(key, Array.isArray(values[key]) ? index : undefined);
     const own = { key, value: String(values[key]), ...more };
     const variable = effect === "fails" ? findTemplateVariable(own.value) : null;
-    if (variable === null) causes.push(createCause(effect, id, findLine(key), own));
-    else causes.push(createCause("depends", "template-variable", findLine(key), { key, variable }));
+    if (variable === null) causes.push(createCause(effect, id, line, own));
+    else causes.push(createCause("fails", "template-variable", line, { key, variable }));
   };
   for (const key of requiredKeys) if (values[key] === null) add("fails", "empty-value", key);
   if ((values["storm.cluster.mode"] ?? "distributed") !== "distributed")
@@ -48,6 +55,7 @@ export function checkStart(values: Values, findLine: (key: string) => number): C
   checkHosts(values, add);
   checkPlugins(values, add);
   checkNeeds(values, add);
+  checkJavaOptions(values, add);
   return causes;
 }
 
@@ -70,17 +78,18 @@ function checkHosts(values: Values, add: Add): void {
     const isNeeded = key === "storm.zookeeper.servers";
     const hosts = [values[key]].flat().map((host) => String(host ?? ""));
     const isBad = (host: string) => !/^[\w.-]+$|^\[?[\da-f]*:[\da-f]*:[\da-f:.]*\]?$/i.test(host.trim());
-    const value = hosts.find(isBad);
     if (isNeeded && hosts.length === 0) add("fails", "empty-value", key);
-    if (value === undefined) continue;
     // Storm joins the names with commas, so only the last name of such a text lacks its port.
     const effect = isNeeded && hosts.every((host) => host.split(",").every(isBad)) ? "fails" : "mistake";
-    const lookalike = findLookalike(value);
-    const variable = findTemplateVariable(value);
-    if (lookalike !== null) add(effect, "lookalike", key, lookalike);
-    else if (variable !== null) add(effect, "template-variable-kept", key, { value, variable });
-    else if (value.includes(",")) add(isNeeded ? "depends" : "mistake", "not-a-host", key, { value });
-    else add(effect, "not-a-host", key, { value });
+    for (const [index, value] of hosts.entries()) {
+      if (!isBad(value)) continue;
+      const lookalike = findLookalike(value);
+      const variable = findTemplateVariable(value);
+      if (lookalike !== null) add(effect, "lookalike", key, { value, ...lookalike }, index);
+      else if (variable !== null) add(effect, "template-variable-kept", key, { value, variable }, index);
+      else if (value.includes(",")) add(isNeeded ? "depends" : "mistake", "not-a-host", key, { value }, index);
+      else add(effect, "not-a-host", key, { value }, index);
+    }
   }
 }
 
@@ -91,13 +100,17 @@ function checkPlugins(values: Values, add: Add): void {
     const isReplaced = key === "storm.thrift.transport" && typeof values["nimbus.thrift.transport"] === "string";
     const isLoaded = pluginKeys.includes(key) && !isReplaced;
     if (!isValidated && !isLoaded && key !== "storm.messaging.transport") continue;
-    for (const value of [entry].flat()) {
+    for (const [index, value] of [entry].flat().entries()) {
       if (typeof value !== "string" || value === "" || stormPlugins.has(value)) continue;
       const meant = value.replace(/^backtype\.storm\./, "org.apache.storm.");
       const isFatal = isLoaded || key === "nimbus.topology.action.notifier.plugin.class";
-      if (meant !== value && stormPlugins.has(meant))
-        add(isFatal ? "fails" : "mistake", "old-class", key, { value, meant });
-      else if (isLoaded || isValidated) add("depends", "class-path", key, { value });
+      const effect = isFatal ? "fails" : "mistake";
+      const variable = findTemplateVariable(value.replace(/(?<=\w)\$(?=\w)/g, "."));
+      if (meant !== value && stormPlugins.has(meant)) add(effect, "old-class", key, { value, meant }, index);
+      else if (removedClass.test(value) && (isLoaded || !isValidated))
+        add(effect, "removed-class", key, { value }, index);
+      else if (variable !== null && isLoaded) add("fails", "template-variable", key, { value, variable }, index);
+      else if (isLoaded || isValidated) add("depends", "class-path", key, { value }, index);
     }
   }
 }
@@ -110,17 +123,21 @@ function checkNeeds(values: Values, add: Add): void {
   if (values["storm.zookeeper.ssl.enable"] === true) add("depends", "tls", "storm.zookeeper.ssl.enable");
   if (values["nimbus.authorizer"] && !values["supervisor.authorizer"])
     add("mistake", "authorizer", "nimbus.authorizer");
-  for (const key of ["nimbus.childopts", "supervisor.childopts", "ui.childopts", "worker.childopts"]) {
-    const effect = key === "nimbus.childopts" ? "depends" : "mistake";
-    const option = removedJavaOption.exec(String(values[key]))?.[0];
-    const agent = /-javaagent:[^\s=]+|-Djava\.security\.auth\.login\.config=\S+/.exec(String(values[key]))?.[0];
-    if (option !== undefined) add(effect, "java-option", key, { option });
-    if (agent !== undefined && effect === "depends") add(effect, "other-file", key, { value: agent });
-  }
   const folder = String(values["storm.local.dir"]);
   const lookalike = findLookalike(folder);
   const variable = findTemplateVariable(folder);
   if (folder.startsWith("~")) add("mistake", "tilde", "storm.local.dir");
   else if (lookalike !== null) add("mistake", "lookalike", "storm.local.dir", lookalike);
   else if (variable !== null) add("mistake", "template-variable-kept", "storm.local.dir", { variable });
+}
+
+function checkJavaOptions(values: Values, add: Add): void {
+  for (const key of ["nimbus.childopts", "supervisor.childopts", "ui.childopts", "worker.childopts"]) {
+    const isNimbus = key === "nimbus.childopts";
+    const text = [values[key]].flat().join(" ");
+    const refused = text.includes("-XX:+IgnoreUnrecognizedVMOptions") ? null : text.match(removedJavaOption);
+    if (refused !== null) add(isNimbus ? "fails" : "mistake", "java-option", key, { value: refused.join(" ") });
+    const agent = /-javaagent:[^\s=]+|-Djava\.security\.auth\.login\.config=\S+/.exec(text)?.[0];
+    if (agent !== undefined && isNimbus) add("depends", "other-file", key, { value: agent });
+  }
 }

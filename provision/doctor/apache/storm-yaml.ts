@@ -2,17 +2,19 @@
  * Says what Apache Storm's nimbus does with the text of a storm.yaml. This code is pure. Source: Utils.findAndReadConfigFile and
  * ConfigValidation.validateFields of Storm 2.8.3.
  */
+
 import { isRecord, truncateText } from "../../../src/platform/base/index.ts";
 import { isSecretKey } from "../../../src/storm/conf/index.ts";
 import { type Cause, createCause, type Effect, findLookalike, findTemplateVariable } from "./cause.ts";
 import { parseSnakeYaml, type SnakeYaml } from "./snake-yaml.ts";
+import { checkKeyNames } from "./storm-key-names.ts";
 import { stormKeyRules } from "./storm-key-rules.ts";
 import { checkStart } from "./storm-start.ts";
 import { stormValueRules } from "./storm-value-rules.ts";
 
 export interface JudgedStormYaml {
   readonly causes: readonly Cause[];
-  /** Null: Storm cannot start with the file, or it is a template. */
+  /** Null: Storm cannot start with the file. */
   readonly values: Readonly<Record<string, unknown>> | null;
 }
 
@@ -25,10 +27,10 @@ export function judgeStormYaml(text: string): JudgedStormYaml {
   const causes = Object.entries(values).flatMap(([key, value]) => checkEntry(lines, yaml.findLine(key), key, value));
   const refused = new Set(causes.filter(({ effect }) => effect !== "mistake").map((cause) => cause.values.key));
   const typed = Object.fromEntries(Object.entries(values).filter(([key]) => !refused.has(key)));
-  causes.push(...checkStart(typed, yaml.findLine));
+  causes.push(...checkStart(typed, yaml.findLine), ...checkKeyNames(values, yaml.findLine));
   for (const { key, line, earlierLine } of yaml.repeated)
     causes.push(createCause("mistake", "key-twice", line, { key, earlierLine }));
-  const isUsable = causes.every(({ effect, id }) => effect !== "fails" && id !== "template-variable");
+  const isUsable = causes.every(({ effect }) => effect !== "fails");
   return { causes, values: isUsable ? values : null };
 }
 
@@ -49,7 +51,7 @@ function explainSyntax(lines: readonly string[], fault: SnakeYaml["fault"]): Cau
   const near = fault === null ? filled : filled.slice(Math.max(0, next - 1), next + 2);
   for (const { text, line } of near) {
     const variable = findTemplateVariable(text);
-    if (variable !== null && !/["']/.test(text)) return createCause("depends", "template-variable", line, { variable });
+    if (variable !== null && !/["']/.test(text)) return createCause("fails", "template-variable", line, { variable });
     const cause = explainLine(text, line, "fails");
     if (cause !== null) return cause;
   }
@@ -78,14 +80,13 @@ function checkEntry(lines: readonly string[], line: number, key: string, value: 
   const broken = rules.find(({ isValid }) => !isValid(value));
   if (broken === undefined) {
     const lookalike = findLookalike(key);
-    if (lookalike !== null) return [createCause("mistake", "lookalike", line, lookalike)];
-    return key === "nimbus.host" ? [createCause("mistake", "nimbus-host", line, { value: String(value) })] : [];
+    return lookalike === null ? [] : [createCause("mistake", "lookalike", line, lookalike)];
   }
   const rest = lines.slice(line);
   const end = rest.findIndex((text) => /^\s*[a-z]\w*\.[\w.-]+ *:/.test(text));
   const own = [lines[line - 1] ?? "", ...(end < 0 ? rest : rest.slice(0, end))];
   const variable = findTemplateVariable(own.join("\n"));
-  if (variable !== null) return [createCause("depends", "template-variable", line, { key, variable })];
+  if (variable !== null) return [createCause("fails", "template-variable", line, { key, variable })];
   const usual = own.map((text, index) => explainLine(text, line + index, "fails")).find((cause) => cause !== null);
   if (usual !== undefined) return [{ ...usual, values: { key, ...usual.values } }];
   if (value === null) return [createCause("fails", "empty-value", line, { key })];

@@ -61,7 +61,7 @@ class ZooLines {
     const value = this.all.get(key)?.value ?? "";
     const variable = findTemplateVariable(`${key}=${value}`);
     const lookalike = findLookalike(value);
-    if (variable !== null) this.add("depends", "template-variable", key, { variable });
+    if (variable !== null) this.add("fails", "template-variable", key, { variable });
     else if (/#|\s\/\//.test(value)) this.add("fails", "comment-behind-value", key);
     else if (lookalike !== null) this.add("fails", "lookalike", key, lookalike);
     else if (/^["']/.test(value)) this.add("fails", "quoted-value", key);
@@ -79,16 +79,17 @@ export function judgeZooCfg(text: string, hasDrives = false): JudgedZooCfg {
   checkValues(lines);
   const servers = readServers(lines);
   const isReadable = lines.causes.length === 0;
+  const voters = servers.filter(({ type }) => type === "participant");
+  const isEnsemble = voters.length > 1 || lines.get("standaloneEnabled")?.toLowerCase() === "false";
+  if (isReadable && !isEnsemble) checkLoneServer(lines, servers);
   checkSpelling(lines);
   if (lines.get("dataDir") === null) lines.add("fails", "key-missing", "dataDir", { example: "dataDir=./zk-data" });
   for (const key of folderKeys) checkFolder(lines, key, hasDrives);
   if (!isReadable) return { causes: lines.causes, settings: null };
-  const voters = servers.filter(({ type }) => type === "participant");
-  const isEnsemble = voters.length > 1 || lines.get("standaloneEnabled")?.toLowerCase() === "false";
   checkPairs(lines);
   if (!lines.all.has("dynamicConfigFile")) checkEnsemble(lines, servers, isEnsemble);
   checkNeeds(lines, isEnsemble);
-  const isUsable = lines.causes.every(({ effect, id }) => effect !== "fails" && id !== "template-variable");
+  const isUsable = lines.causes.every(({ effect, id }) => effect !== "fails" && id !== "template-host");
   return { causes: lines.causes, settings: isUsable ? toSettings(lines, servers, isEnsemble) : null };
 }
 
@@ -139,6 +140,12 @@ function readServers(lines: ZooLines): ServerLine[] {
   return [...servers.values()].sort((a, b) => a.id - b.id);
 }
 
+/** A line that names a port for clients has an effect even so. */
+function checkLoneServer(lines: ZooLines, [server, ...others]: readonly ServerLine[]): void {
+  if (server?.type === "participant" && server.client === null && others.length === 0)
+    lines.add("mistake", "lone-server", `server.${server.id}`);
+}
+
 /** ZooKeeper makes a system property of every key that it does not know, and says nothing. */
 function checkSpelling(lines: ZooLines): void {
   const known = [...portKeys, ...integerKeys, ...booleanKeys, ...folderKeys];
@@ -151,7 +158,9 @@ function checkSpelling(lines: ZooLines): void {
     } else if (meant !== undefined) lines.add("mistake", "key-case", key, { meant });
     else if (lookalike !== null) lines.add("mistake", "lookalike", key, lookalike);
     else if (key.startsWith("zookeeper.")) lines.add("mistake", "key-prefix", key);
-    else if (lines.causes.some(({ values }) => values.key === key) || folderKeys.includes(key)) continue;
+    else if (lines.causes.some(({ values }) => values.key === key)) continue;
+    // Folders and servers have checks of their own.
+    else if (folderKeys.includes(key) || key.startsWith("server.")) continue;
     else if (variable !== null) lines.add("mistake", "template-variable-kept", key, { variable });
     else if (/\s#/.test(value)) lines.add("mistake", "comment-behind-value", key);
     else if (value === "") lines.add("mistake", "stray-line", key);
@@ -210,7 +219,7 @@ function checkEnsemble(lines: ZooLines, servers: readonly ServerLine[], isEnsemb
     const variable = findTemplateVariable(host);
     const own = [`${host}:${quorumPort}`, `${host}:${electionPort}`];
     const address = own.find((one) => used.has(one));
-    if (variable !== null) lines.add("depends", "template-variable", key, { variable });
+    if (variable !== null) lines.add("depends", "template-host", key, { variable });
     else if (address !== undefined) lines.add("depends", "address-twice", key, { address });
     else if ([quorumPort, electionPort].includes(lines.getNumber("clientPort", -1)))
       lines.add("depends", "address-twice", key, { address: `${host}:${lines.get("clientPort")}` });

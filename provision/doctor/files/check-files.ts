@@ -1,7 +1,10 @@
 /** Checks configurations of any ZooKeeper and Storm that the user names, and the servers and daemons in them. */
+
 import { quoteTypedArg } from "../../../src/platform/base/index.ts";
+import type { Text } from "../../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { knownKeys, type StormConf } from "../../../src/storm/conf/index.ts";
+import { findTemplateVariable } from "../apache/cause.ts";
 import { Attempts } from "../attempts.ts";
 import type { Finding } from "../finding.ts";
 import type { Machine } from "../machine.ts";
@@ -14,6 +17,7 @@ import { checkPeers } from "../zookeeper/peer-checks.ts";
 import { findOwnHosts, gatherPeerFacts } from "../zookeeper/peer-facts.ts";
 import { checkServers } from "../zookeeper/server-checks.ts";
 import { gatherServerFacts, type ServerFacts, type ServerSettings } from "../zookeeper/server-facts.ts";
+import { isClusterInUse } from "./cluster-in-use.ts";
 import { findFiles } from "./find-files.ts";
 import { type FileVerdict, judgeYamlFile, judgeZooFile } from "./judge-files.ts";
 
@@ -64,7 +68,7 @@ function isRepeated({ values }: Finding, ofServers: readonly Finding[]): boolean
 
 /** The file may be meant for another machine, which knows the name. */
 function softenUnknownHost(finding: Finding): Finding {
-  const isName = finding.code === "SL-DOCTOR-NAME" || finding.code === "SL-DOCTOR-ZK-HOST";
+  const isName = ["SL-DOCTOR-NAME", "SL-DOCTOR-ZK-HOST", "SL-DOCTOR-ZK-WILDCARD"].includes(finding.code);
   return isName ? { ...finding, severity: "warning" } : finding;
 }
 
@@ -76,8 +80,7 @@ async function checkZooConfigs(
 ): Promise<Finding[]> {
   const found = await Promise.all(
     targets.map(({ file: configFile, isSupported, settings }) => {
-      const program = isSupported ? "storm-lab zookeeper --config" : "zkServer.sh start";
-      const start = `${program} ${quoteTypedArg(configFile)}`;
+      const start = describeStart(configFile, isSupported);
       return attempts.to(configFile, null, async () => {
         const server = await gatherServerFacts(runtime, { configFile, ownId: null, start }, settings);
         return (await isElsewhere(runtime, server)) ? null : server;
@@ -91,6 +94,16 @@ async function checkZooConfigs(
   // Folders on the same disk have the same free space, so each disk is reported once.
   const fullest = new Map(disks.map((disk) => [disk.freeBytes, disk]));
   return [...checkServers(servers), ...checkPeers(peers, ownHosts), ...[...fullest.values()].flatMap(checkDisk)];
+}
+
+/** The verdict is about Apache's server, so its command always comes first. */
+function describeStart(configFile: string, isSupported: boolean): Text {
+  const apache = `zkServer.sh start ${quoteTypedArg(configFile)}`;
+  const own = `storm-lab zookeeper --config ${quoteTypedArg(configFile)}`;
+  const en = `${apache}   starts Apache's server`;
+  const zh = `${apache}   启动 Apache 的服务器`;
+  if (!isSupported) return { en, zh };
+  return { en: `${en}; ${own}   starts storm-lab's instead`, zh: `${zh}；${own}   改用 storm-lab 的服务器` };
 }
 
 /** Returns whether nothing shows that this server of an ensemble is meant to run on this machine. */
@@ -121,11 +134,21 @@ async function checkStormYamls(
   const yamls = found.filter((yaml) => yaml !== null);
   // Files that the user names together belong to one cluster. The first usable one tells where the daemons are.
   const first = yamls.find(({ conf }) => conf !== null);
-  const conf = first?.conf ?? null;
-  const services =
-    conf === null ? null : await attempts.to(first?.facts.file ?? "", null, () => gatherServiceFacts(runtime, conf));
-  const reach = { option: `--config ${first?.facts.file}`, isOurs: false };
-  return [...checkYamls(yamls.map(({ facts }) => facts)), ...(services === null ? [] : checkServices(services, reach))];
+  // A variable of a template has its own finding, and does not belong in /etc/hosts.
+  const ofYamls = checkYamls(yamls.map(({ facts }) => facts)).filter(
+    ({ code, values }) => code !== "SL-DOCTOR-NAME" || findTemplateVariable(String(values.host)) === null,
+  );
+  if (first === undefined || first.conf === null) return ofYamls;
+  const { conf, facts } = first;
+  const [services, isInUse] = await Promise.all([
+    attempts.to(facts.file, null, () => gatherServiceFacts(runtime, conf)),
+    attempts.to(facts.file, true, () => isClusterInUse(runtime, machine, conf, facts)),
+  ]);
+  if (services === null) return ofYamls;
+  const ofServices = checkServices(services, { option: `--config ${facts.file}`, isOurs: false });
+  // Nothing is broken if nobody has started the cluster yet.
+  const isUnstarted = services.memory.state === "away" && !isInUse;
+  return [...ofYamls, ...ofServices.map((one): Finding => (isUnstarted ? { ...one, severity: "warning" } : one))];
 }
 
 /** Leaves out the values that Apache Storm takes and our clients do not, and the old key that has its own finding. */

@@ -1,15 +1,15 @@
 /** Judges a zoo.cfg or storm.yaml: by the rules of Apache's programs, by what this machine has, and by storm-lab's own limits. */
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
-import { createTranslator, localize, type Text } from "../../../src/platform/i18n/index.ts";
+import { createTranslator, type Text } from "../../../src/platform/i18n/index.ts";
 import { getHomeFolder, isLoopback, type Runtime, systemFeatures } from "../../../src/runtime/index.ts";
-import { checkForOwnEngine, parseStormYaml } from "../../../src/storm/conf/index.ts";
+import { parseStormYaml } from "../../../src/storm/conf/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
 import { type Cause, createCause, decideVerdict, type Verdict } from "../apache/cause.ts";
 import { type JudgedStormYaml, judgeStormYaml } from "../apache/storm-yaml.ts";
 import { type JudgedZooCfg, judgeZooCfg } from "../apache/zoo-cfg.ts";
 import { isLong } from "../apache/zoo-servers.ts";
 import { readTail } from "../file-tail.ts";
-import { error, type Finding, warning } from "../finding.ts";
+import { error, type Finding, toProblem, warning } from "../finding.ts";
 import { causeTexts } from "../texts/cause-texts.ts";
 
 export interface FileVerdict {
@@ -39,7 +39,10 @@ export async function judgeZooFile(
   const ofMachine = settings === null ? [] : await checkDataFolders(runtime, settings);
   const { readZooConfig } = await loadZooKeeperServer();
   const refusal = await catchRefusal(() => readZooConfig(runtime, file));
-  return { ...toJudgedFile(file, "zoo.cfg", [...causes, ...ofMachine], refusal), settings };
+  const hasPathCause = causes.some(({ id }) => id === "windows-path" || id === "single-backslash");
+  const isReported = refusal?.code === "SL-ZK-CONFIG-WINDOWS-PATH" && hasPathCause;
+  const refusals = refusal === null ? [] : [{ error: refusal, isReported }];
+  return { ...toJudgedFile(file, "zoo.cfg", [...causes, ...ofMachine], refusals), settings };
 }
 
 export async function judgeYamlFile(
@@ -52,8 +55,23 @@ export async function judgeYamlFile(
   const hosts = [values?.["storm.zookeeper.servers"] ?? "localhost"].flat().map(String);
   if (!hosts.some((host) => host === "localhost" || isLoopback(host)))
     all.push(createCause("depends", "zookeeper-hosts", null, { value: hosts.join(", ") }));
-  const refusal = await catchRefusal(async () => checkForOwnEngine(parseStormYaml(text, file)));
-  return { ...toJudgedFile(file, "storm.yaml", all, refusal), values };
+  return { ...toJudgedFile(file, "storm.yaml", all, listYamlRefusals(text, file)), values };
+}
+
+/** Why storm-lab's own daemons do not take a file. `isReported`: a cause has the same line, and its fix helps them too. */
+interface Refusal {
+  readonly error: StormLabError;
+  readonly isReported: boolean;
+}
+
+function listYamlRefusals(text: string, file: string): Refusal[] {
+  try {
+    const { refusals } = parseStormYaml(text, file);
+    return Object.entries(refusals).map(([key, error]) => ({ error, isReported: key === "nimbus.host" }));
+  } catch (cause) {
+    if (isStormLabError(cause)) return [{ error: cause, isReported: false }];
+    throw cause;
+  }
 }
 
 async function catchRefusal(read: () => Promise<unknown>): Promise<StormLabError | null> {
@@ -103,20 +121,19 @@ function toJudgedFile(
   file: string,
   kind: FileVerdict["kind"],
   causes: readonly Cause[],
-  refusal: StormLabError | null,
+  refusals: readonly Refusal[],
 ): JudgedFile {
   const apache = decideVerdict(causes);
   const findings = causes.map((cause) => toFinding(file, kind, cause));
   const isExplained = causes.some(
-    ({ effect, id }) => effect === "fails" || effect === "no-clients" || id === "template-variable",
+    ({ effect, id }) => effect === "fails" || effect === "no-clients" || id === "template-host",
   );
-  if (refusal !== null && !isExplained) {
-    const { what, hint } = refusal.messages;
-    const problem = { en: localize("en", what), zh: localize("zh", what) };
-    const fix = { en: localize("en", hint), zh: localize("zh", hint) };
-    findings.push(warning("SL-DOCTOR-FILE-UNSUPPORTED", { problem }, file, fix));
+  const refusal = refusals.find(({ isReported }) => !isReported);
+  if (refusal !== undefined && !isExplained) {
+    const { what, hint } = toProblem(refusal.error);
+    findings.push(warning("SL-DOCTOR-FILE-UNSUPPORTED", { problem: what }, file, hint));
   }
-  return { verdict: { file, kind, apache, stormLab: refusal === null ? "accepts" : "refuses", causes }, findings };
+  return { verdict: { file, kind, apache, stormLab: refusals.length === 0 ? "accepts" : "refuses", causes }, findings };
 }
 
 function toFinding(file: string, kind: FileVerdict["kind"], { id, effect, line, values }: Cause): Finding {

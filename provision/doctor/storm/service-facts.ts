@@ -182,7 +182,8 @@ async function fetchCluster(
   };
 }
 
-async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
+/** Returns the code of the error. Null: the port answers. */
+export async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
   try {
     (await runtime.net.connect({ host, port, timeoutMs: responseTimeoutMs })).destroy();
     return null;

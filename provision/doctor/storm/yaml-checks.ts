@@ -55,10 +55,10 @@ function checkHosts(yamls: readonly YamlFacts[]): Finding[] {
   const hosts = yamls.flatMap(({ file, hosts: own }) => own.map((one) => ({ ...one, file })));
   const isOne = hosts.every(({ address }) => address === null || isLoopback(address));
   const seen = new Set<string>();
-  return hosts.flatMap(({ key, host, address, file }) => {
+  return hosts.flatMap(({ key, host, address, file, isDefault }) => {
     if (seen.has(host) || (address !== null && (isOne || !isLoopback(address)))) return [];
     seen.add(host);
     if (address === null) return [error("SL-DOCTOR-NAME", { host, key }, file)];
-    return [warning("SL-DOCTOR-LOOPBACK", { host, key, address }, file)];
+    return [warning(isDefault ? "SL-DOCTOR-LOOPBACK-DEFAULT" : "SL-DOCTOR-LOOPBACK", { host, key, address }, file)];
   });
 }

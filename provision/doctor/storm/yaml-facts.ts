@@ -1,11 +1,13 @@
 /** Collects the facts about one storm.yaml, a node's or one that the user names. */
 
-import { getErrorMessage, isStormLabError, writeJson } from "../../../src/platform/base/index.ts";
+import { writeJson } from "../../../src/platform/base/index.ts";
 import { LSSupervisorId } from "../../../src/platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { LocalState, localStateKeys, NodePaths } from "../../../src/storm/cluster-state/index.ts";
 import { checkForOwnEngine, parseStormYaml, StormConf, suggestKey } from "../../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "../../index.ts";
+import { stormKeyRules } from "../apache/storm-key-rules.ts";
+import { type Problem, toProblem } from "../finding.ts";
 import type { Machine } from "../machine.ts";
 
 export interface YamlFacts {
@@ -13,13 +15,19 @@ export interface YamlFacts {
   readonly name: string;
   readonly file: string;
   /** Why the file cannot be used. */
-  readonly problem: { readonly what: string; readonly hint: string } | null;
+  readonly problem: Problem | null;
   /** Misspelt keys, and the keys that are probably meant. */
   readonly misspelt: readonly { readonly key: string; readonly guess: string }[];
   /** The values, as JSON, of the keys that must be equal on all nodes. */
   readonly shared: Readonly<Record<string, string>>;
   /** The names of machines. A missing address means that the name does not resolve. */
-  readonly hosts: readonly { readonly key: string; readonly host: string; readonly address: string | null }[];
+  readonly hosts: readonly {
+    readonly key: string;
+    readonly host: string;
+    readonly address: string | null;
+    /** True: the file does not have the key. */
+    readonly isDefault?: boolean;
+  }[];
   /** The id of the supervisor whose folder the file names. Null: no supervisor has run there. */
   readonly supervisorId: string | null;
   readonly callSecs: number;
@@ -53,8 +61,7 @@ export async function readYaml(
     const { values } = engine === "storm-lab" ? checkForOwnEngine(yaml) : yaml;
     return await gatherYamlFacts(runtime, machine, { name, file }, values);
   } catch (error) {
-    const problem = { what: getErrorMessage(error), hint: isStormLabError(error) ? error.hint : "" };
-    return { facts: { ...nothing, problem }, conf: null };
+    return { facts: { ...nothing, problem: toProblem(error) }, conf: null };
   }
 }
 
@@ -67,7 +74,7 @@ export async function gatherYamlFacts(
 ): Promise<LoadedYaml> {
   const conf = new StormConf(values);
   const misspelt = Object.keys(values).flatMap((key) => {
-    const guess = suggestKey(key);
+    const guess = stormKeyRules.has(key) ? null : suggestKey(key);
     return guess === null ? [] : [{ key, guess }];
   });
   const facts = {
@@ -76,7 +83,7 @@ export async function gatherYamlFacts(
     problem: null,
     misspelt,
     shared: Object.fromEntries(sharedKeys.map((key) => [key, writeJson(conf.get(key))])),
-    hosts: await resolveHosts(machine, conf),
+    hosts: await resolveHosts(machine, conf, values),
     supervisorId: await readSupervisorId(runtime, conf),
     callSecs: conf.getNumber("drpc.request.timeout.secs"),
     messageSecs: conf.getNumber("topology.message.timeout.secs"),
@@ -84,9 +91,15 @@ export async function gatherYamlFacts(
   return { facts, conf };
 }
 
-async function resolveHosts(machine: Machine, conf: StormConf): Promise<YamlFacts["hosts"]> {
+async function resolveHosts(
+  machine: Machine,
+  conf: StormConf,
+  written: StormConf["values"],
+): Promise<YamlFacts["hosts"]> {
   const named = hostKeys.flatMap((key) =>
-    [conf.get(key) ?? []].flat().map((host) => ({ key, host: String(host).replace(/:\d+$/, "") })),
+    [conf.get(key) ?? []]
+      .flat()
+      .map((host) => ({ key, host: String(host).replace(/:\d+$/, ""), isDefault: !(key in written) })),
   );
   return Promise.all(named.map(async (one) => ({ ...one, address: await machine.resolveAddress(one.host) })));
 }

@@ -5,8 +5,8 @@ export const fileTexts = {
   "SL-DOCTOR-FILE-DEPENDS": text(
     ["{problem}", "{problem}"],
     [
-      "the file alone does not tell whether the program starts; that depends on where and how it is used",
-      "只看文件无法判断程序能否启动；这取决于在哪里、怎样使用它",
+      "the start needs this from the machine, and the file alone cannot provide it",
+      "启动需要机器满足这个条件，只靠文件本身做不到",
     ],
     ["check what is named on the machine that uses the file", "在使用这个文件的机器上检查指出的内容"],
   ),
@@ -19,10 +19,13 @@ export const fileTexts = {
     ["correct the line that is named", "改正指出的那一行"],
   ),
   "SL-DOCTOR-FILE-UNSUPPORTED": text(
-    ["only for storm-lab's own daemons: {problem}", "只涉及 storm-lab 自己的守护进程：{problem}"],
     [
-      "storm-lab's own daemons are stricter than Apache's, and lack some of their features",
-      "storm-lab 自己的守护进程比 Apache 的更严格，也缺少其中一些功能",
+      "only if storm-lab runs the file instead of Apache's program: {problem}",
+      "只有用 storm-lab 代替 Apache 的程序运行这个文件时才有影响：{problem}",
+    ],
+    [
+      "storm-lab has daemons of its own, such as storm-lab zookeeper and storm-lab nimbus. They are stricter than Apache's",
+      "storm-lab 有自己的守护进程，例如 storm-lab zookeeper 和 storm-lab nimbus；它们比 Apache 的更严格",
     ],
     [
       "change the line only if storm-lab's own daemons shall use the file",
@@ -31,7 +34,7 @@ export const fileTexts = {
   ),
   "SL-DOCTOR-ZK-CLIENT-PORT": text(
     ["{problem}", "{problem}"],
-    ["the server's process runs, but it opens no port for clients", "服务器进程会运行，但不会为客户端打开任何端口"],
+    ["without this key, a server opens no port for clients", "没有这个配置项，服务器不会为客户端打开任何端口"],
     ["add a line such as clientPort=2181", "加一行，例如 clientPort=2181"],
   ),
 } satisfies Readonly<Record<string, DoctorText>>;

@@ -41,7 +41,7 @@ export const machineTexts = {
     ],
   ),
   "SL-DOCTOR-MAVEN-SETTINGS": text(
-    ["{path} has a mistake in line {line}: {problem}", "{path} 的第 {line} 行有错误：{problemZh}"],
+    ["{path} has a mistake in line {line}: {problem}", "{path} 的第 {line} 行有错误：{problem}"],
     [
       "Maven refuses such settings, and storm-lab downloads no jars with them",
       "Maven 会拒绝这样的设置，storm-lab 也不会用它下载 jar",

@@ -90,7 +90,7 @@ export const stormTexts = {
   ),
   "SL-DOCTOR-YAML-BROKEN": text(
     ["{problem}", "{problem}"],
-    ["no daemon starts with this storm.yaml", "用这个 storm.yaml 启动不了守护进程"],
+    ["this keeps nimbus or all daemons from starting", "这使 nimbus 或所有守护进程启动不了"],
     ["correct the line that is named", "改正指出的那一行"],
   ),
   "SL-DOCTOR-YAML-KEY": text(
@@ -113,6 +113,20 @@ export const stormTexts = {
       "集群里还有别的机器：在那些机器上，同样一行会指向它们自己，worker 之间就连不上",
     ],
     ["name the machine's address in the network, and in /etc/hosts too", "写它在网络里的地址，/etc/hosts 里也一样"],
+  ),
+  "SL-DOCTOR-LOOPBACK-DEFAULT": text(
+    [
+      "{key} is not set, and its default is {host}: this machine itself",
+      "没有设置 {key}，它的默认值是 {host}，也就是本机",
+    ],
+    [
+      "the cluster has other machines too, and on each of them the default means that machine itself",
+      "集群里还有别的机器，在每台机器上默认值都指向它自己",
+    ],
+    [
+      "add the key, with the name or address that the machine has in the network",
+      "加上这个配置项，写那台机器在网络里的名字或地址",
+    ],
   ),
   "SL-DOCTOR-ZK-AWAY": text(
     ["no ZooKeeper answers at {servers}", "{servers} 上没有 ZooKeeper 应答"],

@@ -26,7 +26,7 @@ export const yamlCauseTexts = {
     ["let all of Storm's keys begin in the first column", "让 Storm 的所有配置项都顶格写"],
   ),
   "not-yaml": causeText(
-    ["this is not YAML: {problem}", "这不是合法的 YAML：{problem}"],
+    ["this is not YAML: {problem}", "这不是合法的 YAML（解析器的原话：{problem}）"],
     [
       "check the indent, the quotes and the brackets of this line and of the one before it",
       "检查这一行和上一行的缩进、引号和括号",
@@ -77,7 +77,38 @@ export const yamlCauseTexts = {
       "Storm 2 ignores nimbus.host, and looks for nimbus at nimbus.seeds",
       "Storm 2 会忽略 nimbus.host，它按 nimbus.seeds 找 nimbus",
     ],
-    ['write nimbus.seeds: ["{value}"]', '写成 nimbus.seeds: ["{value}"]'],
+    ['replace the line with nimbus.seeds: ["{value}"]', '把这一行换成 nimbus.seeds: ["{value}"]'],
+  ),
+  "nimbus-host-variable": causeText(
+    [
+      "Storm 2 ignores nimbus.host, and {variable} is a variable of a template",
+      "Storm 2 会忽略 nimbus.host，而且 {variable} 是模板的变量",
+    ],
+    [
+      'replace the line with one that names the real host, such as nimbus.seeds: ["node1"]',
+      '把这一行换成写有真实主机名的一行，例如 nimbus.seeds: ["node1"]',
+    ],
+  ),
+  "old-keys": causeText(
+    ["Storm 2.8 ignores these keys of older versions: {keys}", "Storm 2.8 会忽略这些旧版本的配置项：{keys}"],
+    ["remove their lines", "删掉它们所在的行"],
+  ),
+  "no-storm-keys": causeText(
+    [
+      "the file has no key of Storm, so Storm uses only its defaults",
+      "文件里没有 Storm 的配置项，所以 Storm 只用默认值",
+    ],
+    [
+      "check whether the file belongs to another program; Storm's keys look like nimbus.seeds",
+      "检查这个文件是否属于别的程序；Storm 的配置项形如 nimbus.seeds",
+    ],
+  ),
+  "removed-class": causeText(
+    [
+      "{key} names {value}, a class of an older Storm. Storm 2.8 does not have it",
+      "{key} 写的 {value} 是旧版 Storm 的类，Storm 2.8 里没有它",
+    ],
+    ["remove the line, so that Storm uses its default", "删掉这一行，让 Storm 使用默认值"],
   ),
   "old-class": causeText(
     [
@@ -95,10 +126,10 @@ export const yamlCauseTexts = {
   ),
   "java-option": causeText(
     [
-      "{key} has {option}. Storm 2.8 needs Java 17 or later, which does not start with this option",
-      "{key} 里有 {option}；Storm 2.8 需要 Java 17 或更新的版本，带着这个选项启动不了",
+      "{key} has {value}. Storm 2.8 needs Java 17 or later, which does not start with any such option",
+      "{key} 里有 {value}；Storm 2.8 需要 Java 17 或更新的版本，带着其中任何一个选项都启动不了",
     ],
-    ["remove the option", "删掉这个选项"],
+    ["remove {value}", "删掉 {value}"],
   ),
   "zookeeper-hosts": causeText(
     [

@@ -166,6 +166,20 @@ export const zooCauseTexts = {
     ],
     ["add the lines server.N, or remove standaloneEnabled", "加上 server.N 行，或者删掉 standaloneEnabled"],
   ),
+  "lone-server": causeText(
+    [
+      "{key} is the only server, so ZooKeeper ignores the line and runs standalone",
+      "{key} 是唯一的服务器，所以 ZooKeeper 会忽略这一行，以单机模式运行",
+    ],
+    ["remove the line, or add the other servers of the ensemble", "删掉这一行，或者加上集群里的其他服务器"],
+  ),
+  "template-host": causeText(
+    [
+      "{key} has {variable}, a variable of a template. No server finds a host by that name",
+      "{key} 里的 {variable} 是模板的变量；没有服务器能按这个名字找到主机",
+    ],
+    ["replace it with the real host, then check the file again", "换成真正的主机名，然后再检查一次"],
+  ),
   "only-observers": causeText(
     ["the file has observers, but fewer than two voting servers", "文件里有 observer，但有投票权的服务器不到两个"],
     ["remove :observer from more of the lines server.N", "去掉更多 server.N 行里的 :observer"],

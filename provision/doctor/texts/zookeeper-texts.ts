@@ -112,11 +112,19 @@ export const zooKeeperTexts = {
       "server.{id} is on {host}, and this machine finds none by that name",
       "server.{id} 写的是 {host}，但本机找不到这台机器",
     ],
-    [
-      "the name is neither in the hosts file nor known to DNS; 0.0.0.0 names no other machine",
-      "hosts 文件和 DNS 里都没有这个名字；0.0.0.0 不能代表别的机器",
-    ],
+    ["the name is neither in the hosts file nor known to DNS", "hosts 文件和 DNS 里都没有这个名字"],
     ["add the name to /etc/hosts on every machine", "在每台机器的 /etc/hosts 里加上这个名字"],
+  ),
+  "SL-DOCTOR-ZK-WILDCARD": text(
+    ["server.{id} is on 0.0.0.0, which names no other machine", "server.{id} 写的是 0.0.0.0，它不能代表别的机器"],
+    [
+      "0.0.0.0 works only in the line of the server that reads the file",
+      "0.0.0.0 只能写在读取这个文件的服务器自己那一行",
+    ],
+    [
+      "write that server's name or address in the files of the other servers",
+      "在其他服务器的文件里写这台服务器的名字或地址",
+    ],
   ),
   "SL-DOCTOR-ZK-PEER": text(
     [

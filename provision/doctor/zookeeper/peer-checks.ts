@@ -17,7 +17,8 @@ export function checkPeers(peers: readonly PeerFacts[], ownHosts: readonly OwnHo
 
 function checkEachPeer(peers: readonly PeerFacts[]): Finding[] {
   return peers.flatMap(({ id, host, electionPort, configFile, address, problem }) => {
-    if (address === null || host === "0.0.0.0") return [error("SL-DOCTOR-ZK-HOST", { id, host }, configFile)];
+    if (host === "0.0.0.0") return [error("SL-DOCTOR-ZK-WILDCARD", { id }, configFile)];
+    if (address === null) return [error("SL-DOCTOR-ZK-HOST", { id, host }, configFile)];
     const values = { id, host, port: electionPort, problem: problem ?? "" };
     return problem === null ? [] : [warning("SL-DOCTOR-ZK-PEER", values, `${host}:${electionPort}`)];
   });

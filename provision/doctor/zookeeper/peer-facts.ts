@@ -30,7 +30,9 @@ export async function gatherPeerFacts(
 ): Promise<PeerFacts[]> {
   const own = new Set(servers.flatMap(({ myid, ownId }) => [myid, String(ownId)]));
   const [first] = servers.filter(({ config }) => config !== null);
-  const peers = (first?.config?.servers ?? []).filter(({ id }) => !own.has(String(id)));
+  const listed = first?.config?.servers ?? [];
+  // The only server of a file is the one that reads it.
+  const peers = listed.length < 2 ? [] : listed.filter(({ id }) => !own.has(String(id)));
   return Promise.all(
     peers.map(async (peer) => {
       const address = await machine.resolveAddress(peer.host);

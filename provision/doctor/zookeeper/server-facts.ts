@@ -1,9 +1,10 @@
 /** Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its answers. */
-import { getErrorMessage, isStormLabError } from "../../../src/platform/base/index.ts";
+import type { Text } from "../../../src/platform/i18n/index.ts";
 import { NetError, type Runtime } from "../../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord, type ZooConfig } from "../../../src/zookeeper/index.ts";
 import { parseLateClients } from "../daemon-log.ts";
 import { readTail } from "../file-tail.ts";
+import { type Problem, toProblem } from "../finding.ts";
 
 export interface ServerFacts {
   readonly configFile: string;
@@ -20,7 +21,7 @@ export interface ServerFacts {
   /** How often, within ten minutes, a client came back to a session that had expired. */
   readonly lateClients: number;
   /** The command that starts it. */
-  readonly start: string;
+  readonly start: string | Text;
 }
 
 export interface ConfigFacts extends Pick<ZooConfig, "dataDir" | "dataLogDir" | "clientPort" | "quorumListenOnAllIps"> {
@@ -40,9 +41,7 @@ export interface ServerSettings
   readonly purge: Pick<ZooConfig["purge"], "intervalHours">;
 }
 
-export interface ConfigProblem {
-  readonly what: string;
-  readonly hint: string;
+export interface ConfigProblem extends Problem {
   /** The path of ZooKeeper's example, if there is only that. */
   readonly sample: string | null;
 }
@@ -62,7 +61,7 @@ type ServingMode = "leader" | "follower" | "observer" | "standalone";
 export interface ServerTarget {
   readonly configFile: string;
   readonly ownId: number | null;
-  readonly start: string;
+  readonly start: string | Text;
 }
 
 /** Without `settings`, the file is read as storm-lab's own server reads it. */
@@ -119,8 +118,7 @@ async function readConfig(
   } catch (error) {
     const sample = `${file.slice(0, file.lastIndexOf("/") + 1)}zoo_sample.cfg`;
     const onlySample = (await runtime.fs.stat(file)) === null && (await runtime.fs.stat(sample)) !== null;
-    const hint = isStormLabError(error) ? error.hint : "";
-    return { problem: { what: getErrorMessage(error), hint, sample: onlySample ? sample : null } };
+    return { problem: { ...toProblem(error), sample: onlySample ? sample : null } };
   }
 }
 

@@ -144,7 +144,7 @@ function probe(
 }
 
 /** Returns none where the system forbids the question. */
-function listOwnAddresses(): ReadonlySet<string> {
+export function listOwnAddresses(): ReadonlySet<string> {
   try {
     return new Set(Object.values(networkInterfaces()).flatMap((all) => all?.map(({ address }) => address) ?? []));
   } catch {

@@ -6,13 +6,14 @@ import { mkdtemp, statfs } from "node:fs/promises";
 import { freemem, hostname, tmpdir } from "node:os";
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
-import { findLocalAddress } from "./address-watch.ts";
+import { findLocalAddress, listOwnAddresses } from "./address-watch.ts";
 import { findBsdPortHolder, listBsdProcesses, readBsdAvailableBytes } from "./bsd-machine.ts";
 import { platform } from "./platform.ts";
 import { parseTcpTable, tcpTableFiles } from "./tcp-table.ts";
 
 /** The doctor's `LocalMachine` describes each member. */
 export const thisMachine = {
+  hasAddress: (address: string) => listOwnAddresses().has(address),
   resolveAddress: (name: string) =>
     lookup(name).then(
       ({ address }) => address,

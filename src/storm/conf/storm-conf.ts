@@ -151,10 +151,19 @@ export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
   return { warnings, ignored, refusals };
 }
 
-/** Returns the key that is probably meant. Null: the key is known, or it is similar to none. */
+/** Returns the key that is probably meant. Null: the key is known, or it is no misspelling of a known key. */
 export function suggestKey(key: string): string | null {
   if (Object.hasOwn(knownKeys, key)) return null;
-  return findNearest(key, Object.keys(knownKeys), Math.max(1, Math.floor(key.length / 5)));
+  const known = Object.keys(knownKeys);
+  const nearest = findNearest(key, known, 1);
+  if (nearest !== null || key.length < 10) return nearest;
+  // Two other letters in the same places make another word, such as host and port, or min and max.
+  const candidates = known.filter((one) => one.length !== key.length || sortLetters(one) === sortLetters(key));
+  return findNearest(key, candidates, 2);
+}
+
+function sortLetters(key: string): string {
+  return [...key.toLowerCase().replaceAll(/[-_.]/g, "")].sort().join("");
 }
 
 /** Undefined counts as null. */

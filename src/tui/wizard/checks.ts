@@ -62,7 +62,7 @@ export async function checkAnswer(
   const busy = await findBusyPort(context, toClusterSpec(answers));
   if (busy === null) return null;
   const { port, use, daemon, holder } = busy;
-  const values = { port, use, daemon };
+  const values = { port, use: use.en, daemon };
   if (holder === null) return t("portBusy", values);
   if ("cluster" in holder) return t("portBusyBy", { ...values, cluster: holder.cluster, holder: holder.daemon });
   const command = escapeControls(holder.command.slice(0, commandMax));
@@ -86,7 +86,7 @@ async function checkHostPorts(
     const [taken] = isStormLabError(found) ? [] : found.takenPorts;
     if (taken === undefined) continue;
     const { port, use, holder } = taken;
-    const values = { port, use, daemon: node };
+    const values = { port, use: use.en, daemon: node };
     if (holder === null) return t("portBusy", values);
     return t("portBusyByOther", {
       ...values,

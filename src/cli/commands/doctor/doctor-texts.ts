@@ -6,6 +6,18 @@ export const doctorMessages = {
   summary: { en: "errors: {errors}, warnings: {warnings}", zh: "错误 {errors} 个，警告 {warnings} 个" },
   starts: { en: "{file}: {program} starts with this file.", zh: "{file}：{program} 能用这个文件启动。" },
   fails: { en: "{file}: {program} does not start with this file.", zh: "{file}：{program} 用这个文件启动不了。" },
+  template: {
+    en: "{file}: {program} does not start with this file as it stands: it is a template.",
+    zh: "{file}：这个文件是模板，不填好 {program} 就启动不了。",
+  },
+  "starts-if": {
+    en: "{file}: {program} starts with this file, provided that {conditions}.",
+    zh: "{file}：{program} 能用这个文件启动，前提是：{conditions}。",
+  },
+  "if-folder": { en: "it may create {value}", zh: "它有权限创建 {value}" },
+  "if-myid": { en: "{file} holds the server's number", zh: "{file} 里写着服务器的编号" },
+  "if-zookeeper-hosts": { en: "it reaches ZooKeeper ({value})", zh: "它连得上 ZooKeeper（{value}）" },
+  and: { en: " and ", zh: "，并且" },
   depends: {
     en: "{file}: whether {program} starts with this file depends on what is named below.",
     zh: "{file}：{program} 能否用这个文件启动，取决于下面指出的内容。",

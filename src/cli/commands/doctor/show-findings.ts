@@ -1,6 +1,6 @@
 /** Shows findings to people, each with its cause, its place and its fix. */
 
-import type { FileVerdict, LocalizedFinding } from "../../../../provision/doctor/index.ts";
+import { type FileVerdict, isCondition, type LocalizedFinding } from "../../../../provision/doctor/index.ts";
 import { escapeControls } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
 import type { CommandContext } from "../../command.ts";
@@ -13,9 +13,15 @@ function formatText(text: string): string {
 }
 
 export function showVerdicts({ stdout }: CommandContext, verdicts: readonly FileVerdict[], t: DoctorTranslator): void {
-  for (const { file, kind, apache } of verdicts) {
+  for (const { file, kind, apache, causes } of verdicts) {
     const program = kind === "zoo.cfg" ? "Apache ZooKeeper 3.9" : "Apache Storm 2.8";
-    stdout.write(`${formatText(t(apache, { file, program }))}\n`);
+    const conditions = causes
+      .filter(isCondition)
+      .map(({ id, values }) => t(`if-${id}`, values))
+      .join(t("and"));
+    const isTemplate =
+      apache === "fails" && causes.every(({ effect, id }) => effect !== "fails" || id === "template-variable");
+    stdout.write(`${formatText(t(isTemplate ? "template" : apache, { file, program, conditions }))}\n`);
   }
   if (verdicts.length > 0) stdout.write("\n");
 }
@@ -29,7 +35,7 @@ export function showFindings(
     stdout.write(`${stdout.style("green", globals.ascii ? "ok" : "✓")} ${t("well")}\n`);
     return;
   }
-  const explained = new Set<string>();
+  let lastWhy: string | null = null;
   for (const { code, severity, what, why, where, fix } of localized) {
     const isError = severity === "error";
     const marks = globals.ascii ? { error: "x", warning: "!" } : { error: "✗", warning: "⚠" };
@@ -40,9 +46,9 @@ export function showFindings(
       [t("seen"), where],
       [t("fix"), fix],
     ] as const;
-    for (const [label, text] of lines.slice(explained.has(code) ? 1 : 0))
+    for (const [label, text] of lines.slice(why === lastWhy ? 1 : 0))
       stdout.write(`  ${stdout.style("dim", label)}  ${formatText(text)}\n`);
-    explained.add(code);
+    lastWhy = why;
   }
   const errors = localized.filter(({ severity }) => severity === "error").length;
   if (localized.length > 1) stdout.write(`\n${t("summary", { errors, warnings: localized.length - errors })}\n`);

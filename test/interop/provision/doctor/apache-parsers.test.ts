@@ -154,7 +154,7 @@ function isLater({ id, values }: Cause): boolean {
 function isRefused(name: string, text: string): boolean {
   if (name.endsWith(".name")) return false;
   const causes = name.endsWith(".cfg") ? judgeZooCfg(text).causes : judgeStormYaml(text).causes;
-  return causes.some((cause) => cause.id === "template-variable" || (cause.effect === "fails" && !isLater(cause)));
+  return causes.some((cause) => cause.effect === "fails" && !isLater(cause));
 }
 
 test("the doctor refuses exactly the files that Apache's parsers refuse", { skip: interopSkipped }, async () => {

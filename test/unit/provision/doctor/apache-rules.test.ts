@@ -1,10 +1,12 @@
 /** Checks the verdict and the causes for usual files. test/interop/provision/doctor compares the rules with Apache's parsers. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Cause, decideVerdict } from "../../../../provision/doctor/apache/cause.ts";
 import { hasStormKeys, judgeStormYaml } from "../../../../provision/doctor/apache/storm-yaml.ts";
 import { judgeZooCfg } from "../../../../provision/doctor/apache/zoo-cfg.ts";
 import { causeTexts } from "../../../../provision/doctor/texts/cause-texts.ts";
+import { suggestKey } from "../../../../src/storm/conf/index.ts";
 
 /** Also checks that each cause has the values that its texts need. */
 function summarize(causes: readonly Cause[]): string {
@@ -28,7 +30,7 @@ const zooCfgs: readonly (readonly [text: string, expected: string])[] = [
   ["dataDir=D:\\zk\nclientPort=2181", "starts single-backslash@1"],
   ["dataDir=C:\\users\\zk\nclientPort=2181", "fails unicode-escape@1 single-backslash@1"],
   [`\uFEFF${alone}`, "fails byte-order-mark@1 key-missing"],
-  ["dataDir=data\nclientPort={{ port }}", "depends template-variable@2"],
+  ["dataDir=data\nclientPort={{ port }}", "fails template-variable@2"],
   [`dataDir=data\n${limits}${two}`, "no-clients key-missing"],
   [`dataDir=data\n${limits}server.1=a:1:2;3\nserver.2=b:1:2;3`, "starts"],
   [alone + two, "fails key-missing key-missing"],
@@ -36,6 +38,9 @@ const zooCfgs: readonly (readonly [text: string, expected: string])[] = [
   [`${alone}${limits}${two}server.3=c：2888：3888`, "fails lookalike@7"],
   [`${alone}${limits}${two}server.3=b:2888:3889`, "depends address-twice@7"],
   [`${alone}standaloneEnabled=false`, "fails no-servers@3"],
+  [`${alone}server.1=<host>:2888:3888`, "starts lone-server@3"],
+  [`${alone}${limits}standaloneEnabled=false\nserver.1=a:2888:3888`, "starts"],
+  [`${alone}${limits}${two}server.3=<host>:2888:3888`, "depends template-host@7"],
   [`${alone}electionAlg=0`, "fails election-algorithm@3"],
   [`${alone}secureClientPort=2281\nmetricsProvider.className=a.B`, "depends class-path@4 tls@3"],
   [`${alone}clientPortAddress=192.0.2.1`, "depends own-address@3"],
@@ -58,10 +63,23 @@ const stormYamls: readonly (readonly [text: string, expected: string])[] = [
     "starts",
   ],
   ["storm.scheduler: a.B", "depends class-path@1"],
-  ["nimbus.childopts: -XX:+UseConcMarkSweepGC", "depends java-option@1"],
-  ["ui.port: %PORT%", "depends template-variable@1"],
-  ["storm.zookeeper.servers:\n  - {{ host }}", "depends template-variable@1"],
-  ["storm.zookeeper.servers:\n  - “a”", "fails lookalike@1"],
+  ["nimbus.childopts: -XX:+UseConcMarkSweepGC", "fails java-option@1"],
+  ["nimbus.childopts: -XX:+IgnoreUnrecognizedVMOptions -XX:+UseConcMarkSweepGC", "starts"],
+  ["worker.childopts: -Xloggc:%ID%.log -XX:+PrintGCDateStamps", "starts java-option@1"],
+  ["storm.cluster.state.store: org.apache.storm.cluster_state.zookeeper_state_factory", "fails removed-class@1"],
+  ["nimbus.blobstore.class: org.apache.storm.hdfs.blobstore.HdfsBlobStore", "depends class-path@1"],
+  ["storm.messaging.transport: backtype.storm.messaging.zmq", "starts removed-class@1"],
+  ["storm.scheduler: a.Outer$Inner", "depends class-path@1"],
+  ['storm.scheduler: "%class%"', "fails template-variable@1"],
+  ['storm.zookeeper.servers:\n  - "%zk%"', "fails template-variable@2"],
+  ['storm.zookeeper.servers:\n  - a\n  - "%zk%"', "starts template-variable-kept@3"],
+  ['nimbus.host: "%nimbus%"', "starts nimbus-host-variable@1"],
+  ["nimbus.seeds: [a]\nnimbus.host: a", "starts old-keys@2"],
+  ["ui.port: 1\npacemaker.host: a\nzmq.hwm: 0", "starts old-keys@2"],
+  ["storm:\n  urls: [a]", "starts no-storm-keys"],
+  ["ui.port: %PORT%", "fails template-variable@1"],
+  ["storm.zookeeper.servers:\n  - {{ host }}", "fails template-variable@1"],
+  ["storm.zookeeper.servers:\n  - “a”", "fails lookalike@2"],
   ['storm.zookeeper.servers: ["a:2181"]', "fails not-a-host@1"],
   ["storm.zookeeper.servers:\nui.port: 1", "fails empty-value@1"],
   ["storm.zookeeper.servers:\n  -a", "fails dash-space@2"],
@@ -83,6 +101,18 @@ describe("the doctor's rules of Apache's programs", () => {
 
   it("judge a storm.yaml", () => {
     for (const [text, expected] of stormYamls) assert.equal(summarize(judgeStormYaml(text).causes), expected, text);
+  });
+
+  it("name all options of a line that Java refuses", () => {
+    const { causes } = judgeStormYaml("nimbus.childopts: -XX:+PrintGCDateStamps -Xmx1g -XX:GCLogFileSize=1M");
+    assert.equal(causes[0]?.values.value, "-XX:+PrintGCDateStamps -XX:GCLogFileSize=1M");
+  });
+
+  it("guess a key only for a misspelling", () => {
+    for (const key of ["pacemaker.host", "storm.messaging.netty.max_retries", "topology.executor.send.buffer.size"])
+      assert.equal(suggestKey(key), null, key);
+    for (const key of ["storm.zookeper.server", "storm_zookeeper_servers", "storm.zookeeper.serevrs"])
+      assert.equal(suggestKey(key), "storm.zookeeper.servers", key);
   });
 
   it("tell a storm.yaml from other YAML", () => {

@@ -17,7 +17,11 @@ describe("a probe of the doctor", () => {
     const findings = attempts.findings().map(({ code, severity, values }) => [code, severity, values]);
     assert.deepEqual(findings, [
       ["SL-DOCTOR-UNCHECKED", "warning", { subject: "two", problem: "not now" }],
-      ["SL-DOCTOR-UNCHECKED", "warning", { subject: "three", problem: "no end within 5000 ms" }],
+      [
+        "SL-DOCTOR-UNCHECKED",
+        "warning",
+        { subject: "three", problem: { en: "no end within 5000 ms", zh: "5000 ms 内没有结束" } },
+      ],
     ]);
   });
 });

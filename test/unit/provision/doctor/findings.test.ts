@@ -62,7 +62,7 @@ const withCounters = (counters: Readonly<Record<string, number>>) => ({
 const taken = {
   host: "127.0.0.1",
   port: 8080,
-  use: "the UI",
+  use: { en: "the UI", zh: "UI" },
   holder: { pid: 7, command: "java" },
   isAdminServer: false,
 };
@@ -128,6 +128,7 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
   "SL-DOCTOR-ZK-APART": () => checkServers([1, 2, 3].map((id) => createServerFacts(id, withState("looking")))),
   "SL-DOCTOR-ZK-LEADERS": () => onFirst(withState("leader")),
   "SL-DOCTOR-ZK-HOST": () => checkPeers([{ ...peer, address: null }]),
+  "SL-DOCTOR-ZK-WILDCARD": () => checkPeers([{ ...peer, host: "0.0.0.0", address: "0.0.0.0" }]),
   "SL-DOCTOR-ZK-LOOPBACK": () =>
     checkPeers(
       [{ ...peer, problem: "ECONNREFUSED" }],
@@ -186,6 +187,13 @@ const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked | OfFiles>,
     const hosts = [
       { key: "nimbus.seeds", host: "node1", address: "127.0.1.1" },
       { key: "nimbus.seeds", host: "node2", address: "10.0.0.2" },
+    ];
+    return onCluster({ yamls: [createYamlFacts("node1", { hosts })] });
+  },
+  "SL-DOCTOR-LOOPBACK-DEFAULT": () => {
+    const hosts = [
+      { key: "nimbus.seeds", host: "localhost", address: "127.0.0.1", isDefault: true },
+      { key: "storm.zookeeper.servers", host: "node2", address: "10.0.0.2" },
     ];
     return onCluster({ yamls: [createYamlFacts("node1", { hosts })] });
   },
@@ -266,6 +274,11 @@ describe("the doctor", () => {
       lost.map(({ node }) => node),
       ["node1"],
     );
+  });
+
+  it("names the use of a port in Chinese too", () => {
+    const found = onHost({ taken: "6700 12" }).map((finding) => localizeFinding(finding, "zh").what);
+    assert.match(found.join(), /端口 6700（node2 的 worker）/);
   });
 
   it("does not report a port that the cluster's own process holds", () => {

@@ -134,7 +134,7 @@ export function createHostFacts(node: string, changes: Readonly<Record<string, s
   const lines = Object.entries({ ...hostText, ...changes }).flatMap(([name, value]) =>
     value === null ? [] : value.split("\n").map((one) => `${name} ${one}\n`),
   );
-  const ports = [{ host: "node2", port: 6700, use: "a worker of node2" }];
+  const ports = [{ host: "node2", port: 6700, use: { en: "a worker of node2", zh: "node2 的 worker" } }];
   const known = { ports, folder: "/export/clusters/three", nowMs: Date.UTC(2026, 0, 1) + 250 };
   const needs = { processes: 2, idleMb: 115, fullMb: 555 };
   return { node, address: "node2", home: "/export", needs, found: parseHostFacts(lines.join(""), known) };

@@ -1,0 +1,36 @@
+/** Tells a cluster that somebody has set up from a storm.yaml that is only being checked. */
+
+import { isLoopback, type Runtime } from "../../../src/runtime/index.ts";
+import type { StormConf } from "../../../src/storm/conf/index.ts";
+import type { Machine } from "../machine.ts";
+import { probePort } from "../storm/service-facts.ts";
+import type { YamlFacts } from "../storm/yaml-facts.ts";
+
+const portKeys: Readonly<Record<string, string>> = {
+  "storm.zookeeper.servers": "storm.zookeeper.port",
+  "nimbus.seeds": "nimbus.thrift.port",
+  "drpc.servers": "drpc.port",
+};
+
+/** Returns whether a daemon of the cluster listens, a daemon has run on this machine, or the file names this machine's address. */
+export async function isClusterInUse(
+  runtime: Runtime,
+  machine: Machine,
+  conf: StormConf,
+  { hosts }: YamlFacts,
+): Promise<boolean> {
+  const signs = hosts.map(async ({ key, address }) => {
+    if (address === null) return false;
+    if (!isLoopback(address) && machine.hasAddress(address)) return true;
+    const portKey = portKeys[key];
+    return portKey !== undefined && (await probePort(runtime, address, conf.getNumber(portKey))) === null;
+  });
+  return (await Promise.all([hasDaemonFolder(runtime, conf), ...signs])).includes(true);
+}
+
+/** A relative folder is below Storm's own folder, which the file does not name. */
+async function hasDaemonFolder({ fs }: Runtime, conf: StormConf): Promise<boolean> {
+  const folder = String(conf.get("storm.local.dir") ?? "");
+  const names = folder.startsWith("/") ? await fs.list(folder).catch(() => []) : [];
+  return names.some((name) => name === "nimbus" || name === "supervisor");
+}
