@@ -51,7 +51,7 @@ const pageFiles = ["page.html", "page.css"].map((name) => ({
   path: join(dist, name),
   contents: readFileSync(join(root, "src", "web", "page", name)),
 }));
-pageFiles.push({ path: join(dist, "playground.html"), contents: playground });
+pageFiles.push({ path: join(dist, "playground.html"), contents: playground.html });
 pageFiles.push({ path: join(dist, "types.json.gz"), contents: buildProjectTypes(root) });
 const programFiles = [...program.files].map(([name, contents]) => ({ path: join(dist, name), contents }));
 const entriesLast = [...page.outputFiles, ...pageFiles, ...programFiles].sort(
@@ -61,7 +61,7 @@ for (const file of entriesLast) {
   replace(file.path, file.contents);
   written.add(basename(file.path));
 }
-const inside = listPackageFolders({ ...program.metafile.inputs, ...page.metafile.inputs });
+const inside = listPackageFolders({ ...program.metafile.inputs, ...page.metafile.inputs, ...playground.inputs });
 replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
 written.add("LICENSES");
 // `bundle export` leaves out the chunks that this list does not name.

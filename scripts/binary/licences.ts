@@ -1,27 +1,55 @@
 /** Collects the licences of bundled packages and of Node, which must travel with the executable. */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { standardLicences } from "./standard-licences.ts";
 
-/** `folders`: the packages' folders. */
+interface Manifest {
+  readonly name: string;
+  readonly version: string;
+  readonly license?: string;
+  readonly author?: string | { readonly name: string };
+  readonly repository?: string | { readonly url: string };
+}
+
+/** `folders`: the packages' folders. Throws for a package that has no licence file, and names no licence whose text is known. */
 export function collectLicences(folders: readonly string[]): Uint8Array {
-  const texts = folders.flatMap((folder) =>
-    [...readdirSync(folder).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name)), ...findFontLicences(folder)]
-      .sort()
-      .map(
-        (name) => `${"=".repeat(72)}\n${readTitle(folder)}: ${name}\n\n${readFileSync(join(folder, name), "utf8")}\n`,
-      ),
-  );
-  return Buffer.from(texts.join(""));
+  return Buffer.from(folders.flatMap(readLicences).join(""));
+}
+
+function readLicences(folder: string): string[] {
+  const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
+  const format = (file: string, text: string) =>
+    `${"=".repeat(72)}\n${manifest.name} ${manifest.version}: ${file}\n\n${text}\n`;
+  const own = readdirSync(folder).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name));
+  const texts = [...own, ...findFontLicences(folder)]
+    .sort()
+    .map((name) => format(name, readFileSync(join(folder, name), "utf8")));
+  const hasLicenceFile = own.some((name) => !/^notice/i.test(name));
+  return hasLicenceFile ? texts : [format("package.json", describeStatedLicence(manifest)), ...texts];
+}
+
+function describeStatedLicence({ name, license = "none", author, repository }: Manifest): string {
+  const text = standardLicences.get(license);
+  if (text === undefined)
+    throw new Error(
+      `${name} has no licence file, and states the licence ${license}. Add its text to scripts/binary/standard-licences.ts.`,
+    );
+  const authorName = typeof author === "object" ? author.name : author;
+  const source = typeof repository === "object" ? repository.url : repository;
+  return [
+    "The package has no licence file. This is what its package.json states, with the standard text of that licence.",
+    "",
+    `Licence: ${license}`,
+    ...(authorName === undefined ? [] : [`Author: ${authorName}`]),
+    ...(source === undefined ? [] : [`Source: ${source}`]),
+    "",
+    text,
+  ].join("\n");
 }
 
 /** The font of `storm-lab plot` has a licence of its own. */
 function findFontLicences(folder: string): string[] {
   return basename(folder) === "blessed" ? ["usr/fonts/LICENSE"] : [];
-}
-
-function readTitle(folder: string): string {
-  const { name, version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Record<string, string>;
-  return `${name} ${version}`;
 }
 
 /** Returns the folders of the packages among esbuild's inputs, from the root. */

@@ -8,7 +8,8 @@ import { collectLicences, listPackageFolders } from "../binary/licences.ts";
 const policy =
   "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; worker-src blob:; img-src data:; base-uri 'none'";
 
-export async function buildPlayground(root: string): Promise<Buffer<ArrayBuffer>> {
+/** Returns the file, and the files that went into it, as esbuild lists them. */
+export async function buildPlayground(root: string) {
   const [page, world] = await Promise.all([
     bundle(root, { entryPoints: ["src/web/page/playground/main.ts"] }),
     bundle(root, {
@@ -22,8 +23,9 @@ export async function buildPlayground(root: string): Promise<Buffer<ArrayBuffer>
   const styles = ["page.css", "playground/playground.css"].map((name) =>
     readFileSync(join(root, "src/web/page", name)),
   );
-  const folders = listPackageFolders({ ...page.inputs, ...world.inputs }).map((folder) => join(root, folder));
-  return Buffer.from(`<!doctype html>
+  const inputs = { ...page.inputs, ...world.inputs };
+  const folders = listPackageFolders(inputs).map((folder) => join(root, folder));
+  const html = Buffer.from(`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>storm-lab playground</title>
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="light dark">
 <meta http-equiv="Content-Security-Policy" content="${policy}"><link rel="icon" href="data:,">
@@ -33,6 +35,7 @@ export async function buildPlayground(root: string): Promise<Buffer<ArrayBuffer>
 <script type="text/plain" id="licences">storm-lab: Apache License 2.0\n${Buffer.from(collectLicences(folders))}</script>
 </body></html>
 `);
+  return { html, inputs };
 }
 
 async function bundle(root: string, options: BuildOptions) {
