@@ -23,7 +23,7 @@ import type {
 import { type GlobalOptionSpec, globalOptionSpecs } from "./global-options.ts";
 import { helpGroups, helpTexts } from "./help-texts.ts";
 import { parseArguments, parseOptions, type RawValue } from "./parse-input.ts";
-import { reorderArgs } from "./reorder-args.ts";
+import { reorderArgs, rewriteHelpArgs } from "./reorder-args.ts";
 import { renderShortHelp } from "./short-help.ts";
 import { normalizeScriptArgs } from "./storm-script.ts";
 import { usageError } from "./usage-error.ts";
@@ -59,7 +59,7 @@ export async function parseCommandLine(
   const onSelect = (spec: CommandSpec, input: ParsedInput): void => {
     invocation = { spec, input, globals: toGlobalOptions(program.opts(), env) };
   };
-  const words = normalizeScriptArgs(argv);
+  const words = rewriteHelpArgs(normalizeScriptArgs(argv), table);
   // Only the general help and a mistyped name need all commands.
   const named = table.filter(({ name }) => name === words[0]);
   for (const spec of named.length > 0 ? named : table)
@@ -75,7 +75,7 @@ export async function parseCommandLine(
       return undefined;
     }
     const { findCommandNames } = await import("./completion/candidates.ts");
-    throw usageError(error.message, error.code, findCommandNames(argv, table));
+    throw usageError(error.message, error.code, findCommandNames(rewriteHelpArgs(argv, table), table));
   }
   return invocation;
 }

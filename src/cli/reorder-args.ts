@@ -32,6 +32,22 @@ export function reorderArgs(argv: readonly string[], table: readonly CommandSpec
   ];
 }
 
+/**
+ * Turns `help lab start` into `lab start --help`, since commander's `help` takes only one name. Before a name that does not exist, it only
+ * removes `help`. So the name gets the usual error, with the most similar command.
+ */
+export function rewriteHelpArgs(argv: readonly string[], table: readonly CommandSpec[]): readonly string[] {
+  const above = findCommand(argv, table);
+  if (above.spec !== undefined && above.spec.subcommands === undefined) return argv;
+  const at = above.spec === undefined ? above.name : findNextOperand(argv, above.name + 1, listOptions(above.spec));
+  if (argv[at] !== "help") return argv;
+  const words = argv.toSpliced(at, 1);
+  const { name, spec } = findCommand(words, table);
+  if (spec === undefined) return name < words.length ? words : argv;
+  const isMistyped = spec.run === undefined && findNextOperand(words, name + 1, listOptions(spec)) < words.length;
+  return isMistyped ? words : words.toSpliced(name + 1, 0, "--help");
+}
+
 /** Finds options that the file's program got because they stand behind it in their short form. Returns each with its long form. */
 export function findMisplacedShortOptions({
   spec,

@@ -218,6 +218,21 @@ describe("help", () => {
     assert.doesNotMatch(terminal.text, /^Commands:/m);
   });
 
+  it("explains a subcommand, and answers a mistyped name as the command line does", async () => {
+    const parse = async (line: string) => {
+      const terminal = createRecordedTerminal();
+      return parseCommandLine(line.split(" "), commandTable, "1.2.3", terminal, {}).then(
+        (invocation) => (invocation === undefined ? terminal.text : "it would run"),
+        (error: Error & { hint: string }) => `${error.message}; ${error.hint}`,
+      );
+    };
+    assert.match(await parse("help lab start"), /^Usage: storm-lab lab start/);
+    assert.match(await parse("help drpc nothing"), /^Usage: storm-lab drpc/);
+    assert.match(await parse("help sbmit"), /^unknown command 'sbmit'; storm-lab submit /);
+    assert.equal(await parse("help sbmit"), await parse("sbmit"));
+    assert.equal(await parse("blobstore help lst"), await parse("blobstore lst"));
+  });
+
   it("explains one command", async () => {
     const terminal = createRecordedTerminal();
     assert.equal(await parseCommandLine(["help", "local"], table, "1.2.3", terminal, {}), undefined);
