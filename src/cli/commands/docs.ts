@@ -18,6 +18,7 @@ export const docsCommand = defineCommand({
   examples: [
     ["docs", { en: "the book, the contents and a search", zh: "书、目录和搜索" }],
     ["docs book/03-acking", { en: "one page", zh: "打开某一页" }],
+    ["docs fields grouping", { en: "searches for these words", zh: "搜索这些词" }],
     ["docs --no-open --port 8000", { en: "only serves it, on this port", zh: "只在这个端口上提供网页" }],
   ],
   summary: { en: "read the book and all documents in a browser", zh: "在浏览器里阅读书和全部文档" },
@@ -27,10 +28,10 @@ export const docsCommand = defineCommand({
   },
   args: [
     {
-      name: "[page]",
+      name: "[page...]",
       summary: {
-        en: "the name of a file in docs/, such as book/03-acking",
-        zh: "docs/ 里的文件名，例如 book/03-acking",
+        en: "the name of a file in docs/, such as book/03-acking, or words to search for",
+        zh: "docs/ 里的文件名，例如 book/03-acking；或者要搜索的词",
       },
     },
   ],
@@ -57,7 +58,7 @@ async function run(context: CommandContext, { args, options }: CommandInput<type
   const runtime = context.openRuntime({ name: "docs" });
   const files = isSingleFile() ? readEmbeddedFiles("docs") : await collectDocumentFiles(runtime.fs, getPackageFolder());
   const documents = new Documents(files);
-  const page = findPageUrl(documents, args.page ?? "", language);
+  const page = findPageUrl(documents, args.page.join(" "), language);
   await using server = await serveDocuments(runtime, documents, { port: options.port, language });
   const url = `http://${loopbackAddress}:${server.port}${page}`;
   printResult(context, { v: 1, type: "docs", url }, `${url}\n`);

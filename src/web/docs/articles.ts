@@ -8,7 +8,7 @@ import { highlightLines } from "./highlight.ts";
 import type { Article } from "./layout.ts";
 import { renderMarkdown } from "./markdown.ts";
 import { formatUrl, getPageLanguage } from "./page-paths.ts";
-import type { SearchHit } from "./search.ts";
+import { type SearchHit, selectSearchLanguage } from "./search.ts";
 import { texts } from "./texts.ts";
 
 /** A result shows about two lines of its section, and a few words before the first match. Both in characters. */
@@ -43,9 +43,10 @@ export function renderFolder(documents: Documents, folder: string, language: Lan
 
 export function renderSearchResults(query: string, hits: readonly SearchHit[], language: Language): Article {
   const t = createTranslator(texts, language);
+  const hitLanguage = selectSearchLanguage(query, language);
   const items = hits.map((hit) => {
     const place = hit.heading === hit.title ? hit.title : `${hit.title} › ${hit.heading}`;
-    return `<li><a href="${formatUrl(language, hit)}">${escapeHtml(place)}</a><p>${renderExcerpt(hit)}</p></li>`;
+    return `<li lang="${hitLanguage}"><a href="${formatUrl(hitLanguage, hit)}">${escapeHtml(place)}</a><p>${renderExcerpt(hit)}</p></li>`;
   });
   const html = hits.length === 0 ? `<p>${t("noResults")}</p>` : `<ol class="results">${items.join("")}</ol>`;
   return createArticle(t("results", { query }), html);

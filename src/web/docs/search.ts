@@ -1,8 +1,9 @@
 /** Searches the sections of the pages, in English and Chinese. Only this file uses minisearch. */
-import MiniSearch from "minisearch";
+import MiniSearch, { type Query } from "minisearch";
 import type { Language } from "../../platform/i18n/index.ts";
 import type { Documents } from "./documents.ts";
 import type { LinkTarget } from "./page-paths.ts";
+import { type QueryPart, splitAtSynonyms } from "./synonyms.ts";
 
 export interface SearchHit extends LinkTarget {
   /** The position of the section in the index. */
@@ -24,6 +25,8 @@ const pageWeights: readonly (readonly [RegExp, number])[] = [
   [/^docs\/(book|topologies)/, 1.6],
   [/^docs\/(api|decisions|errors|soak)|^(bench|CHANGELOG)/, 0.4],
 ];
+/** The further weight of the chapter that explains a concept of the query. */
+const chapterWeight = 5;
 
 export class SearchIndex {
   readonly #sections: readonly IndexedSection[];
@@ -43,7 +46,9 @@ export class SearchIndex {
 
   /** Returns the best sections first. Those with all words of the query stand before those with some of them. */
   search(query: string): SearchHit[] {
-    const hits = new Map([...this.#find(query, "AND"), ...this.#find(query, "OR")].map((hit) => [hit.id, hit]));
+    // A Chinese keyboard may type Latin letters in their full-width forms.
+    const parts = splitAtSynonyms(query.normalize("NFKC")).filter(({ text }) => splitWords(text).length > 0);
+    const hits = new Map([...this.#find(parts, "AND"), ...this.#find(parts, "OR")].map((hit) => [hit.id, hit]));
     const counts = new Map<string, number>();
     const isAmongFirst = ({ path }: SearchHit) => {
       const count = (counts.get(path) ?? 0) + 1;
@@ -53,14 +58,16 @@ export class SearchIndex {
     return [...hits.values()].filter(isAmongFirst).slice(0, hitsMax);
   }
 
-  #find(query: string, combineWith: "AND" | "OR"): SearchHit[] {
-    const results = this.#index.search(query, {
-      combineWith,
-      tokenize: tokenizeQuery,
-      prefix: (term) => term.length > 2 || (term.length === 1 && isChinese(term)),
-      boost: { heading: 4, title: 1.5 },
-      boostDocument: (id) => getPageWeight(this.#sections[id]?.path ?? ""),
-    });
+  #find(parts: readonly QueryPart[], combineWith: "AND" | "OR"): SearchHit[] {
+    const results = this.#index.search(
+      { combineWith, queries: parts.map(toQuery) },
+      {
+        tokenize: tokenizeQuery,
+        prefix: (term) => term.length > 2 || (term.length === 1 && isChinese(term)),
+        boost: { heading: 4, title: 1.5 },
+        boostDocument: (id) => getPageWeight(this.#sections[id]?.path ?? "", parts),
+      },
+    );
     return results.flatMap(({ id, terms }) => {
       const section = this.#sections[id];
       return section === undefined ? [] : [{ ...section, terms }];
@@ -68,8 +75,24 @@ export class SearchIndex {
   }
 }
 
-function getPageWeight(path: string): number {
-  return pageWeights.find(([pattern]) => pattern.test(path))?.[1] ?? 1;
+/** A synonym finds itself, or its term. */
+function toQuery({ text, concept }: QueryPart): Query {
+  if (concept === undefined) return text;
+  return {
+    combineWith: "OR",
+    queries: [text, concept.term].map((words) => ({ combineWith: "AND", queries: [words] })),
+  };
+}
+
+function getPageWeight(path: string, parts: readonly QueryPart[]): number {
+  const weight = pageWeights.find(([pattern]) => pattern.test(path))?.[1] ?? 1;
+  const chapter = Number(/^docs\/book\/(\d+)-/.exec(path)?.[1]);
+  return parts.some(({ concept }) => concept?.chapter === chapter) ? weight * chapterWeight : weight;
+}
+
+/** Returns the language of the pages in which to search. Only Chinese pages have Chinese words. */
+export function selectSearchLanguage(query: string, language: Language): Language {
+  return splitWords(query).some(isChinese) ? "zh" : language;
 }
 
 /** Chinese has no spaces, so each two neighbouring characters are a term. That needs no dictionary. Source: Lucene's CJKBigramFilter. */

@@ -16,7 +16,7 @@ import type { Documents } from "./documents.ts";
 import { type Article, type PageRequest, renderLayout } from "./layout.ts";
 import { buildNavigation, listNavigationPaths, type NavigationGroup } from "./navigation.ts";
 import { contentsPath, decodeUrlPart, formatUrl, getPageLanguage, isPage, translatePath } from "./page-paths.ts";
-import { SearchIndex } from "./search.ts";
+import { SearchIndex, selectSearchLanguage } from "./search.ts";
 
 export interface DocumentServerOptions {
   /** 0: any free port. */
@@ -67,18 +67,31 @@ export function serveDocuments(
 
 /**
  * Returns the path of the URL for what a user has typed, such as `book/03-acking`, `docs/install.md#on-windows` or `acking`. An empty name
- * means the front page. Throws SL-DOCS-PAGE.
+ * means the front page. Words that name no page lead to the search. Throws SL-DOCS-PAGE for a path that does not exist.
  */
 export function findPageUrl(documents: Documents, name: string, language: Language): string {
   if (name === "") return `/${language}/`;
-  const [typed = "", anchor = ""] = name.replaceAll("\\", "/").split("#");
-  const stem = typed.replace(/\/$/, "");
-  const exact = [`docs/${stem}.md`, `docs/${stem}`, `${stem}.md`, stem].map((path) => documents.findPath(path));
-  const numbered = [...documents.files.keys()].filter((path) => path.replace(/^.*\/\d+-/, "") === `${stem}.md`);
-  const path = [...exact, ...numbered].find((candidate) => candidate !== null);
-  if (path === undefined) throw unknownPageError(name);
+  const [typed = "", anchor = ""] = name.normalize("NFKC").replaceAll("\\", "/").split("#");
+  const path = findNamedPath(documents, typed.replace(/^\.\//, "").replace(/\/$/, ""));
+  if (path === undefined) {
+    if (typed.includes("/") || isPage(typed)) throw unknownPageError(name);
+    return `/${language}/search?q=${encodeURIComponent(name)}`;
+  }
   const url = documents.createLinkResolver("index", language).resolveLink(`${path}#${anchor}`);
   return url === null || getPageLanguage(path) === "zh" ? formatUrl(getPageLanguage(path), { path, anchor }) : url;
+}
+
+/** An exact path comes first. The name of a page may have any case, and may lack its folder and its number. */
+function findNamedPath(documents: Documents, name: string): string | undefined {
+  const exact = [`docs/${name}.md`, `docs/${name}`, `${name}.md`, name].flatMap(
+    (path) => documents.findPath(path) ?? [],
+  );
+  const ending = `/${name.toLowerCase().replace(/\.md$/, "")}.md`;
+  const pages = [...documents.files.keys()].filter((path) => path.startsWith("docs/"));
+  const inDocs = pages.filter((path) => path.toLowerCase() === `docs${ending}`);
+  const numbered = pages.filter((path) => /\/\d+-/.test(path) && path.replace(/\/\d+-/, "/").endsWith(ending));
+  const anywhere = pages.filter((path) => `/${path.toLowerCase()}`.endsWith(ending));
+  return [...exact, ...inDocs, ...numbered, ...anywhere][0];
 }
 
 class Router {
@@ -93,10 +106,14 @@ class Router {
   }
 
   respond(target: string): HttpResponse | HttpBytes {
-    const { pathname, searchParams } = new URL(target, "http://localhost");
-    const [, first, ...rest] = decodeUrlPart(pathname).split("/");
-    const language = languages.find((each) => each === first) ?? this.#defaultLanguage;
-    const named = rest.join("/") || frontPagePath;
+    // The parser would take the `x` of `//x` for a host.
+    const { pathname, searchParams } = new URL(target.replace(/^\/+/, "/"), "http://localhost");
+    const segments = decodeUrlPart(pathname)
+      .split("/")
+      .filter((segment) => segment !== "");
+    const given = languages.find((each) => each === segments[0]);
+    const language = given ?? this.#defaultLanguage;
+    const named = segments.slice(given === undefined ? 0 : 1).join("/") || frontPagePath;
     if (named === "search") return this.#search(language, (searchParams.get("q") ?? "").slice(0, queryLengthMax));
     const path = this.#documents.findPath(named);
     if (path === null) return this.#show(renderNotFound(language), { language, path: contentsPath, query: "" }, 404);
@@ -112,12 +129,13 @@ class Router {
   }
 
   #search(language: Language, query: string): HttpResponse {
-    this.#indexes[language] ??= new SearchIndex(
+    const searched = selectSearchLanguage(query, language);
+    this.#indexes[searched] ??= new SearchIndex(
       this.#documents,
-      listNavigationPaths(this.#documents, language),
-      language,
+      listNavigationPaths(this.#documents, searched),
+      searched,
     );
-    const article = renderSearchResults(query, this.#indexes[language].search(query), language);
+    const article = renderSearchResults(query, this.#indexes[searched].search(query), language);
     return this.#show(article, { language, path: "search", query });
   }
 

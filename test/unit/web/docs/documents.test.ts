@@ -42,12 +42,23 @@ describe("the documents", () => {
   });
 
   it("are found by the names that people type", () => {
-    for (const name of ["book/02-acking", "docs/book/02-acking.md", "docs\\book\\02-acking.md", "acking"])
+    for (const name of [
+      "book/02-acking",
+      "docs/book/02-acking.md",
+      "docs\\book\\02-acking.md",
+      "acking",
+      "02-acking",
+      "ACKING",
+      "02-Acking.md",
+      "./docs/book/02-acking.md",
+    ])
       assert.equal(findPageUrl(documents, name, "zh"), "/zh/docs/book/02-acking.md");
     assert.equal(findPageUrl(documents, "book/", "en"), "/en/docs/book/README.md");
     assert.equal(findPageUrl(documents, "book/02-acking.zh.md", "en"), "/zh/docs/book/02-acking.md");
     assert.equal(decodeURI(findPageUrl(documents, "acking#the-tree", "zh")), "/zh/docs/book/02-acking.md#元组树");
-    for (const name of ["nothing", "../secret"])
+    assert.equal(findPageUrl(documents, "Install", "en"), "/en/docs/install.md");
+    assert.equal(findPageUrl(documents, "tuple tree", "en"), "/en/search?q=tuple%20tree");
+    for (const name of ["nothing.md", "book/nothing", "../secret"])
       assert.throws(() => findPageUrl(documents, name, "en"), { code: "SL-DOCS-PAGE" });
   });
 });

@@ -1,0 +1,62 @@
+/** The usual Chinese words for Storm's concepts. The Chinese pages keep many of these terms in English, so the search needs both. Pure. */
+
+export interface Concept {
+  /** The term as the pages write it. */
+  readonly term: string;
+  /** The number of the chapter of the book that explains it. */
+  readonly chapter: number;
+  readonly synonyms: readonly string[];
+}
+
+const concepts: readonly Concept[] = [
+  { term: "topology", chapter: 1, synonyms: ["拓扑", "拓扑结构"] },
+  { term: "tuple", chapter: 1, synonyms: ["元组"] },
+  { term: "stream", chapter: 1, synonyms: ["数据流", "消息流", "流计算", "流处理", "流式计算"] },
+  { term: "spout", chapter: 1, synonyms: ["数据源", "消息源", "喷口"] },
+  { term: "bolt", chapter: 1, synonyms: ["处理单元", "消息处理者", "螺栓"] },
+  { term: "nimbus", chapter: 1, synonyms: ["主节点", "主控节点"] },
+  { term: "supervisor", chapter: 1, synonyms: ["工作节点", "从节点"] },
+  { term: "背压", chapter: 1, synonyms: ["反压"] },
+  { term: "grouping", chapter: 2, synonyms: ["分组", "流分组", "数据流分组", "分组策略"] },
+  { term: "fields grouping", chapter: 2, synonyms: ["字段分组", "按字段分组", "域分组"] },
+  { term: "shuffle", chapter: 2, synonyms: ["随机分组"] },
+  { term: "global", chapter: 2, synonyms: ["全局分组"] },
+  { term: "all grouping", chapter: 2, synonyms: ["广播分组", "全部分组"] },
+  { term: "direct", chapter: 2, synonyms: ["直接分组"] },
+  { term: "并行度", chapter: 2, synonyms: ["并行度", "并发度"] },
+  { term: "worker", chapter: 2, synonyms: ["工作进程"] },
+  { term: "executor", chapter: 2, synonyms: ["执行器"] },
+  { term: "task", chapter: 2, synonyms: ["任务"] },
+  { term: "ack", chapter: 3, synonyms: ["确认", "确认机制", "消息确认", "应答机制", "可靠性"] },
+  { term: "tuple 树", chapter: 3, synonyms: ["元组树"] },
+  { term: "checkpoint", chapter: 4, synonyms: ["检查点"] },
+  { term: "恰好一次", chapter: 4, synonyms: ["精确一次"] },
+  { term: "drpc", chapter: 5, synonyms: ["远程过程调用", "远程调用"] },
+  { term: "slot", chapter: 6, synonyms: ["槽位", "插槽"] },
+  { term: "调度", chapter: 6, synonyms: ["任务调度", "任务分配"] },
+  { term: "死掉", chapter: 7, synonyms: ["容错", "容错机制", "故障恢复", "宕机"] },
+  { term: "心跳", chapter: 7, synonyms: ["心跳"] },
+  { term: "znode", chapter: 8, synonyms: ["数据节点"] },
+  { term: "watch", chapter: 8, synonyms: ["监听器", "监听机制"] },
+  { term: "leader", chapter: 9, synonyms: ["领导者"] },
+  { term: "follower", chapter: 9, synonyms: ["跟随者"] },
+  { term: "observer", chapter: 9, synonyms: ["观察者"] },
+  { term: "quorum", chapter: 9, synonyms: ["法定人数", "过半机制"] },
+  { term: "选举", chapter: 9, synonyms: ["选主"] },
+  { term: "zab", chapter: 10, synonyms: ["原子广播"] },
+];
+
+const conceptsBySynonym = new Map(concepts.flatMap((concept) => concept.synonyms.map((word) => [word, concept])));
+const longestFirst = [...conceptsBySynonym.keys()].sort((one, other) => other.length - one.length);
+const synonymPattern = new RegExp(`(${longestFirst.join("|")})`);
+
+export interface QueryPart {
+  readonly text: string;
+  /** Undefined: the text is no synonym. */
+  readonly concept: Concept | undefined;
+}
+
+/** Cuts a query before and after each synonym. */
+export function splitAtSynonyms(query: string): QueryPart[] {
+  return query.split(synonymPattern).map((text) => ({ text, concept: conceptsBySynonym.get(text) }));
+}

@@ -1,0 +1,47 @@
+/** Tests the addresses and the search of the web site, with the real documents. */
+import assert from "node:assert/strict";
+import { after, it } from "node:test";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { collectDocumentFiles, Documents, serveDocuments } from "../../src/web/docs/index.ts";
+import { repositoryRoot } from "../kit/index.ts";
+
+const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
+const documents = new Documents(await collectDocumentFiles(runtime.fs, repositoryRoot));
+const server = await serveDocuments(runtime, documents, { port: 0, language: "en" });
+after(() => server[Symbol.asyncDispose]());
+
+async function get(path: string) {
+  const response = await fetch(`http://127.0.0.1:${server.port}${path}`);
+  return { status: response.status, html: await response.text() };
+}
+
+it("answers 404 for an address that names no page", async () => {
+  const expected = {
+    "/": 200,
+    "//": 200,
+    "/zh": 200,
+    "/docs/install.md": 200,
+    "/install.md": 404,
+    "/favicon.ico": 404,
+    "//x": 404,
+  };
+  for (const [path, status] of Object.entries(expected)) assert.equal((await get(path)).status, status, path);
+});
+
+it("finds the chapter first for the usual Chinese word of a concept, also on the English site", async () => {
+  const chapters = {
+    "01": ["拓扑", "元组", "数据流", "什么是拓扑", "反压"],
+    "02": ["分组", "流分组", "字段分组", "随机分组", "并行度"],
+    "03": ["确认", "元组树"],
+    "04": ["检查点", "精确一次"],
+    "07": ["容错", "心跳"],
+    "10": ["原子广播"],
+  };
+  const findFirst = async (language: string, query: string) =>
+    /class="results">.*?href="([^"#]*)/.exec((await get(`/${language}/search?q=${query}`)).html)?.[1] ?? "";
+  for (const [chapter, queries] of Object.entries(chapters))
+    for (const query of queries)
+      for (const language of ["zh", "en"])
+        assert.match(await findFirst(language, query), new RegExp(`^/zh/docs/book/${chapter}-`), query);
+  assert.equal(await findFirst("zh", "ＺＡＢ"), "/zh/docs/book/10-zab.md");
+});
