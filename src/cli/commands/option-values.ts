@@ -1,7 +1,7 @@
 /** The common types of options and arguments, and the error for a bad value. */
 
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
+import { padLatinStart, type Text } from "../../platform/i18n/index.ts";
 import type { ValueType } from "../command.ts";
 
 /** Both bounds are included. */
@@ -35,7 +35,7 @@ function parseInteger(option: string, value: string, min: number, max?: number):
     value,
     max === undefined
       ? { en: `a whole number, ${min} or more`, zh: `不小于 ${min} 的整数` }
-      : { en: `a whole number, ${min} to ${max}`, zh: ` ${min} 到 ${max} 的整数` },
+      : { en: `a whole number, ${min} to ${max}`, zh: `${min} 到 ${max} 的整数` },
   );
 }
 
@@ -44,10 +44,7 @@ export function badOptionError(option: string, value: string, wants: Text): Stor
   return new StormLabError({
     code: "SL-COMMAND-VALUE",
     what: { en: `${option} is ${JSON.stringify(value)}`, zh: `${option} 的值是 ${JSON.stringify(value)}` },
-    why:
-      typeof wants === "string"
-        ? { en: `${option} must be ${wants}`, zh: `${option} 必须是 ${wants}` }
-        : { en: `${option} must be ${wants.en}`, zh: `${option} 必须是${wants.zh}` },
+    why: { en: `${option} must be ${wants.en}`, zh: `${option} 必须是${padLatinStart(wants.zh)}` },
     hint: {
       en: "correct this value, and run the command again; add --help to see examples",
       zh: "改正这个值后再运行；加上 --help 可以看到示例",

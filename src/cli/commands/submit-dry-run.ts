@@ -1,11 +1,19 @@
 /** `storm-lab submit --dry-run` shows the topology that would be submitted, as text or as JSON. */
 import { escapeControls, writeJson } from "../../platform/base/index.ts";
-import { formatLeftTable } from "../../platform/i18n/index.ts";
+import { type Catalogue, createTranslator, formatLeftTable, type Translate } from "../../platform/i18n/index.ts";
 import { sortByFlow } from "../../storm/local/index.ts";
 import type { DryRun } from "../../storm/submit/index.ts";
 import type { ComponentSpec, InputSpec } from "../../storm/topology/index.ts";
 import type { CommandContext } from "../command.ts";
 import { getCommandTranslator } from "./texts.ts";
+
+const rowTexts = {
+  input: { en: "{source} by {grouping}", zh: "来自 {source}，grouping：{grouping}" },
+  runs: { en: "runs {command}", zh: "运行 {command}" },
+  separator: { en: "; ", zh: "；" },
+} satisfies Catalogue<string>;
+
+type RowTranslator = Translate<keyof typeof rowTexts>;
 
 export function printDryRun(context: CommandContext, { name, conf, description, codeBytes }: DryRun): void {
   const { globals, stdout } = context;
@@ -15,25 +23,29 @@ export function printDryRun(context: CommandContext, { name, conf, description, 
     return;
   }
   const t = getCommandTranslator(context);
+  const translateRow = createTranslator(rowTexts, globals.language);
   const byId = new Map(components.map((component) => [component.id, component]));
   const rows = sortByFlow(components).flatMap((id) => {
     const component = byId.get(id);
-    return component === undefined ? [] : [toRow(component).map(escapeControls)];
+    return component === undefined ? [] : [toRow(component, translateRow).map(escapeControls)];
   });
   const lines = [t("wouldSubmit", { name, size: Math.ceil(codeBytes / 1024) }), ...formatLeftTable(rows)];
   stdout.write(`${lines.join("\n  ")}\n`);
 }
 
 /** Makes a row such as `split[2] bolt lines by shuffle; runs python3 split.py`. */
-function toRow({ id, kind, parallelismHint, inputs, shell }: ComponentSpec): string[] {
-  const details = [...inputs.map(formatInput), ...(shell === undefined ? [] : [`runs ${shell.join(" ")}`])];
-  return [`${id}[${parallelismHint}]`, kind === "spout" ? "spout" : "bolt", details.join("; ")];
+function toRow({ id, kind, parallelismHint, inputs, shell }: ComponentSpec, t: RowTranslator): string[] {
+  const details = [
+    ...inputs.map((input) => formatInput(input, t)),
+    ...(shell === undefined ? [] : [t("runs", { command: shell.join(" ") })]),
+  ];
+  return [`${id}[${parallelismHint}]`, kind === "spout" ? "spout" : "bolt", details.join(t("separator"))];
 }
 
-function formatInput({ componentId, streamId, grouping }: InputSpec): string {
+function formatInput({ componentId, streamId, grouping }: InputSpec, t: RowTranslator): string {
   const stream = streamId === "default" ? "" : `.${streamId}`;
   let more = "";
   if ("fields" in grouping) more = ` ${grouping.fields.join(", ")}`;
   else if ("className" in grouping) more = ` ${grouping.className}`;
-  return `${componentId}${stream} by ${grouping.type}${more}`;
+  return t("input", { source: `${componentId}${stream}`, grouping: `${grouping.type}${more}` });
 }

@@ -53,7 +53,8 @@ export const killCommand = defineCommand({
         } catch (error) {
           if (!input.options.ignoreErrors) throw error;
           const code = isStormLabError(error) ? `${error.code} ` : "";
-          context.stderr.write(`${code}${getErrorMessage(error)}\n`);
+          const what = isStormLabError(error) ? error.messages.what[context.globals.language] : getErrorMessage(error);
+          context.stderr.write(`${code}${what}\n`);
         }
       }
     });

@@ -3,6 +3,7 @@ export {
   type Catalogue,
   createTranslator,
   localize,
+  padLatinStart,
   type Text,
   type Translate,
   type Translator,

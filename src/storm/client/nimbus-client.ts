@@ -9,6 +9,7 @@ import { isApplicationError, Nimbus } from "../../platform/wire/thrift/index.ts"
 import type { Runtime } from "../../runtime/index.ts";
 import type { StormConf } from "../conf/index.ts";
 import { findLeader, type Leader, type NimbusConnection } from "./leader.ts";
+import { translateException } from "./nimbus-exceptions.ts";
 
 export type NimbusCalls = Calls<typeof Nimbus.methods>;
 
@@ -44,9 +45,7 @@ export class NimbusClient implements AsyncDisposable {
     const { signal } = options;
     if (signal?.aborted === true) this.#ended.abort(signal.reason);
     signal?.addEventListener("abort", this.#abort, { once: true });
-    const names = Object.keys(Nimbus.methods) as (keyof NimbusCalls)[];
-    const calls = names.map((name) => [name, (args: never, how?: CallOptions) => this.#call(name, args, how)] as const);
-    this.calls = Object.fromEntries(calls) as unknown as NimbusCalls;
+    this.calls = createCalls((name, args, how) => this.#call(name, args, how));
   }
 
   /** Returns the nimbus that calls go to. Rejects with SL-NIMBUS-LEADER-NOT-FOUND. */
@@ -57,7 +56,8 @@ export class NimbusClient implements AsyncDisposable {
 
   /** Returns the calls of one connection. Use it for sessions such as uploads, which only one nimbus knows. */
   async getPinnedCalls(): Promise<NimbusCalls> {
-    return (await this.#ensureLeader()).connection.calls;
+    const { connection } = await this.#ensureLeader();
+    return createCalls((name, args, how) => connection.calls[name](args, how as never));
   }
 
   /** The configuration that the client was made with. */
@@ -134,6 +134,17 @@ export class NimbusClient implements AsyncDisposable {
     this.#leader = null;
     await leader?.connection.close();
   }
+}
+
+function createCalls(
+  send: (name: keyof NimbusCalls, args: never, how: CallOptions | undefined) => Promise<unknown>,
+): NimbusCalls {
+  const names = Object.keys(Nimbus.methods) as (keyof NimbusCalls)[];
+  const createCall = (name: keyof NimbusCalls) => (args: never, how?: CallOptions) =>
+    send(name, args, how).catch((error: unknown) => {
+      throw translateException(error, name, args);
+    });
+  return Object.fromEntries(names.map((name) => [name, createCall(name)])) as unknown as NimbusCalls;
 }
 
 /** A question may always be repeated. A change may be repeated only when the nimbus did not lead, and so did nothing. */

@@ -1,7 +1,7 @@
 /** Storm's configuration for a daemon or a client. All keys are checked once, then read by name. */
 
 import { assert, exitCodes, findNearest, StormLabError, truncateText, writeJson } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
+import { padLatinStart, type Text } from "../../platform/i18n/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 import { redactConf } from "./secrets.ts";
@@ -192,10 +192,10 @@ function badValueError(what: Text, key: string, wants: Text, byDefault: unknown)
   return new StormLabError({
     code: "SL-CONF-VALUE",
     what,
-    why: { en: `${key} must be ${wants.en}`, zh: `${key} 必须是${wants.zh}` },
+    why: { en: `${key} must be ${wants.en}`, zh: `${key} 必须是${padLatinStart(wants.zh)}` },
     hint: {
       en: `set it to ${wants.en}; ${byDefault === undefined ? "Storm does not set it" : `Storm's default is ${formatValue(byDefault)}`}`,
-      zh: `把它设为${wants.zh}；${byDefault === undefined ? "Storm 不设置它" : `Storm 的默认值是 ${formatValue(byDefault)}`}`,
+      zh: `把它设为${padLatinStart(wants.zh)}；${byDefault === undefined ? "Storm 不设置它" : `Storm 的默认值是 ${formatValue(byDefault)}`}`,
     },
     exitCode: exitCodes.usage,
   });

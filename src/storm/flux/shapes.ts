@@ -3,7 +3,7 @@
  * becomes a text where a text is wanted. So a variable in quotes works everywhere.
  */
 import { findNearest, isRecord, truncateText, writeJson } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
+import { padLatinStart, type Text } from "../../platform/i18n/index.ts";
 import type { YamlPath } from "../conf/index.ts";
 import type { Problem } from "./flux-errors.ts";
 import type { Locate, SourceLocations } from "./source-locations.ts";
@@ -109,8 +109,8 @@ function wrong(spot: Spot, value: unknown, wants: Text): never {
   const is = shown(value);
   faults.push({
     location: locate(path),
-    what: { en: `${key === "" ? "the file" : key} is ${is}`, zh: `${key === "" ? "文件" : key} 是 ${is}` },
-    why: { en: `it must be ${wants.en}`, zh: `它应该是${wants.zh}` },
+    what: { en: `${key === "" ? "the file" : key} is ${is}`, zh: `${key === "" ? "文件" : `${key} `}是 ${is}` },
+    why: { en: `it must be ${wants.en}`, zh: `它应该是${padLatinStart(wants.zh)}` },
   });
   return undefined as never;
 }

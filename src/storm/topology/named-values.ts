@@ -1,7 +1,7 @@
 /** Getters for values with names. All kinds of tuples share them. */
 
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import type { Text } from "../../platform/i18n/index.ts";
+import { padLatinStart, type Text } from "../../platform/i18n/index.ts";
 import type { Fields } from "./fields.ts";
 
 /** Throws SL-TUPLE-FIELD for an unknown name or index, and SL-TUPLE-TYPE for a value of another type. */
@@ -126,7 +126,10 @@ export abstract class NamedValues {
     if (this.isOfTick()) return tickReadError("SL-TUPLE-FIELD");
     return new StormLabError({
       code: "SL-TUPLE-FIELD",
-      what: { en: `${this.describe().en} has no ${expected.en}`, zh: `${this.describe().zh} 没有${expected.zh}` },
+      what: {
+        en: `${this.describe().en} has no ${expected.en}`,
+        zh: `${this.describe().zh} 没有${padLatinStart(expected.zh)}`,
+      },
       why: {
         en: `it has these fields: ${this.getFields().names.join(", ") || "none"}`,
         zh: `它的字段：${this.getFields().names.join(", ") || "无"}`,
@@ -143,7 +146,7 @@ export abstract class NamedValues {
       code: "SL-TUPLE-TYPE",
       what: {
         en: `${where.en} of ${this.describe().en} is ${kind.en}, not ${expected.en}`,
-        zh: `${this.describe().zh} 的${where.zh}是${kind.zh}，不是${expected.zh}`,
+        zh: `${this.describe().zh} 的${where.zh}是${padLatinStart(kind.zh)}，不是${padLatinStart(expected.zh)}`,
       },
       why: { en: "a typed getter returns only values of its type", zh: "带类型的 getter 只返回该类型的值" },
       hint: {

@@ -1,5 +1,6 @@
 /** Updates the model: it always reads the event stream, and once a second it sends the requests of the current view. */
-import { getErrorMessage, isStormLabError, splitLines } from "../../platform/base/index.ts";
+
+import { isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import {
   applyClusterEvent,
@@ -10,6 +11,7 @@ import {
   type UiSnapshot,
   type UiTopology,
 } from "../../storm/client/index.ts";
+import { describeFailedRequest } from "./error-line.ts";
 import { type ClusterModel, sortByUrgency, type TopologyLoad, topologiesShown } from "./model.ts";
 import { startPolling } from "./polling.ts";
 import type { Focus } from "./state.ts";
@@ -102,7 +104,7 @@ export class ClusterFeed {
       const answers = await this.#fetchViewData(focus);
       this.patch({ ...answers, failure: null, lastReceivedMs: this.#runtime.clock.nowMs() });
     } catch (error) {
-      const failure = isStormLabError(error) ? `${error.message}: ${error.why}` : getErrorMessage(error);
+      const failure = describeFailedRequest(error);
       // If the daemon is away, the state of the connection already says so.
       this.patch(isStormLabError(error, "SL-UI-AWAY") ? { connection: "away", failure } : { failure });
     }

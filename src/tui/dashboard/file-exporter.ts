@@ -1,7 +1,8 @@
 /** Writes the files that the person asks for: the current view, or a recording of the screen. */
-import { getErrorMessage } from "../../platform/base/index.ts";
+
 import type { Runtime } from "../../runtime/index.ts";
 import type { Screen } from "../screen.ts";
+import { formatFailure } from "./error-line.ts";
 import { beginRecording } from "./recording.ts";
 import type { UiState } from "./state.ts";
 import type { DashboardTranslator } from "./view.ts";
@@ -31,7 +32,7 @@ export function createFileExporter(
       const path = buildPath(name);
       await runtime.fs.writeFile(path, new TextEncoder().encode(text)).then(
         () => onChange({ message: t("written", { path }) }),
-        (error: unknown) => onChange({ message: `✗ ${getErrorMessage(error)}` }),
+        (error: unknown) => onChange({ message: formatFailure(error, t.language) }),
       );
     },
     /** Starts a recording, or ends the current one. */
@@ -39,7 +40,7 @@ export function createFileExporter(
       if (stopRecording !== null) return endRecording(t("recordingEnded"));
       const path = buildPath("recording.cast");
       try {
-        const onError = (error: unknown): void => void endRecording(`✗ ${getErrorMessage(error)}`);
+        const onError = (error: unknown): void => void endRecording(formatFailure(error, t.language));
         const file = await beginRecording(runtime, path, screen, onError);
         stopRecording = () => {
           screen.record(null);
@@ -48,7 +49,7 @@ export function createFileExporter(
         screen.record((output) => file.output(output, screen));
         onChange({ isRecording: true, message: t("recordingTo", { path }) });
       } catch (error) {
-        onChange({ message: `✗ ${getErrorMessage(error)}` });
+        onChange({ message: formatFailure(error, t.language) });
       }
     },
   };

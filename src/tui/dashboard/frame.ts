@@ -99,7 +99,7 @@ function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: Das
 function renderStatus(model: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line[] {
   const [last] = model.commands;
   if (state.message !== "") return wrapLine([span(state.message, "warn")], width);
-  if (model.failure !== null) return wrapLine([span(`✗ ${escapeControls(model.failure)}`, "bad")], width);
+  if (model.failure !== null) return wrapLine([span(`✗ ${escapeControls(model.failure[t.language])}`, "bad")], width);
   if (last === undefined) return [[]];
   const { text, exitCode, output, endedMs = last.atMs } = last;
   const command = span(`$ ${text}`, "accent");

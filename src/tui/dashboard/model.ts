@@ -1,4 +1,5 @@
 /** What the dashboard knows about a cluster: the ui daemon's answers, and the commands that were run from here. */
+import type { Text } from "../../platform/i18n/index.ts";
 import {
   emptyUiSnapshot,
   formatShortNumber,
@@ -55,7 +56,7 @@ export interface ClusterModel {
   readonly lastReceivedMs: number;
   readonly nowMs: number;
   /** The error of the last request, in the daemon's words. Null: it was answered. */
-  readonly failure: string | null;
+  readonly failure: Text | null;
   readonly snapshot: UiSnapshot;
   /** Newest first. */
   readonly events: readonly UiClusterEvent[];

@@ -1,5 +1,5 @@
 /** Connects the dashboard's parts: the feed, the keys, the screen, and the commands that it runs. */
-import { getErrorMessage } from "../../platform/base/index.ts";
+
 import { createTranslator, type Language } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { UiClient } from "../../storm/client/index.ts";
@@ -11,6 +11,7 @@ import { openScreen, type Screen } from "../screen.ts";
 import { ClusterFeed } from "./cluster-feed.ts";
 import { createCommandRunner } from "./command-runner.ts";
 import { getFocus } from "./current-view.ts";
+import { formatFailure } from "./error-line.ts";
 import { exportViewAsJson, exportViewAsText } from "./export-view.ts";
 import { createFileExporter } from "./file-exporter.ts";
 import { type Frame, renderFrame } from "./frame.ts";
@@ -248,7 +249,7 @@ class Dashboard implements Disposable {
       const child = await runtime.processes.spawn({ program: shell, args: [], cwd: folder, env, output: "terminal" });
       await child.exited;
     } catch (error) {
-      this.#state = { ...this.#state, message: `✗ ${getErrorMessage(error)}` };
+      this.#state = { ...this.#state, message: formatFailure(error, this.#options.language) };
     }
     if (this.#left.signal.aborted) return;
     this.#screen = this.#open();
@@ -270,7 +271,7 @@ class Dashboard implements Disposable {
       const snapshot = await this.#options.readClass();
       this.#feed.patch({ classViews: buildClassViews(snapshot, getBoardTranslator(this.#options.language)) });
     } catch (error) {
-      this.#updateState({ message: `✗ ${getErrorMessage(error)}` });
+      this.#updateState({ message: formatFailure(error, this.#options.language) });
     }
   }
 
@@ -281,7 +282,7 @@ class Dashboard implements Disposable {
       this.#readLabs ??= createLabPoller(await this.#options.openLabs(), this.#options.language);
       this.#feed.patch({ lab: await this.#readLabs() });
     } catch (error) {
-      this.#updateState({ message: `✗ ${getErrorMessage(error)}` });
+      this.#updateState({ message: formatFailure(error, this.#options.language) });
     }
   }
 

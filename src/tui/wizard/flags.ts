@@ -1,6 +1,8 @@
 /** Reads the wizard's answers from flags. */
+
 import { allowSourceRule, findFreePortBlock } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { padLatinStart } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { Answers } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
@@ -67,7 +69,7 @@ function parseAllowFlag(text: string): string {
   throw new StormLabError({
     code: "SL-COMMAND-VALUE",
     what: { en: `--allow cannot be ${text}`, zh: `--allow 不能是 ${text}` },
-    why: { en: `each part must be ${allowSourceRule.en}`, zh: `每一项都必须是${allowSourceRule.zh}` },
+    why: { en: `each part must be ${allowSourceRule.en}`, zh: `每一项都必须是${padLatinStart(allowSourceRule.zh)}` },
     hint: { en: "run the command again with a value such as --allow all", zh: "换一个值再运行，例如 --allow all" },
     exitCode: exitCodes.usage,
   });

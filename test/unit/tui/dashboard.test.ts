@@ -216,7 +216,7 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   ],
   ["1", /✗ ui daemon away for 7 s/, (model) => ({ ...model, connection: "away", nowMs: model.lastReceivedMs + 7000 })],
   ["1", /data 9 s old/, (model) => ({ ...model, nowMs: model.lastReceivedMs + 9000 })],
-  ["1", /nobody leads/, (model) => ({ ...model, failure: "nobody leads" })],
+  ["1", /nobody leads/, (model) => ({ ...model, failure: { en: "nobody leads", zh: "没有 leader" } })],
 ];
 
 /** Makes fifty topologies, one of which has lost its workers, with the numbers of some days. */

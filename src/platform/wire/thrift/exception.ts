@@ -35,9 +35,9 @@ export class ExceptionType<V extends Message> extends StructType<V> {
   }
 
   /**
-   * Makes the error to throw. `messages` replaces the usual reason and hint. Only this process sees them: the wire carries only the value.
+   * Makes the error to throw. `overrides` replaces the usual texts. Only this process sees them: the wire carries only the value.
    */
-  error(value: V, overrides: Partial<Pick<ErrorParts, "why" | "hint" | "cause">> = {}): ThriftException<V> {
+  error(value: V, overrides: Partial<Pick<ErrorParts, "what" | "why" | "hint" | "cause">> = {}): ThriftException<V> {
     return new ThriftException({ ...this.#messages, what: verbatim(value.msg), ...overrides }, value);
   }
 

@@ -1,6 +1,7 @@
 /** The errors of joins that cannot work. */
 
 import { type ErrorParts, exitCodes, StormLabError, verbatim } from "../../../platform/base/index.ts";
+import { padLatinStart } from "../../../platform/i18n/index.ts";
 
 export function invalidFieldError(got: unknown): StormLabError {
   const shown = typeof got === "string" ? `"${got}"` : String(got);
@@ -66,7 +67,7 @@ export function missingInputError(name: string, isStream: boolean, subscribed: r
   return createJoinError(
     {
       en: `the join names the ${kind.en} "${name}", but its bolt does not subscribe to it`,
-      zh: `join 里写了${kind.zh} "${name}"，但它的 bolt 没有订阅它`,
+      zh: `join 里写了${padLatinStart(kind.zh)} "${name}"，但它的 bolt 没有订阅它`,
     },
     { en: `the bolt subscribes to: ${subscribed.join(", ")}`, zh: `这个 bolt 订阅了：${subscribed.join("、")}` },
     {

@@ -57,6 +57,7 @@ describe("a nimbus client", () => {
     }));
     const error = await catchFailure(world, world.open(["n1"]).calls.killTopology({ name: "wc" }));
     assert.ok(NotAliveException.is(error));
+    assert.deepEqual(error.messages.what, { en: "wc is not alive", zh: 'topology "wc" 没有在运行' });
     assert.equal(world.called.filter((call) => call.endsWith("getLeader")).length, 1, "it was not asked again");
   });
 });

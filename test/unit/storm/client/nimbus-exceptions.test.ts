@@ -1,0 +1,23 @@
+/** Tests the sentences that a client gives the exceptions of nimbus. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { InvalidTopologyException, KeyNotFoundException } from "../../../../src/platform/wire/thrift/index.ts";
+import { translateException } from "../../../../src/storm/client/nimbus-exceptions.ts";
+
+it("names a missing blob in a sentence, and keeps the value of the wire", () => {
+  const error = translateException(KeyNotFoundException.error({ msg: "nope" }), "beginBlobDownload", { key: "nope" });
+  assert.ok(KeyNotFoundException.is(error));
+  assert.deepEqual(error.messages.what, { en: 'there is no blob "nope"', zh: '没有 blob "nope"' });
+  assert.deepEqual(KeyNotFoundException.toValue(error), { msg: "nope" });
+});
+
+it("quotes the reason of nimbus behind a Chinese sentence", () => {
+  const error = translateException(InvalidTopologyException.error({ msg: "no such bolt" }), "rebalance", {
+    name: "wc",
+  });
+  assert.ok(InvalidTopologyException.is(error));
+  assert.deepEqual(error.messages.what, {
+    en: "no such bolt",
+    zh: 'nimbus 不接受 topology "wc" 的这些设置（nimbus 的原话：no such bolt）',
+  });
+});
