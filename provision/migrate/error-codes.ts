@@ -12,10 +12,10 @@ export const migrateErrorCodes: ErrorCodes = {
   },
   "SL-MIGRATE-LACKS": {
     meaning: "The new engine cannot run one of the cluster's topologies. Nothing was changed.",
-    hint: "Change the topology, or kill it first; docs/engines.md lists what works where.",
+    hint: "Change the topology, or kill it first; `storm-lab docs engines` lists what works where.",
     zh: {
       meaning: "目标引擎无法运行集群里的某个 topology。没有做任何改动。",
-      hint: "修改这个 topology，或先终止它；各引擎支持的功能见 docs/engines.md。",
+      hint: "修改这个 topology，或先终止它；各引擎支持的功能见 storm-lab docs engines。",
     },
   },
   "SL-MIGRATE-STATE": {

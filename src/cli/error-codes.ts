@@ -93,10 +93,10 @@ export const cliErrorCodes: ErrorCodes = {
   },
   "SL-CONF-KEY": {
     meaning: "A key is neither one of Storm's nor set in the configuration that was read.",
-    hint: "docs/storm-yaml.md lists the keys; --config names another file.",
+    hint: "`storm-lab docs storm-yaml` lists the keys; --config names another file.",
     zh: {
       meaning: "Storm 没有这个配置项，读取的配置文件里也没有设置它。",
-      hint: "docs/storm-yaml.md 列出所有配置项；--config 可以指定别的文件。",
+      hint: "storm-lab docs storm-yaml 列出所有配置项；--config 可以指定别的文件。",
     },
   },
   "SL-FILE-DENIED": {

@@ -2,13 +2,16 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { describe, it } from "node:test";
+import ts from "typescript";
+import { labReadings } from "../../labs/lab-table.ts";
 import { renderDecisionsPage } from "../../scripts/decisions-page.ts";
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import type { Language } from "../../src/platform/i18n/index.ts";
 import { realFileSystem } from "../../src/runtime/index.ts";
-import { collectDocumentFiles, Documents, listNavigationPaths } from "../../src/web/docs/index.ts";
+import { collectDocumentFiles, Documents, findPageUrl, listNavigationPaths } from "../../src/web/docs/index.ts";
 import { repositoryRoot } from "../kit/index.ts";
-import { read, textFiles } from "./repository.ts";
+import { codeFiles, read, textFiles } from "./repository.ts";
+import { walk } from "./rule.ts";
 
 const documents = new Documents(await collectDocumentFiles(realFileSystem, repositoryRoot));
 const listPaths = (language: Language) => listNavigationPaths(documents, language);
@@ -49,6 +52,46 @@ describe("links between pages", () => {
     assert.ok(links.length > 100);
   });
 });
+
+describe("hints, help and labs", () => {
+  const isForUsers = ({ path }: { readonly path: string }) => /^(src|provision|labs)\/(?!web\/docs\/)/.test(path);
+  const texts = [
+    ...textFiles.filter(({ path }) => /^labs\/.*[./](en|zh)\.md$/.test(path)),
+    ...codeFiles
+      .filter(isForUsers)
+      .filter(({ text }) => text.includes("docs"))
+      .map(({ path, tree }) => ({ path, text: listStrings(tree).join("\n") })),
+  ];
+
+  it("name a page as storm-lab docs PAGE, which also works outside the clone", () => {
+    assert.deepEqual(
+      texts.filter(({ text }) => /\bdocs\/[\w/.-]+\.md/.test(text)).map(({ path }) => path),
+      [],
+    );
+  });
+
+  it("name only pages, anchors and source files that the site has", () => {
+    const named = texts.flatMap(({ text }) =>
+      [...text.matchAll(/storm-lab docs ([a-z][\w/#-]*)/g)].map(([, name = ""]) => name),
+    );
+    const readings = Object.values(labReadings).flatMap(({ chapter, source }) => [`book/${chapter}`, source]);
+    const missing = [...named, ...readings].filter((name) => {
+      const [path = "", anchor] = findPageUrl(documents, name, "en").replace("/en/", "").split("#");
+      if (!documents.files.has(path)) return true;
+      return name.includes("#") && !documents.getPage(path).sections.some((section) => section.anchor === anchor);
+    });
+    assert.deepEqual(missing, []);
+    assert.ok(named.length > 40);
+  });
+});
+
+function listStrings(tree: ts.Node): string[] {
+  const strings: string[] = [];
+  walk(tree, (node) => {
+    if (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node)) strings.push(node.text);
+  });
+  return strings;
+}
 
 describe("the README", () => {
   it("names the number of labs", () => {

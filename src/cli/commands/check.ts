@@ -34,12 +34,12 @@ export const checkCommand = defineCommand({
   description: {
     en:
       "Runs the topology once with one task for each component. Then it runs it with its own parallelism, kills workers, loses tuples, " +
-      "and compares the outcomes. It names the cause of each difference, and draws the run (docs/check.md).\n" +
+      "and compares the outcomes. It names the cause of each difference, and draws the run (storm-lab docs check).\n" +
       "It needs no cluster, and changes no saved state. Arguments after the file go to the topology, as with storm-lab local.\n" +
       "The exit code is 0 if the expected guarantee holds, 8 if it does not, and 7 if check cannot tell.",
     zh:
       "先让每个组件只用一个 task 运行一次 topology，再按它自己的并行度运行，杀掉 worker、丢掉 tuple，然后比较结果。" +
-      "它会指出每个差别的原因，并画出那次运行（docs/check.zh.md）。\n" +
+      "它会指出每个差别的原因，并画出那次运行（storm-lab docs check）。\n" +
       "它不需要集群，也不会改动已保存的状态。文件后面的参数交给 topology，和 storm-lab local 一样。\n" +
       "期望的保证成立时退出码是 0，不成立是 8，无法判断是 7。",
   },

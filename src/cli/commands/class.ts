@@ -34,10 +34,10 @@ export const classCommand = defineCommand({
   description: {
     en:
       "The teacher runs class serve and shows its join code; students type class join CODE. It works without the internet, and " +
-      "nothing that a student does is lost while the teacher's machine is away. docs/class.md is the page for teachers.",
+      "nothing that a student does is lost while the teacher's machine is away. `storm-lab docs class` is the page for teachers.",
     zh:
       "老师运行 class serve 并展示口令，学生输入 class join 口令。不需要互联网；老师的电脑不在线时，学生的进度也不会丢。" +
-      "docs/class.md 是写给老师的说明。",
+      "storm-lab docs class 是写给老师的说明。",
   },
   subcommands: [
     defineCommand({

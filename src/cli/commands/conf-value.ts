@@ -1,6 +1,13 @@
 /** `storm-lab localconfvalue KEY` does the same as Storm's command. */
 
-import { exitCodes, findNearest, StormLabError, suggestCommand, writeJson } from "../../platform/base/index.ts";
+import {
+  exitCodes,
+  findNearest,
+  StormLabError,
+  suggest,
+  suggestCommand,
+  writeJson,
+} from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { CommandContext } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
@@ -58,7 +65,7 @@ export function unknownKeyError(
     ...messages,
     hint:
       guess === null
-        ? { en: "docs/storm-yaml.md lists the keys", zh: "docs/storm-yaml.zh.md 列出了所有配置项" }
+        ? suggest({ en: "{0}   lists the keys", zh: "{0}   列出所有配置项" }, "storm-lab docs storm-yaml")
         : suggestCommand(`storm-lab ${command} ${guess}`),
     exitCode: exitCodes.usage,
   });

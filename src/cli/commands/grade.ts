@@ -13,10 +13,10 @@ export const gradeCommand = defineCommand({
     en:
       "It runs storm-lab check on each submission, with the inputs of the lab's folder hidden. The lab's solution gives the right " +
       "results. On Linux a submission runs in a sandbox, without your files and the network. After an interruption, the same " +
-      "command goes on. docs/class.md is the page for teachers.",
+      "command goes on. `storm-lab docs class` is the page for teachers.",
     zh:
       "它用实验的 hidden 文件夹里的输入，对每份作业运行 storm-lab check。正确结果由实验的答案得出。" +
-      "在 Linux 上，作业在沙箱里运行，碰不到你的文件和网络。中断后再运行同一条命令即可继续。docs/class.zh.md 是写给老师的说明。",
+      "在 Linux 上，作业在沙箱里运行，碰不到你的文件和网络。中断后再运行同一条命令即可继续。storm-lab docs class 是写给老师的说明。",
   },
   examples: [
     ["grade my-lab submissions", { en: "writes the folder grades", zh: "结果写在文件夹 grades 里" }],

@@ -41,15 +41,15 @@ export const submitCommand = defineCommand({
       "Arguments after the file, such as --input FILE, go to the topology, except submit's own options in their long form. " +
       "After --, all arguments go to the topology.\n" +
       "Nimbus may be Apache Storm's: then storm-lab goes along to run the components there, and what Apache Storm cannot run " +
-      "is refused (docs/engines.md).\n" +
+      "is refused (storm-lab docs engines).\n" +
       "A jar works as with `storm jar`: write the main class after it. That class runs here, with the remaining arguments, and submits. " +
-      "This needs Java 17. A Java source file or a folder is compiled first (docs/java-sources.md).",
+      "This needs Java 17. A Java source file or a folder is compiled first (storm-lab docs java-sources).",
     zh:
       "像 storm-lab local 一样加载文件，连同它 import 的所有文件一起打包，上传到 nimbus，然后显示各组件运行在哪里。" +
       "写在文件后面的参数（例如 --input FILE）都交给 topology，只有 submit 自己的长选项除外；-- 后面的全部交给它。\n" +
-      "nimbus 也可以是 Apache Storm 的：storm-lab 会一起发送过去，在那里运行组件；Apache Storm 无法运行的内容会被拒绝（docs/engines.md）。\n" +
+      "nimbus 也可以是 Apache Storm 的：storm-lab 会一起发送过去，在那里运行组件；Apache Storm 无法运行的内容会被拒绝（storm-lab docs engines）。\n" +
       "jar 的用法与 `storm jar` 相同：后面写上类名。这个类的 main 带着后面的参数在本机运行，由它提交。这需要 Java 17。" +
-      "Java 源文件或文件夹会先被编译（docs/java-sources.zh.md）。",
+      "Java 源文件或文件夹会先被编译（storm-lab docs java-sources）。",
   },
   args: [
     {

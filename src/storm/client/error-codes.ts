@@ -52,10 +52,10 @@ export const clientErrorCodes: ErrorCodes = {
   "SL-UI-REFUSED": {
     meaning:
       "The ui daemon answered with an error: no nimbus is the leader, the thing you asked for does not exist, or you lack the permission.",
-    hint: "Read the reason in the answer. docs/ui.md says who may ask for what.",
+    hint: "Read the reason in the answer. `storm-lab docs ui` says who may ask for what.",
     zh: {
       meaning: "UI 守护进程返回了错误：nimbus 没有 leader、请求的对象不存在，或没有权限。",
-      hint: "请看返回的原因；权限规则见 docs/ui.md。",
+      hint: "请看返回的原因；权限规则见 storm-lab docs ui。",
     },
   },
   "SL-UI-ABORTED": {

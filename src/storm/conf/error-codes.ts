@@ -17,10 +17,10 @@ export const confErrorCodes: ErrorCodes = {
   },
   "SL-CONF-REFUSED": {
     meaning: "storm-lab does not support this value of a Storm key. It stops, so that you do not rely on the value.",
-    hint: "Leave the line out, or use Apache Storm for this feature. docs/storm-yaml.md describes each key.",
+    hint: "Leave the line out, or use Apache Storm for this feature. `storm-lab docs storm-yaml` describes each key.",
     zh: {
       meaning: "storm-lab 不支持某个 Storm 配置项的这个值。忽略它会让你误以为它已生效，所以直接报错。",
-      hint: "去掉这一行；确实需要这个功能就改用 Apache Storm。各配置项的说明见 docs/storm-yaml.md。",
+      hint: "去掉这一行；确实需要这个功能就改用 Apache Storm。各配置项的说明见 storm-lab docs storm-yaml。",
     },
   },
 };

@@ -6,10 +6,10 @@ export const fluxErrorCodes: ErrorCodes = {
     meaning:
       "A YAML topology is not valid YAML or not valid Flux: it has an unknown key, a value of the wrong type, or an id that is " +
       "not defined.",
-    hint: "Correct the line that is named. docs/topologies/12-yaml.md has an example.",
+    hint: "Correct the line that is named. `storm-lab docs topologies/12-yaml` has an example.",
     zh: {
       meaning: "YAML topology 不是合法的 YAML，或不符合 Storm Flux 的格式：有未知的键、类型不对的值，或不存在的 id。",
-      hint: "改正错误指出的那一行。docs/topologies/12-yaml.zh.md 有一个例子。",
+      hint: "改正错误指出的那一行。storm-lab docs topologies/12-yaml 有一个例子。",
     },
   },
   "SL-FLUX-CLASS": {

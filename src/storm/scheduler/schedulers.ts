@@ -1,5 +1,5 @@
 /** Finds the scheduler that `storm.scheduler` names. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { buildSchedule } from "./build-schedule.ts";
 import { buildCluster, type Cluster } from "./cluster.ts";
@@ -60,10 +60,13 @@ function unknownSchedulerError(name: string): StormLabError {
     code: "SL-SCHEDULER",
     what: { en: `storm.scheduler is ${JSON.stringify(name)}`, zh: `storm.scheduler 是 ${JSON.stringify(name)}` },
     why: { en: "storm-lab has no scheduler with this name", zh: "storm-lab 没有叫这个名字的调度器" },
-    hint: {
-      en: `remove storm.scheduler, or name one that docs/storm-yaml.md lists, such as ${defaultName}`,
-      zh: `删掉 storm.scheduler，或从 docs/storm-yaml.zh.md 里选一个，比如 ${defaultName}`,
-    },
+    hint: suggest(
+      {
+        en: `remove storm.scheduler, or name another, such as ${defaultName}; {0}   lists them`,
+        zh: `删掉 storm.scheduler，或另选一个，比如 ${defaultName}；{0}   列出所有调度器`,
+      },
+      "storm-lab docs storm-yaml",
+    ),
     exitCode: exitCodes.usage,
   });
 }

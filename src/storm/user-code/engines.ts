@@ -2,7 +2,7 @@
  * Lists which features of a topology work on which engine. storm-lab's workers support all of them. Apache Storm's workers run a component
  * in TypeScript as a process, and know only what Thrift can say about a topology. docs/engines.md is made from this table.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import {
   type ComponentSpec,
@@ -187,10 +187,13 @@ function unsupportedFeatureError(id: string, sourceId: string, name: Text, why: 
       zh: `这个集群是 Apache Storm，不支持 bolt "${id}" 对 "${sourceId}" 的用法：${name.zh}`,
     },
     why,
-    hint: {
-      en: "do without this feature, or submit the topology to a cluster of storm-lab's own; docs/engines.md lists what works where",
-      zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；各引擎支持的功能见 docs/engines.md",
-    },
+    hint: suggest(
+      {
+        en: "do without this feature, or submit the topology to a cluster of storm-lab's own; {0}   lists what works where",
+        zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；{0}   列出各引擎支持的功能",
+      },
+      "storm-lab docs engines",
+    ),
     exitCode: exitCodes.unsupported,
   });
 }

@@ -92,10 +92,10 @@ export const codeErrorCodes: ErrorCodes = {
   },
   "SL-ENGINE-LACKS": {
     meaning: "The topology uses something that Apache Storm cannot run.",
-    hint: "Do without it, or submit the topology to a cluster that `storm-lab up` made; docs/engines.md lists what works where.",
+    hint: "Do without it, or submit the topology to a cluster that `storm-lab up` made; `storm-lab docs engines` lists what works where.",
     zh: {
       meaning: "这个 topology 用到了 Apache Storm 不支持的功能。",
-      hint: "去掉这个功能，或把 topology 提交到 storm-lab up 建立的集群；各引擎支持的功能见 docs/engines.md。",
+      hint: "去掉这个功能，或把 topology 提交到 storm-lab up 建立的集群；各引擎支持的功能见 storm-lab docs engines。",
     },
   },
   "SL-CONF-JSON": {

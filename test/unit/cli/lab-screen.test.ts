@@ -96,7 +96,7 @@ it("the end of a lab names its chapter and the real implementation, unless it is
     } as unknown as LabContext;
     return endText(labContext, { lab: { number: 15, id } } as LabSession);
   };
-  const reading = /storm-lab docs book\/03-acking\n.* src\/storm\/executor\/acker\.ts /;
+  const reading = /storm-lab docs book\/03-acking\n.* storm-lab docs src\/storm\/executor\/acker\.ts /;
   assert.match(describeEnd("acker", "en"), reading);
   assert.match(describeEnd("acker", "zh"), reading);
   assert.doesNotMatch(describeEnd("own", "en"), /storm-lab docs/);

@@ -127,10 +127,11 @@ function unsupportedFormatError(format: string): StormLabError {
     why: { en: "it is a full-screen view for a person at a terminal", zh: "它是给人在终端上看的全屏视图" },
     hint: suggest(
       {
-        en: "{0}   or   the event stream at /api/v1/events (docs/ui.md)",
-        zh: "{0}   或者用 /api/v1/events 的事件流（docs/ui.zh.md）",
+        en: "{0}   or   the event stream at /api/v1/events; {1}   describes it",
+        zh: "{0}   或者用 /api/v1/events 的事件流；{1}   有它的说明",
       },
       "storm-lab status -o json",
+      "storm-lab docs ui#events",
     ),
     exitCode: exitCodes.usage,
   });

@@ -36,8 +36,8 @@ export const labMessages = {
   met: { en: "done", zh: "完成" },
   finished: { en: "Lab {number} is finished.", zh: "实验 {number} 完成了。" },
   reading: {
-    en: "read     storm-lab docs book/{chapter}\nsource   {source}   (storm-lab's own implementation)",
-    zh: "阅读     storm-lab docs book/{chapter}\n源码     {source}   （storm-lab 自己的实现）",
+    en: "read     storm-lab docs book/{chapter}\nsource   storm-lab docs {source}   (storm-lab's own implementation)",
+    zh: "阅读     storm-lab docs book/{chapter}\n源码     storm-lab docs {source}   （storm-lab 自己的实现）",
   },
   another: {
     en: "next     storm-lab lab start {number}   or   storm-lab lab report",

@@ -132,8 +132,8 @@ export const supervisorKeys: Keys = {
       isValid: (value) => /^2\.8\.\d+$/.test(String(value)),
     }),
     {
-      en: "storm-lab only: the Apache Storm whose worker runs Java topologies; null: the one that docs/engines.md names",
-      zh: "仅 storm-lab：用哪个 Apache Storm 的 worker 运行 Java topology；null：docs/engines.zh.md 里写的那个",
+      en: "storm-lab only: the Apache Storm whose worker runs Java topologies; null: the one that `storm-lab docs engines` names",
+      zh: "仅 storm-lab：用哪个 Apache Storm 的 worker 运行 Java topology；null：`storm-lab docs engines` 里写的那个",
     },
   ),
   "worker.heap.memory.mb": supported(768, positive, {

@@ -2,6 +2,8 @@
  * The keys `topology.*` that `src/storm/topology` does not declare itself. In storm.yaml they are the defaults of all topologies. Source:
  * Storm's defaults.yaml and Config, 2.8.
  */
+
+import { must } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Conf, topologyDefaults, topologyRules } from "../../topology/index.ts";
 import { blobMap } from "../blob-map.ts";
@@ -20,6 +22,7 @@ import {
   text,
   textOrTexts,
 } from "../key.ts";
+import { topologyMeanings } from "./topology-meanings.ts";
 
 const noJvm = {
   en: "only workers of Java topologies are Java processes",
@@ -30,59 +33,23 @@ const noThreads = {
   zh: "executor 在各自的线程里轮流运行，线程之间用环形缓冲区连接",
 };
 
-const own: Readonly<Record<string, Text>> = {
-  "storm-lab.task.execute.max.in.flight": {
-    en: "storm-lab only: how many tuples a task may work on at once",
-    zh: "仅 storm-lab：一个 task 可以同时处理多少个 tuple",
-  },
-  "storm-lab.state.changelog": {
-    en: "storm-lab only: stateful bolts save their states as changelogs, not as rows",
-    zh: "仅 storm-lab：有状态 bolt 把状态保存为 changelog，而不是一行一行的记录",
-  },
-  "storm-lab.state.database": {
-    en: "storm-lab only: this database, such as a Redis, takes the place of each SQLite file of a state",
-    zh: "仅 storm-lab：用这个数据库（比如 Redis）代替状态的每个 SQLite 文件",
-  },
-  "storm-lab.subprocess.memory.max.mb": {
-    en: "storm-lab only: a multilang process that uses more memory than this is killed",
-    zh: "仅 storm-lab：multilang 进程用的内存超过这个值就被杀掉",
-  },
-  "storm-lab.worker.threads": {
-    en: "storm-lab only: the threads of each worker; without a value, bolts that compute get the cores",
-    zh: "仅 storm-lab：每个 worker 的线程数；不设置时，把各个核分给计算量大的 bolt",
-  },
-  "storm-lab.worker.thread.memory.max.mb": {
-    en: "storm-lab only: a further thread whose objects need more memory ends its worker",
-    zh: "仅 storm-lab：额外线程的对象需要的内存超过这个值，它的 worker 就结束",
-  },
-  "storm-lab.executor.hang.secs": {
-    en: "storm-lab only: a call of a component that lasts this long ends its worker",
-    zh: "仅 storm-lab：组件的一次调用持续这么久，它的 worker 就结束",
-  },
-  "storm-lab.topology.host": {
-    en: "storm-lab only: all workers run on this host; it is set by itself when a task finds its files there",
-    zh: "仅 storm-lab：所有 worker 都在这台主机上运行；task 在那里找到自己的文件时会自动设置",
-  },
-};
-
 const known: Keys = Object.fromEntries(
   Object.entries(topologyDefaults satisfies Conf).map(([key, value]) => {
     const rule = topologyRules[key] ?? { wants: { en: "a value", zh: "任意值" }, isValid: () => true };
-    return [key, supported(value, value === null ? nullable(rule) : rule, describeKey(key))];
+    return [key, supported(value, value === null ? nullable(rule) : rule, getMeaning(key))];
   }),
 );
 
 export const topologyKeys: Keys = {
   ...known,
-  "topology.debug": ignored(
-    false,
-    boolean,
-    { en: "whether workers log every tuple", zh: "worker 是否把每个 tuple 写进日志" },
-    {
-      en: "only Apache Storm's workers, which also run Java topologies, do so; see docs/topologies/04-debugging.md",
-      zh: "只有 Apache Storm 的 worker（Java topology 也由它运行）会这样做；见 docs/topologies/04-debugging.zh.md",
-    },
-  ),
+  "topology.debug": ignored(false, boolean, getMeaning("topology.debug"), {
+    en: "only Apache Storm's workers, which also run Java topologies, do so; see `storm-lab docs topologies/04-debugging`",
+    zh: "只有 Apache Storm 的 worker（Java topology 也由它运行）会这样做；见 `storm-lab docs topologies/04-debugging`",
+  }),
+  "topology.backpressure.check.millis": ignored(50, positive, getMeaning("topology.backpressure.check.millis"), {
+    en: "storm-lab always does so every 50 ms",
+    zh: "storm-lab 总是每 50 毫秒一次",
+  }),
   "topology.eventlogger.rotation.size.mb": supported(100, positive, {
     en: "at this size, in MB, a new events.log begins",
     zh: "达到这个大小（MB）就开始新的 events.log",
@@ -185,13 +152,13 @@ export const topologyKeys: Keys = {
       isValid: Array.isArray,
     }),
     {
-      en: "reporters of the workers' metrics; workers that are not Java know only PrometheusStormReporter, see docs/monitoring.md",
-      zh: "worker 指标的 reporter；非 Java 的 worker 只认识 PrometheusStormReporter，见 docs/monitoring.zh.md",
+      en: "reporters of the workers' metrics; workers that are not Java know only PrometheusStormReporter, see `storm-lab docs monitoring`",
+      zh: "worker 指标的 reporter；非 Java 的 worker 只认识 PrometheusStormReporter，见 `storm-lab docs monitoring`",
     },
   ),
   "topology.tracing.tracer": supported(null, nullable(text), {
-    en: "Storm 3.2: the class that traces tuples; workers that are not Java know only OpenTelemetryTupleTracer, see docs/monitoring.md",
-    zh: "Storm 3.2：追踪 tuple 的类；非 Java 的 worker 只认识 OpenTelemetryTupleTracer，见 docs/monitoring.zh.md",
+    en: "Storm 3.2: the class that traces tuples; non-Java workers know only OpenTelemetryTupleTracer, see `storm-lab docs monitoring`",
+    zh: "Storm 3.2：追踪 tuple 的类；非 Java 的 worker 只认识 OpenTelemetryTupleTracer，见 `storm-lab docs monitoring`",
   }),
   "topology.blobstore.map": submitOnly(blobMap, { en: "blobs that the workers need", zh: "worker 需要的 blob" }),
   "topology.auto-credentials": javaOnly(
@@ -214,7 +181,6 @@ function isConsumer(consumer: Conf | null): boolean {
   return text.isValid(consumer?.class) && atLeastOne.isValid(consumer?.["parallelism.hint"] ?? 1);
 }
 
-/** Explains a key in a few words. docs/topologies.md and its tasks tell more. */
-function describeKey(key: string): Text {
-  return own[key] ?? { en: "see docs/topologies.md", zh: "见 docs/topologies.zh.md" };
+function getMeaning(key: string): Text {
+  return must(topologyMeanings[key], `the meaning of ${key}`);
 }

@@ -69,10 +69,13 @@ function otherLanguageError(path: string, language: string): StormLabError {
           `storm-lab local ${quoteTypedArg(path)}`,
           `storm-lab submit ${quoteTypedArg(path)}`,
         )
-      : {
-          en: "write the topology in TypeScript or YAML; its components may be programs in Python (docs/multilang.md)",
-          zh: "用 TypeScript 或 YAML 写 topology；组件可以是 Python 程序（docs/multilang.md）",
-        };
+      : suggest(
+          {
+            en: "write the topology in TypeScript or YAML; its components may be programs in Python; {0}   shows how",
+            zh: "用 TypeScript 或 YAML 写 topology；组件可以是 Python 程序；{0}   说明写法",
+          },
+          "storm-lab docs multilang",
+        );
   return usageError(
     "SL-TOPOLOGY-PARSE",
     { en: `${path} is written in ${language}`, zh: `${path} 是用 ${language} 写的` },
