@@ -72,7 +72,7 @@ describe("hints, help and labs", () => {
 
   it("name only pages, anchors and source files that the site has", () => {
     const named = texts.flatMap(({ text }) =>
-      [...text.matchAll(/storm-lab docs ([a-z][\w/#-]*)/g)].map(([, name = ""]) => name),
+      [...text.matchAll(/storm-lab docs "?([a-z][\w/#-]*)/g)].map(([, name = ""]) => name),
     );
     const readings = Object.values(labReadings).flatMap(({ chapter, source }) => [`book/${chapter}`, source]);
     const missing = [...named, ...readings].filter((name) => {

@@ -245,7 +245,7 @@ function requestRefusedError(target: string, status: number, text: string): Stor
     why: parseErrorMessage(text) ?? { en: "it gives no reason", zh: "它没有说明原因" },
     hint:
       status === 401 || status === 403
-        ? suggest({ en: "{0}   says who may ask", zh: "{0}   说明谁可以访问" }, "storm-lab docs ui#who-may-ask")
+        ? suggest({ en: "{0}   says who may ask", zh: "{0}   说明谁可以访问" }, 'storm-lab docs "ui#who-may-ask"')
         : suggestCommand("storm-lab status"),
     exitCode: exitCodes.refused,
     retriable: status >= 500,

@@ -131,7 +131,7 @@ function unsupportedFormatError(format: string): StormLabError {
         zh: "{0}   或者用 /api/v1/events 的事件流；{1}   有它的说明",
       },
       "storm-lab status -o json",
-      "storm-lab docs ui#events",
+      'storm-lab docs "ui#events"',
     ),
     exitCode: exitCodes.usage,
   });
