@@ -7,6 +7,7 @@
 import { chmodSync, copyFileSync, globSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { gzipSync } from "node:zlib";
 import { findCarriedNode } from "../bin/modern-node.mjs";
 import { dirname, join, toSlashes } from "../src/platform/base/paths.ts";
 import { joinFiles, realFileSystem, thisSystem } from "../src/runtime/index.ts";
@@ -43,14 +44,14 @@ async function buildExecutable(folder: string, arch: Architecture): Promise<stri
   const isMap = (name: string) => name.endsWith(".map");
   const carried = {
     program: joinFiles(new Map([...files].filter(([name]) => !isMap(name)))),
-    "source-maps": joinFiles(new Map([...files].filter(([name]) => isMap(name)))),
+    "source-maps": gzipSync(joinFiles(new Map([...files].filter(([name]) => isMap(name))))),
     package: joinFiles(
       new Map([
         ...readPackageFiles(),
         ["LICENSES", collectLicences([...packages.map((folder) => join(root, folder)), dirname(dirname(node))])],
       ]),
     ),
-    docs: joinFiles(await collectDocumentFiles(realFileSystem, root)),
+    docs: gzipSync(joinFiles(await collectDocumentFiles(realFileSystem, root))),
     "zeromq.node": readZeromqAddon(root, arch),
     // Further threads begin with this script, too.
     "start.cjs": await startScript(root),

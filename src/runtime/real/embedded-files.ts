@@ -6,8 +6,13 @@ import { getRawAsset } from "node:sea";
 
 export type EmbeddedGroup = "program" | "source-maps" | "package" | "docs";
 
+/** Few processes read these, so scripts/binary.ts compresses them. */
+const compressedGroups: readonly EmbeddedGroup[] = ["source-maps", "docs"];
+
 export function readEmbeddedFiles(group: EmbeddedGroup): ReadonlyMap<string, Buffer> {
-  return splitFiles(Buffer.from(getRawAsset(group)));
+  const asset = Buffer.from(getRawAsset(group));
+  if (!compressedGroups.includes(group)) return splitFiles(asset);
+  return splitFiles(process.getBuiltinModule("node:zlib").gunzipSync(asset));
 }
 
 /** Writes the names and lengths as one line of JSON, then the files. */
