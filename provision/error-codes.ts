@@ -134,9 +134,12 @@ export const provisionErrorCodes: ErrorCodes = {
     },
   },
   "SL-CONTAINER-MOUNT": {
-    meaning: "A folder that cluster.yaml mounts into the containers does not exist.",
-    hint: "Create it, or correct its path in containers.mounts.",
-    zh: { meaning: "cluster.yaml 要挂载到容器里的文件夹不存在。", hint: "创建它，或改正 containers.mounts 里的路径。" },
+    meaning: "A folder that cluster.yaml mounts into the containers does not exist, or its place there is taken.",
+    hint: "Create it, or correct its paths in containers.mounts.",
+    zh: {
+      meaning: "cluster.yaml 要挂载到容器里的文件夹不存在，或它在容器里的位置已被占用。",
+      hint: "创建它，或改正 containers.mounts 里的路径。",
+    },
   },
   "SL-CONTAINER-PORT": {
     meaning: "A node's container needs a port of this machine, but the port is taken.",
@@ -269,11 +272,10 @@ export const provisionErrorCodes: ErrorCodes = {
     },
   },
   "SL-HOST-LEFT": {
-    meaning:
-      "down or allow --remove could not reach a host, so that host still has its part of the cluster, or its old list.",
+    meaning: "A command could not reach a host. It has done its work on the others, and that host is as it was.",
     hint: "Run the command again when the host is back. If it never comes back, run `storm-lab down --forget`.",
     zh: {
-      meaning: "down 或 allow --remove 连不上某台主机，那里还留着集群的一部分，或旧的允许列表。",
+      meaning: "命令连不上某台主机。其他主机上的工作已经完成，那台主机保持原样。",
       hint: "主机恢复后再运行同一条命令；如果它不会再回来，运行 storm-lab down --forget。",
     },
   },

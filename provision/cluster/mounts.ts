@@ -10,14 +10,41 @@ export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: s
   const { spec } = layout;
   if (spec.containers.mounts === undefined || !getTraits(spec).createsMachines) return layout;
   const mounts: string[] = [];
+  const targets: string[] = [];
   for (const mount of spec.containers.mounts) {
     const [named = "", ...rest] = mount.split(":");
     const path = resolve(dirname(file), named);
     // Docker would create the folder, and give it to root.
     if ((await fs.stat(path)) === null) throw mountMissingError(path);
+    const target = `/${(rest[0] ?? "")
+      .split("/")
+      .filter((name) => name !== "" && name !== ".")
+      .join("/")}`;
+    if (targets.includes(target) || overlaps(target, spec.home)) throw mountTargetError(target, spec.home);
+    targets.push(target);
     mounts.push([path, ...rest].join(":"));
   }
   return { ...layout, spec: { ...spec, containers: { ...spec.containers, mounts } } };
+}
+
+/** True: one folder is the other, or is inside of it. */
+function overlaps(one: string, other: string): boolean {
+  const isInside = (path: string, folder: string) =>
+    `${path}/`.startsWith(folder.endsWith("/") ? folder : `${folder}/`);
+  return isInside(one, other) || isInside(other, one);
+}
+
+function mountTargetError(target: string, home: string): StormLabError {
+  return new StormLabError({
+    code: "SL-CONTAINER-MOUNT",
+    what: { en: `nothing can be mounted at ${target} in the containers`, zh: `不能挂载到容器里的 ${target}` },
+    why: {
+      en: `containers.mounts names that folder twice, or it would hide the data of a node, which is in ${home}`,
+      zh: `containers.mounts 里这个文件夹写了两次，或者它会遮住节点在 ${home} 里的数据`,
+    },
+    hint: { en: "give each mount a folder of its own, such as /data", zh: "给每个挂载一个单独的文件夹，例如 /data" },
+    exitCode: exitCodes.usage,
+  });
 }
 
 function mountMissingError(path: string): StormLabError {

@@ -1,7 +1,7 @@
 /** The part of a cluster on one machine, when each node has its own. This code is pure. */
 import { parseSubnet } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
-import { type ClusterLayout, getClientYamlPath, toInternalLayout } from "./layout.ts";
+import { type ClusterLayout, countNodes, getClientYamlPath, toInternalLayout } from "./layout.ts";
 
 export interface ClusterPart {
   /** A name such as `node2`; for a host that the cluster has left, its name or address. */
@@ -31,6 +31,14 @@ export function getHostName({ name, spec: { hosts }, number }: Pick<ClusterPart,
   if (host === undefined || hosts.filter((other) => other.host === host).length > 1) return name;
   const isAddress = parseSubnet(host) !== null;
   return isAddress && !hosts.some((other) => /^node\d+$/.test(other.host)) ? name : host;
+}
+
+/** Replaces a host's own name by that of its node, also in `HOST:PORT`. The host's name counts first, since that is what people see. */
+export function toNodeName(spec: ClusterSpec, typed: string): string {
+  const [name = "", ...port] = typed.split(":");
+  const used = spec.hosts.slice(0, countNodes(spec));
+  const [only, ...others] = used.flatMap(({ host }, index) => (host === name ? [`node${index + 1}`] : []));
+  return only === undefined || others.length > 0 ? typed : [only, ...port].join(":");
 }
 
 /** Reduces a cluster's layout to one node. */

@@ -38,6 +38,8 @@ export interface WorkerExits {
   readonly topologyId: string;
   readonly slot: string;
   readonly count: number;
+  /** True: the worker has lived much longer since than between its exits. Default: false. */
+  readonly isOver?: boolean;
   readonly lastError: string;
   readonly logFile: string;
 }
@@ -70,12 +72,16 @@ export function checkCluster(facts: ClusterFacts): Finding[] {
 }
 
 /** A worker that V8 or the system ends logs no error. Node then writes to the file of its standard error. */
-function describeLoop(facts: ClusterFacts, { topologyId, slot, count, lastError, logFile }: WorkerExits): Finding {
+function describeLoop(
+  facts: ClusterFacts,
+  { topologyId, slot, count, isOver, lastError, logFile }: WorkerExits,
+): Finding {
+  const report = isOver === true ? warning : error;
   const logged = findFirstError(facts, topologyId) ?? lastError;
-  if (logged !== "") return error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: logged }, logFile);
+  if (logged !== "") return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: logged }, logFile);
   const errors = facts.services?.topologies.find(({ id }) => id === topologyId)?.errors ?? [];
   const reason = errors.find(({ memory }) => memory !== undefined)?.text ?? "its log has no error";
-  return error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: reason }, `${logFile}.err`);
+  return report("SL-DOCTOR-WORKER-LOOP", { slot, count, error: reason }, `${logFile}.err`);
 }
 
 /** The last error in a Java worker's log is often only a result of the reported one. That counts while no component has failed. */
@@ -100,7 +106,8 @@ function checkProcesses({ name, processes, faults, services }: ClusterFacts): Fi
       );
     } else if (state === "paused") {
       const safe = { kind: "resume", cluster: name, process: id } as const;
-      found.push(warning("SL-DOCTOR-PAUSED", { process: id }, `process ${pid}`, on(`resume "${id}"`), safe));
+      const report = role === "nimbus" && services?.leader === null ? error : warning;
+      found.push(report("SL-DOCTOR-PAUSED", { process: id }, `process ${pid}`, on(`resume "${id}"`), safe));
     } else if (staleListener !== undefined) {
       const { address, port } = staleListener;
       found.push(error("SL-DOCTOR-OLD-ADDRESS", { process: id, address }, `${address}:${port}`, on(`restart ${id}`)));

@@ -86,8 +86,10 @@ function toRemoteFinding(finding: Finding): Finding {
 }
 
 /** Each machine reports the state of its own processes. */
-function isSeenHere({ code }: Finding): boolean {
-  return !["SL-DOCTOR-STOPPED", "SL-DOCTOR-ENDED", "SL-DOCTOR-PAUSED", "SL-DOCTOR-OLD-ADDRESS"].includes(code);
+function isSeenHere({ code, severity }: Finding): boolean {
+  // Only this machine knows whether the cluster can do without a paused process.
+  if (code === "SL-DOCTOR-PAUSED") return severity === "error";
+  return !["SL-DOCTOR-STOPPED", "SL-DOCTOR-ENDED", "SL-DOCTOR-OLD-ADDRESS"].includes(code);
 }
 
 /** Examines the daemons as a client of this machine sees them. */

@@ -152,8 +152,9 @@ export class HostPool implements Hosts, AsyncDisposable {
     const known = this.#entries.get(spec.name);
     if (known?.isLost === false) return known;
     const entry = await this.getHost(spec, 1).catch((error: unknown) => {
-      // A refused login would be refused again.
-      if (!isStormLabError(error) || error.retriable !== true) throw error;
+      // A refused login would be refused again, but a new host key is that of one host.
+      const hasNewKey = isStormLabError(error, "SL-HOST-KEY-CHANGED");
+      if (!hasNewKey && (!isStormLabError(error) || error.retriable !== true)) throw error;
       const others = spec.hosts.slice(1).map((_, index) => this.getHost(spec, index + 2));
       return Promise.any(others).catch(() => Promise.reject(error));
     });

@@ -1,11 +1,11 @@
 /** The site of a cluster whose nodes have machines of their own. Each host does its part by itself; this machine tells it what. */
 
-import { isStormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterLayout, type Daemon, getFaultFilePath, type Node, toInternalLayout } from "../cluster/layout.ts";
-import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
+import { type ClusterPart, getHostName, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
@@ -183,7 +183,7 @@ export class HostSite implements Site {
         const all = [getProgramPath(host), ...args, "--cluster", spec.name];
         return [await host.run(all, { ...options, env: buildHostEnv(host) })];
       } catch (error) {
-        lost.push({ node: part.name, error });
+        lost.push({ node: getHostName(part), error });
         return [];
       }
     });
@@ -192,16 +192,30 @@ export class HostSite implements Site {
     return { ended, lost };
   }
 
-  /** Each host gets the rows of its node. */
-  #change(
+  /** Each host gets the rows of its node. Rejects with SL-HOST-LEFT if some have done their part, and another has failed. */
+  async #change(
     rows: readonly ProcessRow[],
     change: { readonly do: "start" | "stop" } | { readonly do: "signal"; readonly signal: Signal },
   ): Promise<string[]> {
-    return this.#onParts(async (part) => {
+    const failures: { readonly host: string; readonly error: unknown }[] = [];
+    const ids = await this.#onParts(async (part) => {
       const own = rows.filter(({ node }) => node === part.name);
       if (own.length === 0) return [];
-      return callNode(await openPartHost(this.#context, part), { ...change, layout: part.layout, rows: own });
+      try {
+        return await callNode(await openPartHost(this.#context, part), { ...change, layout: part.layout, rows: own });
+      } catch (error) {
+        failures.push({ host: getHostName(part), error });
+        return [];
+      }
     });
+    const [first] = failures;
+    if (first === undefined) return ids;
+    if (ids.length === 0 || !isStormLabError(first.error)) throw first.error;
+    throw partlyChangedError(
+      ids,
+      failures.map(({ host }) => host),
+      first.error,
+    );
   }
 
   async #onParts<T>(work: (part: ClusterPart) => Promise<readonly T[]>): Promise<T[]> {
@@ -224,4 +238,19 @@ const replaceScript = 'umask 077; cat >"$1.new" && mv "$1.new" "$1"';
 async function writeRemoteFile(host: Host, path: string, text: string): Promise<void> {
   const { code, stderr } = await host.run(["sh", "-c", replaceScript, "sh", path], { input: text });
   if (code !== 0) throw writeRefusedError(host.name, path, stderr.trim().split("\n").at(-1) ?? "");
+}
+
+function partlyChangedError(ids: readonly string[], hosts: readonly string[], cause: StormLabError): StormLabError {
+  const { what, hint } = cause.messages;
+  return new StormLabError({
+    code: "SL-HOST-LEFT",
+    what: {
+      en: `the command is done for ${ids.join(", ")}, but has failed on ${hosts.join(", ")}`,
+      zh: `命令已对 ${ids.join("、")} 生效，但在 ${hosts.join("、")} 上失败了`,
+    },
+    why: what,
+    hint,
+    exitCode: exitCodes.partlyDone,
+    cause,
+  });
 }

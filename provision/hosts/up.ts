@@ -34,6 +34,8 @@ interface PlannedPart extends HostPart {
   readonly summary: Text;
   /** True: daemons of another version run there. */
   readonly isUpgrade: boolean;
+  /** True: the host has nothing of the cluster yet. */
+  readonly isNew: boolean;
 }
 
 /** Reads and plans, but changes no cluster. `known`: the program, when the plan is made again after its machines were made. */
@@ -83,7 +85,9 @@ export async function planUpOnHosts(
   const upgrades = parts.filter(({ isUpgrade }) => isUpgrade);
   actions.push(...upgrades.flatMap((part): Action[] => [{ kind: "hosts", do: "up", parts: [part] }, verify]));
   const changed = planned.find((part) => part.actions.length > 0) ?? files;
-  const plan = { summary: upgrades.length > 0 ? describeUpgrade(layout) : changed.summary, actions };
+  const gainsHost = planned.some(({ isNew }) => isNew) && !planned.every(({ isNew }) => isNew);
+  const summary = gainsHost ? changeText(layout.spec.name) : changed.summary;
+  const plan = { summary: upgrades.length > 0 ? describeUpgrade(layout) : summary, actions };
   if (missing.length === 0) return { layout, plan };
   const withMachines = async (onMade: (node: string) => void): Promise<PreparedUp> => {
     await context.hosts.make(layout, program, onMade);
@@ -118,13 +122,21 @@ function planMachine(
   const make: Action = { kind: "machine", what, isReplaced };
   const later = isNew ? toHostPlan(planUp(part.layout, files, listClusterFolders(part.layout), emptyObserved)) : null;
   const summary = isReplaced ? changeText(name) : { en: `start the cluster ${name}`, zh: `启动集群 ${name}` };
-  return { ...part, summary: later?.summary ?? summary, actions: [make, ...(later?.actions ?? [])], isUpgrade: false };
+  return {
+    ...part,
+    summary: later?.summary ?? summary,
+    actions: [make, ...(later?.actions ?? [])],
+    isUpgrade: false,
+    isNew,
+  };
 }
 
 /** Plans a host that the cluster no longer has. */
 async function planLeaving(context: ProvisionContext, part: ClusterPart): Promise<HostPart> {
   const planned = await planPartDown(context, part, false);
-  if (planned !== null) return planned;
+  const why = { en: "the cluster leaves this machine", zh: "集群不再使用这台机器" };
+  if (planned !== null)
+    return { ...planned, actions: planned.actions.map((one) => (one.kind === "stop" ? { ...one, why } : one)) };
   return { ...part, actions: getTraits(part.spec).createsMachines ? [] : [{ kind: "left", path: part.layout.folder }] };
 }
 
@@ -155,6 +167,7 @@ async function planNode(
     summary: own.actions.length === 0 && service.length > 0 ? changeText(layout.spec.name) : own.summary,
     actions: [...install, ...own.actions, ...service],
     isUpgrade: !isThere && observed.running.size > 0,
+    isNew: [...observed.files.values()].every((text) => text === null),
   };
 }
 

@@ -4,6 +4,7 @@ import { escapeControls } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { isSystemId } from "../../src/storm/topology/topology-id.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { toNodeName } from "../cluster/node-part.ts";
 import { fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { chooseProcesses, matchProcesses, unknownNameError } from "./choose.ts";
@@ -26,7 +27,7 @@ export async function chooseProcessesOrComponent(
   rows: readonly ProcessRow[],
   selector: string,
 ): Promise<readonly ProcessRow[]> {
-  const processes = matchProcesses(rows, selector);
+  const processes = matchProcesses(rows, toNodeName(layout.spec, selector));
   if (processes.length > 0) return processes;
   const components = await fetchComponents(runtime, layout, rows);
   const [first, ...others] = components.filter(({ id, fullName }) => selector === id || selector === fullName);

@@ -1,7 +1,9 @@
 /** Finds the processes and the node that a person means. */
+
 import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
+import { toNodeName } from "../cluster/node-part.ts";
 import type { ProcessRow } from "../site/site.ts";
 
 /** `selector`: a node (`node2`), a slot (`node2:6710`), a role (`worker`) or one process's id. */
@@ -29,8 +31,8 @@ export function chooseProcesses(
 }
 
 /** Throws SL-CLUSTER-TARGET. */
-export function requireNode({ nodes }: Pick<ClusterLayout, "nodes">, name: string): Node {
-  const node = nodes.find((one) => one.name === name);
+export function requireNode({ nodes, spec }: Pick<ClusterLayout, "nodes" | "spec">, name: string): Node {
+  const node = nodes.find((one) => one.name === toNodeName(spec, name));
   if (node !== undefined) return node;
   const names = nodes.map((one) => one.name).join(", ");
   throw unknownNameError(

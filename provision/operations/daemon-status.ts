@@ -174,9 +174,9 @@ export function checkProcesses(rows: readonly ProcessRow[]): StatusPart {
     return { well: true, text: { en: `processes: ${rows.length} run`, zh: `进程：${rows.length} 个在运行` } };
   const joinRows = (describeRow: (row: ProcessRow) => string) => bad.map(describeRow).join(", ");
   return {
-    well: false,
+    well: bad.every(({ state }) => state === "lost") ? null : false,
     text: {
-      en: `processes: ${joinRows(({ id, state }) => `${id} is ${state}`)}`,
+      en: `processes: ${joinRows(({ id, state }) => `${id} is ${state === "lost" ? "not reached" : state}`)}`,
       zh: `进程：${joinRows(({ id, state }) => `${id} ${stateInChinese[state]}`)}`,
     },
   };

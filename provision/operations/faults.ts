@@ -26,14 +26,15 @@ export async function addNetworkFault(
   layout: ClusterLayout,
   request: Pick<NetworkFault, "kind" | "a" | "b" | "delayMs">,
 ): Promise<AddedFault> {
-  for (const name of [...request.a, ...request.b]) requireNode(layout, name);
+  const a = request.a.map((name) => requireNode(layout, name).name);
+  const named = request.b.map((name) => requireNode(layout, name).name);
   const site = createSite(context, layout);
   requireFaultSupport(layout, site, request.kind);
   const names = layout.nodes.map(({ name }) => name);
-  const b = request.b.length > 0 ? request.b : names.filter((name) => !request.a.includes(name));
+  const b = named.length > 0 ? named : names.filter((name) => !a.includes(name));
   const before = await readNetworkFaults(context, layout);
   const id = Math.max(0, ...before.map((fault) => fault.id)) + 1;
-  const fault = { ...request, b, id };
+  const fault = { ...request, a, b, id };
   const walled = await site.setFaults([...before, fault]);
   return { fault, isForAll: [fault.a, fault.b].some((side) => side.every((name) => walled.has(name))) };
 }

@@ -1,5 +1,7 @@
 /** Finds the logs of a cluster: of every daemon, and of every worker that has ever run on its nodes. */
-import { suggest } from "../../src/platform/base/index.ts";
+
+import { type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { listFolderIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
@@ -47,9 +49,13 @@ export async function logSources(
   if (meant.length > 0) return meant;
   const known = all.flatMap(({ selectors, topology }) => (topology ? [...selectors, topology.name] : selectors));
   const names = [...new Set(known)].join(", ");
-  throw unknownNameError(
+  throw noLogError(selector, { en: `it has logs of ${names}`, zh: `现有的日志：${names}` });
+}
+
+export function noLogError(selector: string, why: Text): StormLabError {
+  return unknownNameError(
     { en: `the cluster has no log of ${selector}`, zh: `集群里没有叫 ${selector} 的日志` },
-    { en: `it has logs of ${names}`, zh: `现有的日志：${names}` },
+    why,
     suggest(
       {
         en: "{0}   shows the topologies, {1}   the processes; without a name you get all logs",

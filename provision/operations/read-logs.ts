@@ -1,14 +1,16 @@
 /** Reads the logs of a cluster, merged by time. Where the nodes have machines of their own, each host reads its own logs. */
-import { isStormLabError } from "../../src/platform/base/index.ts";
+
+import { findErrorJson, isStormLabError, type StormLabError, verbatim } from "../../src/platform/base/index.ts";
 import { pause } from "../../src/runtime/index.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
+import { toNodeName } from "../cluster/node-part.ts";
 import { fetchClusterSummary } from "../processes/call-nimbus.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { Site } from "../site/site.ts";
 import { createSite } from "./create-site.ts";
 import { type LogEntry, type LogFilter, LogReader } from "./log-reader.ts";
-import { logSources } from "./log-sources.ts";
+import { logSources, noLogError } from "./log-sources.ts";
 
 const pollMs = 200;
 /** How often it looks for new logs while it follows them. */
@@ -43,8 +45,6 @@ export type OnLogEntry = (entry: NamedEntry, isMerged: boolean) => void;
 export interface LogsResult {
   /** The nodes whose hosts did not answer. Their entries are missing. */
   readonly lostNodes: readonly string[];
-  /** The error output of the first host, if no host has such a log. Otherwise null. */
-  readonly hostError: string | null;
 }
 
 /**
@@ -60,9 +60,9 @@ export async function readLogs(
   for (let tries = 1; ; tries++) {
     const mayWait = async () => tries * pollMs < firstLogSecs * 1000 && (await isStarting(context, layout, query));
     try {
-      const result = await readOnHosts(createSite(context, layout), query, onEntry);
+      const result = await readOnHosts(createSite(context, layout), layout, query, onEntry);
       if (result === null) await readLocally(context, layout, query, onEntry);
-      if (result?.hostError == null || !(await mayWait())) return result ?? { lostNodes: [], hostError: null };
+      return result ?? { lostNodes: [] };
     } catch (error) {
       if (!isStormLabError(error, "SL-CLUSTER-TARGET") || !(await mayWait())) throw error;
     }
@@ -92,12 +92,17 @@ interface LogLine {
 }
 
 /** Null: the cluster has no hosts, so its logs are on this machine. */
-async function readOnHosts(site: Site, query: LogQuery, onEntry: OnLogEntry): Promise<LogsResult | null> {
+async function readOnHosts(
+  site: Site,
+  { spec }: ClusterLayout,
+  query: LogQuery,
+  onEntry: OnLogEntry,
+): Promise<LogsResult | null> {
   const { source, count, grep, level, follow, signal } = query;
   const flags = Object.entries({ lines: count, grep, level }).flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}`, String(value)],
   );
-  const args = ["logs", ...(source === undefined ? [] : [source]), "--output", "ndjson", ...flags];
+  const args = ["logs", ...(source === undefined ? [] : [toNodeName(spec, source)]), "--output", "ndjson", ...flags];
   const all: NamedEntry[] = [];
   const ran = await site.runOnHosts(follow ? [...args, "--follow"] : args, {
     signal,
@@ -115,7 +120,21 @@ async function readOnHosts(site: Site, query: LogQuery, onEntry: OnLogEntry): Pr
   const isFound = ended.some(({ code }) => code === 0);
   // The logs may be on a host that did not answer.
   if (!isFound && lost[0] !== undefined) throw lost[0].error;
-  return { lostNodes: lost.map(({ node }) => node), hostError: isFound ? null : (ended[0]?.stderr ?? "") };
+  if (!isFound) throw hostLogsError(source ?? "", ended[0]?.stderr ?? "");
+  return { lostNodes: lost.map(({ node }) => node) };
+}
+
+/** `stderr`: what the first host has printed. */
+function hostLogsError(source: string, stderr: string): StormLabError {
+  const error = findErrorJson(stderr.split("\n"));
+  const isUnknown = error?.code === "SL-CLUSTER-TARGET";
+  const why = isUnknown
+    ? {
+        en: "no host has a node, a role, a process or a topology of that name",
+        zh: "没有哪台主机上有叫这个名字的节点、角色、进程或 topology",
+      }
+    : verbatim(error?.message ?? stderr.trim());
+  return noLogError(source, why);
 }
 
 async function readLocally(

@@ -3,6 +3,7 @@
 import { isStormLabError, must } from "../../src/platform/base/index.ts";
 import { SettableBlobMeta } from "../../src/platform/wire/thrift/index.ts";
 import { type ClusterLayout, listNodesWithRole } from "../cluster/layout.ts";
+import { getHostName } from "../cluster/node-part.ts";
 import { listCodeFiles } from "../processes/lost-code.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { createSite } from "./create-site.ts";
@@ -11,7 +12,7 @@ import { prepareClient, withClusterState } from "./stored-state.ts";
 export interface CodeCopies {
   /** The nodes whose supervisors have the whole code. */
   readonly holders: readonly string[];
-  /** The nodes that could not be asked. */
+  /** The hosts that could not be asked. */
   readonly unreached: readonly string[];
 }
 
@@ -32,7 +33,7 @@ export async function findCodeCopies(
       if (!present.includes(false)) holders.push(node.name);
     } catch (error) {
       if (!isStormLabError(error)) throw error;
-      unreached.push(node.name);
+      unreached.push(getHostName({ name: node.name, spec: layout.spec, number: layout.nodes.indexOf(node) + 1 }));
     }
   }
   return { holders, unreached };

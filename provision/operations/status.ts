@@ -81,6 +81,8 @@ const freshSecs = 600;
 const startingSecs = 30;
 /** An error that goes on is reported again within `topology.error.throttle.interval.secs`, which is 10. */
 const recoveredSecs = 15;
+/** A worker that dies again and again has reported its error within this time. */
+const restartSecs = 60;
 
 export async function fetchClusterStatus(context: ProvisionContext, layout: ClusterLayout): Promise<ClusterStatus> {
   const [rows, { otherNimbus, ...answers }] = await Promise.all([
@@ -187,15 +189,16 @@ function findSilentSlots(
 export function listRecentErrors(info: TopologyInfo, nowSecs: number): ComponentError[] {
   const isSteady =
     info.executors.length > 0 &&
-    info.executors.every(({ stats, uptime_secs }) => stats !== undefined && uptime_secs >= recoveredSecs) &&
+    info.executors.every(({ stats }) => stats !== undefined) &&
     findFailingSpouts(info).length === 0;
+  const hasJustStarted = info.executors.some(({ uptime_secs }) => uptime_secs < recoveredSecs);
   return [...info.errors]
     .flatMap(([component, [newest]]) => (newest === undefined ? [] : [{ component, ...newest }]))
     .map(({ component, error, error_time_secs, host = "?", port = 0 }) => {
       const memory = parseMemoryError(error);
       const secondsAgo = Math.max(0, Math.round(nowSecs - error_time_secs));
       // A lack of memory comes back when the state has grown again.
-      const isOver = isSteady && memory === null && secondsAgo >= recoveredSecs;
+      const isOver = isSteady && memory === null && secondsAgo >= (hasJustStarted ? restartSecs : recoveredSecs);
       return {
         component,
         worker: `${host}:${port}`,

@@ -55,6 +55,8 @@ export interface Plan {
 export interface PlannedStep {
   /** Null: this machine does it. */
   readonly node: string | null;
+  /** What people call the machine of that node. */
+  readonly host: string | null;
   readonly action: Action;
   /** Such as `node1: start nimbus1 (127.0.0.1:6627)`. */
   readonly text: Text;
@@ -64,9 +66,14 @@ export function listSteps({ actions }: Plan): PlannedStep[] {
   return actions.flatMap((action): PlannedStep[] =>
     action.kind === "hosts"
       ? action.parts.flatMap((part) =>
-          part.actions.map((one) => ({ node: part.name, action: one, text: onHost(part, describeAction(one)) })),
+          part.actions.map((one) => ({
+            node: part.name,
+            host: getHostName(part),
+            action: one,
+            text: onHost(part, describeAction(one)),
+          })),
         )
-      : [{ node: null, action, text: describeAction(action) }],
+      : [{ node: null, host: null, action, text: describeAction(action) }],
   );
 }
 

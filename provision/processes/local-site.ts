@@ -30,7 +30,7 @@ import { listProcesses } from "./list-processes.ts";
 import { createLocalFiles } from "./local-files.ts";
 import { observe, observeProcesses } from "./observe.ts";
 import { recordComputer, refuseOtherComputer, releaseComputer } from "./other-computer.ts";
-import { requireFreePorts, requireNewPorts } from "./start-errors.ts";
+import { requireFreePorts, requireNewPorts, requireSurvival } from "./start-errors.ts";
 import { verifyCluster } from "./verify.ts";
 
 export class LocalSite implements Site {
@@ -196,8 +196,9 @@ export class LocalSite implements Site {
       const missing = daemons.filter(({ id }) => !running.has(id));
       await requireFreePorts(this.#context, missing, workers);
       await recordComputer(this.#context, this.#layout);
-      await Promise.all(missing.map((daemon) => launchDaemon(runtime, daemon)));
+      const launched = await Promise.all(missing.map((daemon) => launchDaemon(runtime, daemon)));
       for (const { id } of daemons) await this.#kept.add(id);
+      await requireSurvival(runtime, launched);
       return daemons.map(({ id }) => id);
     });
   }

@@ -1,7 +1,7 @@
 /** Says why a daemon cannot start: a port is taken, or the daemon has ended. */
 
 import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
-import type { NetError, Runtime } from "../../src/runtime/index.ts";
+import { type NetError, type Runtime, withTimeout } from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
 import { type LaunchedDaemon, probePort } from "../machine/launch-daemon.ts";
@@ -40,10 +40,11 @@ export async function requireFreePorts(
   }
 }
 
-/** Returns the error for a daemon that ended but should have stayed. */
+/** Returns the error for a daemon that ended but should have stayed. `isUndone`: the command may remove the log. */
 export async function daemonExitedError(
   runtime: Runtime,
   { id, outputFile, child }: LaunchedDaemon,
+  isUndone = true,
 ): Promise<StormLabError> {
   const { code, signal } = await child.exited;
   const { what, why, hint } = await readExitReason(runtime, outputFile);
@@ -54,13 +55,18 @@ export async function daemonExitedError(
       zh: `${id} 启动时退出了（${signal ?? `退出码 ${code}`}）：${what || "它什么都没有打印"}`,
     },
     why,
-    hint: suggest(
-      {
-        en: `${hint ?? "correct what it names"}; {0}   tries again, and keeps the logs if it fails`,
-        zh: `${hint ?? "解决它指出的问题"}；{0}   会再试一次，失败时保留日志`,
-      },
-      "storm-lab up --retain",
-    ),
+    hint: isUndone
+      ? suggest(
+          {
+            en: `${hint ?? "correct what it names"}; {0}   tries again, and keeps the logs if it fails`,
+            zh: `${hint ?? "解决它指出的问题"}；{0}   会再试一次，失败时保留日志`,
+          },
+          "storm-lab up --retain",
+        )
+      : suggest(
+          { en: `${hint ?? "correct what it names"}; then: {0}`, zh: `${hint ?? "解决它指出的问题"}；然后运行：{0}` },
+          `storm-lab start ${id}`,
+        ),
     exitCode: exitCodes.preflight,
   });
 }
@@ -98,3 +104,14 @@ function portBusyError(
 
 /** This much of a command line is shown. */
 const commandMax = 60;
+
+/** A daemon with a full disk or a wrong configuration ends about this soon after it has written its pid file. */
+const survivalMs = 300;
+
+/** Throws SL-DAEMON-ENDED for a daemon that ends at once. It does not wait until they serve, which may need other daemons. */
+export async function requireSurvival(runtime: Runtime, launched: readonly LaunchedDaemon[]): Promise<void> {
+  if (launched.length === 0) return;
+  const firstEnded = Promise.race(launched.map((daemon) => daemon.child.exited.then(() => daemon)));
+  const ended = await withTimeout<LaunchedDaemon | null>(runtime.timers, survivalMs, firstEnded, () => null);
+  if (ended !== null) throw await daemonExitedError(runtime, ended, false);
+}

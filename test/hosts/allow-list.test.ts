@@ -119,6 +119,19 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     assert.doesNotMatch(await run("doctor"), lax);
   });
 
+  it("says what a command has done while a host is off, and explains an unknown log in words", async () => {
+    assert.match(
+      await runFailing(lab, exitCodes.usage, "logs", "nosuch"),
+      /^✗ SL-CLUSTER-TARGET the cluster has no log of nosuch$/m,
+    );
+    const second = must(lab.hosts[1], "node2");
+    second.unplug();
+    const error = await runFailing(lab, exitCodes.partlyDone, "pause").finally(() => second.plug());
+    assert.match(error, /the command is done for .*nimbus1.*, but has failed on node2/);
+    await run("resume");
+    await run("up", "--yes");
+  });
+
   it("connects directly if SSH does not forward, and the refusal's hint lets the owner in", async () => {
     const keys = join(must(lab.hosts[0], "node1").disk, "home", hostUser.name, ".ssh", "authorized_keys");
     const key = await readFile(keys, "utf8");

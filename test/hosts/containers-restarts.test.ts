@@ -56,6 +56,8 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     };
     const [, , third = 0, fourth = 0] = await eventually(listStarts, timeouts.largeCluster, "four starts of drpc1");
     assert.ok(fourth - third >= 7000, `the third pause was ${fourth - third} ms`);
+    await run("stop", "drpc1");
+    await assert.rejects(run("start", "drpc1"), /SL-DAEMON-ENDED drpc1 ended while it started.*storm\.yaml/);
     await run("ssh", "node1", `cat /tmp/good >${yaml}`);
     await waitForNewProcess("drpc1", old);
   });
@@ -104,6 +106,15 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     await mkdir(lab.folder.join("texts"));
     await writeFile(lab.folder.join("texts", "a.txt"), "from here\n");
     await assert.rejects(run("up", "--yes"), /SL-CONTAINER-IMAGE.+docker pull mine:1/s);
+    await run("ssh", "node1", "mv /usr/bin/sed /usr/bin/sed.away");
+    await lab.docker("commit", node1, "mine:1");
+    await run("ssh", "node1", "mv /usr/bin/sed.away /usr/bin/sed");
+    await assert.rejects(run("up", "--yes"), /SL-CONTAINER-IMAGE the image mine:1 has no sed/);
+    for (const mounts of ["./texts:/texts, ./texts:/texts/", "./texts:/export/server/storm-lab/clusters"]) {
+      await writeFile(lab.folder.join("cluster.yaml"), `${small}containers: { mounts: [${mounts}] }\n`);
+      await assert.rejects(run("up", "--yes"), /SL-CONTAINER-MOUNT nothing can be mounted at/);
+    }
+    await writeFile(lab.folder.join("cluster.yaml"), `${small}${keys}`);
     assert.deepEqual(await listRows(), before);
     await run("ssh", "node1", "echo in the image >/mark && rm /usr/local/bin/storm-lab");
     await lab.docker("commit", "--change", 'ENTRYPOINT ["/bin/false"]', "--change", "USER 7", node1, "mine:1");

@@ -111,10 +111,13 @@ export const topologyTexts = {
       "{topology} 的 {component} 在 {host} 上找不到文件：{error}",
     ],
     [
-      "a spout opens its file on the node where it runs: the file must be on every supervisor's node",
-      "spout 在它运行的节点上打开文件：每个 supervisor 节点都要有这个文件",
+      "a component opens its files, and starts its programs, on the node where it runs: every supervisor's node needs them",
+      "组件在它运行的节点上打开文件、启动程序：每个 supervisor 节点都要有它们",
     ],
-    ["copy the file to every node, or name one that all have", "把文件复制到每个节点，或换一个所有节点都有的文件"],
+    [
+      "put the file or the program on every node; for containers, see containers.mounts and containers.image in cluster.yaml",
+      "把这个文件或程序放到每个节点上；使用容器时，请看 cluster.yaml 的 containers.mounts 和 containers.image",
+    ],
   ),
   "SL-DOCTOR-COMPONENT-ERROR": text(
     [

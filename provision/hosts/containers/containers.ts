@@ -3,7 +3,7 @@
  * network. Nothing is stored here: the engine's labels show what belongs to a cluster.
  */
 import { createHash } from "node:crypto";
-import { isStormLabError } from "../../../src/platform/base/index.ts";
+import { getErrorMessage, isStormLabError } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { pause, type Runtime } from "../../../src/runtime/index.ts";
 import { findLocalJava, type Java, javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
@@ -105,11 +105,30 @@ async function findUserImage(engine: Engine, { image }: ContainersOptions): Prom
   return found;
 }
 
-/** Rejects with SL-CONTAINER-IMAGE. */
-async function requireTools(options: ContainersOptions, node: string, image: string): Promise<void> {
-  const script = 'for tool; do command -v "$tool" >/dev/null || echo "$tool"; done';
-  const { stdout } = await (await reachContainer(options, node)).run(["/bin/sh", "-c", script, "sh", ...neededTools]);
-  if (stdout !== "") throw imageUnsuitableError(image, stdout.trim().split("\n"));
+/** Tries the image in a container of its own, before a node that works is replaced. Rejects with SL-CONTAINER-IMAGE. */
+async function requireTools(engine: Engine, { runtime, cluster }: ContainersOptions, image: string): Promise<void> {
+  const name = getContainerName(cluster, "trial");
+  await engine.removeContainer(name);
+  // The shell waits for input, so the container runs until it is removed.
+  const idle = {
+    Entrypoint: ["/bin/sh"],
+    Cmd: ["-s"],
+    OpenStdin: true,
+    User: "0",
+    HostConfig: { NetworkMode: "none" },
+  };
+  await engine.createContainer({ ...idle, name, Image: image, Labels: buildLabels(cluster) });
+  try {
+    await engine.startContainer(name).catch((error: unknown) => {
+      throw getErrorMessage(error).includes("/bin/sh") ? imageUnsuitableError(image, ["/bin/sh"]) : error;
+    });
+    const script = 'for tool; do command -v "$tool" >/dev/null || echo "$tool"; done';
+    const host = new ContainerHost(runtime, engine, { name, home: "/" }, name);
+    const { stdout } = await host.run(["/bin/sh", "-c", script, "sh", ...neededTools]);
+    if (stdout !== "") throw imageUnsuitableError(image, stdout.trim().split("\n"));
+  } finally {
+    await engine.removeContainer(name);
+  }
 }
 
 /** Returns what `makeContainers` would do. Rejects with SL-CONTAINER-ENGINE and SL-CONTAINER-IMAGE. */
@@ -156,6 +175,7 @@ export async function makeContainers(
   const { runtime, cluster, nodes } = options;
   const engine = await connectEngine(options);
   const userImage = await findUserImage(engine, options);
+  if (options.image !== undefined) await requireTools(engine, options, options.image);
   let image = options.image === undefined ? null : Promise.resolve(options.image);
   const getImage = () => (image ??= ensureImage(runtime, engine, program, options));
   const bridge = `sl-${createHash("sha256").update(cluster).digest("hex").slice(0, 12)}`;
@@ -167,7 +187,6 @@ export async function makeContainers(
   await Promise.all(
     nodes.map(async (node) => {
       await ensureContainer(runtime, engine, buildDesiredContainer(options, node, userImage), getImage);
-      if (options.image !== undefined) await requireTools(options, node.name, options.image);
       onMade(node.name);
     }),
   );

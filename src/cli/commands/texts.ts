@@ -84,7 +84,7 @@ const texts = {
   restarted: { en: "restarted {ids}", zh: "已重新启动 {ids}" },
   paused: { en: "paused {ids}", zh: "已暂停 {ids}" },
   resumed: { en: "resumed {ids}", zh: "已恢复 {ids}" },
-  nothingToStart: { en: "nothing to start: all of it runs", zh: "没有要启动的：都在运行" },
+  nothingToStart: { en: "nothing to start: none of it is stopped", zh: "没有要启动的：没有已停止的进程" },
   nothingToStop: { en: "nothing to stop: none of it runs", zh: "没有要停止的：都没有在运行" },
   nothingToRestart: { en: "nothing to restart", zh: "没有要重新启动的" },
   nothingToPause: { en: "nothing to pause: none of it runs", zh: "没有要暂停的：都没有在运行" },

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
 import { buildClusterFiles } from "../../../provision/cluster/files.ts";
 import { type ClusterLayout, layoutCluster, toInternalLayout } from "../../../provision/cluster/layout.ts";
-import { extractNodeLayout, getHostName } from "../../../provision/cluster/node-part.ts";
+import { extractNodeLayout, getHostName, toNodeName } from "../../../provision/cluster/node-part.ts";
 import { openPortLines } from "../../../provision/cluster/open-ports.ts";
 import { parseClusterFile } from "../../../provision/cluster/read-cluster-file.ts";
 import { withSecret } from "../../../provision/cluster/secret.ts";
@@ -252,4 +252,13 @@ it("a host goes by its own name, so that no name means two machines", async () =
   assert.deepEqual(await listNames("node1", "node4", "node3"), ["node1", "node4", "node3"]);
   assert.deepEqual(await listNames("node1", "192.0.2.4", "node3"), ["node1", "192.0.2.4", "node3"]);
   assert.deepEqual(await listNames("192.0.2.1", "192.0.2.2", "192.0.2.3"), ["node1", "node2", "node3"]);
+});
+
+it("a person may name a node by its host, and the host's name counts first", async () => {
+  const spec = await parseClusterFile("target: ssh\nhosts: [{ host: node1 }, { host: node4 }, { host: node2 }]", null);
+  const typed = ["node4", "node2", "node4:6700", "node3", "nimbus"];
+  assert.deepEqual(
+    typed.map((name) => toNodeName(spec, name)),
+    ["node2", "node3", "node2:6700", "node3", "nimbus"],
+  );
 });

@@ -33,6 +33,7 @@ it("an error is over when all executors have run for a while, and it has not com
     return listRecentErrors({ errors, executors } as unknown as TopologyInfo, 1000)[0]?.isOver === true;
   };
   assert.equal(isOver(40, { stats, uptime_secs: 35 }), true);
+  assert.equal(isOver(180, { stats, uptime_secs: 2 }), true, "the restart has another cause");
   assert.equal(isOver(8, { stats, uptime_secs: 500 }), false, "it is still reported");
   assert.equal(isOver(40, { stats, uptime_secs: 500 }, { stats, uptime_secs: 2 }), false, "a worker has just started");
   assert.equal(isOver(40, { stats, uptime_secs: 500 }, { uptime_secs: 0 }), false, "a worker is silent");

@@ -31,6 +31,7 @@ const texts = {
     en: "the file allows more than the cluster does now. It will {action}",
     zh: "文件允许的范围比集群现在的大。它将会{action}",
   },
+  stillAllowed: { en: "the entry {entry} still lets {source} in", zh: "{entry} 这一项仍然允许 {source} 连接" },
   laxHost: {
     en: "{host} still accepts {sources}. To close it: {command}",
     zh: "{host} 仍然接受 {sources}。要让它拒绝：{command}",

@@ -18,6 +18,7 @@ import {
 } from "../../../../provision/index.ts";
 import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
+import { parseSubnet } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { badOptionError } from "../option-values.ts";
@@ -45,6 +46,12 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
   if (!isEnforced) warn(context, t("notEnforced", { name }));
   const missing = sources.filter((source) => isRemoval && !before.some(({ from }) => from === source));
   for (const source of missing) warn(context, t("notListed", { source }));
+  for (const source of isRemoval ? sources : []) {
+    const wider = layout.spec.allow.find(
+      ({ from }) => from !== source && (from === "all" || parseSubnet(from)?.(source) === true),
+    );
+    if (wider !== undefined) warn(context, t("stillAllowed", { source, entry: wider.from }));
+  }
   for (const lax of laxHosts) warn(context, t("laxHost", { ...lax }));
   if (lostHosts.length > 0) {
     if (isRemoval) throw hostsLeftOpenError(name, change, lostHosts);

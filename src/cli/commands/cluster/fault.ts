@@ -173,9 +173,12 @@ async function kill(
   return { text: t(onlyWorkers ? "killedWorkers" : "killed", { ids: ids.join(", ") }), undo };
 }
 
-async function pause({ t, provision, site }: FaultContext, args: { readonly target: string }): Promise<FaultResult> {
+async function pause(
+  { t, provision, layout, site }: FaultContext,
+  args: { readonly target: string },
+): Promise<FaultResult> {
   const selector = args.target;
-  const rows = provision.chooseProcesses(await site.list(), selector);
+  const rows = provision.chooseProcesses(await site.list(), provision.toNodeName(layout.spec, selector));
   const ids = await site.signal(rows, "SIGSTOP");
   if (ids.length === 0) return { text: t("noneRuns", { what: selector }), undo: null };
   return { text: t("paused", { ids: ids.join(", ") }), undo: `storm-lab resume ${selector}` };

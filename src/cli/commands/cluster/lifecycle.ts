@@ -96,14 +96,16 @@ function createLifecycleCommand({ messageKeys: [done, nothing], action, ...spec 
     ],
     options: [clusterOption],
     run: async (context, input) => {
-      const { chooseProcesses, loadCluster, createSite, withClusterLock } = await import(
+      const { chooseProcesses, loadCluster, createSite, toNodeName, withClusterLock } = await import(
         "../../../../provision/index.ts"
       );
       const provisionContext = openProvisionContext(context, spec.name);
       const name = await resolveTargetCluster(provisionContext, input);
-      const site = createSite(provisionContext, await loadCluster(provisionContext, name));
+      const layout = await loadCluster(provisionContext, name);
+      const site = createSite(provisionContext, layout);
       return withClusterLock(provisionContext, name, async () => {
-        const selector = input.args.what;
+        const { what } = input.args;
+        const selector = what === undefined ? undefined : toNodeName(layout.spec, what);
         const ids = await action(site, chooseProcesses(await site.list(), selector));
         const message = getCommandTranslator(context)(ids.length === 0 ? nothing : done, { ids: ids.join(", ") });
         printResult(context, { [done]: ids }, `${message}\n`);

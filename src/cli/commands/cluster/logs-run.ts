@@ -21,13 +21,11 @@ export async function runLogs(context: CommandContext, input: CommandInput<typeo
     follow: options.follow,
     signal: context.interrupted,
   };
-  const { lostNodes, hostError } = await readLogs(provisionContext, layout, query, (entry, isMerged) =>
+  const { lostNodes } = await readLogs(provisionContext, layout, query, (entry, isMerged) =>
     printEntry(context, entry, isMerged),
   );
   for (const node of lostNodes) context.stderr.write(`${getCommandTranslator(context)("logsLost", { node })}\n`);
-  if (hostError === null) return exitCodes.done;
-  context.stderr.write(hostError);
-  return exitCodes.usage;
+  return exitCodes.done;
 }
 
 function printEntry({ globals, stdout }: CommandContext, { name, entry }: NamedEntry, named: boolean): void {

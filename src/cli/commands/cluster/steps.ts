@@ -13,14 +13,14 @@ export function showPlan(context: CommandContext, plan: Plan, isDryRun = false):
   const printed = new Set<string>();
   const lines = [
     ...(folders > 0 ? [t("makeFolders", { count: folders })] : []),
-    ...steps.flatMap(({ node, action, text }) => {
-      if (node === null) return action.kind === "folder" ? [] : [text[globals.language]];
+    ...steps.flatMap(({ host, action, text }) => {
+      if (host === null) return action.kind === "folder" ? [] : [text[globals.language]];
       if (!isFile(action)) return [text[globals.language]];
       // One line stands for all files on a host.
-      if (printed.has(node)) return [];
-      printed.add(node);
-      const count = steps.filter((other) => other.node === node && isFile(other.action)).length;
-      return [t("writeOnHost", { node, count })];
+      if (printed.has(host)) return [];
+      printed.add(host);
+      const count = steps.filter((other) => other.host === host && isFile(other.action)).length;
+      return [t("writeOnHost", { node: host, count })];
     }),
   ];
   const actions = steps.map(({ text }) => text);

@@ -29,7 +29,7 @@ export const doctorMessages = {
   why: { en: "why ", zh: "原因" },
   seen: { en: "seen", zh: "位置" },
   fix: { en: "fix ", zh: "办法" },
-  plan: { en: "What is safe, and --fix does:", zh: "可以安全自动修复的：" },
+  plan: { en: "What --fix does:", zh: "--fix 会做的事：" },
   "remove-pid-file": { en: "remove {path}", zh: "删除 {path}" },
   "write-file": { en: "write {path}", zh: "写入 {path}" },
   "copy-file": { en: "copy {from} to {path}", zh: "把 {from} 复制成 {path}" },

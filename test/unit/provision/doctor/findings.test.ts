@@ -258,6 +258,14 @@ describe("the doctor", () => {
     });
   }
 
+  it("calls a paused nimbus an error only if no other one leads", () => {
+    const processes = [{ ...good.supervisor, id: "nimbus1", role: "nimbus", state: "paused" } as const];
+    const listSeverities = (services: ServiceFacts) =>
+      onCluster({ processes, services }).map(({ severity }) => severity);
+    assert.deepEqual(listSeverities(good.services), ["warning"]);
+    assert.deepEqual(listSeverities({ ...good.services, leader: null }), ["error"]);
+  });
+
   it("checks each host, and merges a finding that several hosts share", () => {
     const off = {
       ...good.createHostFacts("node1"),
