@@ -110,9 +110,9 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     const [, command = ""] = /when it is back: storm-lab (.+)/.exec(error) ?? [];
     const lax = new RegExp(`${second.address} still accepts ${lab.ownAddress}`);
     await eventually(
-      async () => (await run("status")).includes("2 of 2") || undefined,
+      async () => (await run("status")).includes("✓ supervisors") || undefined,
       timeouts.cluster,
-      "both supervisors",
+      "the supervisor of node2",
     );
     assert.match(await run("doctor"), lax);
     await run(...command.split(" "));
