@@ -1,8 +1,10 @@
 /** Checks real threads in local runs. test/sim/storm/worker/threads.test.ts has the rest. */
+
 import assert from "node:assert/strict";
 import { appendFile, mkdir, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { describe, it } from "node:test";
+import { findErrorJson } from "../../src/platform/base/index.ts";
 import { createTemporaryDirectory, timeouts } from "../kit/index.ts";
 import { assertThreeLines, runLocalJson, startLocal, writeTopologyFile } from "./local-runs.ts";
 
@@ -37,7 +39,9 @@ describe("threads of a local run", () => {
     const shared = await runLocalJson([file]);
     assert.deepEqual(shared.result.counts, { 0: 5 });
     assert.equal(
-      /SL-THREADS-UNUSED "b" needs much processor time.*\n.*variable seen \(topology\.mjs:\d+\)/.test(shared.stderr),
+      /SL-THREADS-UNUSED "b" needs much processor time.*\n.*variable seen \(topology\.mjs:\d+\)/.test(
+        formatErrors(shared.stderr),
+      ),
       hasCores,
     );
   });
@@ -57,7 +61,7 @@ describe("threads of a local run", () => {
       await writeFile(directory.join("node_modules/set-up/index.js"), `module.exports = () => { ${inPackage} };`);
       const { result, stderr } = await runLocalJson([file]);
       assert.deepEqual(result.counts, { 0: 5 });
-      assert.equal(expected.test(stderr), availableParallelism() > 1, stderr);
+      assert.equal(expected.test(formatErrors(stderr)), availableParallelism() > 1, stderr);
     });
   }
 
@@ -72,7 +76,7 @@ describe("threads of a local run", () => {
     await writeFile(directory.join("node_modules/set-up/index.js"), source);
     const { stderr } = await runLocalJson([file]);
     const warning = /SL-THREADS-CALL process\.on\("SIGUSR2"\) has no effect.*\n.*set-up\/index\.js:1/g;
-    assert.equal(stderr.match(warning)?.length, 1, stderr);
+    assert.equal(formatErrors(stderr).match(warning)?.length, 1, stderr);
   });
 
   it("share process.env", async () => {
@@ -96,7 +100,7 @@ describe("threads of a local run", () => {
     assert.ok(Object.keys(result.counts).length > 1);
     assert.deepEqual([sumCounts(result.counts), result.components.s?.acked], [15, 5]);
     assert.equal(stderr.match(/^cleaned$/gm)?.length, 4);
-    assert.match(stderr, /SL-THREADS-VARIABLE each thread gets its own copy of the variable total/);
+    assert.match(formatErrors(stderr), /SL-THREADS-VARIABLE each thread gets its own copy of the variable total/);
   });
 
   const ends = [
@@ -130,3 +134,9 @@ describe("threads of a local run", () => {
     });
   }
 });
+
+/** Returns two lines for each error that a run has printed as JSON: its code with its message, and why. */
+function formatErrors(stderr: string): string {
+  const errors = stderr.split("\n").flatMap((line) => findErrorJson([line]) ?? []);
+  return errors.map(({ code, message, why }) => `${code} ${message}\n${why}\n`).join("");
+}
