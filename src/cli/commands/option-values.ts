@@ -1,7 +1,7 @@
 /** The common types of options and arguments, and the error for a bad value. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import { padLatinStart, type Text } from "../../platform/i18n/index.ts";
+import { exitCodes, padLatinStart, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { ValueType } from "../command.ts";
 
 /** Both bounds are included. */

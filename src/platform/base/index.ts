@@ -4,6 +4,7 @@ export { formatCsv } from "./csv.ts";
 export type { ErrorCode } from "./error-code.ts";
 export { getErrorHeadline } from "./error-headline.ts";
 export { type ErrorJson, findErrorJson } from "./error-json.ts";
+export { padLatinStart, verbatim } from "./error-texts.ts";
 export {
   type ErrorCodes,
   type ErrorData,
@@ -61,4 +62,3 @@ export {
 } from "./shell.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";
 export { readTaggedJson } from "./tagged-json.ts";
-export { verbatim } from "./verbatim.ts";

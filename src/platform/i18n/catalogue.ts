@@ -29,8 +29,3 @@ export function createTranslator<Key extends string>(catalogue: Catalogue<Key>, 
     });
   return Object.assign(translate, { language });
 }
-
-/** Returns a text that can follow a Chinese character. A Latin word or a number needs a space there, and a Chinese word does not. */
-export function padLatinStart(text: string): string {
-  return /^[!-~]/.test(text) ? ` ${text}` : text;
-}

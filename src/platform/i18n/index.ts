@@ -3,7 +3,6 @@ export {
   type Catalogue,
   createTranslator,
   localize,
-  padLatinStart,
   type Text,
   type Translate,
   type Translator,

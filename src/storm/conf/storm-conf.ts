@@ -1,7 +1,15 @@
 /** Storm's configuration for a daemon or a client. All keys are checked once, then read by name. */
 
-import { assert, exitCodes, findNearest, StormLabError, truncateText, writeJson } from "../../platform/base/index.ts";
-import { padLatinStart, type Text } from "../../platform/i18n/index.ts";
+import {
+  assert,
+  exitCodes,
+  findNearest,
+  padLatinStart,
+  StormLabError,
+  truncateText,
+  writeJson,
+} from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 import { redactConf } from "./secrets.ts";

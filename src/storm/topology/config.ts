@@ -1,7 +1,7 @@
 /** Storm's conf keys for topologies: their defaults and their permitted values. Source: Storm's defaults.yaml, 2.8. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import { padLatinStart, type Text } from "../../platform/i18n/index.ts";
+import { exitCodes, padLatinStart, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 /** Keys and values, as in storm.yaml. */
 export type Conf = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 /** Getters for values with names. All kinds of tuples share them. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import { padLatinStart, type Text } from "../../platform/i18n/index.ts";
+import { exitCodes, padLatinStart, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Fields } from "./fields.ts";
 
 /** Throws SL-TUPLE-FIELD for an unknown name or index, and SL-TUPLE-TYPE for a value of another type. */

@@ -1,8 +1,7 @@
 /** Reads the wizard's answers from flags. */
 
 import { allowSourceRule, findFreePortBlock } from "../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import { padLatinStart } from "../../platform/i18n/index.ts";
+import { exitCodes, padLatinStart, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { Answers } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";

@@ -1,7 +1,6 @@
 /** The errors of joins that cannot work. */
 
-import { type ErrorParts, exitCodes, StormLabError, verbatim } from "../../../platform/base/index.ts";
-import { padLatinStart } from "../../../platform/i18n/index.ts";
+import { type ErrorParts, exitCodes, padLatinStart, StormLabError, verbatim } from "../../../platform/base/index.ts";
 
 export function invalidFieldError(got: unknown): StormLabError {
   const shown = typeof got === "string" ? `"${got}"` : String(got);

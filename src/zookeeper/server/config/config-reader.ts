@@ -1,6 +1,6 @@
 /** Reads the values of zoo.cfg by their keys without the prefix, and throws for wrong ones. */
-import type { Property } from "../../../platform/base/index.ts";
-import { padLatinStart, type Text } from "../../../platform/i18n/index.ts";
+import { type Property, padLatinStart } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { configError } from "../errors.ts";
 import { stripPrefix } from "./config-keys.ts";
 

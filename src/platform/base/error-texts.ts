@@ -1,0 +1,12 @@
+/** Builds the texts of errors. This is not in i18n, whose code needs a package that a topology's imports must not load. */
+import type { Text } from "../i18n/index.ts";
+
+/** Returns a text that is not ours to translate: the message of another program, a command line, or a piece of code. */
+export function verbatim(text: string): Text {
+  return { en: text, zh: text };
+}
+
+/** Returns a text that can follow a Chinese character. A Latin word or a number needs a space there, and a Chinese word does not. */
+export function padLatinStart(text: string): string {
+  return /^[!-~]/.test(text) ? ` ${text}` : text;
+}
