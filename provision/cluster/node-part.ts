@@ -33,6 +33,11 @@ export function getHostName({ name, spec: { hosts }, number }: Pick<ClusterPart,
   return isAddress && !hosts.some((other) => /^node\d+$/.test(other.host)) ? name : host;
 }
 
+/** Works like `getHostName`, for the node of this name. */
+export function getNodeHostName({ spec, nodes }: ClusterLayout, name: string): string {
+  return getHostName({ name, spec, number: nodes.findIndex((node) => node.name === name) + 1 });
+}
+
 /** Replaces a host's own name by that of its node, also in `HOST:PORT`. The host's name counts first, since that is what people see. */
 export function toNodeName(spec: ClusterSpec, typed: string): string {
   const [name = "", ...port] = typed.split(":");

@@ -8,7 +8,7 @@ import { toNodeName } from "../cluster/node-part.ts";
 import { fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { chooseProcesses, matchProcesses, unknownNameError } from "./choose.ts";
-import { findSlotWorker } from "./slot-workers.ts";
+import { findSlotWorker, listInnerHosts } from "./slot-workers.ts";
 
 interface PlacedComponent {
   readonly id: string;
@@ -52,6 +52,7 @@ async function fetchComponents(
   layout: ClusterLayout,
   rows: readonly ProcessRow[],
 ): Promise<PlacedComponent[]> {
+  const hosts = listInnerHosts(layout);
   const topologies = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
   const infos = await Promise.all(topologies.map(({ id }) => fetchTopologyInfo(runtime, layout, id)));
   return infos
@@ -60,7 +61,7 @@ async function fetchComponents(
       Array.from(
         Map.groupBy(info.executors, ({ component_id }) => component_id),
         ([id, executors]) => {
-          const workers = new Set(executors.map((executor) => findSlotWorker(layout, rows, info.id, executor)));
+          const workers = new Set(executors.map((executor) => findSlotWorker(hosts, rows, info.id, executor)));
           return { id, fullName: `${info.name}/${id}`, workers: rows.filter((row) => workers.has(row)) };
         },
       ),

@@ -3,7 +3,7 @@
 import { isStormLabError, must } from "../../src/platform/base/index.ts";
 import { SettableBlobMeta } from "../../src/platform/wire/thrift/index.ts";
 import { type ClusterLayout, listNodesWithRole } from "../cluster/layout.ts";
-import { getHostName } from "../cluster/node-part.ts";
+import { getNodeHostName } from "../cluster/node-part.ts";
 import { listCodeFiles } from "../processes/lost-code.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import { createSite } from "./create-site.ts";
@@ -33,7 +33,7 @@ export async function findCodeCopies(
       if (!present.includes(false)) holders.push(node.name);
     } catch (error) {
       if (!isStormLabError(error)) throw error;
-      unreached.push(getHostName({ name: node.name, spec: layout.spec, number: layout.nodes.indexOf(node) + 1 }));
+      unreached.push(getNodeHostName(layout, node.name));
     }
   }
   return { holders, unreached };

@@ -7,19 +7,18 @@ interface Slot {
   readonly port: number;
 }
 
-/** Returns the name of the slot's node, or its host if the cluster has no such node. Nimbus knows the nodes' inner names. */
-export function findSlotNode(layout: ClusterLayout, { host }: Slot): string {
-  return toInternalLayout(layout).nodes.find(({ address }) => address === host)?.name ?? host;
+/** Returns the host by which nimbus knows each node, by the node's name. */
+export function listInnerHosts(layout: ClusterLayout): ReadonlyMap<string, string> {
+  return new Map(toInternalLayout(layout).nodes.map(({ name, address }) => [name, address]));
 }
 
-/** Returns the topology's worker in this slot, if there is one. */
+/** Returns the topology's worker in this slot, if there is one. `hosts`: those of `listInnerHosts`. */
 export function findSlotWorker(
-  layout: ClusterLayout,
+  hosts: ReadonlyMap<string, string>,
   rows: readonly ProcessRow[],
   topologyId: string,
   slot: Slot,
 ): ProcessRow | undefined {
-  const hosts = new Map(toInternalLayout(layout).nodes.map(({ name, address }) => [name, address]));
   return rows.find(
     ({ topology, node, ports }) => topology === topologyId && hosts.get(node) === slot.host && ports[0] === slot.port,
   );

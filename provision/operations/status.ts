@@ -30,7 +30,7 @@ import { createSite } from "./create-site.ts";
 import { checkProcesses, type DaemonFacts, describeDaemons, isServing, type StatusPart } from "./daemon-status.ts";
 import { fetchMissingStates } from "./missing-states.ts";
 import { describeOtherCluster, findOtherNimbus, suggestFreePorts } from "./other-cluster.ts";
-import { findSlotNode, findSlotWorker } from "./slot-workers.ts";
+import { findSlotWorker, listInnerHosts } from "./slot-workers.ts";
 
 export interface ClusterStatus {
   readonly name: string;
@@ -175,12 +175,11 @@ function findSilentSlots(
   layout: ClusterLayout,
   rows: readonly ProcessRow[],
 ): string[] {
-  const lostNodes = new Set(rows.flatMap(({ node, state }) => (state === "lost" ? [node] : [])));
+  const hosts = listInnerHosts(layout);
+  const lostHosts = new Set(rows.flatMap(({ node, state }) => (state === "lost" ? [hosts.get(node)] : [])));
   const silent = executors.filter((executor) => {
     if (executor.stats === undefined) return true;
-    return (
-      !lostNodes.has(findSlotNode(layout, executor)) && findSlotWorker(layout, rows, id, executor)?.state !== "running"
-    );
+    return !lostHosts.has(executor.host) && findSlotWorker(hosts, rows, id, executor)?.state !== "running";
   });
   return [...new Set(silent.map(({ host, port }) => `${host}:${port}`))].sort();
 }

@@ -29,15 +29,14 @@ export const clustersCommand = defineCommand({
 });
 
 async function runPs(context: CommandContext, input: ClusterInput): Promise<void> {
-  const { createSite, getHostName, toPortRanges } = await import("../../../../provision/index.ts");
+  const { createSite, getNodeHostName, toPortRanges } = await import("../../../../provision/index.ts");
   const provisionContext = openProvisionContext(context, "ps", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input);
   const rows = await createSite(provisionContext, layout).list();
   const t = getCommandTranslator(context);
   const states = { running: t("running"), paused: t("isPaused"), stopped: t("notRunning"), lost: t("isLost") };
   const formatNode = (name: string) => {
-    const number = layout.nodes.findIndex((node) => node.name === name) + 1;
-    const host = getHostName({ name, spec: layout.spec, number });
+    const host = getNodeHostName(layout, name);
     return host === name ? name : `${name} (${host})`;
   };
   const cells = rows.map(({ id, node, state, pid, ports, topology, isJava }) => [
