@@ -77,10 +77,12 @@ export async function selectLostCode(
 /** Returns where a node has each of the topology's three blobs, or would have it. */
 export async function listCodeFiles(node: Node, topologyId: string): Promise<CodeFile[]> {
   // Few commands need this code.
-  const { getBlobFolder, NodePaths, stormDistFiles } = await import("../../src/storm/cluster-state/index.ts");
+  const { getBlobFolder, getTopologyBlobKey, NodePaths, stormDistFiles } = await import(
+    "../../src/storm/cluster-state/index.ts"
+  );
   const paths = new NodePaths(getLocalStateFolder(node.folder), "");
   return Object.values(stormDistFiles).map((file) => {
-    const key = `${topologyId}-${file}`;
+    const key = getTopologyBlobKey(topologyId, file);
     return {
       key,
       data: `${getBlobFolder(paths.blobs, `data_${key}`)}/data`,

@@ -1,6 +1,7 @@
 /** The layout of Storm's local blob store on the disk of a nimbus. Source: FileBlobStoreImpl of Storm 2.8. */
 import type { SettableBlobMeta } from "../../platform/wire/thrift/index.ts";
 import { hashString } from "../topology/index.ts";
+import { stormDistFiles } from "./node-paths.ts";
 
 const buckets = 1024;
 
@@ -13,4 +14,18 @@ export const defaultBlobMeta: SettableBlobMeta = {
 /** Returns the folder with a blob's file `data`. `root`: the store's folder. `name`: `data_KEY` for the bytes, or `meta_KEY`. */
 export function getBlobFolder(root: string, name: string): string {
   return `${root}/${Math.abs(hashString(name)) % buckets}/${name}`;
+}
+
+/** Returns Storm's name for the blob with one of a topology's `stormDistFiles`. */
+export function getTopologyBlobKey(topologyId: string, file: string): string {
+  return `${topologyId}-${file}`;
+}
+
+/** Returns Storm's names for the three blobs of a topology. */
+export function getTopologyBlobKeys(topologyId: string): Record<keyof typeof stormDistFiles, string> {
+  return {
+    jar: getTopologyBlobKey(topologyId, stormDistFiles.jar),
+    code: getTopologyBlobKey(topologyId, stormDistFiles.code),
+    conf: getTopologyBlobKey(topologyId, stormDistFiles.conf),
+  };
 }

@@ -1,7 +1,7 @@
 /** The cluster's state: what Storm keeps in ZooKeeper, with types. */
 export { computeDigestId } from "../../zookeeper/index.ts";
 export { BlobChecksum } from "./blob-checksum.ts";
-export { defaultBlobMeta, getBlobFolder } from "./blob-layout.ts";
+export { defaultBlobMeta, getBlobFolder, getTopologyBlobKey, getTopologyBlobKeys } from "./blob-layout.ts";
 export { readSupervisorClocks, readZooKeeperTime, type SupervisorClock } from "./clocks.ts";
 export { type BlobHolder, ClusterState, openClusterState, type Versioned } from "./cluster-state.ts";
 export { canRunJava, explainNoJava, findOldestJava, javaVersionKey } from "./java-nodes.ts";

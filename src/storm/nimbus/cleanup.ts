@@ -2,9 +2,11 @@
  * Removes what topologies leave behind: heartbeats, errors and back-pressure in ZooKeeper, and blobs. It removes only what has belonged to
  * no topology for a while, since a submission stores its blobs before its topology is known. Source: Nimbus.doCleanup of Storm 2.8.
  */
+
 import { getErrorMessage } from "../../platform/base/index.ts";
 import type { Timer } from "../../runtime/index.ts";
-import { findBlobTopologyId, getTopologyBlobKeys } from "./blobs/blob-keys.ts";
+import { getTopologyBlobKeys } from "../cluster-state/index.ts";
+import { findBlobTopologyId } from "./blobs/blob-keys.ts";
 import type { Term } from "./leader-role.ts";
 import type { NimbusContext } from "./nimbus-context.ts";
 

@@ -6,9 +6,14 @@
 import type { MetricFamily } from "../../network/metrics/index.ts";
 import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
-import { formatNimbusInfo, type NimbusInfo, openClusterState, stormVersion } from "../cluster-state/index.ts";
+import {
+  formatNimbusInfo,
+  getTopologyBlobKeys,
+  type NimbusInfo,
+  openClusterState,
+  stormVersion,
+} from "../cluster-state/index.ts";
 import { getConnectString, getZooKeeperSettings } from "../conf/index.ts";
-import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
 import { BlobSync } from "./blobs/blob-sync.ts";
 import { BlobService } from "./calls/blob-calls.ts";
 import { createPageCalls } from "./calls/page-calls.ts";

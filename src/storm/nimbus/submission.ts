@@ -13,9 +13,8 @@ import {
   type SubmitOptions,
 } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
-import { defaultBlobMeta, explainNoJava } from "../cluster-state/index.ts";
+import { defaultBlobMeta, explainNoJava, getTopologyBlobKeys } from "../cluster-state/index.ts";
 import { redactConf } from "../conf/index.ts";
-import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
 import { type ConfObject, getConfNumber } from "./conf-values.ts";
 import type { Term } from "./leader-role.ts";
 import type { NimbusContext } from "./nimbus-context.ts";

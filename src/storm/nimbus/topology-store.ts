@@ -6,8 +6,7 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { settleAll, writeJson } from "../../platform/base/index.ts";
 import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
-import type { LeaderWrites } from "../cluster-state/index.ts";
-import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
+import { getTopologyBlobKeys, type LeaderWrites } from "../cluster-state/index.ts";
 import type { BlobStore } from "./blobs/blob-store.ts";
 import { type ConfObject, parseJsonObject } from "./conf-values.ts";
 

@@ -8,7 +8,14 @@ import type { Text } from "../../platform/i18n/index.ts";
 import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { downloadBlob, type NimbusClient } from "../client/index.ts";
-import { BlobChecksum, createUuid, NodePaths, parseStormDistName } from "../cluster-state/index.ts";
+import {
+  BlobChecksum,
+  createUuid,
+  getTopologyBlobKey,
+  NodePaths,
+  parseStormDistName,
+  stormDistFiles,
+} from "../cluster-state/index.ts";
 import { listMappedBlobs, type MappedBlob } from "../conf/index.ts";
 import { dependenciesFolder } from "../java/worker/index.ts";
 import { type FileTools, localizeBlob } from "./topology-blobs.ts";
@@ -17,10 +24,8 @@ import { readTopologyConf } from "./topology-conf.ts";
 /** Unpacks `resources/` of an archive into a new folder. */
 export type Unpack = (runtime: Runtime, archive: Uint8Array, directory: string) => Promise<void>;
 
-/** The files of a topology's blobs, under Storm's names. */
-const files = ["stormjar.jar", "stormcode.ser", "stormconf.ser"] as const;
 /** The files that a rebalance may change. */
-const changing = ["stormcode.ser", "stormconf.ser"] as const;
+const changing = [stormDistFiles.code, stormDistFiles.conf];
 /** Nimbus limits the size of a topology's archive to less than this. */
 const blobBytesMax = 1024 * 1024 * 1024;
 
@@ -81,7 +86,7 @@ export class CodeStore {
     if (!this.#present.has(topologyId)) return false;
     let hasChanged = false;
     for (const name of changing) {
-      const key = `${topologyId}-${name}`;
+      const key = getTopologyBlobKey(topologyId, name);
       const path = `${this.getDirectory(topologyId)}/${name}`;
       const { version } = await this.#nimbus.calls.getBlobMeta({ key });
       if (new BlobChecksum().update(await fs.readFile(path)).value === version) continue;
@@ -118,10 +123,11 @@ export class CodeStore {
     try {
       log.info(`Downloading code for storm id ${topologyId}`);
       await fs.makeDirectory(directory);
-      await Promise.all(files.map((name) => this.download(`${topologyId}-${name}`, `${directory}/${name}`)));
-      await this.#unpack(this.#runtime, await fs.readFile(`${directory}/stormjar.jar`), directory);
+      const download = (name: string) => this.download(getTopologyBlobKey(topologyId, name), `${directory}/${name}`);
+      await Promise.all(Object.values(stormDistFiles).map(download));
+      await this.#unpack(this.#runtime, await fs.readFile(`${directory}/${stormDistFiles.jar}`), directory);
       await this.#fetchDependencies(
-        await fs.readFile(`${directory}/stormcode.ser`),
+        await fs.readFile(`${directory}/${stormDistFiles.code}`),
         `${directory}/${dependenciesFolder}`,
       );
       for (const blob of await this.#readBlobMap(directory)) await this.#localize(blob, directory);

@@ -4,7 +4,7 @@
  * and checks what it gets. The folder looks like that of Apache's own archive, without the parts that Maven Central lacks: the command
  * `storm`, the UI and the DRPC server.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { escapeMarkup, exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { runTool, type ToolRun } from "../tool.ts";
 import { readLocalJavaFacts } from "./java.ts";
@@ -91,22 +91,22 @@ export function buildPom(
   managedBy: readonly Artifact[] = [],
 ): string {
   const imports = managedBy.map(({ version, ...name }) => {
-    const parts = [formatArtifactName(name), formatElement("version", escapeXml(version))];
+    const parts = [formatArtifactName(name), formatElement("version", escapeMarkup(version))];
     return formatElement("dependency", `${parts.join("")}<type>pom</type><scope>import</scope>`);
   });
   const dependencies = artifacts.map(({ version, type = "jar", classifier, without = [], ...name }) => {
-    const kind = classifier === undefined ? [] : [formatElement("classifier", escapeXml(classifier))];
+    const kind = classifier === undefined ? [] : [formatElement("classifier", escapeMarkup(classifier))];
     const exclusions = without.map((one) => formatElement("exclusion", formatArtifactName(one)));
     const parts = [
       formatArtifactName(name),
-      version === "" ? "" : formatElement("version", escapeXml(version)),
-      formatElement("type", escapeXml(type)),
+      version === "" ? "" : formatElement("version", escapeMarkup(version)),
+      formatElement("type", escapeMarkup(type)),
       ...kind,
     ];
     return formatElement("dependency", `${parts.join("")}${formatElement("exclusions", exclusions.join(""))}`);
   });
   const repositoryElements = repositories.map(({ id, url }) =>
-    formatElement("repository", `${formatElement("id", escapeXml(id))}${formatElement("url", escapeXml(url))}`),
+    formatElement("repository", `${formatElement("id", escapeMarkup(id))}${formatElement("url", escapeMarkup(url))}`),
   );
   return `<project><modelVersion>4.0.0</modelVersion><groupId>storm-lab</groupId><artifactId>software</artifactId>
 <version>1</version><packaging>pom</packaging>
@@ -163,13 +163,9 @@ function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormL
 }
 
 function formatArtifactName({ group, artifact }: ArtifactName): string {
-  return `${formatElement("groupId", escapeXml(group))}${formatElement("artifactId", escapeXml(artifact))}`;
+  return `${formatElement("groupId", escapeMarkup(group))}${formatElement("artifactId", escapeMarkup(artifact))}`;
 }
 
 function formatElement(name: string, content: string): string {
   return `<${name}>${content}</${name}>`;
-}
-
-function escapeXml(text: string): string {
-  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 }

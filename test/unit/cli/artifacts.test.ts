@@ -30,7 +30,7 @@ describe("--artifactRepositories", () => {
   it("parses repositories, and passes their URLs to Maven unchanged", () => {
     const { repositories } = parseArtifactsOptions({ artifactRepositories: "ours^https://maven.example/all?a=1&b=2" });
     assert.deepEqual(repositories, [{ id: "ours", url: "https://maven.example/all?a=1&b=2" }]);
-    const repository = "<repository><id>ours</id><url>https://maven.example/all?a=1&amp;b=2</url></repository>";
+    const repository = "<repository><id>ours</id><url>https://maven.example/all?a=1&#38;b=2</url></repository>";
     assert.ok(buildPom([], repositories).includes(repository));
   });
 

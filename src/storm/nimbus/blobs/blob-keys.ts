@@ -1,11 +1,6 @@
 /** A blob's key becomes the name of a file and of a znode, so some characters are not allowed. */
 import { AuthorizationException } from "../../../platform/wire/thrift/index.ts";
 
-/** Returns Storm's names for the three blobs of a topology. */
-export function getTopologyBlobKeys(id: string) {
-  return { jar: `${id}-stormjar.jar`, code: `${id}-stormcode.ser`, conf: `${id}-stormconf.ser` };
-}
-
 /** Returns the id of the topology that the blob belongs to, or null. */
 export function findBlobTopologyId(key: string): string | null {
   return /^(.+)-storm(?:jar\.jar|code\.ser|conf\.ser)$/.exec(key)?.[1] ?? null;
