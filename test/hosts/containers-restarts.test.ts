@@ -77,6 +77,17 @@ describe("the daemons of a container", { skip: hostsSkipped }, () => {
     assert.deepEqual(await listStopped(), []);
   });
 
+  it("are called paused with their container, and start lets them go on", async () => {
+    const before = await getPid("nimbus1");
+    await lab.docker("pause", node1);
+    await assert.rejects(
+      run("ssh", "node1", "true"),
+      /SL-HOST-LOST the container of node1 is paused.+storm-lab start/s,
+    );
+    await run("start");
+    assert.equal(await getPid("nimbus1"), before);
+  });
+
   it("are stopped and started by the scripts, too", async () => {
     const zkServer = `${folder}/zk-cluster/8001/bin/zkServer.sh`;
     const listKept = () => run("ssh", "node1", `cd ${folder}/run && echo *.keep *.lock`);

@@ -24,6 +24,7 @@ import { ContainerHost } from "./container-host.ts";
 import { type ContainerFacts, connectEngine, type Engine, type EngineAccess, type ImageFacts } from "./engine.ts";
 import {
   containerLostError,
+  containerPausedError,
   engineRefusedError,
   imageMissingError,
   imageUnsuitableError,
@@ -80,12 +81,13 @@ export async function buildContainersOptions(access: EngineAccess, layout: Clust
   };
 }
 
-/** Rejects with SL-CONTAINER-ENGINE, and with SL-HOST-LOST when the container does not run. */
+/** Rejects with SL-CONTAINER-ENGINE, and with SL-HOST-LOST when the container does not run or is paused. */
 export async function reachContainer(options: Omit<ContainersOptions, "nodes">, name: string): Promise<Host> {
   const { runtime, cluster, home } = options;
   const engine = await connectEngine(options);
   const container = await engine.inspectContainer(getContainerName(cluster, name));
   if (container?.State.Running !== true) throw containerLostError(name);
+  if (container.State.Paused) throw containerPausedError(name);
   return new ContainerHost(runtime, engine, { name, home }, container.Id);
 }
 

@@ -184,6 +184,20 @@ export function containerLostError(node: string, cause?: unknown): StormLabError
   });
 }
 
+export function containerPausedError(node: string): StormLabError {
+  return new StormLabError({
+    code: "SL-HOST-LOST",
+    what: { en: `the container of ${node} is paused`, zh: `${node} 的容器被暂停了` },
+    why: {
+      en: "docker pause or Docker Desktop has frozen all its processes",
+      zh: "docker pause 或 Docker Desktop 冻结了它的所有进程",
+    },
+    hint: suggest({ en: "{0}   lets it go on", zh: "{0}   让它继续运行" }, "storm-lab start"),
+    exitCode: exitCodes.access,
+    retriable: true,
+  });
+}
+
 export function programUnsuitableError(program: string, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-CONTAINER-PROGRAM",
