@@ -136,6 +136,16 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     assert.equal(await pool.connect({ host: "127.0.0.1", port: 1, timeoutMs: timeouts.reaction }), null);
   });
 
+  it("is reached through another host when the first has a new key", async () => {
+    await using cloned = await startSshServer();
+    await appendFile(home.join(".ssh", "known_hosts"), node.known.replace(`${node.port}`, `${cloned.port}`));
+    const { pool, spec } = await open(`port: ${cloned.port}`);
+    const hosts = [cloned, node].map(({ port }) => ({ host: "127.0.0.1", port }));
+    await assert.rejects(pool.getHost(spec, 1), { code: "SL-HOST-KEY-CHANGED" });
+    assert.equal(await pool.enter({ ...spec, hosts }), true);
+    await pool[Symbol.asyncDispose]();
+  });
+
   it("fails with SL-HOST-FORWARD, naming the jump host or host that refuses to forward", async () => {
     for (const [one, other, name] of [
       [closed, node, /^me@127\.0\.0\.1:\d+ does not forward connections/],
