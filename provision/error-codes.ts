@@ -280,10 +280,10 @@ export const provisionErrorCodes: ErrorCodes = {
     },
   },
   "SL-HOST-PROGRAM": {
-    meaning: "storm-lab on a host of the cluster ended without an answer.",
+    meaning: "storm-lab on a host of the cluster ended without an answer, or could not read its logs.",
     hint: "Run `storm-lab up`: it installs the right version there. If the error comes again, read the program's output.",
     zh: {
-      meaning: "集群某台主机上的 storm-lab 没有应答就结束了。",
+      meaning: "集群某台主机上的 storm-lab 没有应答就结束了，或者读不了那里的日志。",
       hint: "运行 storm-lab up，它会在主机上安装正确的版本；如果仍然失败，请查看程序的输出。",
     },
   },

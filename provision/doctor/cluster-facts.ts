@@ -13,7 +13,7 @@ import {
 } from "../index.ts";
 import { Attempts } from "./attempts.ts";
 import type { ClusterFacts, ProcessFacts, WorkerExits } from "./cluster-checks.ts";
-import { findFinalError, parseWorkerExits } from "./daemon-log.ts";
+import { findFinalError, haveExitsStopped, parseWorkerExits } from "./daemon-log.ts";
 import { readTail } from "./file-tail.ts";
 import type { Finding } from "./finding.ts";
 import type { Machine } from "./machine.ts";
@@ -24,7 +24,6 @@ import { gatherServerFacts, type ServerFacts } from "./zookeeper/server-facts.ts
 
 /** Older exits no longer matter. */
 const freshMs = 10 * 60_000;
-const quietMinMs = 60_000;
 
 /** `missed` are findings about what could not be found out. */
 export async function gatherClusterFacts(
@@ -123,19 +122,10 @@ async function readWorkerExits(
         topologyId,
         slot: `${name}:${port}`,
         count: exits.length,
-        isOver: haveStopped(
-          exits.map(({ atMs }) => atMs),
-          nowMs,
-        ),
+        isOver: haveExitsStopped(exits, nowMs),
         lastError: lastError.replace(/^.*\[ERROR\] (?:Halting process: Worker died: )?/, ""),
         logFile,
       };
     }),
   );
-}
-
-/** True: the time since the last exit is more than twice that between the last two, and long enough for a worker to fail again. */
-function haveStopped(exitsMs: readonly number[], nowMs: number): boolean {
-  const [lastMs = nowMs, beforeMs = lastMs] = exitsMs.toReversed();
-  return nowMs - lastMs > Math.max(quietMinMs, 2 * (lastMs - beforeMs));
 }

@@ -50,6 +50,16 @@ export function parseWorkerExits(log: string): WorkerExit[] {
   });
 }
 
+/** A worker that is still broken has failed again by then. */
+const quietMinMs = 60_000;
+
+/** True: the time since the last exit is more than twice that between the last two, and more than a minute. `exits`: oldest first. */
+export function haveExitsStopped(exits: readonly Pick<WorkerExit, "atMs">[], nowMs: number): boolean {
+  const lastMs = exits.at(-1)?.atMs ?? nowMs;
+  const beforeMs = exits.at(-2)?.atMs ?? lastMs;
+  return nowMs - lastMs > Math.max(quietMinMs, 2 * (lastMs - beforeMs));
+}
+
 /** When clients came back too late, in the log of a ZooKeeper server. */
 export function parseLateClients(log: string): number[] {
   return [...log.matchAll(lateClient)].map(([, time = ""]) => parseTime(time));

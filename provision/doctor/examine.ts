@@ -177,11 +177,11 @@ async function examineAway(
     examineHosts(context, layout),
     examineParts(context, machine, layout, withFiles),
   ]);
-  const isKnown = (node: string) => machines.lost.some((one) => one.node === node);
+  const isKnown = (host: string) => machines.lost.some((one) => one.host === host);
   return {
     ...parts,
     inspections: machines.inspections,
     findings: [...machines.findings, ...(await withLostCode(context, layout, parts.findings))],
-    lost: [...machines.lost, ...parts.lost.filter(({ node }) => !isKnown(node))],
+    lost: [...machines.lost, ...parts.lost.filter(({ host }) => !isKnown(host))],
   };
 }

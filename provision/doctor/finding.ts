@@ -71,15 +71,15 @@ export function toProblem(thrown: unknown): Problem {
 }
 
 /** Joins equal findings of several machines into one that names them all. */
-export function mergeFindings(found: readonly { readonly node: string; readonly finding: Finding }[]): Finding[] {
-  const byText = new Map<string, { finding: Finding; nodes: string[] }>();
-  for (const { node, finding } of found) {
+export function mergeFindings(found: readonly { readonly host: string; readonly finding: Finding }[]): Finding[] {
+  const byText = new Map<string, { finding: Finding; hosts: string[] }>();
+  for (const { host, finding } of found) {
     const text = JSON.stringify(finding);
-    const same = byText.get(text) ?? { finding, nodes: [] };
-    same.nodes.push(node);
+    const same = byText.get(text) ?? { finding, hosts: [] };
+    same.hosts.push(host);
     byText.set(text, same);
   }
-  return [...byText.values()].map(({ finding, nodes }) => ({ ...finding, on: nodes.join(", ") }));
+  return [...byText.values()].map(({ finding, hosts }) => ({ ...finding, on: hosts.join(", ") }));
 }
 
 export function localizeFinding(finding: Finding, language: Language): LocalizedFinding {

@@ -9,23 +9,29 @@ import { error, type Finding, mergeFindings, warning } from "./finding.ts";
 import { checkDisk, checkJava, checkLibc, checkOpenFiles, reportTakenPort } from "./machine-checks.ts";
 import { skewMaxMs } from "./storm/service-checks.ts";
 
+export interface LostHost {
+  /** What people call the machine. */
+  readonly host: string;
+  readonly error: StormLabError;
+}
+
 export interface HostFindings {
   readonly findings: readonly Finding[];
   /** The hosts that could not be asked. */
-  readonly lost: readonly { readonly node: string; readonly error: StormLabError }[];
+  readonly lost: readonly LostHost[];
 }
 
 const megabyte = 1_000_000;
 
 /** `processor` is the one that the program was built for, as `uname -m` prints it. Null: there is no program for the hosts yet. */
 export function checkHosts(inspections: readonly HostInspection[], processor: string | null): HostFindings {
-  const lost = inspections.flatMap(({ node, found }) => (isStormLabError(found) ? [{ node, error: found }] : []));
-  const isLost = (name: string) => lost.some(({ node }) => node === name);
+  const lost = inspections.flatMap(({ host, found }) => (isStormLabError(found) ? [{ host, error: found }] : []));
+  const isLost = (name: string) => inspections.some(({ node, found }) => node === name && isStormLabError(found));
   const found = inspections.flatMap((inspection) => {
     if (isStormLabError(inspection.found)) return [];
     // If a machine is off, it is clear that others cannot reach it, so this is left out.
     const facts = { ...inspection.found, awayNodes: inspection.found.awayNodes.filter(({ node }) => !isLost(node)) };
-    return checkHost(inspection, facts, processor).map((finding) => ({ node: inspection.node, finding }));
+    return checkHost(inspection, facts, processor).map((finding) => ({ host: inspection.host, finding }));
   });
   return { findings: mergeFindings(found), lost };
 }

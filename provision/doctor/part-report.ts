@@ -4,12 +4,13 @@
  * between several.
  */
 
-import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
 import { type ClusterLayout, createSite, type ProvisionContext } from "../index.ts";
 import { Attempts } from "./attempts.ts";
 import { type ClusterFacts, checkCluster } from "./cluster-checks.ts";
 import { gatherClusterFacts } from "./cluster-facts.ts";
 import { type Finding, mergeFindings } from "./finding.ts";
+import type { LostHost } from "./host-checks.ts";
 import type { Machine } from "./machine.ts";
 import { maskTexts, type NamedText, readClusterTexts } from "./report.ts";
 import { gatherServiceFacts } from "./storm/service-facts.ts";
@@ -25,7 +26,7 @@ export interface PartReport {
 
 export interface ExaminedParts {
   readonly findings: readonly Finding[];
-  readonly lost: readonly { readonly node: string; readonly error: StormLabError }[];
+  readonly lost: readonly LostHost[];
   readonly facts: readonly ClusterFacts[];
   readonly files: readonly NamedText[];
 }
@@ -54,14 +55,14 @@ export async function examineParts(
   // The doctors on the hosts start afterwards, since they would slow the daemons' answers on a laptop that runs all hosts.
   const client = await examineAsClient(context, machine, layout, attempts);
   const answers = await createSite(context, layout).examineNodes(withFiles);
-  const lost = answers.flatMap(({ node, answer }) => (isStormLabError(answer) ? [{ node, error: answer }] : []));
-  const reports = answers.flatMap(({ node, answer }) =>
-    isStormLabError(answer) ? [] : [{ node, report: answer as PartReport }],
+  const lost = answers.flatMap(({ host, answer }) => (isStormLabError(answer) ? [{ host, error: answer }] : []));
+  const reports = answers.flatMap(({ host, answer }) =>
+    isStormLabError(answer) ? [] : [{ host, report: answer as PartReport }],
   );
   // If a machine is away, resolving its name makes others wait. So their findings about unanswered questions are left out.
   const shouldReport = ({ code }: Finding) => lost.length === 0 || code !== "SL-DOCTOR-UNCHECKED";
-  const found = reports.flatMap(({ node, report }) =>
-    report.findings.filter(shouldReport).map((finding) => ({ node, finding })),
+  const found = reports.flatMap(({ host, report }) =>
+    report.findings.filter(shouldReport).map((finding) => ({ host, finding })),
   );
   const facts = reports.map(({ report }) => report.facts);
   const processes = facts.flatMap((part) => part.processes);

@@ -4,7 +4,7 @@
  */
 import { isStormLabError } from "../../src/platform/base/index.ts";
 import { formatAllowCommand } from "../../src/runtime/index.ts";
-import { type ClusterLayout, createSite, getTraits, type ProvisionContext } from "../index.ts";
+import { type ClusterLayout, createSite, getNodeHostName, getTraits, type ProvisionContext } from "../index.ts";
 import { error, type Finding } from "./finding.ts";
 import type { PartReport } from "./part-report.ts";
 
@@ -19,13 +19,13 @@ export async function findRefusedHosts(context: ProvisionContext, layout: Cluste
     isStormLabError(answer) ? [] : ((answer as PartReport).facts.refused ?? []),
   );
   if (refused.length === 0) return [];
-  const found = nodes.map(async ({ name: node }, index) => {
+  const found = nodes.map(async ({ name }, index) => {
     const host = await context.hosts.getHost(spec, index + 1);
     const words = (await host.run(["sh", "-c", addressScript])).stdout.split(/[\s/]+/);
     const address = refused.find((one) => words.includes(one.address))?.address;
     if (address === undefined) return [];
     const fix = formatAllowCommand({ cluster: spec.name, address });
-    return [error("SL-DOCTOR-HOST-REFUSED", { node, address }, address, fix)];
+    return [error("SL-DOCTOR-HOST-REFUSED", { node: getNodeHostName(layout, name), address }, address, fix)];
   });
   return (await Promise.all(found)).flat();
 }

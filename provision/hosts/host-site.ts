@@ -103,14 +103,15 @@ export class HostSite implements Site {
     return Promise.resolve();
   }
 
-  examineNodes(withFiles: boolean): Promise<{ readonly node: string; readonly answer: unknown }[]> {
+  examineNodes(withFiles: boolean): Promise<{ readonly host: string; readonly answer: unknown }[]> {
     return this.#onParts(async (part) => {
       const request = { do: "examine", withFiles, layout: part.layout } as const;
+      const host = getHostName(part);
       try {
-        return [{ node: part.name, answer: await callNode(await openPartHost(this.#context, part), request) }];
+        return [{ host, answer: await callNode(await openPartHost(this.#context, part), request) }];
       } catch (error) {
         if (!isStormLabError(error)) throw error;
-        return [{ node: part.name, answer: error }];
+        return [{ host, answer: error }];
       }
     });
   }
@@ -176,14 +177,15 @@ export class HostSite implements Site {
 
   async runOnHosts(args: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<HostsRunResult> {
     const { spec } = this.#layout;
-    const lost: { node: string; error: unknown }[] = [];
+    const lost: { host: string; error: unknown }[] = [];
     const ended = await this.#onParts(async (part) => {
       try {
         const host = await openPartHost(this.#context, part);
         const all = [getProgramPath(host), ...args, "--cluster", spec.name];
-        return [await host.run(all, { ...options, env: buildHostEnv(host) })];
+        const result = await host.run(all, { ...options, env: buildHostEnv(host) });
+        return [{ ...result, host: getHostName(part) }];
       } catch (error) {
-        lost.push({ node: getHostName(part), error });
+        lost.push({ host: getHostName(part), error });
         return [];
       }
     });

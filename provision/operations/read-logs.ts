@@ -1,6 +1,6 @@
 /** Reads the logs of a cluster, merged by time. Where the nodes have machines of their own, each host reads its own logs. */
 
-import { findErrorJson, isStormLabError, type StormLabError, verbatim } from "../../src/platform/base/index.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
 import { pause } from "../../src/runtime/index.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
@@ -9,8 +9,9 @@ import { fetchClusterSummary } from "../processes/call-nimbus.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type { Site } from "../site/site.ts";
 import { createSite } from "./create-site.ts";
+import { checkHostResults, type LogsResult } from "./host-log-results.ts";
 import { type LogEntry, type LogFilter, LogReader } from "./log-reader.ts";
-import { logSources, noLogError } from "./log-sources.ts";
+import { logSources } from "./log-sources.ts";
 
 const pollMs = 200;
 /** How often it looks for new logs while it follows them. */
@@ -42,11 +43,6 @@ export interface NamedEntry {
 /** `isMerged`: the entries come from several logs, so a reader needs their names. */
 export type OnLogEntry = (entry: NamedEntry, isMerged: boolean) => void;
 
-export interface LogsResult {
-  /** The nodes whose hosts did not answer. Their entries are missing. */
-  readonly lostNodes: readonly string[];
-}
-
 /**
  * Calls `onEntry` for each entry, oldest first. For a topology that was just submitted, it waits for the first log. Rejects with
  * SL-CLUSTER-TARGET, and with a host's error if the logs may be there.
@@ -62,7 +58,7 @@ export async function readLogs(
     try {
       const result = await readOnHosts(createSite(context, layout), layout, query, onEntry);
       if (result === null) await readLocally(context, layout, query, onEntry);
-      return result ?? { lostNodes: [] };
+      return result ?? { lostHosts: [], failures: [] };
     } catch (error) {
       if (!isStormLabError(error, "SL-CLUSTER-TARGET") || !(await mayWait())) throw error;
     }
@@ -114,27 +110,11 @@ async function readOnHosts(
     },
   });
   if (ran === null) return null;
-  const { ended, lost } = ran;
   const isMerged = new Set(all.map(({ name }) => name)).size > 1;
   for (const entry of takeLast(all, count)) onEntry(entry, isMerged);
-  const isFound = ended.some(({ code }) => code === 0);
-  // The logs may be on a host that did not answer.
-  if (!isFound && lost[0] !== undefined) throw lost[0].error;
-  if (!isFound) throw hostLogsError(source ?? "", ended[0]?.stderr ?? "");
-  return { lostNodes: lost.map(({ node }) => node) };
-}
-
-/** `stderr`: what the first host has printed. */
-function hostLogsError(source: string, stderr: string): StormLabError {
-  const error = findErrorJson(stderr.split("\n"));
-  const isUnknown = error?.code === "SL-CLUSTER-TARGET";
-  const why = isUnknown
-    ? {
-        en: "no host has a node, a role, a process or a topology of that name",
-        zh: "没有哪台主机上有叫这个名字的节点、角色、进程或 topology",
-      }
-    : verbatim(error?.message ?? stderr.trim());
-  return noLogError(source, why);
+  // An interruption ends the hosts' commands with an exit code of its own.
+  const ended = signal.aborted ? ran.ended.map((one) => ({ ...one, code: 0 })) : ran.ended;
+  return checkHostResults(source ?? "", { ...ran, ended });
 }
 
 async function readLocally(

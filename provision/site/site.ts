@@ -40,7 +40,7 @@ export interface Site {
   /** Rejects with SL-PORT-BUSY if `desired` needs a further port that is taken. Nodes on other machines check when their daemons start. */
   requireNewPorts(desired: ClusterLayout): Promise<void>;
   /** Runs the doctor on each node's own machine. An unreachable one has its error as the answer. `withFiles`: for a report. */
-  examineNodes(withFiles: boolean): Promise<{ readonly node: string; readonly answer: unknown }[]>;
+  examineNodes(withFiles: boolean): Promise<{ readonly host: string; readonly answer: unknown }[]>;
   /** Starts the stopped daemons among `rows`, and returns their ids. Supervisors start their workers themselves. */
   start(rows: readonly ProcessRow[]): Promise<string[]>;
   /** Ends processes in good order, and returns their ids. Data is kept. */
@@ -125,7 +125,8 @@ export interface WorkOptions {
 }
 
 export interface HostsRunResult {
-  readonly ended: readonly RunResult[];
+  /** `host`: what people call the machine. */
+  readonly ended: readonly (RunResult & { readonly host: string })[];
   /** Hosts that could not be asked, with the errors. */
-  readonly lost: readonly { readonly node: string; readonly error: unknown }[];
+  readonly lost: readonly { readonly host: string; readonly error: unknown }[];
 }

@@ -92,6 +92,9 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
       names.map(({ alias }) => alias),
     );
     const text = await stormLab(3, "doctor", "cluster.yaml");
-    assert.match(text, /SL-DOCTOR-HOST-UNKNOWN node1, node2, node3: it does not know the name storm1, storm2, storm3/);
+    assert.match(
+      text,
+      /SL-DOCTOR-HOST-UNKNOWN storm1, storm2, storm3: it does not know the name storm1, storm2, storm3/,
+    );
   });
 });

@@ -2,11 +2,13 @@
  * Collects facts about the machines for a cluster, before storm-lab is installed there. All machines are asked at the same time, for a
  * limited time.
  */
+
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../../src/tools/index.ts";
 import { estimateFootprint, type Footprint } from "../../cluster/footprint.ts";
 import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";
+import { getNodeHostName } from "../../cluster/node-part.ts";
 import type { Host } from "../../site/host.ts";
 import type { PortHolder, ProvisionContext } from "../../site/provision-context.ts";
 import { hostLostError } from "../ssh/errors.ts";
@@ -15,6 +17,8 @@ import { probeScript } from "./probe-script.ts";
 export interface HostInspection {
   /** The node's name, such as `node1`. */
   readonly node: string;
+  /** What people call its machine. */
+  readonly host: string;
   /** The address that the other hosts use. */
   readonly address: string;
   readonly home: string;
@@ -68,7 +72,8 @@ export function inspectHosts(
   return Promise.all(
     layout.nodes.map(async ({ name, address }, index): Promise<HostInspection> => {
       const daemons = layout.daemons.filter(({ node }) => node === name);
-      const about = { node: name, address, home: layout.spec.home, needs: estimateNeeds(layout, daemons) };
+      const needs = estimateNeeds(layout, daemons);
+      const about = { node: name, host: getNodeHostName(layout, name), address, home: layout.spec.home, needs };
       try {
         const host = await context.hosts.getHost(layout.spec, index + 1);
         return { ...about, found: await probeHost(context.runtime, host, layout, daemons, address) };

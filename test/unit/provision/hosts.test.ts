@@ -1,4 +1,5 @@
 /** Tests what is done with the responses of hosts, and what `down` removes there. */
+
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { layoutCluster } from "../../../provision/cluster/layout.ts";
@@ -6,6 +7,7 @@ import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import { callNode } from "../../../provision/hosts/call-node.ts";
 import { applyDownOnHosts } from "../../../provision/hosts/down.ts";
 import { defaultSpec, type ProvisionContext } from "../../../provision/index.ts";
+import { checkHostResults } from "../../../provision/operations/host-log-results.ts";
 import { planDown } from "../../../provision/plan/make-plan.ts";
 import type { Host } from "../../../provision/site/host.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
@@ -28,6 +30,29 @@ describe("a call of storm-lab on a host", () => {
 
   it("fails when the program exits without a response", async () => {
     await assert.rejects(call(), { code: "SL-HOST-PROGRAM" });
+  });
+});
+
+describe("logs on hosts", () => {
+  const error = { code: "SL-CLUSTER-TARGET", message: "no log", why: "", hints: [], retriable: false, trace: [] };
+  const found = { host: "node1", code: 0, stdout: "", stderr: "" };
+  const unknown = { host: "node2", code: 2, stdout: "", stderr: `${JSON.stringify({ error })}\n` };
+  const empty = { host: "node3", code: 127, stdout: "", stderr: "sh: storm-lab: not found\n" };
+
+  it("are called unknown only if every host says so", () => {
+    assert.throws(() => checkHostResults("wc", { ended: [unknown], lost: [] }), { code: "SL-CLUSTER-TARGET" });
+    assert.throws(() => checkHostResults("wc", { ended: [unknown, empty], lost: [] }), {
+      code: "SL-HOST-PROGRAM",
+      message: "the logs of node3 could not be read: sh: storm-lab: not found",
+    });
+  });
+
+  it("name a host that has failed while another has answered", () => {
+    const { failures } = checkHostResults("wc", { ended: [found, unknown, empty], lost: [] });
+    assert.deepEqual(
+      failures.map(({ message }) => message),
+      ["the logs of node3 could not be read: sh: storm-lab: not found"],
+    );
   });
 });
 

@@ -2,6 +2,7 @@
 
 import { type NamedEntry, readLogs } from "../../../../provision/index.ts";
 import { exitCodes, getErrorMessage, sanitizeOutputLine } from "../../../platform/base/index.ts";
+import { localize } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { badOptionError } from "../option-values.ts";
@@ -21,10 +22,11 @@ export async function runLogs(context: CommandContext, input: CommandInput<typeo
     follow: options.follow,
     signal: context.interrupted,
   };
-  const { lostNodes } = await readLogs(provisionContext, layout, query, (entry, isMerged) =>
+  const { lostHosts, failures } = await readLogs(provisionContext, layout, query, (entry, isMerged) =>
     printEntry(context, entry, isMerged),
   );
-  for (const node of lostNodes) context.stderr.write(`${getCommandTranslator(context)("logsLost", { node })}\n`);
+  for (const node of lostHosts) context.stderr.write(`${getCommandTranslator(context)("logsLost", { node })}\n`);
+  for (const { messages } of failures) context.stderr.write(`${localize(context.globals.language, messages.what)}\n`);
   return exitCodes.done;
 }
 

@@ -36,7 +36,7 @@ export async function runDoctor(context: CommandContext, input: CommandInput<typ
   const { findings, hosts, verdicts } = examined;
   const lost = hosts.flatMap((one) => one.lost);
   const localized = [
-    ...lost.map(({ node, error }) => doctor.localizeError(error, node, globals.language)),
+    ...lost.map(({ host, error }) => doctor.localizeError(error, host, globals.language)),
     ...findings.map((finding) => doctor.localizeFinding(finding, globals.language)),
   ];
   if (globals.output === "text") {

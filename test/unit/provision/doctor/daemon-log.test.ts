@@ -1,7 +1,12 @@
 /** Finds out from the end of a log how a daemon has ended. The lines are those of real daemons. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { findFinalError, parseLateClients, parseWorkerExits } from "../../../../provision/doctor/daemon-log.ts";
+import {
+  findFinalError,
+  haveExitsStopped,
+  parseLateClients,
+  parseWorkerExits,
+} from "../../../../provision/doctor/daemon-log.ts";
 
 const frames = "\tat java.base/sun.nio.ch.Net.bind(Net.java:555)\n".repeat(12);
 /** Apache ZooKeeper 3.8.4 with a port that is already in use. */
@@ -60,6 +65,18 @@ describe("worker exits in a supervisor's log", () => {
       parseWorkerExits(log).map(({ topologyId, port }) => `${topologyId} ${port}`),
       ["mine-1-5 6700", "words-1-7 6702"],
     );
+  });
+
+  it("have stopped after a minute without one, and later if they were far apart", () => {
+    const haveStopped = (exitSecs: number[], nowSecs: number) =>
+      haveExitsStopped(
+        exitSecs.map((secs) => ({ atMs: secs * 1000 })),
+        nowSecs * 1000,
+      );
+    assert.equal(haveStopped([0, 5, 10], 69), false);
+    assert.equal(haveStopped([0, 5, 10], 71), true);
+    assert.equal(haveStopped([0, 100, 200], 399), false);
+    assert.equal(haveStopped([0, 100, 200], 401), true);
   });
 });
 

@@ -18,7 +18,7 @@ import type { ServiceFacts } from "../../../../provision/doctor/storm/service-fa
 import { checkPeers } from "../../../../provision/doctor/zookeeper/peer-checks.ts";
 import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
 import type { ServerResponse } from "../../../../provision/doctor/zookeeper/server-facts.ts";
-import { StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
+import { must, StormLabError, verbatim } from "../../../../src/platform/base/index.ts";
 import * as good from "./good-facts.ts";
 
 type TopologyCode = Finding["code"];
@@ -266,6 +266,26 @@ describe("the doctor", () => {
     assert.deepEqual(listSeverities({ ...good.services, leader: null }), ["error"]);
   });
 
+  it("names a host by its own name, which may be that of another node", () => {
+    const replaced = { ...good.createHostFacts("node2", { libc: "glibc 2.17" }), host: "node3" };
+    assert.deepEqual(
+      checkHosts([replaced], "x86_64").findings.map((finding) => localizeFinding(finding, "en").what),
+      ["node3: the C library is 2.17"],
+    );
+  });
+
+  it("calls the exits of a worker an error only while they go on", () => {
+    const loop = { topologyId: "wc-1-1", slot: "node2:6700", count: 3, lastError: "x", logFile: "/worker.log" };
+    const listSeverities = (isOver: boolean) => onCluster({ exits: [{ ...loop, isOver }] }).map((one) => one.severity);
+    assert.deepEqual(listSeverities(false), ["error"]);
+    assert.deepEqual(listSeverities(true), ["warning"]);
+  });
+
+  it("advises on programs, too, when a component cannot start one", () => {
+    const [finding] = onTopology({ errors: [{ ...failure, text: "spawn python3 ENOENT" }] });
+    assert.match(localizeFinding(must(finding, "a finding"), "en").fix, /the program on every node.+containers\.image/);
+  });
+
   it("checks each host, and merges a finding that several hosts share", () => {
     const off = {
       ...good.createHostFacts("node1"),
@@ -279,7 +299,7 @@ describe("the doctor", () => {
       ["node2, node3: the C library is 2.17", "node2: port 6700 on node2 for a worker of node2 is taken by ?"],
     );
     assert.deepEqual(
-      lost.map(({ node }) => node),
+      lost.map(({ host }) => host),
       ["node1"],
     );
   });

@@ -1,0 +1,18 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import type { Plan } from "../../../provision/index.ts";
+import type { CommandContext } from "../../../src/cli/command.ts";
+import { showPlan } from "../../../src/cli/commands/cluster/steps.ts";
+import { verbatim } from "../../../src/platform/base/index.ts";
+import { createRecordedTerminal } from "./recorded-terminal.ts";
+
+it("a plan names a host by its own name, also in the line for its files", () => {
+  const hosts = ["node1", "node3", "node4"].map((host) => ({ host }));
+  const actions = [{ kind: "folder", path: "/lab" }];
+  const parts = [1, 2, 3].map((number) => ({ name: `node${number}`, number, spec: { hosts }, actions }));
+  const plan = { summary: verbatim("plan"), actions: [{ kind: "hosts", do: "up", parts }] };
+  const stdout = createRecordedTerminal();
+  const context = { globals: { language: "en", output: "text" }, stdout };
+  showPlan(context as unknown as CommandContext, plan as unknown as Plan);
+  assert.deepEqual(stdout.text.match(/node\d/g), ["node1", "node3", "node4"]);
+});
