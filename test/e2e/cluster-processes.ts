@@ -188,9 +188,19 @@ export async function createClusterHome(): Promise<ClusterHome> {
 
 /** Apache ZooKeeper's server can be told where to listen, but Apache Storm's daemons and their workers cannot. Our Java workers can. */
 function openSockets(pid: number): readonly ListeningSocket[] {
-  const open = findListeningSockets(pid).filter(({ isLoopback }) => !isLoopback);
-  const command = open.length > 0 ? readFileSync(`/proc/${pid}/cmdline`, "latin1") : "";
-  return command.includes("org.apache.storm.") && !command.includes("storm-lab-extension") ? [] : open;
+  const command = readCommandLine(pid);
+  const isApache = command.includes("org.apache.storm.") && !command.includes("storm-lab-extension");
+  if (command === "" || isApache) return [];
+  return findListeningSockets(pid).filter(({ isLoopback }) => !isLoopback);
+}
+
+/** Empty: the process is ending. Linux frees its memory, and so its command line, before it closes its sockets. */
+function readCommandLine(pid: number): string {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, "latin1");
+  } catch {
+    return "";
+  }
 }
 
 /** The system gives the ids of ended processes to others, which have another start. Source: proc_pid_stat(5), field 22. */
