@@ -7,7 +7,7 @@ import { listEngineAddresses } from "../../../provision/hosts/containers/engine-
 import { ProgramOutput } from "../../../provision/hosts/program-output.ts";
 import { openContainers, removeContainers } from "../../../provision/index.ts";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
-import { createTemporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, posixOnly } from "../../kit/index.ts";
 import { startSshServer } from "../../kit/ssh-server.ts";
 
 describe("a container engine", () => {
@@ -69,7 +69,7 @@ describe("a container engine", () => {
   });
 
   it("that does not run is started with the command of the installed one", {
-    skip: process.platform === "win32",
+    skip: posixOnly("the engines of Linux"),
   }, async () => {
     await using folder = await createTemporaryDirectory();
     const environment = { DOCKER_HOST: `unix://${folder.join("no.sock")}`, PATH: folder.path };
