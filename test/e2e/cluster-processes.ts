@@ -9,6 +9,7 @@ import {
   getStormLabCommand,
   type ListeningSocket,
   type RunningProcess,
+  readTextOrEmpty,
   reserveBlock,
   startProcess,
   startStormLab,
@@ -188,19 +189,11 @@ export async function createClusterHome(): Promise<ClusterHome> {
 
 /** Apache ZooKeeper's server can be told where to listen, but Apache Storm's daemons and their workers cannot. Our Java workers can. */
 function openSockets(pid: number): readonly ListeningSocket[] {
-  const command = readCommandLine(pid);
+  // A process that is ending has no command line: Linux frees its memory before it closes its sockets.
+  const command = readTextOrEmpty(`/proc/${pid}/cmdline`);
   const isApache = command.includes("org.apache.storm.") && !command.includes("storm-lab-extension");
   if (command === "" || isApache) return [];
   return findListeningSockets(pid).filter(({ isLoopback }) => !isLoopback);
-}
-
-/** Empty: the process is ending. Linux frees its memory, and so its command line, before it closes its sockets. */
-function readCommandLine(pid: number): string {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, "latin1");
-  } catch {
-    return "";
-  }
 }
 
 /** The system gives the ids of ended processes to others, which have another start. Source: proc_pid_stat(5), field 22. */

@@ -1,7 +1,7 @@
 /** The code that tests share. It imports nothing of src/, because nearly every test process loads it. */
 export { assertEvery } from "./assert-every.ts";
 export { findLeaks } from "./leaked-resources.ts";
-export { findListeningSockets, type ListeningSocket } from "./listening-sockets.ts";
+export { findListeningSockets, type ListeningSocket, readTextOrEmpty } from "./listening-sockets.ts";
 export { findFreeBlock, findFreePort, findFreePorts, reserveBlock } from "./ports.ts";
 export {
   type Ended,

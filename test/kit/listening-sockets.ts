@@ -27,7 +27,8 @@ function listDirectory(path: string): string[] {
   return tryOr(() => readdirSync(path), []);
 }
 
-function readTextOrEmpty(path: string): string {
+/** Reads a file of /proc. Empty: it is gone. */
+export function readTextOrEmpty(path: string): string {
   return tryOr(() => readFileSync(path, "latin1"), "");
 }
 
