@@ -140,6 +140,11 @@ extendedTypesEnabled=true
 maxClientCnxns=0
 # No HTTP port for administration. The default, 8080, is the port of Storm's UI.
 admin.enableServer=false
+# Each hour, delete what is older than the third newest snapshot. The default is to keep everything, until the disk is full.
+autopurge.purgeInterval=1
+autopurge.snapRetainCount=3
+# Take a snapshot after about 16 MB of log, since only a log before a snapshot can be deleted. The default is 4 GB.
+snapSizeLimitInKb=16384
 ${formatSuperDigest(layout)}${metricsPort === null ? "" : formatMetricsConfig(server.host, metricsPort)}`;
 }
 
