@@ -195,7 +195,7 @@ export class SpoutExecutor extends Executor {
   }
 
   get resting(): boolean {
-    return this.queue.size === 0 && this.tasks.every((task) => task.exhausted && !task.awaiting);
+    return this.queue.size === 0 && this.tasks.every((task) => task.exhausted && !task.awaiting && !task.hasDeferred);
   }
 
   step(limit: number): boolean {
@@ -203,7 +203,11 @@ export class SpoutExecutor extends Executor {
     try {
       let done = 0;
       this.calls = 0;
-      while (done < limit && !this.#awaiting) {
+      for (let i = 0; i < this.tasks.length; i++) {
+        task = this.tasks[i] as SpoutTask;
+        done += task.reportDeferred(this);
+      }
+      while (done < limit) {
         const tuple = this.queue.shift();
         if (tuple === undefined) break;
         done++;
@@ -211,7 +215,7 @@ export class SpoutExecutor extends Executor {
         this.calls++;
         task.receive(tuple);
       }
-      if (this.#completed.length > 0 && !this.#awaiting) {
+      if (this.#completed.length > 0) {
         const roots = this.#completed;
         this.#completed = [];
         done += roots.length;

@@ -16,6 +16,17 @@ interface Pending {
   readonly startUs: number;
 }
 
+type Outcome = "completed" | "given-up" | "timed-out";
+
+/** A tree that has ended while `nextTuple` was under way. */
+interface Deferred {
+  readonly entry: Pending;
+  readonly hi: number;
+  readonly lo: number;
+  readonly outcome: Outcome;
+  readonly latencyUs: number | undefined;
+}
+
 /** Storm rotates two buckets every message timeout. So a tuple fails after one to two timeouts. */
 const pendingBuckets = 2;
 
@@ -36,6 +47,7 @@ export class SpoutTask {
   tracePercent = 0;
   readonly #tracked: boolean;
   #pending = new RotatingMap<Pending>(pendingBuckets);
+  #deferred: Deferred[] = [];
   #emits = 0;
 
   constructor(
@@ -57,7 +69,7 @@ export class SpoutTask {
   }
 
   get pendingCount(): number {
-    return this.#pending.size;
+    return this.#pending.size + this.#deferred.length;
   }
 
   async open(): Promise<void> {
@@ -111,7 +123,24 @@ export class SpoutTask {
 
   /** Called for a tree that was complete without an acker. */
   onCompleted(root: Root): void {
-    this.#onAcked(this.#pending.take(root.hi, root.lo), root.hi, root.lo);
+    this.#onEnded(this.#pending.take(root.hi, root.lo), root.hi, root.lo, "completed");
+  }
+
+  get hasDeferred(): boolean {
+    return this.#deferred.length > 0;
+  }
+
+  /** Tells the spout of the trees that have ended during its last `nextTuple`. Returns their number, and counts each call in `scope`. */
+  reportDeferred(scope: { calls: number }): number {
+    const deferred = this.#deferred;
+    if (deferred.length === 0 || this.awaiting) return 0;
+    this.#deferred = [];
+    for (const { entry, hi, lo, outcome, latencyUs } of deferred) {
+      scope.calls++;
+      if (outcome === "completed") this.#onAcked(entry, hi, lo, latencyUs);
+      else this.#onFailed(entry, hi, lo, outcome, latencyUs);
+    }
+    return deferred.length;
   }
 
   /** Handles the messages of ackers, and ticks. */
@@ -120,17 +149,17 @@ export class SpoutTask {
     const lo = tuple.values[1] as number;
     switch (tuple.stream.streamId) {
       case ackAck:
-        this.#onAcked(this.#pending.take(hi, lo), hi, lo);
+        this.#onEnded(this.#pending.take(hi, lo), hi, lo, "completed");
         return;
       case ackFail:
-        this.#onFailed(this.#pending.take(hi, lo), hi, lo, "given-up");
+        this.#onEnded(this.#pending.take(hi, lo), hi, lo, "given-up");
         return;
       case ackResetTimeout:
         this.#pending.renew(hi, lo);
         return;
       case tickStream:
         this.#pending.rotate().forEach((entry, rootHi, rootLo) => {
-          this.#onFailed(entry, rootHi, rootLo, "timed-out");
+          this.#onEnded(entry, rootHi, rootLo, "timed-out");
         });
         return;
     }
@@ -202,12 +231,19 @@ export class SpoutTask {
     return root;
   }
 
-  #onAcked(entry: Pending | undefined, hi: number, lo: number): void {
+  /** The spout hears of a tree only between two calls of `nextTuple`. That wait is no part of the latency, which Storm's acker measures. */
+  #onEnded(entry: Pending | undefined, hi: number, lo: number, outcome: Outcome): void {
     if (entry === undefined) return;
+    const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs);
+    if (this.awaiting) this.#deferred.push({ entry, hi, lo, outcome, latencyUs });
+    else if (outcome === "completed") this.#onAcked(entry, hi, lo, latencyUs);
+    else this.#onFailed(entry, hi, lo, outcome, latencyUs);
+  }
+
+  #onAcked(entry: Pending, hi: number, lo: number, latencyUs?: number): void {
     this.outputs.tracer?.traceRoot("completed", hi, lo, this.context.thisTaskId, entry.messageId);
     const stats = entry.out.tracked;
     stats.acked++;
-    const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs);
     if (latencyUs !== undefined) stats.complete.record(latencyUs);
     this.#spout.ack(entry.messageId);
     if (this.context.hooks.length === 0) return;
@@ -216,14 +252,13 @@ export class SpoutTask {
     for (const hook of this.context.hooks) hook.spoutAck?.(info);
   }
 
-  #onFailed(entry: Pending | undefined, hi: number, lo: number, how: "given-up" | "timed-out"): void {
-    if (entry === undefined) return;
-    this.outputs.tracer?.traceRoot(how, hi, lo, this.context.thisTaskId, entry.messageId);
+  #onFailed(entry: Pending, hi: number, lo: number, outcome: Outcome, latencyUs: number | undefined): void {
+    this.outputs.tracer?.traceRoot(outcome, hi, lo, this.context.thisTaskId, entry.messageId);
     entry.out.tracked.failed++;
     this.exhausted = false;
     this.#spout.fail(entry.messageId);
     if (this.context.hooks.length === 0) return;
-    const failLatencyMs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs) / 1000;
+    const failLatencyMs = latencyUs === undefined ? undefined : latencyUs / 1000;
     const info = { messageId: entry.messageId, spoutTaskId: this.context.thisTaskId, failLatencyMs };
     for (const hook of this.context.hooks) hook.spoutFail?.(info);
   }
