@@ -9,7 +9,7 @@ import type { Target } from "./groupings.ts";
 import type { Loop } from "./loop.ts";
 import type { RemoteTasks } from "./outputs.ts";
 import { ackAck, ackFail, ackInit, ackResetTimeout, type StreamInfo } from "./plan.ts";
-import { type Root, TaskTuple } from "./tuple.ts";
+import { hasLateRoot, type Root, TaskTuple } from "./tuple.ts";
 
 /** The streams on which a component talks to the ackers. */
 export type AckStreams = Readonly<ReturnType<typeof findAckStreams>>;
@@ -94,6 +94,8 @@ export class AckBatcher {
   }
 
   fail(tuple: TaskTuple, taskId: number): void {
+    // The earlier acks may complete the tree without a late tuple.
+    if (hasLateRoot(tuple)) this.flush();
     this.#sendForEachRoot(tuple, taskId, "fail");
   }
 
@@ -117,6 +119,7 @@ export class AckBatcher {
     root.dirty = true;
     root.sender = taskId;
     this.#dirty.push(root);
+    if (root.isLate) this.flush();
     if (this.#loop.idle) this.#loop.wake();
   }
 

@@ -129,7 +129,7 @@ export class BoltTask {
 
   /**
    * On Storm the early ack reaches the acker first and completes the tree, so nobody replays a new tuple that is lost. Here that ack must
-   * leave now. Folded with the new tuple's ack, it would keep the tree open instead.
+   * leave now, or the new tuple's ack in another worker could overtake it, and keep the tree open.
    */
   #onEmitAfterAck(): void {
     this.emitsAfterAck++;

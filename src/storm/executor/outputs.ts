@@ -17,7 +17,7 @@ import type { LoadLookup, Route, Target } from "./groupings.ts";
 import type { Loop } from "./loop.ts";
 import type { StreamInfo } from "./plan.ts";
 import { SpoutStats } from "./stats.ts";
-import { type Root, TaskTuple } from "./tuple.ts";
+import { hasLateRoot, lateEdgeHi, Root, TaskTuple } from "./tuple.ts";
 import type { TupleTracer } from "./tuple-tracer.ts";
 
 /** Takes tuples for tasks of other workers. They are sent at the end of the turn. */
@@ -247,6 +247,7 @@ export class TaskOutputs {
   }
 
   #createChild(out: OutStream, values: readonly unknown[], anchor: TaskTuple, target: Target): TaskTuple {
+    if (anchor.settled || hasLateRoot(anchor)) return this.#createMultiChild(out, values, [anchor], target);
     const ids = this.#ids;
     ids.next();
     this.#addEdge(ids, anchor);
@@ -269,9 +270,13 @@ export class TaskOutputs {
       if (anchor.root === null) continue;
       const ids = this.#ids;
       ids.next();
-      this.#addEdge(ids, anchor);
-      edges.add(anchor.root, ids);
-      for (const { root } of anchor.more ?? []) edges.add(root, ids);
+      const { settled } = anchor;
+      if (settled || hasLateRoot(anchor)) ids.hi = lateEdgeHi;
+      // If the anchor is already acked or failed, the acker is not told of the edge, as in Storm.
+      if (settled) this.onEmitAfterAck();
+      else this.#addEdge(ids, anchor);
+      edges.add(settled ? toLateRoot(anchor.root) : anchor.root, ids);
+      for (const { root } of anchor.more ?? []) edges.add(settled ? toLateRoot(root) : root, ids);
     }
     const [first, ...rest] = edges.all;
     if (first === undefined) return new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0);
@@ -281,12 +286,8 @@ export class TaskOutputs {
     return tuple;
   }
 
-  /** Adds a new edge below a tuple, in all its trees. If the anchor is already acked or failed, the acker is not told, as in Storm. */
+  /** Adds a new edge below a tuple, in all its trees. */
   #addEdge(edge: EdgeIds, anchor: TaskTuple): void {
-    if (anchor.settled) {
-      this.onEmitAfterAck();
-      return;
-    }
     anchor.root?.fold(edge.hi, edge.lo);
     if (anchor.more !== null) for (const { root } of anchor.more) root.fold(edge.hi, edge.lo);
   }
@@ -320,4 +321,8 @@ export class TaskOutputs {
     const info = { values, stream: out.info.streamId, taskId: this.taskId, outTasks };
     for (const hook of this.#hooks) hook.emit?.(info);
   }
+}
+
+function toLateRoot({ hi, lo }: Root): Root {
+  return new Root(hi, lo, true);
 }

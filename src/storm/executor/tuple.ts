@@ -17,6 +17,11 @@ export class Root {
   readonly lo: number;
   /** True: a tracer reports the steps of this tree. */
   readonly isMarked: boolean;
+  /**
+   * True: its tuples descend from one that was anchored after the anchor's ack. The acker does not expect their acks, so the tree completes
+   * only if all other acks come first, as in Storm. Therefore these tuples have a root of their own, and their acks are not folded.
+   */
+  readonly isLate: boolean;
   xorHi = 0;
   xorLo = 0;
   /** True: the root is in the list of roots whose XOR has to be sent. */
@@ -28,10 +33,11 @@ export class Root {
   /** True: the acker has not been told of the root yet. */
   needsInit = false;
 
-  constructor(hi: number, lo: number) {
+  constructor(hi: number, lo: number, isLate = false) {
     this.hi = hi;
     this.lo = lo;
     this.isMarked = isMarked(hi);
+    this.isLate = isLate;
   }
 
   /** Adds an edge to the XOR that the next flush sends. */
@@ -40,6 +46,9 @@ export class Root {
     this.xorLo ^= edgeLo;
   }
 }
+
+/** The high half of the edge of each tuple whose root `isLate`. It tells other workers so. Another edge with it only costs a message. */
+export const lateEdgeHi = 0;
 
 /** A further tree of the tuple, beyond its first. */
 export interface ExtraAnchor {
@@ -126,6 +135,10 @@ export class TaskTuple implements Tuple {
   }
 }
 Object.setPrototypeOf(TaskTuple.prototype, NamedValues.prototype);
+
+export function hasLateRoot({ root, more }: TaskTuple): boolean {
+  return root?.isLate === true || more?.some((anchor) => anchor.root.isLate) === true;
+}
 
 function toSignedDecimal(hi: number, lo: number): string {
   return ((BigInt(hi) << 32n) | BigInt(lo >>> 0)).toString();

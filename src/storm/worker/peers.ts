@@ -7,6 +7,7 @@
 import { StormLabError } from "../../platform/base/index.ts";
 import {
   type ExtraAnchor,
+  lateEdgeHi,
   type RemoteOutlet,
   Root,
   type TaskRunner,
@@ -123,7 +124,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
       this.#reportStray(targetTask);
       return;
     }
-    const root = info.acks || (rootHi === 0 && rootLo === 0) ? null : this.#getRoot(rootHi, rootLo);
+    const root = info.acks || (rootHi === 0 && rootLo === 0) ? null : this.#getRoot(rootHi, rootLo, edgeHi);
     const tuple = info.acks
       ? new TaskTuple([rootHi, rootLo, edgeHi, edgeLo, sourceTask], info, sourceTask, targetTask, null, 0, 0)
       : new TaskTuple(values, info, sourceTask, targetTask, root, edgeHi, edgeLo);
@@ -224,7 +225,8 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     if ((strays & (strays - 1)) === 0) this.onProblem(strayTuplesError(taskId, strays));
   }
 
-  #getRoot(hi: number, lo: number): Root {
+  #getRoot(hi: number, lo: number, edgeHi: number): Root {
+    if (edgeHi === lateEdgeHi) return new Root(hi, lo, true);
     if (this.#lastRoot.hi !== hi || this.#lastRoot.lo !== lo) this.#lastRoot = new Root(hi, lo);
     return this.#lastRoot;
   }
@@ -278,7 +280,7 @@ function flatten(more: readonly ExtraAnchor[]): ExtraAnchors {
 function unflatten(more: ExtraAnchors): ExtraAnchor[] {
   const anchors: ExtraAnchor[] = [];
   for (let i = 0; i + 3 < more.length; i += 4) {
-    const root = new Root(more[i] ?? 0, more[i + 1] ?? 0);
+    const root = new Root(more[i] ?? 0, more[i + 1] ?? 0, more[i + 2] === lateEdgeHi);
     anchors.push({ root, edgeHi: more[i + 2] ?? 0, edgeLo: more[i + 3] ?? 0 });
   }
   return anchors;

@@ -1,8 +1,8 @@
 /** Generates descriptions. It draws loose parts, which shrink well, and then joins them into a valid topology. */
 import fc from "fast-check";
 import { awkwardValue } from "../values.ts";
-import type { AcksDescription, Action, BoltDescription, Grouping, Input, Subject, Target } from "./description.ts";
-import { choosesSameTasks } from "./observe.ts";
+import type { AcksDescription, Action, Grouping, Input, Subject, Target } from "./description.ts";
+import { hasFixedOrder, type Subscriber } from "./races.ts";
 
 /** `reader` chooses among the tasks that read the direct stream. Null: a plain emit, which is a mistake on that stream. */
 interface LooseTarget {
@@ -36,10 +36,17 @@ const joiningScript = target.map((each): LooseAction[] => [
   { type: "emit", anchors: ["input", "previous"], target: each },
   { type: "ack", subject: "previous" },
 ]);
+const lateScript = target.chain((each) =>
+  fc.constantFrom<LooseAction[]>(
+    [{ type: "emit", anchors: ["previous", "input"], target: each }, ack],
+    [{ type: "emit", anchors: ["input"], target: each }, ack, { type: "emit", anchors: ["input"], target: each }],
+  ),
+);
 const script = fc.oneof(
   { arbitrary: correctScript, weight: 3 },
   { arbitrary: fc.array(anyAction, { minLength: 1, maxLength: 4 }), weight: 3 },
   { arbitrary: joiningScript, weight: 2 },
+  { arbitrary: lateScript, weight: 1 },
 );
 
 const row = fc.record({
@@ -62,7 +69,6 @@ const parts = fc.record({
   workers: fc.constantFrom(1, 1, 2),
 });
 type Parts = typeof parts extends fc.Arbitrary<infer Value> ? Value : never;
-type Subscriber = Pick<BoltDescription, "tasks" | "inputs">;
 
 export const acksArbitrary: fc.Arbitrary<AcksDescription> = parts.map(assemble);
 
@@ -99,15 +105,6 @@ function resolveAction(action: LooseAction, id: string, subscribers: readonly Su
   const resolve = (name: Subject) => (hasFixedOrder(id, subscribers) ? name : "input");
   if (action.type !== "emit") return { type: action.type, subject: resolve(action.subject) };
   return { type: "emit", anchors: action.anchors.map(resolve), ...aim(action.target, id, subscribers) };
-}
-
-function hasFixedOrder(id: string, subscribers: readonly Subscriber[]): boolean {
-  if (id.startsWith("s")) return true;
-  const { tasks, inputs } = subscribers[Number(id.slice(1))] as Subscriber;
-  const [input] = inputs;
-  if (input === undefined || inputs.length > 1 || (tasks > 1 && !choosesSameTasks(input))) return false;
-  const sourceTasks = input.from.startsWith("s") ? 1 : subscribers[Number(input.from.slice(1))]?.tasks;
-  return sourceTasks === 1 && hasFixedOrder(input.from, subscribers);
 }
 
 function aim({ stream, reader }: LooseTarget, from: string, subscribers: readonly Subscriber[]): Target {

@@ -6,6 +6,7 @@ const ack: Action = { type: "ack", subject: "input" };
 const fail: Action = { type: "fail", subject: "input" };
 const ackPrevious: Action = { type: "ack", subject: "previous" };
 const emit = createEmit("input");
+const emitOnBoth = createEmit("previous", "input");
 const threeRows = ["a", "b", "c"].map((key) => createRow({ key }));
 const awkwardRows = awkwardValues.map((key) => createRow({ key }));
 const toFirstBolt: Target = { stream: "direct", direct: { bolt: "b0", index: 0 } };
@@ -24,6 +25,16 @@ export const acksExamples: Readonly<Record<string, AcksDescription>> = {
   "an ack, then an anchored emit, in the middle of a chain": createChain([emit, ack], [ack, emit, emit], [ack]),
   "an ack, then an anchored emit, with two workers": { ...createChain([ack, emit], [ack]), workers: 2 },
   "an emit that is anchored to the tuple before, which is acked": createChain([createEmit("previous"), ack], [ack]),
+  "an emit that is anchored to its input and to the acked tuple before": createChain([emitOnBoth, ack], [ack]),
+  "an emit that is anchored to its input and to the acked tuple before, with two workers": {
+    ...createChain([emitOnBoth, ack], [ack]),
+    workers: 2,
+  },
+  "an emit before the ack, and one after it": createChain([emit, ack, emit], [ack]),
+  "an emit before the ack, and one after it, with two workers": {
+    ...createChain([emit, ack, emit], [ack]),
+    workers: 2,
+  },
   "an emit with anchors in two trees": createChain([createEmit("input", "previous"), ackPrevious], [ack]),
   "an emit with the same anchor twice": createChain([createEmit("input", "input"), ack], [ack]),
   "no ackers": { ...createChain([emit, ack], [fail]), ackers: 0 },
