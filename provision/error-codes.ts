@@ -264,10 +264,10 @@ export const provisionErrorCodes: ErrorCodes = {
   },
   "SL-STATE-LOSS": {
     meaning:
-      "The command would lose the state of a running topology, or leave it behind on a host. Nothing was changed.",
+      "The command would or may lose the state of a running topology, or leave it behind on a host. Nothing was changed.",
     hint: "Save the state with `storm-lab savepoint NAME`. Then add --accept-state-loss to the command.",
     zh: {
-      meaning: "这条命令会丢失运行中的 topology 的状态，或把它留在某台主机上。没有做任何改动。",
+      meaning: "这条命令会丢失运行中的 topology 的状态，或把它留在某台主机上；也可能是无法查明这一点。没有做任何改动。",
       hint: "用 `storm-lab savepoint NAME` 保存状态，然后在命令后加上 --accept-state-loss。",
     },
   },

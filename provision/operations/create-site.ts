@@ -10,8 +10,12 @@ export function createSite(context: ProvisionContext, layout: ClusterLayout): Si
   return layout.spec.target === "processes" ? new LocalSite(context, layout) : new HostSite(context, layout);
 }
 
-/** For `down`. When the cluster's file is unreadable, only this machine's part is known. */
 export async function loadSiteForRemoval(context: ProvisionContext, name: string): Promise<Site> {
+  return createSite(context, await loadLayoutForRemoval(context, name));
+}
+
+/** For `down`. When the cluster's file is unreadable, only this machine's part is known. */
+export async function loadLayoutForRemoval(context: ProvisionContext, name: string): Promise<ClusterLayout> {
   const layout = await loadCluster(context, name).catch(() => null);
-  return createSite(context, layout ?? layoutCluster({ ...defaultSpec, name }, getClusterFolder(context, name), true));
+  return layout ?? layoutCluster({ ...defaultSpec, name }, getClusterFolder(context, name), true);
 }

@@ -1,33 +1,27 @@
 /** Asks a cluster what it keeps, and adds to a plan what the plan would lose. A cluster that does not answer costs a few seconds. */
 
-import type { Calls } from "../../src/network/rpc/index.ts";
-import type { Nimbus, TopologySummary } from "../../src/platform/wire/thrift/index.ts";
-import { withTimeout } from "../../src/runtime/index.ts";
-import { type Conf, listAllSqliteFiles, markSqliteFileLost } from "../../src/storm/topology/states.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
+import { listAllSqliteFiles, markSqliteFileLost } from "../../src/storm/topology/states.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { readFormerSpecs } from "../hosts/cluster-parts.ts";
 import { listDestructiveSteps, listSteps, type Plan } from "../plan/actions.ts";
-import { findLosses, listKeptComponents, type StateFacts, type TopologyStates } from "../plan/losses.ts";
-import { callAnyNimbus } from "../processes/call-nimbus.ts";
+import { type Loss, needsConsent } from "../plan/loss.ts";
+import { type ClusterChange, findLosses } from "../plan/losses.ts";
 import { loadCluster, type ProvisionContext, resolveClusterLayout } from "../site/provision-context.ts";
-import { findOtherNimbus } from "./other-cluster.ts";
+import { loadLayoutForRemoval } from "./create-site.ts";
+import { findRemovedDatabases } from "./removed-databases.ts";
+import { fetchStateFacts } from "./state-facts.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
-
-type NimbusCalls = Calls<typeof Nimbus.methods>;
-
-/** The limit for all calls to nimbus together. */
-const nimbusTimeoutMs = 3000;
 
 /** For a plan that brings the cluster to `after`. It asks nothing if the plan only adds. */
 export async function withUpLosses(context: ProvisionContext, plan: Plan, after: ClusterLayout): Promise<Plan> {
   const isLeaving = plan.actions.some((each) => each.kind === "hosts" && each.do === "down" && each.parts.length > 0);
   if (listDestructiveSteps(plan).all.length === 0 && !isLeaving) return plan;
-  // On one machine, nothing is lost unless a process stops.
-  if (getTraits(after.spec).sharesMachine && !hasStops(plan)) return plan;
-  const before = await loadDeployedLayout(context, after.spec.name);
-  const facts = before === null ? null : await fetchStateFacts(context, before);
-  return { ...plan, losses: before === null || facts === null ? null : findLosses(facts, { plan, before, after }) };
+  const before = (await loadDeployedLayout(context, after.spec.name)) ?? after;
+  const isCalled = !getTraits(after.spec).sharesMachine || hasStops(plan);
+  const losses = await fetchLosses(context, { plan, before, after }, isCalled);
+  return losses === null && !isCalled ? plan : { ...plan, losses };
 }
 
 /** For a plan that stops or removes the cluster. It does not call a cluster of which nothing runs. */
@@ -37,11 +31,12 @@ export async function withDownLosses(
   plan: Plan,
   keepData: boolean,
 ): Promise<Plan> {
-  if (!hasStops(plan)) return keepData ? plan : { ...plan, losses: null };
-  const before = await loadDeployedLayout(context, name);
-  const facts = before === null ? null : await fetchStateFacts(context, before);
-  if (before === null || facts === null) return { ...plan, losses: null };
-  return { ...plan, losses: findLosses(facts, { plan, before, after: keepData ? before : null }) };
+  if (keepData && !hasStops(plan)) return plan;
+  const before = (await loadDeployedLayout(context, name)) ?? (await loadLayoutForRemoval(context, name));
+  return {
+    ...plan,
+    losses: await fetchLosses(context, { plan, before, after: keepData ? before : null }, hasStops(plan)),
+  };
 }
 
 /** Tells ZooKeeper which files a plan has deleted, so that later commands say "lost". Without the record they say "unreachable". */
@@ -58,6 +53,35 @@ export async function recordLostFiles(
   });
 }
 
+/** Null: ZooKeeper has told nothing, and no state is in danger. */
+async function fetchLosses(
+  context: ProvisionContext,
+  change: ClusterChange,
+  isCalled: boolean,
+): Promise<Loss[] | null> {
+  const { plan, before } = change;
+  const facts = isCalled ? await fetchStateFacts(context, before, plan) : { topologies: [], files: null };
+  const found = findLosses(facts, change);
+  if (facts.files !== null) return found;
+  const spared = getTraits(before.spec).createsMachines ? await listNodesWithoutVolume(context, before) : [];
+  const paths = await findRemovedDatabases(context, plan);
+  const losses = [
+    ...found.filter((loss) => !(loss.kind === "unknown" && loss.place === "container" && spared.includes(loss.name))),
+    ...paths.map((name): Loss => ({ kind: "unknown", place: "path", name, topology: null })),
+  ];
+  return losses.some(needsConsent) ? losses : null;
+}
+
+/** An `up` may have failed before it made the volumes. Without an engine, no volume can be removed either. */
+async function listNodesWithoutVolume({ hosts }: ProvisionContext, layout: ClusterLayout): Promise<string[]> {
+  try {
+    return (await hosts.findMissing(layout)).filter(({ isNew }) => isNew).map(({ node }) => node);
+  } catch (error) {
+    if (!isStormLabError(error)) throw error;
+    return error.code === "SL-CONTAINER-ENGINE" ? layout.nodes.map(({ name }) => name) : [];
+  }
+}
+
 function hasStops(plan: Plan): boolean {
   return listSteps(plan).some(({ action }) => action.kind === "stop");
 }
@@ -69,37 +93,4 @@ function loadDeployedLayout(context: ProvisionContext, name: string): Promise<Cl
     return last === undefined ? loadCluster(context, name) : resolveClusterLayout(context, last);
   };
   return load().catch(() => null);
-}
-
-/** Null: nimbus does not answer in time, or ZooKeeper does not. */
-async function fetchStateFacts(context: ProvisionContext, layout: ClusterLayout): Promise<StateFacts | null> {
-  const { runtime, hosts } = context;
-  // Making the plan has logged in to every host that answers, so no password is asked here.
-  const entered = hosts.enter(layout.spec).catch(() => false);
-  const asked = entered.then(async () => {
-    const [otherNimbus, topologies] = await Promise.all([
-      findOtherNimbus(runtime, layout),
-      callAnyNimbus(runtime, layout, fetchTopologies),
-    ]);
-    return otherNimbus === null ? topologies : null;
-  });
-  const topologies = await withTimeout(runtime.timers, nimbusTimeoutMs, asked, () => null);
-  if (topologies === null) return null;
-  const files = await queryClusterTransactional(context, layout, listAllSqliteFiles);
-  return files === null ? null : { topologies, files };
-}
-
-async function fetchTopologies(calls: NimbusCalls): Promise<TopologyStates[]> {
-  const running = (await calls.getClusterInfo()).topologies.filter(({ status }) => status !== "KILLED");
-  return Promise.all(running.map((summary) => fetchTopology(calls, summary)));
-}
-
-async function fetchTopology(calls: NimbusCalls, { id, name }: TopologySummary): Promise<TopologyStates> {
-  const [topology, conf, { executors }] = await Promise.all([
-    calls.getUserTopology({ id }),
-    calls.getTopologyConf({ id }),
-    calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "NONE" } }),
-  ]);
-  const slots = executors.map(({ host, port }) => ({ host, port }));
-  return { id, name, slots, ...listKeptComponents(topology, JSON.parse(conf) as Conf) };
 }

@@ -18,8 +18,14 @@ export type Action =
   | { readonly kind: "remove"; readonly path: string; readonly what: Text }
   /** The program stays for other clusters. */
   | { readonly kind: "software"; readonly software: ApacheSoftware }
-  /** `isForGood`: nothing starts the process again. */
-  | { readonly kind: "stop"; readonly process: ManagedProcess; readonly why: Text; readonly isForGood?: boolean }
+  /** `isForGood`: nothing starts the process again. `workers`: those of a supervisor that go on while it restarts. */
+  | {
+      readonly kind: "stop";
+      readonly process: ManagedProcess;
+      readonly why: Text;
+      readonly isForGood?: boolean;
+      readonly workers?: readonly ManagedProcess[];
+    }
   /** All daemons start at the same time, and find each other. */
   | { readonly kind: "start"; readonly daemons: readonly Daemon[] }
   /** A supervisor that was stopped with its workers starts them again, unless nimbus has given their tasks to others. */
@@ -47,7 +53,7 @@ export interface Plan {
   /** A sentence such as `create the cluster classroom` or `nothing to do`. */
   readonly summary: Text;
   readonly actions: readonly Action[];
-  /** What the actions lose or leave behind. Null: the cluster could not be asked. Default: nothing. */
+  /** What the actions lose or leave behind. Null: ZooKeeper could not be asked, and no state is in danger. Default: nothing. */
   readonly losses?: readonly Loss[] | null;
 }
 

@@ -6,7 +6,17 @@ export type Loss =
   | { readonly kind: "topology"; readonly topology: string }
   /** `position`: how far these spouts have read. `memory`: the states that these bolts keep in their workers. */
   | { readonly kind: "position" | "memory"; readonly topology: string; readonly components: readonly string[] }
-  | FileLoss;
+  | FileLoss
+  | UnknownLoss;
+
+/** A place that the plan empties or leaves, and of which nobody can tell whether it has a state. */
+export interface UnknownLoss {
+  readonly kind: "unknown";
+  readonly place: "workers" | "container" | "host" | "path";
+  /** The name of the workers' topology, that of the node or host, or the path. */
+  readonly name: string;
+  readonly topology: null;
+}
 
 /** The SQLite file of a state. */
 export interface FileLoss {
@@ -21,27 +31,54 @@ export interface FileLoss {
   readonly host: string;
 }
 
-/** True: a running topology loses a state. */
+/** True: a running topology loses a state, or may lose one. */
 export function needsConsent(loss: Loss): boolean {
-  return loss.kind === "memory" || (loss.kind === "file" && loss.topology !== null && loss.outcome !== "kept");
+  return (
+    loss.kind === "memory" ||
+    loss.kind === "unknown" ||
+    (loss.kind === "file" && loss.topology !== null && loss.outcome !== "kept")
+  );
 }
 
 /** Returns one sentence, without control characters. */
 export function describeLoss(loss: Loss): Text {
-  const { en, zh } = loss.kind === "file" ? describeFileLoss(loss) : describeTopologyLoss(loss);
+  const { en, zh } = loss.kind === "file" ? describeFileLoss(loss) : describeOtherLoss(loss);
   return { en: escapeControls(en), zh: escapeControls(zh) };
 }
 
-function describeTopologyLoss(loss: Exclude<Loss, FileLoss>): Text {
+function describeOtherLoss(loss: Exclude<Loss, FileLoss>): Text {
+  if (loss.kind === "unknown") return describeUnknownLoss(loss);
   const { topology } = loss;
   if (loss.kind === "topology") return { en: `the topology ${topology} ends`, zh: `topology ${topology} 会终止` };
   const ids = loss.components.join(", ");
   return loss.kind === "memory"
     ? { en: `${topology} loses its state in memory (${ids})`, zh: `${topology} 会丢失内存里的状态（${ids}）` }
     : {
-        en: `${topology} loses its position (${ids}), so a later submit reads from the beginning`,
-        zh: `${topology} 会丢失读取位置（${ids}），以后再提交会从头读取`,
+        en: `${topology} loses its position (${ids}), so a later submit cannot go on from there`,
+        zh: `${topology} 会丢失读取位置（${ids}），以后再提交无法从那里继续`,
       };
+}
+
+function describeUnknownLoss({ place, name }: UnknownLoss): Text {
+  switch (place) {
+    case "workers":
+      return {
+        en: `the workers of ${name} stop, and may have a state in memory`,
+        zh: `${name} 的 worker 会停止，它们的内存里可能有状态`,
+      };
+    case "container":
+      return {
+        en: `files of the container ${name} are deleted, and may hold a state`,
+        zh: `容器 ${name} 的文件会被删除，其中可能有状态`,
+      };
+    case "host":
+      return {
+        en: `${name} runs no worker any more, and may have a state`,
+        zh: `${name} 不再运行 worker，那里可能有状态`,
+      };
+    case "path":
+      return { en: `${name} is deleted, and may hold a state`, zh: `${name} 会被删除，其中可能有状态` };
+  }
 }
 
 function describeFileLoss({ outcome, topology, path, host }: FileLoss): Text {
@@ -61,12 +98,14 @@ function describeFileLoss({ outcome, topology, path, host }: FileLoss): Text {
 }
 
 /**
- * Throws SL-STATE-LOSS if a running topology would lose a state. `isAccepted`: the value of `--accept-state-loss`; undefined: the command
- * has no such option, so the error names `up`.
+ * Throws SL-STATE-LOSS if a running topology would or may lose a state. `isAccepted`: the value of `--accept-state-loss`; undefined: the
+ * command has no such option, so the error names `up`.
  */
 export function requireConsent(cluster: string, losses: readonly Loss[], isAccepted: boolean | undefined): void {
   const refused = losses.filter(needsConsent);
   if (isAccepted === true || refused.length === 0) return;
+  if (refused.some(({ kind }) => kind === "unknown"))
+    throw unknownLossError(cluster, refused, isAccepted !== undefined);
   const texts = refused.map(describeLoss);
   const names = [...new Set(refused.flatMap(({ topology }) => topology ?? []))];
   const savepoints = names.map((name) => `storm-lab savepoint ${quoteTypedArg(name)} --cluster ${cluster}`);
@@ -89,6 +128,30 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
       en: `${savepoints.join("   ")}   saves the state in a file; ${accept.en}`,
       zh: `${savepoints.join("   ")}   把状态保存到文件里；${accept.zh}`,
       commands: isAccepted === undefined ? [...savepoints, up] : savepoints,
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: boolean): StormLabError {
+  const texts = losses.map(describeLoss);
+  const start = `storm-lab start --cluster ${cluster}`;
+  const up = `storm-lab up --cluster ${cluster}`;
+  const accept = hasOption ? "--accept-state-loss" : `${up} --accept-state-loss`;
+  return new StormLabError({
+    code: "SL-STATE-LOSS",
+    what: {
+      en: `nothing was changed, because a state may be lost: ${texts.map(({ en }) => en).join("; ")}`,
+      zh: `没有做任何改动，因为可能会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
+    },
+    why: {
+      en: "the cluster is stopped or does not answer, so it cannot tell which states it has",
+      zh: "集群已停止或没有应答，所以无法得知它有哪些状态",
+    },
+    hint: {
+      en: `${start}   starts its daemons; ${up}   also makes missing containers; if you need no state, use ${accept}`,
+      zh: `${start}   启动它的守护进程；${up}   还会创建缺少的容器；如果不需要任何状态，请使用 ${accept}`,
+      commands: hasOption ? [start, up] : [start, up, accept],
     },
     exitCode: exitCodes.usage,
   });

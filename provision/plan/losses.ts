@@ -16,12 +16,15 @@ import type { FileLoss, Loss } from "./loss.ts";
 export interface StateFacts {
   /** Killed ones are left out. */
   readonly topologies: readonly TopologyStates[];
-  readonly files: readonly SqliteFileRecord[];
+  /** Null: ZooKeeper does not answer. */
+  readonly files: readonly SqliteFileRecord[] | null;
 }
 
 export interface TopologyStates extends KeptComponents {
   readonly id: string;
   readonly name: string;
+  /** True: its components could not be read, so their lists are empty. Default: false. */
+  readonly isUnknown?: boolean;
   /** Where its workers run. */
   readonly slots: readonly { readonly host: string; readonly port: number }[];
 }
@@ -54,6 +57,7 @@ export function listKeptComponents({ spouts, bolts }: StormTopology, conf: Conf)
 
 export function findLosses(facts: StateFacts, change: ClusterChange): Loss[] {
   const ofTopologies = facts.topologies.flatMap((topology) => findTopologyLosses(topology, change));
+  if (facts.files === null) return [...ofTopologies, ...findUnknownMachines(change)];
   const ofFiles = facts.files.flatMap((file): Loss[] => {
     const outcome = findFileOutcome(file, change);
     if (outcome === null) return [];
@@ -61,6 +65,17 @@ export function findLosses(facts: StateFacts, change: ClusterChange): Loss[] {
     return [{ kind: "file", outcome, topology, key: file.key, path: getPath(file, change.before), host: file.host }];
   });
   return [...ofTopologies, ...ofFiles];
+}
+
+/** Without ZooKeeper, any machine may have a state's file: also one whose supervisor an earlier plan has taken. */
+function findUnknownMachines(change: ClusterChange): Loss[] {
+  const { before, after } = change;
+  return toInternalLayout(before).nodes.flatMap(({ address: name }): Loss[] => {
+    const isRemoved = !hasHost(after, name) || listReplacedHosts(change).includes(name);
+    if (getTraits(before.spec).createsMachines && isRemoved)
+      return [{ kind: "unknown", place: "container", name, topology: null }];
+    return isLeft(name, change) ? [{ kind: "unknown", place: "host", name, topology: null }] : [];
+  });
 }
 
 function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss[] {
@@ -72,8 +87,9 @@ function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss
   const keepsPositions = change.after === null && change.before.spec.zookeeper.existing.length > 0;
   if (ends && !keepsPositions && withPosition.length > 0)
     losses.push({ kind: "position", topology, components: withPosition });
-  if (inMemory.length > 0 && (ends || stopsWorker(states, change)))
-    losses.push({ kind: "memory", topology, components: inMemory });
+  if (!ends && !stopsWorker(states, change)) return losses;
+  if (states.isUnknown === true) losses.push({ kind: "unknown", place: "workers", name: topology, topology: null });
+  if (inMemory.length > 0) losses.push({ kind: "memory", topology, components: inMemory });
   return losses;
 }
 
@@ -110,16 +126,38 @@ function findFileOutcome(file: SqliteFileRecord, change: ClusterChange): FileLos
       action.kind === "remove" && (node !== null || sharesMachine) && path.startsWith(`${action.path}/`),
   );
   if (isRemoved) return "deleted";
-  if (createsMachines) {
+  if (createsMachines && !isMounted(path, before)) {
     if (!hasHost(before, file.host)) return null;
     if (!hasHost(after, file.host)) return "deleted";
-    // A container's volume holds only storm-lab's folder.
-    if (listReplacedHosts(change).includes(file.host) && !path.startsWith(`${getHome(before)}/`)) return "deleted";
+    // `down --keep-data` removes the containers, too. A volume holds only storm-lab's folder.
+    const isReplaced = listReplacedHosts(change).includes(file.host) || isTakenDown(file.host, plan);
+    if (isReplaced && !path.startsWith(`${getHome(before)}/`)) return "deleted";
   }
   if (after === null) return "kept";
-  const hasSupervisor = (layout: ClusterLayout) =>
-    listSupervisorNodes(layout).some(({ address }) => address === file.host);
-  return !sharesMachine && hasSupervisor(before) && !hasSupervisor(after) ? "left" : null;
+  return isLeft(file.host, change) ? "left" : null;
+}
+
+/** True: the cluster goes on, and has no supervisor on this machine any more. */
+function isLeft(host: string, { before, after }: ClusterChange): boolean {
+  const hasSupervisor = (layout: ClusterLayout) => listSupervisorNodes(layout).some(({ address }) => address === host);
+  return after !== null && !getTraits(before.spec).sharesMachine && hasSupervisor(before) && !hasSupervisor(after);
+}
+
+/** True: the path is in a folder of this machine that the containers have mounted. */
+function isMounted(path: string, { spec }: ClusterLayout): boolean {
+  const targets = (spec.containers.mounts ?? []).map((mount) =>
+    mount
+      .replace(/\/*(:r[ow])?$/, "")
+      .split(":")
+      .at(-1),
+  );
+  return targets.some((target) => path.startsWith(`${target}/`));
+}
+
+function isTakenDown(node: string, { actions }: Plan): boolean {
+  return actions.some(
+    (each) => each.kind === "hosts" && each.do === "down" && each.parts.some(({ name }) => name === node),
+  );
 }
 
 function hasHost(layout: ClusterLayout | null, host: string): boolean {

@@ -63,7 +63,8 @@ export function planUp(
     if (replaced.includes(daemon)) return stopWithWorkers(observed, process, describeReplacement(layout, daemon));
     if (observed.atOldAddress?.includes(process.id) === true) return [stop(process, reasons.address)];
     const isChanged = daemon.configFiles.some((file) => changed.has(file));
-    return isChanged ? [stop(process, reasons.changed)] : [];
+    const workers = observed.workers.get(process.id) ?? [];
+    return isChanged ? [{ ...stop(process, reasons.changed), workers }] : [];
   });
   const stopped = new Set(stops.flatMap((action) => (action.kind === "stop" ? [action.process.id] : [])));
   const starts = layout.daemons.filter(({ id }) => !observed.running.has(id) || stopped.has(id));

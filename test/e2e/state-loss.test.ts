@@ -34,6 +34,19 @@ it("names each loss, and loses a state only with --accept-state-loss", { timeout
   const [, offered = ""] = /storm-lab (savepoint .*?) {3}/.exec(refusal) ?? [];
   await lab.run([...offered.split(" "), "--to", engine.getPath("volatile.savepoint")]);
 
+  for (const role of ["nimbus", "zookeeper"]) {
+    await lab.run(["stop", role]);
+    for (const command of [["upgrade"], ["down"], ["scale", "supervisor=0"]])
+      assert.match(
+        await lab.run([...command, "--yes"], 2),
+        /would be lost: volatile loses its state in memory \(\S+\)\n/,
+      );
+  }
+  await lab.run(["start"]);
+
   const removed = await lab.run(["down", "--yes", "--accept-state-loss"]);
-  assert.match(removed, /is gone\.\nThese state files stay: \S+state\.db \(\S+\)\n$/);
+  assert.match(
+    removed,
+    /is gone\.\nThese state files stay: \S+state\.db \(\S+\)\nA plain submit refuses .*--fresh.*--from/,
+  );
 });

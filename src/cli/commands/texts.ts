@@ -72,7 +72,14 @@ const texts = {
   remove: { en: "Remove it, with its data?", zh: "连同数据一起删除吗？" },
   isStopped: { en: "The cluster {name} is stopped; its data is kept.", zh: "集群 {name} 已停止，数据已保留。" },
   isGone: { en: "The cluster {name} is gone.", zh: "集群 {name} 已删除。" },
-  stateFilesStay: { en: "These state files stay: {files}", zh: "这些状态文件会保留：{files}" },
+  stateFilesStay: {
+    en: "These state files stay: {files}",
+    zh: "这些状态文件会保留：{files}",
+  },
+  stateNeedsPosition: {
+    en: "A plain submit refuses a state whose position is gone. Add --fresh to begin anew, or --from FILE to restore a savepoint.",
+    zh: "状态的读取位置丢失后，普通的 submit 会拒绝它。加上 --fresh 可以重新开始，加上 --from FILE 可以恢复 savepoint。",
+  },
   writeOnHost: { en: "{node}: write {count} folders and files", zh: "{node}：写入 {count} 个文件夹和文件" },
   makeFolders: { en: "make {count} folders", zh: "建立 {count} 个文件夹" },
   wroteFiles: { en: "wrote {count} folders and files", zh: "写好 {count} 个文件夹和文件" },

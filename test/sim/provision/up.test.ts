@@ -128,6 +128,21 @@ describe("down", () => {
     assert.ok((await timeDryRun()) < 500);
   });
 
+  it("needs consent for a SQLite file in the folder of a stopped cluster", async () => {
+    const { machine, runUp } = await setUp();
+    await runUp();
+    const { context, callbacks } = machine;
+    await machine.finish(down(context, "c", { keepData: true }, callbacks));
+    await machine.finish(
+      context.runtime.fs.writeFile("/labs/clusters/c/node1/counts", Buffer.from("SQLite format 3\0")),
+    );
+    await assert.rejects(
+      machine.finish(down(context, "c", { yes: true }, callbacks)),
+      /node1\/counts is deleted, and may hold a state/,
+    );
+    await machine.finish(down(context, "c", { yes: true, acceptStateLoss: true }, callbacks));
+  });
+
   it("keeps the folder with keepData, and asks nothing", async () => {
     const { machine, runUp, listClusters } = await setUp();
     await runUp();

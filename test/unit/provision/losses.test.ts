@@ -26,7 +26,7 @@ function createLayout(target: ClusterSpec["target"], count: number, changes: Par
 }
 
 /** A topology with a position, whose worker and SQLite file are on `host`. */
-function withFile(host: string, file: Partial<StateFacts["files"][number]> = {}): StateFacts {
+function withFile(host: string, file: Partial<NonNullable<StateFacts["files"]>[number]> = {}): StateFacts {
   return {
     topologies: [{ id, name: "words", slots: [{ host, port: 6700 }], inMemory: [], withPosition: ["lines"] }],
     files: [{ key: "~/words", host, topologyId: id, isLost: false, ...file }],
@@ -55,7 +55,7 @@ const state = "the state of words in /lab/state/words.db";
 const memoryLost = "! words loses its state in memory (count)";
 const ended = [
   "the topology words ends",
-  "words loses its position (lines), so a later submit reads from the beginning",
+  "words loses its position (lines), so a later submit cannot go on from there",
 ];
 
 describe("a plan for containers", () => {
@@ -175,6 +175,47 @@ describe("the components that keep something", () => {
       const kept = listKeptComponents(topologyToThrift(topology.description, "topology.ts"), toConf(conf));
       assert.deepEqual([kept.inMemory.length, kept.withPosition.length], [inMemory, 1]);
     });
+});
+
+describe("a plan that cannot ask the cluster", () => {
+  const silent: StateFacts = { topologies: [], files: null };
+  const deleted = (node: string) => `! files of the container ${node} are deleted, and may hold a state`;
+
+  it("needs consent for each container that it removes, and for each host that it leaves", () => {
+    const two = createLayout("containers", 2);
+    assert.deepEqual(listLines(silent, two, createLayout("containers", 1)), [deleted("node3")]);
+    assert.deepEqual(listLines(silent, two, null), ["node1", "node2", "node3"].map(deleted));
+    assert.deepEqual(listLines(silent, createLayout("ssh", 2), createLayout("ssh", 1)), [
+      "! gamma runs no worker any more, and may have a state",
+    ]);
+  });
+
+  it("needs none where the files stay", () => {
+    for (const target of ["processes", "ssh"] as const)
+      assert.deepEqual(listLines(silent, createLayout(target, 2), null), []);
+    assert.deepEqual(listLines(silent, createLayout("containers", 2), createLayout("containers", 3)), []);
+  });
+
+  it("needs consent to stop the workers of a topology whose components it cannot read", () => {
+    const topologies = withMemory("gamma").topologies.map((each) => ({ ...each, inMemory: [], isUnknown: true }));
+    const list = (count: number) =>
+      listLines({ topologies, files: [] }, createLayout("ssh", 2), createLayout("ssh", count));
+    assert.deepEqual([list(1), list(2)], [["! the workers of words stop, and may have a state in memory"], []]);
+  });
+});
+
+describe("down --keep-data in containers", () => {
+  it("deletes a file that is neither in the volume nor in a mounted folder", () => {
+    const layout = createLayout("containers", 2, {
+      containers: { ...defaultSpec.containers, mounts: ["/here:/data"] },
+    });
+    const parts = listClusterParts(layout).map((part) => ({ ...part, actions: [] }));
+    const list = (key: string) =>
+      listLines(withFile("node3", { key }), layout, layout, [{ kind: "hosts", do: "down", parts }]);
+    assert.deepEqual(["~/words", "/data/a.db", "/tmp/a.db"].flatMap(list), [
+      "! the state of words in /tmp/a.db on node3 is deleted",
+    ]);
+  });
 });
 
 describe("requireConsent", () => {

@@ -100,12 +100,13 @@ async function takeDown(
     onWarning: (warning) => warn(context, localize(context.globals.language, warning)),
   });
   if (dryRun) return showPlan(context, plan, true);
-  const text = getCommandTranslator(context)(keepData ? "isStopped" : "isGone", { name });
+  const t = getCommandTranslator(context);
+  const text = t(keepData ? "isStopped" : "isGone", { name });
   const stateFiles = keepData ? [] : await listKeptFiles(provisionContext, plan);
   const files = escapeControls(
     stateFiles.map(({ path, host }) => (host === null ? path : `${path} (${host})`)).join(", "),
   );
-  const kept = files === "" ? "" : `${getCommandTranslator(context)("stateFilesStay", { files })}\n`;
+  const kept = files === "" ? "" : `${t("stateFilesStay", { files })}\n${t("stateNeedsPosition")}\n`;
   printResult(context, { v: 1, type: "down", name, keepData, stateFiles }, `${text}\n${kept}`);
 }
 

@@ -5,8 +5,8 @@ import { type Catalogue, createTranslator, type Language } from "../../../platfo
 const texts = {
   heading: { en: "What is lost or left behind:", zh: "会丢失或留下的内容：" },
   unknown: {
-    en: "storm-lab could not look for topologies and states that would be lost: the cluster is stopped, or does not answer.",
-    zh: "集群已停止或没有应答，所以 storm-lab 无法查看会丢失哪些 topology 和状态。",
+    en: "The cluster is stopped or does not answer, so its topologies are not listed. storm-lab has found no state that would be lost.",
+    zh: "集群已停止或没有应答，所以没有列出它的 topology。storm-lab 没有发现会丢失的状态。",
   },
   consent: {
     en: "The lines with ! need --accept-state-loss. Save those states first with storm-lab savepoint NAME.",

@@ -1,0 +1,152 @@
+/**
+ * Finds out what a cluster keeps. Nimbus knows the topologies. Without it ZooKeeper knows them, and without both the plan knows their
+ * workers. Their components are then read from a supervisor's disk (docs/decisions/097).
+ */
+import { gunzipSync } from "node:zlib";
+import type { Calls } from "../../src/network/rpc/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { gzipThrift, type Nimbus, StormTopology, type TopologySummary } from "../../src/platform/wire/thrift/index.ts";
+import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
+import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
+import { getZooKeeperSettings, readStormConf } from "../../src/storm/conf/index.ts";
+import { type Conf, listAllSqliteFiles } from "../../src/storm/topology/states.ts";
+import { parseTopologyName } from "../../src/storm/topology/topology-id.ts";
+import { type ClusterLayout, type Node, toInternalLayout } from "../cluster/layout.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { listSteps, type Plan } from "../plan/actions.ts";
+import { listKeptComponents, type StateFacts, type TopologyStates } from "../plan/losses.ts";
+import { callAnyNimbus } from "../processes/call-nimbus.ts";
+import { listCodeFiles } from "../processes/lost-code.ts";
+import type { WorkerProcess } from "../processes/workers.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
+import { createSite } from "./create-site.ts";
+import { findOtherNimbus } from "./other-cluster.ts";
+import { queryClusterTransactional } from "./stored-state.ts";
+
+type NimbusCalls = Calls<typeof Nimbus.methods>;
+type Placement = Pick<TopologyStates, "id" | "name" | "slots">;
+
+/** The limit for all calls to nimbus together, and for those to ZooKeeper. */
+const answerTimeoutMs = 3000;
+/** A conf has a few kilobytes. */
+const confBytesMax = 64 * 1024 * 1024;
+
+export async function fetchStateFacts(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  plan: Plan,
+): Promise<StateFacts> {
+  const { runtime, hosts } = context;
+  // Making the plan has logged in to every host that answers, so no password is asked here.
+  await waitForAnswer(runtime, hosts.enter(layout.spec));
+  const [otherNimbus, topologies, records] = await Promise.all([
+    waitForAnswer(runtime, findOtherNimbus(runtime, layout)),
+    waitForAnswer(runtime, callAnyNimbus(runtime, layout, fetchTopologies)),
+    queryClusterTransactional(context, layout, listAllSqliteFiles),
+  ]);
+  // Where another cluster's nimbus answers, its ZooKeeper may answer too.
+  const files = otherNimbus === null ? records : null;
+  if (otherNimbus === null && topologies !== null) return { topologies, files };
+  const stored = files === null ? null : await fetchPlacements(runtime, layout);
+  const placements = stored ?? listPlannedPlacements(layout, plan);
+  const read: TopologyStates[] = [];
+  for (const placement of placements) read.push(await readStates(context, layout, plan, placement));
+  return { topologies: read, files: stored === null ? null : files };
+}
+
+/** Null: it has failed, or takes too long. */
+function waitForAnswer<T>({ timers }: Runtime, answer: Promise<T>): Promise<T | null> {
+  return withTimeout<T | null>(timers, answerTimeoutMs, answer, () => null).catch(() => null);
+}
+
+async function fetchTopologies(calls: NimbusCalls): Promise<TopologyStates[]> {
+  const running = (await calls.getClusterInfo()).topologies.filter(({ status }) => status !== "KILLED");
+  return Promise.all(running.map((summary) => fetchTopology(calls, summary)));
+}
+
+async function fetchTopology(calls: NimbusCalls, { id, name }: TopologySummary): Promise<TopologyStates> {
+  const [topology, conf, { executors }] = await Promise.all([
+    calls.getUserTopology({ id }),
+    calls.getTopologyConf({ id }),
+    calls.getTopologyInfoWithOpts({ id, options: { num_err_choice: "NONE" } }),
+  ]);
+  const slots = executors.map(({ host, port }) => ({ host, port }));
+  return { id, name, slots, ...listKeptComponents(topology, JSON.parse(conf) as Conf) };
+}
+
+/** Null: ZooKeeper does not answer. */
+async function fetchPlacements(runtime: Runtime, { clientYaml }: ClusterLayout): Promise<Placement[] | null> {
+  const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
+  const { conf } = await readStormConf(runtime, { file: clientYaml, candidates: [], overrides: [] });
+  const options = { connectionTimeoutMs: answerTimeoutMs, skipsSlowServers: true, isStrict: true };
+  const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), ...options });
+  return waitForAnswer(runtime, readPlacements(state)).finally(() => state.close());
+}
+
+async function readPlacements(state: ClusterState): Promise<Placement[]> {
+  const [bases, assignments] = await Promise.all([state.getStormBases(), state.getAssignments()]);
+  return [...bases].flatMap(([id, base]) => {
+    if (base?.status === "KILLED") return [];
+    const assignment = assignments.get(id);
+    const slots = [...(assignment?.executor_node_port ?? [])].map(([, { node, port }]) => ({
+      host: assignment?.node_host?.get(node) ?? "",
+      port: Number([...port][0]),
+    }));
+    return [{ id, name: parseTopologyName(id), slots }];
+  });
+}
+
+/** Returns the topologies of the workers that the plan stops, or whose supervisor it restarts. */
+function listPlannedPlacements(layout: ClusterLayout, plan: Plan): Placement[] {
+  const workers = listSteps(plan)
+    .flatMap(({ action }) => (action.kind === "stop" ? [action.process, ...(action.workers ?? [])] : []))
+    .filter((each): each is WorkerProcess => "topologyId" in each);
+  const { nodes } = toInternalLayout(layout);
+  const toSlot = ({ pidFile, port }: WorkerProcess) => ({
+    host: nodes.find(({ folder }) => pidFile.startsWith(`${folder}/`))?.address ?? "",
+    port,
+  });
+  return [...Map.groupBy(workers, ({ topologyId }) => topologyId)].map(([id, own]) => ({
+    id,
+    name: parseTopologyName(id),
+    slots: own.map(toSlot),
+  }));
+}
+
+/** Only hosts that have a part in the plan are asked, since the others may be off. */
+async function readStates(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  plan: Plan,
+  placement: Placement,
+): Promise<TopologyStates> {
+  const reached = listSteps(plan).flatMap(({ node, action }) => (action.kind === "left" ? [] : [node]));
+  for (const node of layout.nodes) {
+    if (!getTraits(layout.spec).sharesMachine && !reached.includes(node.name)) continue;
+    const code = await readCode(context, layout, node, placement.id).catch(() => null);
+    if (code !== null) return { ...placement, ...listKeptComponents(code.topology, code.conf) };
+  }
+  return { ...placement, inMemory: [], withPosition: [], isUnknown: placement.slots.length > 0 };
+}
+
+/** Rejects if the node's supervisor has no copy of the topology. */
+async function readCode(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  node: Node,
+  id: string,
+): Promise<{ readonly topology: StormTopology; readonly conf: Conf }> {
+  const { stormDistFiles } = await import("../../src/storm/cluster-state/index.ts");
+  const files = await createSite(context, layout).openFiles(node);
+  const copies = await listCodeFiles(node, id);
+  const read = (name: string) =>
+    files.read(
+      must(
+        copies.find(({ key }) => key.endsWith(name)),
+        name,
+      ).copy,
+    );
+  const topology = gzipThrift(StormTopology).decode(await read(stormDistFiles.code));
+  const conf = gunzipSync(await read(stormDistFiles.conf), { maxOutputLength: confBytesMax });
+  return { topology, conf: JSON.parse(conf.toString("utf8")) as Conf };
+}

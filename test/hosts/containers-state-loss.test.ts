@@ -1,0 +1,41 @@
+/** No plan deletes a volume with a state unasked, whichever part of the cluster is stopped. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { it } from "node:test";
+import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { startContainerLab } from "./container-lab.ts";
+import { hostsSkipped } from "./hosts-skipped.ts";
+
+const topology = join(repositoryRoot, "test/kit/saved-counts/topology.ts");
+const home = "/export/server/storm-lab";
+const small = "name: three\ntarget: containers\nzookeeper: { servers: 1 }\ndrpc: { count: 0 }\nui: { count: 0 }\n";
+
+it("keeps the volumes without nimbus, without ZooKeeper and without containers", { skip: hostsSkipped }, async () => {
+  await using lab = await startContainerLab();
+  const run = (...args: string[]) => waitForOutput(lab.stormLab(...args), timeouts.largeCluster);
+  const countVolumes = async () => (await lab.docker("volume", "ls", "--quiet")).length;
+  await writeFile(lab.folder.join("cluster.yaml"), small);
+  await run("up", "--yes");
+  await run("ssh", "node3", `echo a b >${home}/text`);
+  const conf = ["-c", "storm-lab.topology.host=node3", "-c", "topology.workers=1"];
+  await run("submit", ...conf, topology, `${home}/text`, "bolt", `sqlite:${home}/clusters/three/a.db`, "1");
+  const isOpen = async () => (await run("down", "--dry-run")).includes("a.db") || undefined;
+  await eventually(isOpen, timeouts.cluster, "the state's file");
+
+  await run("stop", "nimbus");
+  await assert.rejects(
+    run("scale", "supervisor=1", "--yes"),
+    /would be lost: the state of saved-counts in \S+ on node3 is deleted\n/,
+  );
+  await run("stop", "zookeeper");
+  await assert.rejects(
+    run("scale", "supervisor=1", "--yes"),
+    /may be lost: files of the container node3 .*; node3:\S+a\.db is deleted/,
+  );
+  await run("down", "--keep-data");
+  await assert.rejects(run("down", "--yes"), /may be lost: files of the container node1 /);
+  assert.equal(await countVolumes(), 3);
+  await run("down", "--yes", "--accept-state-loss");
+  assert.equal(await countVolumes(), 0);
+});
