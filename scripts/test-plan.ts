@@ -27,6 +27,7 @@ const longFiles: readonly string[] = [
     "many-keys",
     "savepoints",
     "savepoints-memory",
+    "state-identity",
     "simulate",
     "hostile-ports",
   ]),

@@ -2,6 +2,7 @@
 
 import { exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterLayout, type Daemon, getFaultFilePath, type Node, toInternalLayout } from "../cluster/layout.ts";
@@ -114,6 +115,14 @@ export class HostSite implements Site {
         return [{ host, answer: error }];
       }
     });
+  }
+
+  async probeData(address: string, request: ProbeRequest): Promise<ProbeResponse> {
+    const part = listClusterParts(this.#layout)[this.#layout.nodes.findIndex((node) => node.address === address)];
+    // Somebody may have started a further supervisor by hand.
+    if (part === undefined)
+      return (await import("../processes/probe-data.ts")).probeDataFromClient(this.#context.runtime, address, request);
+    return callNode(await openPartHost(this.#context, part), { do: "probe", address, request, layout: part.layout });
   }
 
   async start(rows: readonly ProcessRow[]): Promise<string[]> {

@@ -4,6 +4,7 @@
  */
 import type { ErrorData } from "../../src/platform/base/index.ts";
 import type { Signal } from "../../src/runtime/index.ts";
+import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { DesiredFile } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
@@ -18,6 +19,7 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly do: "verify"; readonly isUnchanged?: boolean }
   | { readonly do: "list" }
   | { readonly do: "examine"; readonly withFiles: boolean }
+  | { readonly do: "probe"; readonly address: string; readonly request: ProbeRequest }
   | { readonly do: "engine"; readonly engine: ClusterSpec["engine"] }
   | { readonly do: "start" | "stop"; readonly rows: readonly ProcessRow[] }
   | { readonly do: "signal"; readonly rows: readonly ProcessRow[]; readonly signal: Signal }
@@ -31,6 +33,7 @@ export interface NodeResponses {
   list: readonly ProcessRow[];
   /** The doctor's request; only the doctor reads it. */
   examine: unknown;
+  probe: ProbeResponse;
   engine: null;
   start: readonly string[];
   stop: readonly string[];

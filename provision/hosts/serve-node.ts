@@ -50,6 +50,8 @@ async function handleRequest(
       return site.list();
     case "examine":
       return options.examine(layout, request.withFiles);
+    case "probe":
+      return site.probeData(request.address, request.request);
     case "engine":
       await site.changeEngine(request.engine);
       return null;

@@ -21,6 +21,7 @@ import { executeMigration } from "./execute-migration.ts";
 import { createOperations, type Engine, type Migration, type MigrationProgress } from "./migration.ts";
 import { MigrationStore } from "./migration-store.ts";
 import { describeMigration, type MigrationPlan, requireRunnable, type UserClusterFile } from "./plan.ts";
+import { requireReachableData } from "./reachable-data.ts";
 import { fetchRunningTopologies, type RunningTopology } from "./running.ts";
 import { findMigrationLosses, requireMovableStates } from "./states.ts";
 import { getMigrateText } from "./texts.ts";
@@ -88,6 +89,7 @@ async function migrate(
   const running = from === to ? null : await runningNow(migration);
   await requireRunnable(migration, running ?? []);
   requireMovableStates(migration, running ?? []);
+  await requireReachableData(migration, running ?? []);
   const copy = await updateUserFile(migration);
   if (options.dryRun === true)
     return { outcome: "planned", plan: await describeMigration(migration, running ?? [], copy) };

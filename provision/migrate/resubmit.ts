@@ -49,7 +49,7 @@ export async function submitAgain(migration: Migration, cluster: ClusterConnecti
   if (!hasSavepoint) await submitKept(migration, client, topology);
   else {
     await using file = await openSavepointFile(runtime.fs, kept.getSavepointPath(name));
-    const restore = new Restore(savepoints, file, {
+    const restore = await Restore.prepare(savepoints, file, {
       name,
       description: topologyFromThrift(topology.topology),
       conf: topology.conf,

@@ -2,6 +2,7 @@
 
 import { buildShellArgv, exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import { updateFirewall } from "../access/firewall.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -182,6 +183,10 @@ export class LocalSite implements Site {
   }
 
   /** No node has a machine of its own. */
+  async probeData(_address: string, request: ProbeRequest): Promise<ProbeResponse> {
+    return (await import("./probe-data.ts")).probeData(this.#context.runtime, request);
+  }
+
   examineNodes(): Promise<never[]> {
     return Promise.resolve([]);
   }

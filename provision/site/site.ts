@@ -3,6 +3,7 @@
  * machine, the other has them on hosts. `createSite` chooses, so nothing else needs to know where a cluster lives.
  */
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
+import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout, Node, Role } from "../cluster/layout.ts";
@@ -41,6 +42,8 @@ export interface Site {
   requireNewPorts(desired: ClusterLayout): Promise<void>;
   /** Runs the doctor on each node's own machine. An unreachable one has its error as the answer. `withFiles`: for a report. */
   examineNodes(withFiles: boolean): Promise<{ readonly host: string; readonly answer: unknown }[]>;
+  /** Looks at databases and files on the node with this address. Rejects when that cannot be reached. */
+  probeData(address: string, request: ProbeRequest): Promise<ProbeResponse>;
   /** Starts the stopped daemons among `rows`, and returns their ids. Supervisors start their workers themselves. */
   start(rows: readonly ProcessRow[]): Promise<string[]>;
   /** Ends processes in good order, and returns their ids. Data is kept. */

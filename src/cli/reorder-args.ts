@@ -16,7 +16,7 @@ export function reorderArgs(argv: readonly string[], table: readonly CommandSpec
   const behind = groupArgs(argv.slice(file + 1, end < 0 ? undefined : end), options);
   const line = behind.findIndex(({ option }) => !spec.options?.some((own) => own === option));
   const isOurs = (group: ArgGroup, at: number): boolean =>
-    spec.takesLine === true ? line < 0 || at < line : isLongOption(group);
+    spec.takesLine === true ? line < 0 || at < line : isLongOption(group) || isStormConf(group);
   // Commander refuses an option without its value.
   if (behind.some((group, at) => isOurs(group, at) && !group.isComplete)) return argv;
   const theirs = [...before.filter(isPassedOn), ...behind.filter((group, at) => !isOurs(group, at))];
@@ -93,6 +93,13 @@ function isPassedOn({ option }: ArgGroup): boolean {
 
 function isLongOption(group: ArgGroup): boolean {
   return group.option !== undefined && !isPassedOn(group) && group.tokens[0]?.startsWith("--") === true;
+}
+
+/** `-c` with one of Storm's keys is not meant for the program. Storm's own command takes it at any place, too. */
+function isStormConf({ option, tokens: [name, value = ""] }: ArgGroup): boolean {
+  return (
+    option !== undefined && name === "-c" && /^(?:topology|storm-lab|storm|nimbus|worker|drpc)\.[^=]+=/.test(value)
+  );
 }
 
 /** Returns the command and the index of its name. `zk ls` is the command `ls`. */

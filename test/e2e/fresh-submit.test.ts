@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
+import { exitCodes } from "../../src/platform/base/index.ts";
 import { Engine } from "../interop/engines/engine.ts";
 import { eventually, timeouts } from "../kit/index.ts";
 
@@ -50,7 +51,7 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
 
   it("goes on with offsets and states and says so, and --fresh starts anew while the old worker ends", async () => {
     await writeFile(engine.getPath("input.txt"), "a\nb\n");
-    assert.match(await submit("bolt", "first"), /^If the database has a state of an earlier bolt.*\(count\).*--fresh/m);
+    assert.doesNotMatch(await submit("bolt", "first"), /--fresh/);
     await waitForOffset(4);
     await kill("bolt");
     assert.doesNotMatch(await submit("bolt", "fresh", "--fresh"), /--fresh/);
@@ -59,12 +60,16 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     await engine.killTopologies("bolt");
 
     await appendFile(engine.getPath("input.txt"), "c\n");
-    const said = await submit("bolt", "again", "2");
+    const resized = await engine.lab.run(
+      ["submit", topology, "bolt", engine.getPath(""), "resized", "2"],
+      exitCodes.refused,
+    );
+    assert.match(resized, /its number of tasks was 1 and is 2 now/);
+    const said = await submit("bolt", "again");
     assert.match(
       said,
       /^bolt goes on where its last run stopped \(count, lines\)\. To start anew, submit it with --replace --fresh\.$/m,
     );
-    assert.match(said, /The number of tasks of count was 1 when its state began, and is 2 now/);
     assert.deepEqual(await waitForTotal("bolt", "again", 3), ["again 3"]);
     await engine.killTopologies("bolt");
 
@@ -84,5 +89,10 @@ describe("a second submit under the same name", { timeout: timeouts.job }, () =>
     assert.doesNotMatch(await submit("memory", "fresh", "--fresh"), /--fresh/);
     assert.match(await submit("database", "fresh", "--fresh"), /goes on with the Trident state in your database/);
     for (const kind of ["memory", "database"]) await waitForTotal(kind, "fresh", 3);
+    assert.match(
+      await submit("database", "emptied", "--replace", "--fresh", "--accept-state-loss"),
+      /"total" in \S+own\.db is emptied/,
+    );
+    assert.deepEqual(await waitForTotal("database", "emptied", 3), ["emptied 3"]);
   });
 });

@@ -78,7 +78,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await assertNoBlobsLeft(lab);
   });
 
-  it("moves a stateful bolt's state and its FileSpout's offset, and a topology that it does not fit keeps running", async () => {
+  it("moves a stateful bolt's state and its offset to more tasks, and a topology that it does not fit keeps running", async () => {
     const text = new CountedText(lab, "bolt.txt", words);
     await text.addRound();
     await lab.run([
@@ -105,8 +105,11 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       /SL-SAVEPOINT-FILE/,
     );
     assert.match(
-      await lab.run(["submit", "--replace", "--from", "bolt.savepoint", ...second, "3"], exitCodes.refused),
-      /had 2 tasks and has 3/,
+      await lab.run(
+        ["submit", "--replace", "--from", "bolt.savepoint", savedCounts, text.path, "memory"],
+        exitCodes.refused,
+      ),
+      /does not fit this topology/,
     );
     assert.match(await lab.run(["savepoint", name, "--to", "bolt.savepoint"], exitCodes.refused), /exists already/);
     assert.match(await lab.run(["list", "--output", "json"]), new RegExp(`"${before}"`));
@@ -119,6 +122,7 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
       "-c",
       "storm-lab.state.changelog=true",
       ...second,
+      "3",
     ]);
     await text.addRound();
     await text.assertCounted();
@@ -178,12 +182,16 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
     await save(lab, "half.savepoint");
     await assertNoBlobsLeft(lab);
 
-    // The text is no database, so the tasks do not open.
     await writeFile(lab.directory.join("text.db"), "no database\n".repeat(100));
-    const bad = [savedCounts, text.path, "bolt", toAddress("text.db")];
+    const restore = ["submit", "--replace", "--from", "half.savepoint"];
+    const noDatabase = [savedCounts, text.path, "bolt", toAddress("text.db")];
+    assert.match(await lab.run([...restore, ...noDatabase], exitCodes.refused), /nothing was changed.*not a database/s);
+    await text.addRound();
+    await text.assertCounted();
+
     assert.match(
-      await lab.run(["submit", "--replace", "--from", "half.savepoint", ...bad], exitCodes.refused),
-      /has not loaded its savepoint/,
+      await lab.run([...restore, ...good, "--conf", "saved-counts.fails=true"], exitCodes.refused),
+      /has not loaded its savepoint.*"count" has failed on .*a mistake in prepare/s,
     );
     assert.match(await lab.run(["submit", ...good], exitCodes.refused), /cannot go on where it stopped/);
     await leaveBlob("restore");
@@ -195,7 +203,15 @@ describe("a savepoint", { timeout: timeouts.test }, () => {
   });
 
   it("says that the tasks of a topology that was never active are not open", async () => {
-    await lab.run(["submit", "--replace", "--inactive", savedCounts, lab.directory.join("none.txt"), "memory"]);
+    await lab.run([
+      "submit",
+      "--replace",
+      "--fresh",
+      "--inactive",
+      savedCounts,
+      lab.directory.join("none.txt"),
+      "memory",
+    ]);
     assert.match(await lab.run(["savepoint", name, "--timeout", "1"], exitCodes.refused), /storm-lab activate/);
   });
 

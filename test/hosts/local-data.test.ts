@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../provision/index.ts";
-import { must } from "../../src/platform/base/index.ts";
+import { exitCodes, must } from "../../src/platform/base/index.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsHome, type NamedHosts, startNamedHosts, startStormLab } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -21,6 +21,12 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     );
   const waitForStatus = (pattern: RegExp) =>
     eventually(async () => pattern.test(await run("status")) || undefined, timeouts.cluster, `status with ${pattern}`);
+
+  async function refuse(...args: string[]): Promise<string> {
+    await using child = startStormLab(lab, ...args);
+    await child.assertExit(exitCodes.refused, timeouts.largeCluster);
+    return child.stderr;
+  }
 
   async function listWorkerNodes(): Promise<string[]> {
     const rows: ProcessRow[] = JSON.parse(await run("ps", "-o", "json"));
@@ -93,7 +99,9 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     await waitForStatus(/✗ stateful: .*the state's file \S+stateful.db is gone/);
     await kill("stateful");
     const other = dataHost === "node2" ? "node3" : "node2";
-    await run("submit", "-c", `storm-lab.topology.host=${other}`, ...args);
+    const elsewhere = ["submit", "-c", `storm-lab.topology.host=${other}`, ...args];
+    assert.match(await refuse(...elsewhere), /SL-STATE-MISMATCH.*it is gone from/s);
+    await run(...elsewhere, "--fresh");
     await waitForStatus(new RegExp(`was last used on ${dataHost}; the task now uses what it finds on ${other}`));
     await kill("stateful");
   });
@@ -107,9 +115,13 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
     file.append(50);
     await submit("-c", "storm-lab.topology.host=node3");
     await countMore();
+    assert.match(
+      await refuse("migrate", "apache-storm", "--yes"),
+      /reader reads \/opt\/input.txt, which is on node3 but not on node2/,
+    );
     await kill("reader", 3);
     await run("stop", "supervisor2");
-    await submit();
+    await submit("--accept-state-loss");
     await waitForStatus(/host is node3, and no supervisor runs there/);
     await run("start", "supervisor2");
     // The state in memory begins anew, so it must hold exactly the new lines.

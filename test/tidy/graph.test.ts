@@ -38,7 +38,6 @@ const triedAlone = [
   "src/runtime/real/embedded-files.ts: splitFiles",
   "src/storm/scheduler/blacklist.ts: emptyBlacklist",
   "src/storm/scheduler/blacklist.ts: nextBlacklist",
-  "src/storm/stateful/state-provider.ts: getStateAddress",
   "src/storm/supervisor/slot-state.ts: isEquivalent",
   "src/web/ui/events/event-stream.ts: streamStart",
   "src/web/ui/events/event-stream.ts: formatEvent",

@@ -86,7 +86,9 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/storm/submit",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "tools"],
+    mayImport: [
+      "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "tools", "stateful",
+    ],
     entryPoints: ["index.ts", "apache.ts"],
   },
   { path: "src/storm/dev", mayImport: ["base", "runtime", "conf", "client", "submit"], entryPoints: ["index.ts"] },
@@ -113,7 +115,11 @@ export const modules: readonly Module[] = [
   },
   { path: "src/storm/coordination", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
   { path: "src/extensions/connectors", mayImport: ["base", "runtime", "i18n", "topology"], entryPoints: ["index.ts"] },
-  { path: "src/storm/stateful", mayImport: ["base", "runtime", "i18n", "topology", "coordination"], entryPoints: ["index.ts"] },
+  {
+    path: "src/storm/stateful",
+    mayImport: ["base", "runtime", "i18n", "topology", "coordination"],
+    entryPoints: ["index.ts", "identity/index.ts"],
+  },
   {
     path: "src/extensions/trident",
     mayImport: ["base", "runtime", "i18n", "topology", "coordination", "drpc", "stateful", "connectors"],
@@ -143,7 +149,7 @@ export const modules: readonly Module[] = [
     path: "provision/migrate",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint",
-      "submit", "java", "tools", "provision", "doctor",
+      "submit", "java", "tools", "provision", "doctor", "stateful",
     ],
     entryPoints: ["index.ts"],
   },
@@ -158,8 +164,11 @@ export const modules: readonly Module[] = [
   },
   {
     path: "provision",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools"],
-    entryPoints: ["index.ts", "machine/managed-process.ts"],
+    mayImport: [
+      "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
+      "connectors",
+    ],
+    entryPoints: ["index.ts", "machine/managed-process.ts", "processes/probe-data.ts"],
   },
   {
     path: "src/teaching/simulation",

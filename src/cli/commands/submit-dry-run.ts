@@ -3,7 +3,7 @@ import { escapeControls, writeJson } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator, formatLeftTable, type Translate } from "../../platform/i18n/index.ts";
 import { sortByFlow } from "../../storm/local/index.ts";
 import type { DryRun } from "../../storm/submit/index.ts";
-import type { ComponentSpec, InputSpec } from "../../storm/topology/index.ts";
+import { type ComponentSpec, hideStatePasswords, type InputSpec } from "../../storm/topology/index.ts";
 import type { CommandContext } from "../command.ts";
 import { getCommandTranslator } from "./texts.ts";
 
@@ -17,7 +17,7 @@ type RowTranslator = Translate<keyof typeof rowTexts>;
 
 export function printDryRun(context: CommandContext, { name, conf, description, codeBytes }: DryRun): void {
   const { globals, stdout } = context;
-  const { components } = description;
+  const components = description.components.map((each) => ({ ...each, conf: hideStatePasswords(each.conf) }));
   if (globals.output !== "text") {
     stdout.write(`${writeJson({ name, conf, codeBytes, components })}\n`);
     return;

@@ -8,7 +8,7 @@ import type { ForeignAddon } from "../../storm/user-code/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { ConfInput } from "./storm-conf.ts";
 import { printDryRun } from "./submit-dry-run.ts";
-import { printStateNotice, warnOfUnsavedComponents } from "./submit-state.ts";
+import { printStateEvent } from "./submit-state.ts";
 import { getCommandTranslator, printText, warn } from "./texts.ts";
 
 const uploadBarColumns = 30;
@@ -40,9 +40,6 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "featureLimited":
       warn(context, translate("lessThere", { feature: event.feature[language], reason: event.reason[language] }));
       break;
-    case "notInSavepoint":
-      warnOfUnsavedComponents(context, event.components);
-      break;
     case "killed":
       printText(context, `${translate("killedOld", { name: escapeControls(event.name) })}\n`);
       break;
@@ -64,9 +61,6 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
     case "programUnavailable":
       warn(context, translate("programNotCarried"));
       break;
-    case "state":
-      printStateNotice(context, event.name, event.notice);
-      break;
     case "waitingForTuples":
       printText(
         context,
@@ -83,7 +77,7 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       printSubmitted(context, cluster, event.topology);
       break;
     default:
-      event satisfies never;
+      printStateEvent(context, event);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
+import { getLabHome } from "../../runtime/index.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
 import { allowSubmitKeys, parseOverrides } from "../../storm/conf/index.ts";
 import { openSavepointFile } from "../../storm/savepoint/index.ts";
@@ -15,6 +16,7 @@ import type { CommandContext } from "../command.ts";
 import type { CommandInput } from "../define-command.ts";
 import { exitAtHangup } from "../interruption.ts";
 import { findOwnExecutable } from "./cluster/provision-context.ts";
+import { createDataProbe } from "./data-probe.ts";
 import { refuseJarsOptions } from "./jar-options.ts";
 import { isJavaProgram } from "./java-program.ts";
 import { checkConfForEngine, createRetryReporter } from "./nimbus-call.ts";
@@ -32,7 +34,8 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
   refuseJarsOptions(options, path);
   if (options.from !== undefined && options.inactive) throw inactiveRestoreError();
   exitAtHangup(process);
-  const { runtime, conf, cluster, ifOwn } = await openClient(context, input, "submit");
+  const opened = await openClient(context, input, "submit");
+  const { runtime, conf, cluster, ifOwn } = opened;
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const dryRun = options.dryRun;
@@ -48,8 +51,9 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
     line.clear();
     printSubmitEvent(context, cluster, event);
   };
+  const states = { savepoints, probe: createDataProbe(context, opened), savepointFolder: `${getLabHome()}/savepoints` };
   const [submitted] = await submitFile(
-    { runtime, client, signal, onEvent, transactional: savepoints.transactional },
+    { runtime, client, signal, onEvent, states },
     {
       path,
       args: input.rest,
@@ -59,7 +63,8 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
       replace: options.replace ? () => true : undefined,
       inactive: options.inactive,
       fresh: options.fresh,
-      from: savepoint === null ? undefined : { file: savepoint, context: savepoints },
+      from: savepoint ?? undefined,
+      acceptStateLoss: options.acceptStateLoss,
       wait: options.wait,
       dryRun,
       executable: findOwnExecutable(),

@@ -1,26 +1,70 @@
-/** Says after a submit which components go on where an earlier topology stopped. */
+/** Says what a submit does with the states of its topology, and with the positions of its sources. */
 import { escapeControls } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import type { StateNotice } from "../../storm/submit/index.ts";
+import { formatDatabase } from "../../storm/stateful/identity/index.ts";
+import { describeStateLoss, type StateEvent, type StateNotice } from "../../storm/submit/index.ts";
 import { describeMissingFile, formatRecoveryOptions, formatSqliteFile } from "../../storm/topology/states.ts";
 import type { CommandContext } from "../command.ts";
 import { warn } from "./texts.ts";
 
+export function printStateEvent(context: CommandContext, event: StateEvent): void {
+  if (event.type === "state") printStateNotice(context, event.name, event.notice);
+  else if (event.type === "confInherited" || event.type === "carryingOver") printLine(context, describeEvent(event));
+  else warn(context, escapeControls(describeEvent(event)[context.globals.language]));
+}
+
 /** Writes to standard error, so that it is seen with `--output json`, too. */
-export function printStateNotice(context: CommandContext, name: string, notice: StateNotice): void {
+function printLine({ stderr, globals }: CommandContext, text: Text): void {
+  stderr.write(`${escapeControls(text[globals.language])}\n`);
+}
+
+function describeEvent(event: Exclude<StateEvent, { type: "state" }>): Text {
+  switch (event.type) {
+    case "confInherited": {
+      const keys = Object.entries(event.conf)
+        .map(([key, value]) => `${key}=${String(value)}`)
+        .join(", ");
+      return {
+        en: `${event.name} inherits the place of its state from its last run: ${keys}`,
+        zh: `${event.name} 沿用上次运行时状态的位置：${keys}`,
+      };
+    }
+    case "statesUnchecked":
+      return {
+        en: `ZooKeeper did not answer, so the states of ${event.name} were not checked. A task whose state does not fit reports an error.`,
+        zh: `ZooKeeper 没有应答，所以没有检查 ${event.name} 的状态。状态不匹配的 task 会报告错误。`,
+      };
+    case "carryingOver":
+      return {
+        en: `${event.name} has a state in memory. A savepoint carries it over: ${event.path}`,
+        zh: `${event.name} 有保存在内存里的状态。将用 savepoint 把它带过去：${event.path}`,
+      };
+    case "notInSavepoint": {
+      const components = event.components.join(", ");
+      return {
+        en: `The savepoint has nothing for ${components}. What is kept there may not fit the restored states and positions.`,
+        zh: `savepoint 里没有 ${components} 的内容。那里保存的东西可能与恢复的状态和位置不一致。`,
+      };
+    }
+    case "stateDivided": {
+      const components = event.components.join(", ");
+      return {
+        en: `One task had all keys of ${components}. They are divided rightly only if each key is the value of the grouping's fields.`,
+        zh: `${components} 的所有 key 原来都在一个 task 里。只有每个 key 都是 grouping 字段的值，它们才会被正确分配。`,
+      };
+    }
+  }
+}
+
+function printStateNotice(context: CommandContext, name: string, notice: StateNotice): void {
   const { language } = context.globals;
   const print = (ids: readonly string[], write: (components: string) => Text) => {
-    if (ids.length > 0) context.stderr.write(`${escapeControls(write(ids.join(", "))[language])}\n`);
+    if (ids.length > 0) printLine(context, write(ids.join(", ")));
   };
+  for (const state of notice.states) printLine(context, describeStart(notice.start, state));
   print(notice.resumed, (components) => ({
     en: `${name} goes on where its last run stopped (${components}). To start anew, submit it with --replace --fresh.`,
     zh: `${name} 从上次运行停下的地方继续（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
-  }));
-  print(notice.maybeResumed, (components) => ({
-    en:
-      `If the database has a state of an earlier ${name}, this run goes on with it (${components}). ` +
-      "To start anew, submit it with --replace --fresh.",
-    zh: `如果数据库里有以前的 ${name} 留下的状态，这次运行会接着使用它（${components}）。要从头开始，请在提交时加上 --replace --fresh。`,
   }));
   print(notice.kafka, (components) => ({
     en: `${name} reads on from the offsets of its Kafka group, also with --fresh (${components}). To start anew, choose another groupId.`,
@@ -29,29 +73,18 @@ export function printStateNotice(context: CommandContext, name: string, notice: 
   print(notice.database, (components) => ({
     en:
       `${name} goes on with the Trident state in your database, also with --fresh (${components}). ` +
-      "To start anew, give the stream and the state new names.",
-    zh: `${name} 接着使用你的数据库里的 Trident 状态，加了 --fresh 也一样（${components}）。要从头开始，请给 stream 和状态都换个名字。`,
+      "To empty it and start anew, submit it with --replace --fresh --accept-state-loss.",
+    zh: `${name} 接着使用你的数据库里的 Trident 状态，加了 --fresh 也一样（${components}）。要清空它并从头开始，请在提交时加上 --replace --fresh --accept-state-loss。`,
   }));
   for (const missing of notice.missing) warn(context, escapeControls(describeMissingState(name, missing)[language]));
-  for (const { id, before, now } of notice.resized) {
-    const text: Text = {
-      en:
-        `The number of tasks of ${id} was ${before} when its state began, and is ${now} now. ` +
-        `Keys go to other tasks, so its results are wrong. Go back to ${before}, or submit with --replace --fresh.`,
-      zh: `${id} 的状态开始时有 ${before} 个 task，现在有 ${now} 个。key 会分到别的 task，所以结果是错的。请改回 ${before} 个，或在提交时加上 --replace --fresh。`,
-    };
-    warn(context, text[language]);
-  }
+  for (const loss of notice.losses) warn(context, escapeControls(describeStateLoss(loss)[language]));
 }
 
-/** `ids`: the components that keep something, but get nothing from the savepoint. */
-export function warnOfUnsavedComponents(context: CommandContext, ids: readonly string[]): void {
-  const components = escapeControls(ids.join(", "));
-  const text: Text = {
-    en: `The savepoint has nothing for ${components}. What is kept there may not fit the restored states and positions.`,
-    zh: `savepoint 里没有 ${components} 的内容。那里保存的东西可能与恢复的状态和位置不一致。`,
-  };
-  warn(context, text[context.globals.language]);
+function describeStart(start: StateNotice["start"], { name, database }: StateNotice["states"][number]): Text {
+  const place = formatDatabase(database);
+  if (start === "continued")
+    return { en: `The state "${name}" goes on in ${place.en}.`, zh: `状态 "${name}" 接着使用：${place.zh}。` };
+  return { en: `The state "${name}" is restored into ${place.en}.`, zh: `状态 "${name}" 已恢复到 ${place.zh}。` };
 }
 
 function describeMissingState(

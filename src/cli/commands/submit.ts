@@ -1,6 +1,7 @@
 /** `storm-lab submit FILE [args]` submits a topology file, or a program that submits a topology itself, to a cluster. */
 
 import { defineCommand } from "../define-command.ts";
+import { acceptStateLossOption } from "./cluster/provision-context.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { commaList } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
@@ -38,7 +39,8 @@ export const submitCommand = defineCommand({
   description: {
     en:
       "Loads the file as storm-lab local does, packs it with every file that it imports, uploads it to nimbus, and says what runs where. " +
-      "Arguments after the file, such as --input FILE, go to the topology, except submit's own options in their long form. " +
+      "Arguments after the file, such as --input FILE, go to the topology, except submit's own options in their long form, " +
+      "and -c with one of Storm's keys. " +
       "After --, all arguments go to the topology.\n" +
       "Nimbus may be Apache Storm's: then storm-lab goes along to run the components there, and what Apache Storm cannot run " +
       "is refused (storm-lab docs engines).\n" +
@@ -46,7 +48,7 @@ export const submitCommand = defineCommand({
       "This needs Java 17. A Java source file or a folder is compiled first (storm-lab docs java-sources).",
     zh:
       "像 storm-lab local 一样加载文件，连同它 import 的所有文件一起打包，上传到 nimbus，然后显示各组件运行在哪里。" +
-      "写在文件后面的参数（例如 --input FILE）都交给 topology，只有 submit 自己的长选项除外；-- 后面的全部交给它。\n" +
+      "写在文件后面的参数（例如 --input FILE）都交给 topology，只有 submit 自己的长选项和带 Storm 配置项的 -c 除外；-- 后面的全部交给它。\n" +
       "nimbus 也可以是 Apache Storm 的：storm-lab 会一起发送过去，在那里运行组件；Apache Storm 无法运行的内容会被拒绝（storm-lab docs engines）。\n" +
       "jar 的用法与 `storm jar` 相同：后面写上类名。这个类的 main 带着后面的参数在本机运行，由它提交。这需要 Java 17。" +
       "Java 源文件或文件夹会先被编译（storm-lab docs java-sources）。",
@@ -66,8 +68,8 @@ export const submitCommand = defineCommand({
     {
       flags: "--replace",
       summary: {
-        en: "kill a running topology of the same name, without a wait for its pending tuples",
-        zh: "终止正在运行的同名 topology，不等待它在途的 tuple",
+        en: "kill a running topology of the same name, and go on with its states",
+        zh: "终止正在运行的同名 topology，并接着使用它的状态",
       },
     },
     {
@@ -88,6 +90,7 @@ export const submitCommand = defineCommand({
         zh: "从 savepoint 里的状态和位置开始，取代 topology 现有的状态和位置",
       },
     },
+    acceptStateLossOption,
     { flags: "--no-wait", summary: { en: "return as soon as nimbus has taken it", zh: "nimbus 收下后立即返回" } },
     {
       flags: "--dry-run",

@@ -3,10 +3,11 @@
 import { getErrorMessage, isRecord, readJson, verbatim, writeJson } from "../../platform/base/index.ts";
 import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
+import { acceptStateLossOption } from "./cluster/provision-context.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { badOptionError, integer } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
-import { printResult } from "./texts.ts";
+import { printResult, warn } from "./texts.ts";
 
 export const rebalanceCommand = defineCommand({
   name: "rebalance",
@@ -51,12 +52,19 @@ export const rebalanceCommand = defineCommand({
       type: { parse: parseJsonObject },
       summary: { en: "keys of the topology's conf", zh: "topology 的配置项" },
     },
+    acceptStateLossOption,
   ],
   run: async (context, input): Promise<void> => {
     const name = input.args.name;
     await checkNames([name]);
     const options = await parseRebalanceOptions(input);
-    await withNimbus(context, input, "rebalance", (calls) => calls.rebalance({ name, options }));
+    await withNimbus(context, input, "rebalance", async (calls) => {
+      const { checkRebalance, describeStateLoss } = await import("../../storm/submit/index.ts");
+      const conf = parseJsonObject(options.topology_conf_overrides ?? "{}", "--topology-conf");
+      const losses = await checkRebalance(calls, name, conf, input.options.acceptStateLoss);
+      await calls.rebalance({ name, options });
+      for (const loss of losses) warn(context, describeStateLoss(loss));
+    });
     printResult(context, { rebalance: name }, `Topology ${name} is rebalancing\n`);
   },
 });

@@ -77,9 +77,9 @@ export class FileSpout extends BaseRichSpout {
     return declarer.declare(["line", "file"]);
   }
 
-  /** Returns the conf key by which `submit` knows that the spout continues where it stopped. */
+  /** Returns the conf keys by which `submit` knows the spout's files, and that it continues where it stopped. */
   getComponentConfiguration(): Conf {
-    return { [stateKeys.kind]: "position" };
+    return { [stateKeys.kind]: "position", [stateKeys.files]: [this.pattern] };
   }
 
   /** Loads the saved offsets, and begins to follow this task's share of the files. */

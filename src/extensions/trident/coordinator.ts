@@ -22,6 +22,7 @@ import { assert, exitCodes, StormLabError } from "../../platform/base/index.ts";
 import {
   BaseRichSpout,
   type Conf,
+  listStreamPositionPaths,
   type OutputFieldsDeclarer,
   resolveStatePath,
   type SpoutOutputCollector,
@@ -109,7 +110,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     this.pendingMax = (conf["topology.max.spout.pending"] as number | null) ?? 1;
     this.everyMs = conf["topology.trident.batch.emit.interval.millis"] as number;
     this.by = Buffer.from(this.context.runtime.random.bytes(8)).toString("hex");
-    this.path = resolveStatePath(context, this.ownPath);
+    this.path = resolveStatePath(context, this.positionPaths[0]);
     this.sources = await Promise.all(
       this.given.map(async ({ streamId, spout }) => ({
         streamId,
@@ -171,18 +172,17 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     return this.given.map(({ streamId }) => streamId).join("+");
   }
 
-  private get ownPath(): string {
-    return `${this.name}/coordinator`;
+  private get positionPaths(): [string, ...string[]] {
+    return listStreamPositionPaths(this.given.map(({ streamId }) => streamId));
   }
 
   /** The batches under way are committed while a savepoint waits. The sources keep their positions below the ids of their streams. */
   private joinSavepoints(): void {
-    const sourcePaths = this.given.flatMap(({ streamId }) => [`${streamId}/user`, `${streamId}/files`]);
     this.context.savepoints.add({
       keepsRunning: true,
       isAtRest: () => this.attempts.size === 0 && this.committed === null,
       countChanges: () => this.current,
-      save: async () => ({ kind: "positions", name: this.name, paths: [this.ownPath, ...sourcePaths] }),
+      save: async () => ({ kind: "positions", name: this.name, paths: this.positionPaths }),
     });
     for (const { streamId, coordinator } of this.sources) {
       if (!(coordinator instanceof FileBatches)) continue;

@@ -34,6 +34,8 @@ export interface WorkerIdentity {
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
+  /** For a component that is a process, whose plan knows only its neighbours. Default: the components of the plan. */
+  readonly components?: SystemContext["components"];
 }
 
 /** What a SystemContext knows about its task's surroundings. */
@@ -79,6 +81,7 @@ export class TaskContext implements SystemContext {
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
+  readonly components: SystemContext["components"];
   readonly savepoints: TaskAgent;
   readonly #plan: TopologyPlan;
   readonly #published = new Map<string, PublishedSource | (() => PublishedSource)>();
@@ -99,6 +102,7 @@ export class TaskContext implements SystemContext {
     this.resourcesDirectory = worker.resourcesDirectory;
     this.pidDirectory = worker.pidDirectory;
     this.transactional = worker.transactional;
+    this.components = worker.components ?? [...plan.components.values()];
     this.topologyId = worker.topologyId;
     this.topologyName = worker.topologyName;
     this.thisWorkerPort = worker.port;

@@ -6,6 +6,7 @@ import {
   getFileOffsetsPath,
   getGenerationsPath,
   getStateGeneration,
+  getStateIdentitiesPath,
   getStateKind,
   stateKeys,
 } from "../topology/index.ts";
@@ -43,7 +44,11 @@ export async function assignStateGeneration(
     const { generation, tasks: earlier } = fresh === true ? { generation: newGeneration, tasks: {} } : found;
     await state.set(path, JSON.stringify({ generation, tasks: { ...tasks, ...earlier } } satisfies GenerationRecord));
     if (fresh === true) {
-      const old = [getFileOffsetsPath(name), ...(await state.list(path)).map((child) => `${path}/${child}`)];
+      const old = [
+        getFileOffsetsPath(name),
+        getStateIdentitiesPath(name),
+        ...(await state.list(path)).map((child) => `${path}/${child}`),
+      ];
       await Promise.all(old.map((each) => state.remove(each)));
     }
     return { ...rest, [stateKeys.generation]: generation, [stateKeys.earlierTasks]: earlier };

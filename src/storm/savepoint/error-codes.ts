@@ -39,10 +39,10 @@ export const savepointErrorCodes: ErrorCodes = {
   },
   "SL-SAVEPOINT-RESTORE": {
     meaning: "A savepoint does not fit the topology, or its tasks have not loaded it.",
-    hint: "Keep the ids of the components, the names of the states and the number of a stateful bolt's tasks. Then submit again.",
+    hint: "Keep the ids of the components and the names of the states. Mend the cause that the error names, and submit again.",
     zh: {
       meaning: "savepoint 与 topology 不匹配，或者 task 没有加载它。",
-      hint: "保持组件的 id、状态的名字和有状态 bolt 的 task 数不变，然后重新提交。",
+      hint: "保持组件的 id 和状态的名字不变。排除错误里指出的原因，然后重新提交。",
     },
   },
 };

@@ -1,6 +1,8 @@
 /** Savepoints: the tasks' side, what they and the command tell each other, and the file. The command's side is in `submit`. */
 export { openSavepointFile, type SavepointFile, writeSavepointFile } from "./file.ts";
 export {
+  chooseTaskOfKey,
+  formatEntries,
   getPendingPath,
   getReportsPath,
   getRequestPath,

@@ -8,7 +8,14 @@
  * To restore, the command uploads the sections, and writes a plan with a pending node for each task. A task with such a node loads its
  * sections while it opens, and then removes the node.
  */
-import { type Conf, type SavedEntry, savepointKeys, stateKeys } from "../topology/index.ts";
+import {
+  type Conf,
+  chooseFieldsTask,
+  decodeKey,
+  type SavedEntry,
+  savepointKeys,
+  stateKeys,
+} from "../topology/index.ts";
 
 /** A task goes on by itself if the request has not changed for so long. */
 export const leaseMs = 30_000;
@@ -31,6 +38,8 @@ export interface Section {
   /** Only for Trident: the name of the state or stream, and a state's last transaction. Merged streams have their names joined by `+`. */
   readonly name?: string;
   readonly txid?: number;
+  /** Only for a bolt that is restored with another number of tasks: the number of fields of its grouping. */
+  readonly groupingFields?: number;
   readonly entries: number;
   readonly bytes: number;
 }
@@ -115,6 +124,17 @@ export async function* parseEntries(chunks: AsyncIterable<Uint8Array>): AsyncGen
       return [line.slice(0, tab), line.slice(tab + 1)];
     });
   }
+}
+
+/**
+ * Returns the index of the task to which a grouping by so many fields sends a saved key of a bolt. The key of one field is its value, and
+ * that of several is the list of their values. Null: the key is no such list.
+ */
+export function chooseTaskOfKey(savedKey: string, groupingFields: number, tasks: number): number | null {
+  const key = decodeKey(savedKey);
+  const values = groupingFields === 1 ? [key] : key;
+  if (!Array.isArray(values) || values.length !== groupingFields) return null;
+  return chooseFieldsTask(values, [...values.keys()], tasks);
 }
 
 const blobPrefix = "storm-lab-savepoint-";

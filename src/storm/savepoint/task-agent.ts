@@ -59,6 +59,10 @@ export class TaskAgent implements TaskSavepoints {
     return this.#restore?.find(kind, name) ?? null;
   }
 
+  isRestoring(kind: "bolt" | "trident", name?: string): boolean {
+    return (this.#restore?.listUnclaimed(kind, name).length ?? 0) > 0;
+  }
+
   /**
    * Calls `openComponent`, which loads what `findRestored` returns, and then begins to look for requests. `spout` stands for a spout's
    * pending tuples. Rejects like `openComponent`, and with SL-SAVEPOINT-RESTORE.

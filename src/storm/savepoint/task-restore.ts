@@ -2,6 +2,7 @@
 import { exitCodes, findMax, StormLabError } from "../../platform/base/index.ts";
 import { type RestoredContent, type SavedEntries, type SystemContext, savepointKeys } from "../topology/index.ts";
 import {
+  chooseTaskOfKey,
   getPendingPath,
   getRestorePath,
   getUnfinishedPath,
@@ -42,9 +43,13 @@ export class TaskRestore {
     this.#unclaimed = new Set(plan.sections.filter(({ component }) => component === context.thisComponentId));
   }
 
+  listUnclaimed(kind: StoredSection["kind"], name: string | undefined): StoredSection[] {
+    return [...this.#unclaimed].filter((section) => section.kind === kind && section.name === name);
+  }
+
   find(kind: StoredSection["kind"], name: string | undefined): RestoredContent | null {
     const { thisComponentId, thisTaskIndex } = this.#context;
-    const all = [...this.#unclaimed].filter((section) => section.kind === kind && section.name === name);
+    const all = this.listUnclaimed(kind, name);
     if (all.length === 0) return null;
     for (const section of all) this.#unclaimed.delete(section);
     const tasks = this.#context.getComponentTasks(thisComponentId).length;
@@ -55,7 +60,7 @@ export class TaskRestore {
       all.map((section) => section.txid ?? 0),
       0,
     );
-    return { txid, isOwn, entries: this.#read(sections) };
+    return { txid, isOwn, entries: this.#read(sections, tasks) };
   }
 
   /** Call it when the task is open. The last task removes the plan and its blobs. Throws SL-SAVEPOINT-RESTORE and SL-ZK-… errors. */
@@ -72,12 +77,13 @@ export class TaskRestore {
     await transactional.remove(getRestorePath(this.#id));
   }
 
-  async *#read(sections: readonly StoredSection[]): SavedEntries {
+  async *#read(sections: readonly StoredSection[], tasks: number): SavedEntries {
     const { runtime, transactional, thisComponentId, thisTaskIndex } = this.#context;
     const { downloadSection } = await import("./blobs.ts");
-    for (const { blobKey } of sections) {
+    for (const { blobKey, groupingFields } of sections) {
       for await (const entries of parseEntries(downloadSection(this.#context, blobKey))) {
-        yield entries;
+        if (groupingFields === undefined) yield entries;
+        else yield entries.filter(([key]) => chooseTaskOfKey(key, groupingFields, tasks) === thisTaskIndex);
         this.#entries += entries.length;
         if (runtime.clock.monotonicMs() - this.#reportedAtMs < progressMs) continue;
         this.#reportedAtMs = runtime.clock.monotonicMs();

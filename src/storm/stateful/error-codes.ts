@@ -2,6 +2,15 @@
 import type { ErrorCodes } from "../../platform/base/index.ts";
 
 export const statefulErrorCodes: ErrorCodes = {
+  "SL-STATE-MISMATCH": {
+    meaning:
+      "A state does not belong to the position of its sources, so the totals would be wrong. A submit that says so has changed nothing.",
+    hint: "Submit the topology as it ran before. Or restore a savepoint with --from FILE, or begin anew with --fresh.",
+    zh: {
+      meaning: "状态与数据源的位置不对应，统计结果会出错。报告这个错误的 submit 没有做任何改动。",
+      hint: "按原来的方式提交 topology。或者用 --from FILE 恢复 savepoint，或用 --fresh 从头开始。",
+    },
+  },
   "SL-JOIN": {
     meaning: "A JoinBolt is incomplete, or its join names other inputs than its groupings.",
     hint: 'Join and subscribe to each input: new JoinBolt("orders", "userId").join("users", "id", "orders").select("item, name").',

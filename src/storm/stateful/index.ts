@@ -6,6 +6,7 @@ export { type Head, listRecordKeys, readHeads, readRecords, toHeadKey } from "./
 export { Changes, ValueTable } from "./changelog/value-table.ts";
 export { ChangelogState } from "./changelog-state.ts";
 export { fencedError, fenceStore } from "./fenced-store.ts";
+export { claimState, listOwnStates } from "./identity/claim.ts";
 export { JoinBolt } from "./joins/join-bolt.ts";
 export type { KeyValueState, StateKey } from "./key-value-state.ts";
 export { toSavedEntries } from "./saved-entries.ts";

@@ -1,6 +1,6 @@
 /** Opens the state of a stateful bolt's task in the form that the conf asks for: a row for each key, or a changelog. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import type { Conf, SystemContext } from "../topology/index.ts";
+import { type Conf, type SystemContext, stateKeys } from "../topology/index.ts";
 import { readHeads } from "./changelog/stored-log.ts";
 import { ChangelogState } from "./changelog-state.ts";
 import { fenceStore } from "./fenced-store.ts";
@@ -9,7 +9,7 @@ import { findState } from "./state-provider.ts";
 import type { StateStore } from "./state-store.ts";
 import { StoredState } from "./stored-state.ts";
 
-const changelogKey = "storm-lab.state.changelog";
+const changelogKey = stateKeys.changelog;
 
 /** Makes this task the state's only writer. Throws SL-STATEFUL-FORMAT, SL-STATEFUL-CHANGELOG and the errors of `fenceStore`. */
 export async function openState(

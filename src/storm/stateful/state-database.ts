@@ -1,29 +1,24 @@
 /** Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or an old one unnoticed. */
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
-import {
-  getSqliteFilePath,
-  isSameMachine,
-  requireStateHost,
-  type SystemContext,
-  stateKeys,
-} from "../topology/index.ts";
+import { getSqliteFilePath, isSameMachine, requireStateHost, type SystemContext } from "../topology/index.ts";
+import { replaceSqliteAddress, resolveHome, toSqliteFileKey } from "./identity/state-address.ts";
 
 /**
- * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task. `fileKey` names a SQLite file in ZooKeeper; the default is its path.
+ * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task.
  * If the conf has `storm-lab.state.database`, that database takes the place of each SQLite file.
  *
  * Throws the errors of `Databases.open`. On a cluster it also throws SL-DATA-ELSEWHERE if the file is on another host, and
  * SL-STATEFUL-FILE-GONE if the file has vanished under a running topology. After a new submit, the second is only reported.
  */
-export async function openStateDatabase(context: SystemContext, given: string, fileKey?: string): Promise<Database> {
+export async function openStateDatabase(context: SystemContext, given: string): Promise<Database> {
   const { runtime, host, topologyId } = context;
-  const replacement = parseDatabaseAddress(given).kind === "sqlite" ? context.conf[stateKeys.database] : null;
-  const address = typeof replacement === "string" ? replacement : given;
+  const chosen = replaceSqliteAddress(given, context.conf);
+  const address = resolveHome(runtime, chosen);
   const parsed = parseDatabaseAddress(address);
   if (parsed.kind !== "sqlite" || host === null) return runtime.databases.open(address);
   const { transactional } = context;
-  const node = getSqliteFilePath(fileKey ?? parsed.path);
+  const node = getSqliteFilePath(toSqliteFileKey(chosen, context.topologyName) ?? parsed.path);
   await transactional.replace(`${node}/host`, null, host);
   const dataHost = (await transactional.get(`${node}/host`)) ?? host;
   const lastTopologyId = await transactional.get(`${node}/topology`);
@@ -53,8 +48,8 @@ function fileGoneError(path: string, host: string): StormLabError {
       zh: "之前有 topology 用过它；没有它，状态就从空开始",
     },
     hint: {
-      en: "put the file back; a topology that is submitted after the file was removed begins with an empty state",
-      zh: "把文件放回去；文件删除之后才提交的 topology 会从空状态开始",
+      en: "put the file back; or submit the topology with --replace --from FILE, or with --replace --fresh",
+      zh: "把文件放回去；或者用 --replace --from FILE 或 --replace --fresh 重新提交 topology",
     },
     exitCode: exitCodes.refused,
   });

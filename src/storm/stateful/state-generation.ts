@@ -8,14 +8,18 @@ const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+[#-]\d+\/(?:value\/|changelog\/
 type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" | "defersTaskIds">;
 
 /**
- * Returns the beginning of the names of the task's generation. The store knows its newest generation, too, because it outlives a cluster's
- * ZooKeeper. A worker of a replaced topology that starts late keeps to its own generation.
+ * Returns the task's generation, and the newest one of the store. The store knows that, because it outlives a cluster's ZooKeeper. A worker
+ * of a replaced topology that starts late keeps to its own generation.
  */
+export async function findGeneration(store: StateStore, task: Task): Promise<{ generation: number; newest: number }> {
+  const newest = Number((await store.get([toNewestKey(task)]))[0] ?? 0);
+  return { generation: Math.max(getStateGeneration(task.conf), newest < getSubmitTimeMs(task) ? newest : 0), newest };
+}
+
+/** Returns the beginning of the names of the task's generation. */
 export async function enterGeneration(store: StateStore, task: Task): Promise<string> {
   const root = `${task.topologyName}/`;
-  const newestKey = `${root}__generation`;
-  const newest = Number((await store.get([newestKey]))[0] ?? 0);
-  const generation = Math.max(getStateGeneration(task.conf), newest < getSubmitTimeMs(task) ? newest : 0);
+  const { generation, newest } = await findGeneration(store, task);
   if (generation > newest) {
     const isOlder = (key: string) => {
       const match = ownKey.exec(key.slice(root.length));
@@ -23,9 +27,13 @@ export async function enterGeneration(store: StateStore, task: Task): Promise<st
     };
     const older = [...(await store.scan(root)).keys()].filter(isOlder);
     const changes = new Map<string, string | undefined>(older.map((key) => [key, undefined]));
-    await store.write(changes.set(newestKey, String(generation)));
+    await store.write(changes.set(toNewestKey(task), String(generation)));
   }
   return generation === 0 ? root : `${root}__${generation}/`;
+}
+
+function toNewestKey({ topologyName }: Task): string {
+  return `${topologyName}/__generation`;
 }
 
 /** On a cluster, a topology's id ends with the second of its submit. Nothing replaces a local run while it starts. */

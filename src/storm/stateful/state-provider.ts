@@ -1,23 +1,9 @@
-/** The topology's conf says where its states are kept. Source of the keys: StateFactory and RedisKeyValueStateProvider of Storm 2.8. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+/** Opens the store of a stateful bolt's task, and finds the task's state in it. */
 import type { Conf, SystemContext } from "../topology/index.ts";
+import { getStateAddress, homeVariable } from "./identity/state-address.ts";
 import { openStateDatabase } from "./state-database.ts";
 import { enterGeneration } from "./state-generation.ts";
 import { MemoryStore, type StateStore } from "./state-store.ts";
-
-const providerKey = "topology.state.provider";
-const configKey = "topology.state.provider.config";
-
-type Provider = "memory" | "sqlite" | "redis";
-
-/** Storm's class names, and shorter ones. */
-const providers: Readonly<Record<string, Provider>> = {
-  memory: "memory",
-  sqlite: "sqlite",
-  redis: "redis",
-  "org.apache.storm.state.InMemoryKeyValueStateProvider": "memory",
-  "org.apache.storm.redis.state.RedisKeyValueStateProvider": "redis",
-};
 
 /**
  * Returns the name of this task's state in the store. It holds the topology's name, its generation and the task's index, so a topology that
@@ -38,96 +24,9 @@ export async function findState(store: StateStore, context: SystemContext): Prom
 
 /** Throws SL-STATEFUL-PROVIDER and SL-DATABASE-… errors. */
 export async function openStateStore(conf: Conf, context: SystemContext): Promise<StateStore> {
-  const { runtime, topologyName } = context;
-  const { HOME: home = runtime.fs.temporaryDirectory, STORM_LAB_HOME: ownFolder } = runtime.processes.environment;
-  const address = getStateAddress(conf, ownFolder || `${home}/.storm-lab`, topologyName);
+  const address = getStateAddress(conf, homeVariable, context.topologyName);
   if (address === null) return new MemoryStore();
-  // The users of two hosts may have different home folders.
-  const database = await openStateDatabase(context, address, conf[configKey] ? undefined : `~/${topologyName}`);
+  const database = await openStateDatabase(context, address);
   context.addFailureCleanup(() => database.close());
   return database;
-}
-
-/** Returns null for states in memory. `home`: storm-lab's folder. */
-export function getStateAddress(conf: Conf, home: string, topologyName: string): string | null {
-  const named = String(conf[providerKey]);
-  const provider = Object.hasOwn(providers, named) ? providers[named] : undefined;
-  const config = String(conf[configKey] ?? "");
-  switch (provider) {
-    case "memory":
-      return null;
-    case "sqlite":
-      return config === "" ? `sqlite:${home}/state/${topologyName}.db` : config;
-    case "redis":
-      return config.trimStart().startsWith("{") ? parseJedisAddress(config) : config || "redis://127.0.0.1:6379/0";
-    default:
-      throw unknownProviderError(named);
-  }
-}
-
-/** Reads the address from the JSON text that Storm's own provider uses. */
-function parseJedisAddress(config: string): string {
-  const keys = parseConfig(config) as Readonly<Record<string, Readonly<Record<string, unknown>> | null | undefined>>;
-  const other = ["jedisClusterConfig", "jedisSentinelConfig"].find((key) => keys[key] != null);
-  if (other !== undefined) throw oneServerOnlyError(other);
-  const jedisPoolConfig = keys.jedisPoolConfig ?? {};
-  const { host = "127.0.0.1", port = 6379, database = 0, password } = jedisPoolConfig;
-  const secret = typeof password === "string" ? `:${encodeURIComponent(password)}@` : "";
-  return `redis://${secret}${String(host)}:${String(port)}/${String(database)}`;
-}
-
-function parseConfig(config: string): unknown {
-  try {
-    return JSON.parse(config);
-  } catch {
-    // The text may hold a password, and the parser's own error quotes it.
-    throw new StormLabError({
-      code: "SL-STATEFUL-PROVIDER",
-      what: { en: `${configKey} is not valid JSON`, zh: `${configKey} 不是合法的 JSON` },
-      why: {
-        en: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
-        zh: "它以 { 开头，所以被当作 Storm 的 Redis provider 的 JSON 来读取",
-      },
-      hint: {
-        en: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
-        zh: "改正这段 JSON，或改写成地址，比如 redis://localhost:6379/0",
-      },
-      exitCode: exitCodes.usage,
-    });
-  }
-}
-
-function oneServerOnlyError(key: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-PROVIDER",
-    what: {
-      en: `${configKey} has ${key}, which storm-lab does not support`,
-      zh: `${configKey} 里有 ${key}，storm-lab 不支持它`,
-    },
-    why: {
-      en: "storm-lab keeps states on one Redis server, where one transaction can change all keys of a task",
-      zh: "storm-lab 把状态保存在一台 Redis 服务器上，这样一个事务就能修改一个 task 的所有 key",
-    },
-    hint: {
-      en: "name one server with jedisPoolConfig, or write an address such as redis://localhost:6379/0",
-      zh: "用 jedisPoolConfig 指定一台服务器，或写一个地址，比如 redis://localhost:6379/0",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
-
-function unknownProviderError(named: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-PROVIDER",
-    what: {
-      en: `${providerKey} is ${named}, but storm-lab does not know this provider`,
-      zh: `${providerKey} 是 ${named}，但 storm-lab 不认识这个 provider`,
-    },
-    why: {
-      en: "storm-lab can keep states in memory, in SQLite or in Redis",
-      zh: "storm-lab 可以把状态保存在内存、SQLite 或 Redis 里",
-    },
-    hint: { en: `set ${providerKey} to memory, sqlite or redis`, zh: `把 ${providerKey} 设为 memory、sqlite 或 redis` },
-    exitCode: exitCodes.usage,
-  });
 }

@@ -22,9 +22,11 @@ import { createAnchoringCollector } from "./anchoring-collector.ts";
 import { checkpointFrame } from "./checkpoint-frame.ts";
 import { CheckpointMarkers, declareCheckpoints, isMarker } from "./checkpoint-markers.ts";
 import { type CheckpointAction, firstStep } from "./checkpoint-steps.ts";
+import { claimState, listOwnStates } from "./identity/claim.ts";
 import type { CheckpointedState, StateKey } from "./key-value-state.ts";
 import { openState } from "./open-state.ts";
 import { toSavedEntries } from "./saved-entries.ts";
+import { findGeneration } from "./state-generation.ts";
 import { openStateStore } from "./state-provider.ts";
 import type { StateStore } from "./state-store.ts";
 import type { IStatefulBolt } from "./stateful-bolt.ts";
@@ -70,6 +72,9 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     this.collector = collector;
     this.markers = new CheckpointMarkers(context, collector, (action, txid) => this.take(action, txid));
     this.store = await openStateStore(conf, system);
+    const { generation } = await findGeneration(this.store, system);
+    for (const own of listOwnStates(system))
+      await claimState(system, own, own.database === null ? null : this.store, generation);
     this.state = await openState(this.store, conf, system);
     system.registerState({ name: null, countKeys: () => this.state.size });
     this.savepoints = system.savepoints;

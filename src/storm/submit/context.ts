@@ -4,19 +4,28 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
-import type { Conf, TopologyDescription, TransactionalState } from "../topology/index.ts";
+import type { Conf, DataProbe, TopologyDescription } from "../topology/index.ts";
 import type { ForeignAddon } from "../user-code/index.ts";
+import type { SavepointContext } from "./savepoint/context.ts";
 import type { StateNotice } from "./state-notice.ts";
 import type { TupleFlow } from "./tuple-flow.ts";
 
 export interface SubmitContext<Event = SubmitEvent> {
   readonly runtime: Runtime;
   readonly client: NimbusClient;
-  /** With it, a submit says when the state of the last run is missing. Default: it does not look. */
-  readonly transactional?: TransactionalState;
+  /** With it, a submit compares each state with its position first. Default: only the tasks do that. */
+  readonly states?: StateAccess;
   /** Ends the waits for a free name and for slots. */
   readonly signal: AbortSignal;
   readonly onEvent: (event: Event) => void;
+}
+
+/** How a submit reaches the states of a cluster. */
+export interface StateAccess {
+  readonly savepoints: SavepointContext;
+  readonly probe: DataProbe;
+  /** A savepoint lies here while it carries a state in memory into a new topology. */
+  readonly savepointFolder: string;
 }
 
 export interface SubmittedTopology {
@@ -56,11 +65,22 @@ export type SubmitEvent =
   | { readonly type: "programUploaded"; readonly key: string }
   /** There is no executable to upload, so the nodes need a storm-lab of their own. */
   | { readonly type: "programUnavailable" }
-  /** Components of the submitted topology go on where an earlier one stopped. */
-  | { readonly type: "state"; readonly name: string; readonly notice: StateNotice }
-  /** The savepoint has nothing for these components, though they keep something. */
-  | { readonly type: "notInSavepoint"; readonly components: readonly string[] }
+  | StateEvent
   | { readonly type: "dryRun"; readonly topology: DryRun }
   | { readonly type: "waitingForTuples"; readonly name: string }
   | { readonly type: "tupleFlow"; readonly name: string; readonly flow: TupleFlow }
   | { readonly type: "submitted"; readonly topology: SubmittedTopology };
+
+export type StateEvent =
+  /** The topology names no place for a state, so it gets these keys from its last run. */
+  | { readonly type: "confInherited"; readonly name: string; readonly conf: Conf }
+  /** ZooKeeper did not answer, so only the tasks compare the states with their positions. */
+  | { readonly type: "statesUnchecked"; readonly name: string }
+  /** The running topology has a state in memory, which goes through this file. */
+  | { readonly type: "carryingOver"; readonly name: string; readonly path: string }
+  /** The savepoint has nothing for these components, though they keep something. */
+  | { readonly type: "notInSavepoint"; readonly components: readonly string[] }
+  /** These bolts had one task, and their keys are now divided by their groupings. */
+  | { readonly type: "stateDivided"; readonly components: readonly string[] }
+  /** How the states and sources of the submitted topology have begun. */
+  | { readonly type: "state"; readonly name: string; readonly notice: StateNotice };

@@ -1,16 +1,12 @@
 /** Finds the SQLite files of a topology's last run with which a submit cannot go on (docs/decisions/097). */
-import { isLoopback, type Runtime, withTimeout } from "../../runtime/index.ts";
-import type { NimbusClient } from "../client/index.ts";
+import { isLoopback } from "../../runtime/index.ts";
 import type { TopologyDescription } from "../topology/index.ts";
 import {
   type Conf,
   getStateKind,
-  isFileOfTopology,
   isHostAway,
-  listAllSqliteFiles,
   type SqliteFileRecord,
   stateKeys,
-  type TransactionalState,
   topologyHostKey,
 } from "../topology/states.ts";
 
@@ -27,33 +23,7 @@ export interface MissingState {
   readonly supervisorHosts: readonly string[];
 }
 
-/** A client may reach nimbus, but not ZooKeeper. */
-export const zooKeeperTimeoutMs = 2000;
-
-/** Call it before the submit, since new tasks change the records. It finds nothing on one machine, or if ZooKeeper does not answer. */
-export async function fetchEarlierFiles(
-  {
-    runtime,
-    client,
-    transactional: state,
-  }: { runtime: Runtime; client: NimbusClient; transactional?: TransactionalState },
-  name: string,
-  { components }: TopologyDescription,
-): Promise<EarlierFiles> {
-  const none = { files: [], supervisorHosts: [] };
-  const hasState = components.some(
-    ({ conf }) => conf[stateKeys.kind] === "keyed" || conf[stateKeys.kind] === "database",
-  );
-  if (state === undefined || !hasState) return none;
-  const supervisorHosts = (await client.calls.getClusterInfo()).supervisors.map(({ host }) => host);
-  if (supervisorHosts.length > 0 && supervisorHosts.every(isLoopback)) return none;
-  const all = await withTimeout(runtime.timers, zooKeeperTimeoutMs, listAllSqliteFiles(state), () => []).catch(
-    () => [],
-  );
-  return { files: all.filter((file) => isFileOfTopology(file, name)), supervisorHosts };
-}
-
-/** `conf`: the new topology's, as nimbus has it. A fresh submit needs no state, but it still waits for the host of its file. Pure. */
+/** `conf`: the new topology's. A fresh submit needs no state, but it still waits for the host of its file. Pure. */
 export function findMissingStates(
   { files, supervisorHosts }: EarlierFiles,
   { components }: Pick<TopologyDescription, "components">,

@@ -13,6 +13,7 @@ import {
 import {
   checkForApacheStorm,
   checkModuleFile,
+  confFromJson,
   confToJson,
   defineTopology,
   findForeignAddons,
@@ -27,17 +28,11 @@ import {
 import { waitForAssignment } from "./assignment.ts";
 import type { SubmitContext, SubmittedTopology } from "./context.ts";
 import { requireFreeName } from "./free-name.ts";
-import { fetchEarlierFiles } from "./missing-state.ts";
 import { canReplace, killForReplacement, type ReplaceFilter } from "./replace.ts";
-import type { SavepointContext } from "./savepoint/context.ts";
-import type { RestoredTopology } from "./savepoint/fit.ts";
-import { Restore } from "./savepoint/restore.ts";
-import {
-  forgetUnfinishedRestore,
-  hasUnfinishedRestore,
-  unfinishedRestoreError,
-} from "./savepoint/unfinished-restore.ts";
+import { listUnsavedComponents, type RestoredTopology } from "./savepoint/fit.ts";
+import { fitSavepoint } from "./savepoint/fit-savepoint.ts";
 import { createFreshConf, reportState } from "./state-notice.ts";
+import { type Send, submitWithStates } from "./states/submit-states.ts";
 import { waitForTuples } from "./tuple-flow.ts";
 
 export interface SubmitFileOptions extends SubmissionArguments {
@@ -51,8 +46,10 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly replace?: ReplaceFilter | undefined;
   /** True: spouts and stateful bolts start anew, and what they kept under this name is removed. Default: false. */
   readonly fresh?: boolean;
-  /** The topology begins with the states and positions of this savepoint. It is active afterwards. Default: none. */
-  readonly from?: { readonly file: SavepointFile; readonly context: SavepointContext } | undefined;
+  /** The topology begins with the states and positions of this savepoint. It needs the context's `states`. Default: none. */
+  readonly from?: SavepointFile | undefined;
+  /** True: a state may begin empty, or be given up. Default: such a submit is refused with SL-STATE-LOSS. */
+  readonly acceptStateLoss?: boolean;
   /** False: does not wait until the topology has slots, and on Apache Storm until its tuples flow. Default: true. */
   readonly wait?: boolean;
   /** True: checks each topology and reports it, without a call to nimbus. Default: false. */
@@ -70,6 +67,8 @@ interface Submission {
   readonly conf: ConfLike | null;
   readonly topology: StormTopology;
 }
+
+const confTitle = { en: "the topology's conf", zh: "topology 的配置" };
 
 /**
  * Submits every topology that the file makes. Each is also reported as an event at once, since the user's program may go on for long.
@@ -126,13 +125,13 @@ async function submitTopology(
   // The caller overrides the user's conf, as Storm's command line does.
   const conf = { ...toConf(submission.conf), ...pickTopologyKeys(options.conf ?? {}) };
   validateTopologyName(name);
-  validateConf(conf, { en: "the topology's conf", zh: "topology 的配置" });
+  validateConf(conf, confTitle);
   const thrift = topologyToThrift(description, entry);
-  validateJsonConf(conf, { en: "the topology's conf", zh: "topology 的配置" });
+  validateJsonConf(conf, confTitle);
   for (const text of description.warnings) onEvent({ type: "warning", text });
   for (const packageName of incomplete) onEvent({ type: "packageIncomplete", packageName });
-  const restore = createRestore(context, options, { name, description, conf });
   if (options.dryRun === true) {
+    if (options.from !== undefined) await checkSavepoint(context, options.from, { name, description, conf });
     onEvent({ type: "dryRun", topology: { name, conf, description, codeBytes } });
     return { name, codeBytes, info: null, topology };
   }
@@ -142,57 +141,64 @@ async function submitTopology(
   if (foreign.length > 0) onEvent({ type: "foreignAddons", addons: foreign });
   const replaces = await canReplace(client, name, options.replace);
   if (!replaces) await requireFreeName(context, name);
-  const { executable } = options;
-  const isFresh = options.fresh === true || restore !== null;
-  const isUnfinished = restore === null && (await hasUnfinishedRestore(context, name, description));
-  if (isUnfinished && !isFresh) throw unfinishedRestoreError(name);
-  const sentConf = isFresh ? { ...conf, ...createFreshConf(context, isApache), ...restore?.conf } : conf;
-  const sent = isApache
-    ? await (await import("./apache.ts")).prepareForApacheStorm(context, {
-        description,
-        packed,
-        conf: sentConf,
-        executable,
-      })
-    : { topology: thrift, jsonConf: confToJson(sentConf, { en: "the topology's conf", zh: "topology 的配置" }) };
-  const location = await uploadFile(client, archive, (sentBytes, totalBytes) =>
-    onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
-  );
-  const submit = async (): Promise<void> => {
-    if (replaces) await killForReplacement(context, name);
-    const initial_status = options.inactive === true || restore !== null ? "INACTIVE" : "ACTIVE";
-    await client.calls.submitTopologyWithOpts({
-      name,
-      uploadedJarLocation: location,
-      ...sent,
-      options: { initial_status },
-    });
+  const isFresh = options.fresh === true;
+  const isInactive = options.inactive === true;
+  const upload = async (ownConf: Conf): Promise<Send> => {
+    const { executable } = options;
+    const sent = isApache
+      ? await (await import("./apache.ts")).prepareForApacheStorm(context, {
+          description,
+          packed,
+          conf: ownConf,
+          executable,
+        })
+      : { topology: thrift, jsonConf: confToJson(ownConf, confTitle) };
+    const uploadedJarLocation = await uploadFile(client, archive, (sentBytes, totalBytes) =>
+      onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
+    );
+    return async (restore) => {
+      if (replaces) await killForReplacement(context, name);
+      const added = isFresh || restore !== null ? { ...createFreshConf(context, isApache), ...restore?.conf } : {};
+      const jsonConf = confToJson({ ...confFromJson(sent.jsonConf, confTitle), ...added }, confTitle);
+      const initial_status = isInactive || restore !== null ? "INACTIVE" : "ACTIVE";
+      await client.calls.submitTopologyWithOpts({
+        name,
+        uploadedJarLocation,
+        ...sent,
+        jsonConf,
+        options: { initial_status },
+      });
+    };
   };
-  const earlier = restore === null ? await fetchEarlierFiles(context, name, description) : null;
-  await (restore === null ? submit() : restore.run(submit));
-  if (isUnfinished) await forgetUnfinishedRestore(context, name);
+  const { from, acceptStateLoss: acceptsLoss = false } = options;
+  const outcome = await submitWithStates(context, {
+    topology: { name, description, conf },
+    isApache,
+    isFresh,
+    isInactive,
+    acceptsLoss,
+    from,
+    upload,
+  });
   const info = options.wait === false ? null : await waitForAssignment(context, name);
   onEvent({ type: "submitted", topology: { name, codeBytes, info } });
-  if (earlier !== null) await reportState(context, name, description, { isFresh, earlier });
+  await reportState(context, name, description, { ...outcome, isFresh });
   const hasSlots = info !== null && info.executors.length > 0;
-  if (isApache && hasSlots && options.inactive !== true) {
+  if (isApache && hasSlots && !isInactive) {
     onEvent({ type: "waitingForTuples", name });
     onEvent({ type: "tupleFlow", name, flow: await waitForTuples(context, name) });
   }
   return { name, codeBytes, info, topology };
 }
 
-/** Null: the submit has no savepoint. Throws SL-SAVEPOINT-RESTORE if the savepoint does not fit. */
-function createRestore(
+/** A dry run needs no cluster for this. Throws SL-SAVEPOINT-RESTORE if the savepoint does not fit. */
+async function checkSavepoint(
   { onEvent }: SubmitContext,
-  { from }: SubmitFileOptions,
+  file: SavepointFile,
   topology: RestoredTopology,
-): Restore | null {
-  if (from === undefined) return null;
-  const restore = new Restore(from.context, from.file, topology);
-  const components = restore.unsavedComponents;
+): Promise<void> {
+  const components = listUnsavedComponents(await fitSavepoint(file, topology), topology);
   if (components.length > 0) onEvent({ type: "notInSavepoint", components });
-  return restore;
 }
 
 /** Leaves out Storm's keys that do not belong to a topology, since they only say where the cluster is. */

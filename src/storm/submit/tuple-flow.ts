@@ -5,6 +5,7 @@ import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wi
 import { pause } from "../../runtime/index.ts";
 import { isSystemId } from "../topology/index.ts";
 import type { SubmitContext } from "./context.ts";
+import { reportedPrefix } from "./task-errors.ts";
 
 /** `idle`: all executors run without an error, but no bolt has reported a tuple. `unknown`: the time ran out before they had reported. */
 export type TupleFlow = "flowing" | "idle" | "unknown";
@@ -16,8 +17,6 @@ const pollMs = 500;
 const idleSecs = 20;
 /** Tuples may reach one bolt while another one still starts. So errors count for this long after the first tuple. */
 const confirmMs = 2000;
-/** Storm's ShellBolt and ShellSpout put this before what a process reports. The process may go on. */
-const reportedPrefix = "java.lang.Exception: Shell Process Exception: ";
 
 /** Throws SL-TOPOLOGY-START with the first error if a process of the topology has ended. */
 export async function waitForTuples(

@@ -40,6 +40,7 @@ export {
   requireStateHost,
   topologyHostKey,
 } from "./data-host.ts";
+export type { DataProbe, ProbedDatabase, ProbeRequest, ProbeResponse } from "./data-probe.ts";
 export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";
 export type { TopologyFrame } from "./frames.ts";
 export type { CustomStreamGrouping, GroupingSpec, LoadMapping, StreamId } from "./groupings.ts";
@@ -69,6 +70,7 @@ export {
   getFileOffsetsPath,
   getGenerationsPath,
   getStateGeneration,
+  getStateIdentitiesPath,
   getStateKind,
   resolveStatePath,
   stateKeys,
@@ -106,6 +108,14 @@ export {
 } from "./topology.ts";
 export { isSystemId, parseTopologyName } from "./topology-id.ts";
 export { MemoryTransactionalState, type TransactionalState } from "./transactional-state.ts";
+export {
+  hidePassword,
+  hideStatePasswords,
+  listStreamPositionPaths,
+  listTridentStates,
+  type StateForm,
+  type TridentStateSpec,
+} from "./trident-states.ts";
 export type { Shape, Tuple } from "./tuple.ts";
 export type { TupleStep } from "./tuple-step.ts";
 export { parallelismMax, validateTopologyName } from "./validate.ts";

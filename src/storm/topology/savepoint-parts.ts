@@ -21,7 +21,7 @@ export type SavedEntries = AsyncIterable<readonly SavedEntry[]>;
 
 /** What a task puts into a savepoint. */
 export type SavedContent =
-  /** A stateful bolt's state. It goes back to the task with the same index. */
+  /** A stateful bolt's state. With the same number of tasks, it goes back to the task with the same index. */
   | { readonly kind: "bolt"; readonly entries: SavedEntries }
   /** Keys of a Trident state, after the transaction `txid`. */
   | { readonly kind: "trident"; readonly name: string; readonly txid: number; readonly entries: SavedEntries }
@@ -66,4 +66,6 @@ export interface TaskSavepoints {
    * `--from`, the task has loaded it before, or the savepoint has nothing of this kind. `name`: that of a Trident state or stream.
    */
   findRestored(kind: "bolt" | "trident" | "kafka" | "files", name?: string): RestoredContent | null;
+  /** True: `findRestored` would return something. */
+  isRestoring(kind: "bolt" | "trident", name?: string): boolean;
 }

@@ -16,6 +16,12 @@ export const stateKeys = {
   generation: "storm-lab.state.generation",
   /** In a topology's conf: the address of a database that takes the place of each SQLite file of its states. */
   database: "storm-lab.state.database",
+  /** In a topology's conf: true if its stateful bolts write changelogs. */
+  changelog: "storm-lab.state.changelog",
+  /** In a component's conf: its `TridentStateSpec`s. */
+  tridentStates: "storm-lab.state.trident",
+  /** In a component's conf: the patterns of the files that it reads. */
+  files: "storm-lab.state.files",
   /** Set by nimbus: the components that have run in this generation before, with the number of tasks that each began with. */
   earlierTasks: "storm-lab.state.earlier.tasks",
 } as const;
@@ -51,6 +57,11 @@ export function getGenerationsPath(topologyName: string): string {
 /** Returns the node below which the file spouts of a topology keep their offsets. */
 export function getFileOffsetsPath(topologyName: string): string {
   return `files/${topologyName}`;
+}
+
+/** Returns the node whose children are the identities of the states of a topology's bolts. */
+export function getStateIdentitiesPath(topologyName: string): string {
+  return `__states/${topologyName}`;
 }
 
 /** Returns where the task's generation keeps `path` in the `TransactionalState`. */

@@ -4,6 +4,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import type { TopologyContext } from "./context.ts";
 import type { TaskSavepoints } from "./savepoint-parts.ts";
 import type { PublishedEntries, RegisteredState } from "./state-reports.ts";
+import type { ComponentSpec } from "./topology.ts";
 import type { TransactionalState } from "./transactional-state.ts";
 
 export interface SystemContext extends TopologyContext {
@@ -31,6 +32,8 @@ export interface SystemContext extends TopologyContext {
   publishEntries<Handle>(name: string, entries: PublishedEntries<Handle>): void;
   /** Adds a state to those that a warning about memory may name. */
   registerState(state: RegisteredState): void;
+  /** All components of the topology. The conf of each has at least the keys that the component has set itself. */
+  readonly components: readonly Pick<ComponentSpec, "id" | "conf" | "inputs">[];
   readonly transactional: TransactionalState;
   readonly savepoints: TaskSavepoints;
   /** Set by a component that holds tuples while it waits for more. */

@@ -20,7 +20,7 @@ export interface ComponentWorker extends AsyncDisposable {
   /** The handshake, whose conf has the generation of the state. */
   readonly handshake: Handshake;
   /** What could not be found out is absent. */
-  readonly identity: Partial<Pick<WorkerIdentity, "host" | "port" | "tasks" | "transactional">>;
+  readonly identity: Partial<Pick<WorkerIdentity, "host" | "port" | "tasks" | "transactional" | "components">>;
 }
 
 /** `hostName`: the machine's name. Throws the errors of ZooKeeper if the topology has a state. */
@@ -34,7 +34,7 @@ export async function openComponentWorker(
   const slot = await readSlot(runtime, pidDir);
   // Storm's worker passes on its node's storm.yaml, below the topology's conf. A local run has no ZooKeeper that outlives it.
   if (conf["storm.cluster.mode"] !== "distributed" || conf["storm.local.dir"] === undefined)
-    return { handshake, identity: slot, [Symbol.asyncDispose]: async () => {} };
+    return { handshake, identity: { ...slot, components }, [Symbol.asyncDispose]: async () => {} };
   const transactional = new TransactionalZnodes(runtime, getTransactionalSettings(new StormConf(addLogin(conf))));
   const host = String(conf["storm.local.hostname"] ?? hostName);
   const hasState = components.some((each) => getStateKind({ ...conf, ...each.conf }) !== null);
@@ -50,7 +50,7 @@ export async function openComponentWorker(
         ...handshake,
         conf: { ...conf, [stateKeys.generation]: generation, [savepointKeys.isEnabled]: isSavable },
       },
-      identity: { ...slot, host, transactional },
+      identity: { ...slot, host, transactional, components },
       [Symbol.asyncDispose]: () => transactional.close(),
     };
   } catch (error) {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
+import { exitCodes } from "../../../src/platform/base/index.ts";
 import { assertNoBlobsLeft, CountedText, name, savedCounts } from "../../e2e/savepoints.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
 import { findFreePort, timeouts } from "../../kit/index.ts";
@@ -31,15 +32,23 @@ test("states in SQLite and in memory move to Apache Storm and back", {
     engine.run(["migrate", ...args, "--zookeeper", "storm-lab"], { withinMs: timeouts.job });
   await text.addRound();
   const submit = ["submit", "-c", "topology.workers=1"];
-  await engine.run([...submit, savedCounts, text.path, "bolt", `sqlite:${engine.getPath("state.db")}`, "1"]);
+  const first = [...submit, savedCounts, text.path, "bolt", `sqlite:${engine.getPath("state.db")}`, "1"];
+  await engine.run(first);
   await engine.run([...submit, "--name", "in-memory", savedCounts, text.path, "memory", "-", "1"]);
   await assertNextRound();
 
+  const nowhere = `redis://127.0.0.1:${await findFreePort()}/0`;
+  assert.match(
+    await lab.run(["migrate", "apache-storm", "--yes", "--state", nowhere], exitCodes.refused),
+    /SL-DATABASE-AWAY.*nothing was changed/s,
+  );
   const planned = await migrate("apache-storm", "--state", address, "--dry-run");
   assert.match(planned, /move the state of saved-counts from \S+state\.db on \S+ to redis:/);
   await migrate("apache-storm", "--state", address, "--yes");
   await assertNextRound();
   await migrate("storm-lab", "--yes");
+  // The first command still names SQLite.
+  await engine.run([...first, "--replace"]);
   await assertNextRound();
 
   await assertNoBlobsLeft(lab);

@@ -1,7 +1,7 @@
 /**
  * Counts the words of a file. The arguments are the file, the kind of the state, its database, and the number of its tasks. The kinds are
  * `bolt` for a stateful bolt, and `memory`, `changelog` and `rows` for Trident. Each publishes its counts, except `rows`.
- * `file-spout` is like `memory`, with a `FileSpout` as the source.
+ * `file-spout` is like `memory`, with a `FileSpout` as the source. With `saved-counts.fails` in the conf, the bolt does not open.
  */
 import {
   BaseBasicBolt,
@@ -99,7 +99,8 @@ class CountWords extends BaseStatefulBolt<Counts> {
   private context!: TopologyContext;
   private counts!: Counts;
 
-  override prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): void {
+  override prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): void {
+    if (conf["saved-counts.fails"] === true) throw new Error("a mistake in prepare");
     this.collector = collector;
     this.context = context;
   }

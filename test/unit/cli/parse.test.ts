@@ -98,6 +98,11 @@ describe("the command-line parser", () => {
     assert.deepEqual({ ...found?.input.options }, { workers: "2", conf: [], pace: "storm" });
     assert.deepEqual([found?.globals.ascii, found?.globals.output, found?.globals.verbose], [true, "text", false]);
     assert.equal(await parse("local", "t.ts", "--help"), undefined);
+    const withConf = await parse("local", "t.ts", "-c", "topology.workers=2", "-c", "colour=red");
+    assert.deepEqual(
+      [withConf?.input.options.conf, withConf?.input.rest],
+      [["topology.workers=2"], ["-c", "colour=red"]],
+    );
     await assert.rejects(parse("local", "t.ts", "-x", "--workers"), {
       code: "SL-USAGE",
       message: /--workers .*missing/,

@@ -6,6 +6,7 @@ import {
   ReportedFailedException,
   resolveStatePath,
   type SystemContext,
+  stateKeys,
   type TopologyContext,
   toSystemContext,
 } from "../../../storm/topology/index.ts";
@@ -35,6 +36,11 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
   /** Returns the field names of the spout's tuples. */
   getOutputFields(): FieldList {
     return ["line", "file"];
+  }
+
+  /** Returns the conf key by which `submit` knows the spout's files. */
+  getComponentConfiguration(): Conf {
+    return { [stateKeys.files]: [this.pattern] };
   }
 
   getCoordinator(streamId: string, _conf: Conf, context: TopologyContext): BatchCoordinator<readonly FileRange[]> {

@@ -5,6 +5,7 @@ import { type Conf, type TopologyContext, toSystemContext } from "../../../storm
 import { openPartition } from "./changelog-partitions.ts";
 import { isLocalRun } from "./commit-errors.ts";
 import type { MapState, StateFactory } from "./state.ts";
+import { claimTridentState } from "./state-identity.ts";
 import { getStateUse } from "./state-use.ts";
 import { TableMapState } from "./table-map-state.ts";
 
@@ -24,7 +25,8 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
   readonly guarantee = "opaque";
   /** The state's name in its database. */
   readonly name: string;
-  private readonly database: string;
+  /** The address of its database. */
+  readonly database: string;
 
   /** `database`: `sqlite:/folder/file.db` or `redis://host:port/0`. `name`: the state's name, which must be unique in the database. */
   constructor(database: string, name: string) {
@@ -43,6 +45,7 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
     const database = await openStateDatabase(system, this.database);
     const close = () => database.close();
     system.addFailureCleanup(close);
+    await claimTridentState(system, name, { address: this.database, store: database });
     const { table, ...loaded } = await openPartition<T>({
       store: database,
       name,

@@ -27,8 +27,10 @@ export function fitSections(sections: readonly Section[], { description, conf }:
   return sections.map((section) => {
     const component = findComponent(section, sections, description.components);
     const tasks = countTasks(component.parallelismHint, { ...conf, ...component.conf });
-    if (section.kind === "bolt" && tasks !== section.tasks) throw resizedBoltError(section, tasks);
-    return { ...section, component: component.id };
+    if (section.kind !== "bolt" || tasks === section.tasks) return { ...section, component: component.id };
+    const groupingFields = countGroupingFields(component);
+    if (groupingFields === null) throw resizedBoltError(section, tasks);
+    return { ...section, groupingFields };
   });
 }
 
@@ -48,6 +50,15 @@ export function requireOwnStreams(topology: RestoredTopology, others: readonly R
     const shared = listStreamPaths(other).find((path) => paths.includes(path));
     if (shared !== undefined) throw sharedStreamError(shared, other.name);
   }
+}
+
+/** Null: not all inputs of the bolt are grouped by the same number of fields. */
+function countGroupingFields({ inputs }: Component): number | null {
+  const counts = inputs
+    .filter(({ streamId }) => streamId !== "$checkpoint")
+    .map(({ grouping }) => (grouping.type === "fields" ? grouping.fields.length : 0));
+  const [first = 0] = counts;
+  return first > 0 && counts.every((count) => count === first) ? first : null;
 }
 
 function findComponent(section: Section, sections: readonly Section[], components: readonly Component[]): Component {

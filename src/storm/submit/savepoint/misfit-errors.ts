@@ -3,6 +3,9 @@ import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Section } from "../../savepoint/index.ts";
 
+/** An error shows so many characters of a key. */
+const keyLengthMax = 80;
+
 export function missingComponentError(id: string): StormLabError {
   return misfitError(
     {
@@ -29,8 +32,20 @@ export function missingNameError(kind: "state" | "stream", name: string): StormL
 export function resizedBoltError({ component: id, tasks }: Section, now: number): StormLabError {
   return misfitError(
     {
-      en: `"${id}" had ${tasks} tasks and has ${now} now, so keys would go to other tasks`,
-      zh: `"${id}" 原来有 ${tasks} 个 task，现在有 ${now} 个，key 会分到别的 task`,
+      en: `"${id}" had ${tasks} tasks and has ${now} now, and no fields grouping says where its keys belong`,
+      zh: `"${id}" 原来有 ${tasks} 个 task，现在有 ${now} 个，而且没有 fields grouping 能说明它的 key 属于哪个 task`,
+    },
+    { en: `give "${id}" ${tasks} tasks`, zh: `请给 "${id}" ${tasks} 个 task` },
+  );
+}
+
+/** `key`: as it is saved. */
+export function ungroupedKeyError({ component: id, tasks }: Section, key: string): StormLabError {
+  const shown = key.slice(0, keyLengthMax);
+  return misfitError(
+    {
+      en: `"${id}" has another number of tasks, but its key ${shown} is not the value of its grouping's fields`,
+      zh: `"${id}" 的 task 数变了，但它的 key ${shown} 不是 grouping 字段的值`,
     },
     { en: `give "${id}" ${tasks} tasks`, zh: `请给 "${id}" ${tasks} 个 task` },
   );

@@ -18,19 +18,19 @@ import {
   toBlobKey,
   toBlobPrefix,
 } from "../../savepoint/index.ts";
+import type { StateSpec } from "../../stateful/identity/index.ts";
 import { type Conf, countTasks, resolveStatePath, savepointKeys } from "../../topology/index.ts";
 import { topologyFromThrift } from "../../user-code/index.ts";
 import { waitForAssignment } from "../assignment.ts";
 import { killWithoutWait } from "../replace.ts";
 import type { SavepointContext } from "./context.ts";
-import { interrupted, notRestoredError } from "./errors.ts";
-import { fitSections, listUnsavedComponents, type RestoredTopology, requireOwnStreams } from "./fit.ts";
+import { notRestoredError } from "./errors.ts";
+import { listUnsavedComponents, type RestoredTopology, requireOwnStreams } from "./fit.ts";
+import { fitSavepoint } from "./fit-savepoint.ts";
 import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 import { canSave } from "./take-savepoint.ts";
+import { waitUntilLoaded } from "./wait-until-loaded.ts";
 
-const pollMs = 250;
-/** The tasks may load nothing for so long. Their workers start meanwhile, perhaps twice. */
-const stalledMs = 120_000;
 /** The workers of a replaced topology may still write its positions. They count as written when they have stayed so for this long. */
 const settleMs = 1000;
 const settleAttemptsMax = 30;
@@ -104,9 +104,20 @@ export class Restore {
   readonly #fitted: readonly Section[];
   readonly #sections: StoredSection[] = [];
 
-  /** Throws like `fitSections`. */
-  constructor(context: SavepointContext, file: SavepointFile, topology: RestoredTopology) {
-    this.#fitted = fitSections(file.sections, topology);
+  /** Changes nothing. Throws SL-SAVEPOINT-RESTORE if the file does not fit the topology, or the others that run. */
+  static async prepare(context: SavepointContext, file: SavepointFile, topology: RestoredTopology): Promise<Restore> {
+    const fitted = await fitSavepoint(file, topology);
+    requireOwnStreams(topology, await fetchOthers(context, topology.name));
+    return new Restore(context, file, topology, fitted);
+  }
+
+  private constructor(
+    context: SavepointContext,
+    file: SavepointFile,
+    topology: RestoredTopology,
+    fitted: readonly Section[],
+  ) {
+    this.#fitted = fitted;
     this.#context = context;
     this.#file = file;
     this.#topology = topology;
@@ -119,6 +130,19 @@ export class Restore {
     return listUnsavedComponents(this.#fitted, this.#topology);
   }
 
+  /** The ids of the bolts that had one task, and have more now. Their keys could not show how they belong to the grouping. */
+  get dividedComponents(): string[] {
+    return this.#fitted
+      .filter((each) => each.groupingFields !== undefined && each.tasks === 1 && each.entries > 0)
+      .map(({ component }) => component);
+  }
+
+  hasState({ kind, name, component }: StateSpec): boolean {
+    return this.#fitted.some(
+      (each) => each.kind === kind && each.component === component.id && (each.name ?? name) === name,
+    );
+  }
+
   /**
    * Uploads the states, calls `submit`, writes the positions, activates the topology, and waits until each task has loaded its state. After
    * an error, the new topology is killed, and nothing of the savepoint stays on the cluster. Throws SL-SAVEPOINT-RESTORE, and the errors of
@@ -127,7 +151,6 @@ export class Restore {
   async run(submit: () => Promise<void>): Promise<void> {
     const { client, transactional } = this.#context;
     const { name } = this.#topology;
-    requireOwnStreams(this.#topology, await fetchOthers(this.#context, name));
     const unfinished = getUnfinishedPath(name);
     const earlierId = await transactional.get(unfinished);
     let isSubmitted = false;
@@ -225,41 +248,4 @@ export class Restore {
     }
     return nodes;
   }
-}
-
-/** Throws SL-SAVEPOINT-RESTORE. */
-async function waitUntilLoaded(context: SavepointContext, name: string, id: string): Promise<void> {
-  const { transactional, runtime, signal, onProgress } = context;
-  const folder = getRestorePath(id);
-  const entriesByTask = new Map<string, number>();
-  let seen = "";
-  let seenAtMs = 0;
-  for (let pending = await transactional.list(folder); pending.length > 0; pending = await transactional.list(folder)) {
-    const texts = await Promise.all(pending.map((task) => transactional.get(`${folder}/${task}`)));
-    for (const [index, task] of pending.entries())
-      if (texts[index] !== null) entriesByTask.set(task, Number(texts[index]));
-    onProgress({ step: "loading", entries: [...entriesByTask.values()].reduce((sum, count) => sum + count, 0) });
-    if (texts.join() !== seen) seenAtMs = runtime.clock.monotonicMs();
-    seen = texts.join();
-    await requireNoError(context, name, runtime.clock.monotonicMs() - seenAtMs > stalledMs, pending);
-    await pause(runtime.timers, pollMs, signal);
-    if (signal.aborted) throw notRestoredError(name, interrupted);
-  }
-}
-
-/** A worker may die once, as when its topology moves to its files. An error that comes again will not go away. */
-async function requireNoError(
-  context: SavepointContext,
-  name: string,
-  isStalled: boolean,
-  pending: readonly string[],
-): Promise<void> {
-  const { errors, sched_status: scheduling } = await context.client.calls.getTopologyInfoByName({ name });
-  const lines = [...errors].flatMap(([component, list]) =>
-    list.map(({ error }) => `${component}: ${error.split("\n", 1)[0]}`),
-  );
-  const repeated = lines.find((line) => lines.filter((other) => other === line).length > 2);
-  if (repeated === undefined && !isStalled) return;
-  const reason = repeated ?? lines[0] ?? (scheduling || decodeURIComponent(pending.join(", ")));
-  throw notRestoredError(name, { en: `its tasks did not open: ${reason}`, zh: `它的 task 没有打开：${reason}` });
 }

@@ -45,6 +45,8 @@ export interface SavepointOptions {
   readonly timeoutSecs?: number | undefined;
   /** True: the topology is killed while it is at rest, so it does nothing that the savepoint lacks. Default: it goes on. */
   readonly kill?: boolean;
+  /** Called when the file is written. If it rejects, the file is removed, and the topology goes on. Default: nothing. */
+  readonly beforeKill?: () => Promise<void>;
 }
 
 export interface TakenSavepoint {
@@ -92,7 +94,7 @@ export async function takeSavepoint(context: SavepointContext, options: Savepoin
     const stored = [...reports].sort(([a], [b]) => a - b).flatMap(([, { sections = [] }]) => sections);
     const sections = stored.map(({ blobKey: _, ...section }) => section);
     const bytes = await download(context, request, { ...options, sections, stored });
-    if (options.kill === true) await killAtRest(context, request, running, atRest, options.path);
+    if (options.kill === true) await killAtRest(context, request, running, atRest, options);
     const foreign = [...reports].filter(([, report]) => report.hasForeignState === true);
     return {
       sections,
@@ -262,9 +264,10 @@ async function killAtRest(
   request: Request,
   running: Running,
   atRest: Reports,
-  path: string,
+  { path, beforeKill }: SavepointOptions,
 ): Promise<void> {
   try {
+    await beforeKill?.();
     requireStill(running, await request.poll("writing"), atRest);
   } catch (error) {
     await context.runtime.fs.remove(path);

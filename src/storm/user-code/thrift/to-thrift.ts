@@ -9,6 +9,7 @@ import type {
   StormTopology,
 } from "../../../platform/wire/thrift/index.ts";
 import type { ComponentSpec, TopologyDescription } from "../../topology/index.ts";
+import { hideStatePasswords } from "../../topology/index.ts";
 import { groupingToThrift } from "./grouping.ts";
 import { confToJson } from "./json-conf.ts";
 
@@ -76,7 +77,10 @@ function toComponentCommon(spec: ComponentSpec, byId: ReadonlyMap<string, Compon
     inputs: toThriftInputs(spec, byId),
     streams: new Map(streams),
     parallelism_hint: spec.parallelismHint,
-    json_conf: confToJson(spec.conf, { en: `the conf of component "${spec.id}"`, zh: `组件“${spec.id}”的配置` }),
+    json_conf: confToJson(hideStatePasswords(spec.conf), {
+      en: `the conf of component "${spec.id}"`,
+      zh: `组件“${spec.id}”的配置`,
+    }),
   };
 }
 

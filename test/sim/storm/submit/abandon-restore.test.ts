@@ -17,7 +17,7 @@ async function abandon(status: string, { isReady = true, loads = false } = {}) {
   if (isReady) await transactional.set(pending, "0");
   let isKilled = false;
   const calls = {
-    getTopologyInfoByName: async () => ({ id: "words-1-1", status, errors: new Map() }),
+    getTopologyInfoByName: async () => ({ id: "words-1-1", status, errors: new Map(), executors: [] }),
     getTopologyConf: async () => JSON.stringify({ [savepointKeys.restoreId]: "id" }),
     killTopologyWithOpts: async () => {
       isKilled = true;

@@ -130,6 +130,8 @@ describe("a state in a database", () => {
     };
     const context = {
       runtime: { databases: { open: async () => database } },
+      conf: {},
+      addFailureCleanup: () => {},
       getComponentTasks: () => [1],
       thisTaskIndex: 0,
     };

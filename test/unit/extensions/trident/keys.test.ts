@@ -127,6 +127,8 @@ describe("a state that storm-lab saved while it wrote keys as plain JSON", () =>
   function openState(database: MemoryStore, guarantee: Guarantee): Promise<MapState<number>> {
     const context = {
       runtime: { databases: { open: async () => database } },
+      conf: {},
+      addFailureCleanup: () => {},
       getComponentTasks: () => [1],
       thisTaskIndex: 0,
     };

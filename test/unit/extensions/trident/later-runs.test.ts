@@ -23,6 +23,7 @@ function createContext(database: MemoryStore, host: string | null, thisTaskIndex
     thisTaskIndex,
     savepoints: { add: () => {}, findRestored: () => null },
     getComponentTasks: () => Array.from({ length: tasks }, (_, index) => index + 1),
+    conf: {},
     addFailureCleanup: ignore,
     registerState: ignore,
     publishEntries: ignore,

@@ -13,7 +13,12 @@ const droppedAtOnce = 1000;
 
 function openOn(calls: Partial<Database>) {
   const database = { scan: async () => new Map(), ...calls };
-  const context = { runtime: { databases: { open: async () => database } }, getComponentTasks: () => [1] };
+  const context = {
+    runtime: { databases: { open: async () => database } },
+    conf: {},
+    addFailureCleanup: () => {},
+    getComponentTasks: () => [1],
+  };
   const factory = new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts");
   return factory.makeState({}, context as unknown as TopologyContext);
 }
@@ -100,6 +105,8 @@ describe("several tasks on the rows of one Trident state", () => {
   ): Promise<MapState<number>> {
     const context = {
       runtime: { databases: { open: async () => database } },
+      conf: {},
+      addFailureCleanup: () => {},
       getComponentTasks: () => tasks,
       thisTaskIndex,
       savepoints: { add: () => {}, findRestored: () => null },

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { inspect } from "node:util";
-import { findState, getStateAddress } from "../../../../src/storm/stateful/state-provider.ts";
+import { redactSecrets } from "../../../../src/platform/base/index.ts";
+import { getStateAddress } from "../../../../src/storm/stateful/identity/state-address.ts";
+import { findState } from "../../../../src/storm/stateful/state-provider.ts";
 import { MemoryStore } from "../../../../src/storm/stateful/state-store.ts";
 import { type Conf, type SystemContext, topologyDefaults } from "../../../../src/storm/topology/index.ts";
 
@@ -28,6 +30,10 @@ describe("the state provider", () => {
     assert.equal(getAddress("redis", "redis://db:7000/1"), "redis://db:7000/1");
     const pool = { host: "db", port: 7000, database: 2, password: "a:b@c" };
     assert.equal(getAddress(provider, JSON.stringify({ jedisPoolConfig: pool })), "redis://:a%3Ab%40c@db:7000/2");
+    assert.equal(
+      getAddress(provider, redactSecrets(JSON.stringify({ jedisPoolConfig: pool }))),
+      "redis://:*****@db:7000/2",
+    );
     assert.equal(getAddress(provider, "{}"), "redis://127.0.0.1:6379/0");
   });
 

@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import type { NimbusClient } from "../../../../src/storm/client/index.ts";
 import type { SubmitEvent } from "../../../../src/storm/submit/index.ts";
-import { fetchEarlierFiles, findMissingStates } from "../../../../src/storm/submit/missing-state.ts";
+import { findMissingStates } from "../../../../src/storm/submit/missing-state.ts";
 import { reportState } from "../../../../src/storm/submit/state-notice.ts";
 import { type Conf, getSqliteFilePath, MemoryTransactionalState } from "../../../../src/storm/topology/index.ts";
 import {
@@ -79,23 +78,16 @@ describe("the state of a topology's last run", () => {
 describe("a submit under the name of an earlier topology", () => {
   /** Returns the components that go on, and the hosts of the missing files. */
   async function submit(hosts: readonly string[]) {
-    const { runtime } = new SimulatedWorld({ seed: 1, logLevel: "error" }).start({ host: "laptop", name: "submit" });
-    const transactional = new MemoryTransactionalState();
-    await transactional.set(`${getSqliteFilePath(file.key)}/host`, file.host);
-    await transactional.set(`${getSqliteFilePath(file.key)}/topology`, file.topologyId);
     const conf = { "topology.state.provider": "sqlite", "storm-lab.state.earlier.tasks": { lines: 1, count: 2 } };
     const calls = {
-      getClusterInfo: async () => ({ supervisors: hosts.map((host) => ({ host })) }),
       getTopologyInfoByName: async () => ({ id: "words-2-1700000009" }),
       getTopologyConf: async () => JSON.stringify(conf),
     };
     const client = { calls } as unknown as NimbusClient;
     const events: SubmitEvent[] = [];
-    const earlier = await fetchEarlierFiles({ runtime, client, transactional }, "words", description);
-    await reportState({ client, onEvent: (event) => events.push(event) }, "words", description, {
-      isFresh: false,
-      earlier,
-    });
+    const missing = findMissingStates({ files: [file], supervisorHosts: hosts }, description, conf, false);
+    const outcome = { start: "continued", states: [], losses: [], missing, isFresh: false } as const;
+    await reportState({ client, onEvent: (event) => events.push(event) }, "words", description, outcome);
     const [event] = events;
     assert.ok(event?.type === "state");
     return [event.notice.resumed, event.notice.missing.map((each) => each.file.host)];

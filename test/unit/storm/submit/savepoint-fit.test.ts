@@ -10,14 +10,16 @@ import {
   type StateFactory,
   TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
-import type { Section } from "../../../../src/storm/savepoint/index.ts";
+import { formatEntries, type Section } from "../../../../src/storm/savepoint/index.ts";
 import {
   fitSections,
   listUnsavedComponents,
   type RestoredTopology,
   requireOwnStreams,
 } from "../../../../src/storm/submit/savepoint/fit.ts";
+import { fitSavepoint } from "../../../../src/storm/submit/savepoint/fit-savepoint.ts";
 import { stateKeys, TopologyBuilder } from "../../../../src/storm/topology/index.ts";
+import savedCounts from "../../../kit/saved-counts/topology.ts";
 
 type Factory = StateFactory<MapState<number>>;
 
@@ -100,5 +102,39 @@ describe("a restore beside other topologies", () => {
     requireOwnStreams(restored, [toOther(countInto("theirs", inDatabase("theirs")))]);
     requireOwnStreams(restored, [toOther(volatile, { [stateKeys.generation]: 5 })]);
     requireOwnStreams(volatile, [toOther(restored)]);
+  });
+});
+
+describe("the state of a bolt with another number of tasks", () => {
+  const { description } = savedCounts(["/words.txt", "bolt", "memory", "3"]).topology;
+
+  /** Each of the earlier tasks has saved one key. */
+  function fit(keys: readonly string[], components = description.components) {
+    const saved = keys.map(
+      (_, taskIndex): Section => ({ ...sizes, kind: "bolt", component: "count", taskIndex, tasks: keys.length }),
+    );
+    async function* readSection(index: number) {
+      yield formatEntries([[JSON.stringify(keys[index]), "1"]]);
+    }
+    return fitSavepoint({ sections: saved, readSection }, { name: "words", description: { components }, conf: {} });
+  }
+
+  // In Java, the hash of the list ["a"] is 128, and that of ["b"] is 129.
+  it("fits if the grouping has sent each key to its task", async () => {
+    assert.deepEqual(
+      (await fit(["a", "b"])).map(({ groupingFields }) => groupingFields),
+      [1, 1],
+    );
+  });
+
+  it("does not fit if one key belongs to another task, which does not matter with the same number", async () => {
+    await assert.rejects(fit(["a", "a"]), refusal(/its key "a" is not the value/));
+    assert.equal((await fit(["a", "a", "a"])).length, 3);
+  });
+
+  it("does not fit without a fields grouping", async () => {
+    const inputs = [{ componentId: "split", streamId: "default", grouping: { type: "shuffle" } }] as const;
+    const shuffled = description.components.map((each) => (each.id === "count" ? { ...each, inputs } : each));
+    await assert.rejects(fit(["a", "b"], shuffled), refusal(/had 2 tasks and has 3/));
   });
 });

@@ -1,0 +1,77 @@
+/** Looks at databases and source files as a task on this machine would, and changes nothing. */
+import { findFiles } from "../../src/extensions/connectors/index.ts";
+import { isStormLabError, toErrorData } from "../../src/platform/base/index.ts";
+import { dirname } from "../../src/platform/base/paths.ts";
+import {
+  databaseRefusedError,
+  type FileSystem,
+  isLoopback,
+  parseDatabaseAddress,
+  type Runtime,
+} from "../../src/runtime/index.ts";
+import { formatDatabase, homeVariable, resolveHome } from "../../src/storm/stateful/identity/index.ts";
+import type { ProbedDatabase, ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
+
+export async function probeData(runtime: Runtime, { databases, patterns }: ProbeRequest): Promise<ProbeResponse> {
+  return {
+    databases: await Promise.all(databases.map(({ address, key }) => probeDatabase(runtime, address, key))),
+    hasFiles: await Promise.all(patterns.map(async (pattern) => (await findFiles(runtime.fs, pattern)).length > 0)),
+  };
+}
+
+/**
+ * For a cluster that `up` has not made, whose hosts cannot be asked. It tries only the databases whose addresses mean the same here and on
+ * `host`. Another machine may reach a Redis that this one does not, so it then rejects, like a host that cannot be asked.
+ */
+export async function probeDataFromClient(
+  runtime: Runtime,
+  host: string,
+  request: ProbeRequest,
+): Promise<ProbeResponse> {
+  const meansTheSame = (address: string): boolean => {
+    if (address.includes(homeVariable)) return false;
+    const parsed = parseDatabaseAddress(address);
+    return isLoopback(host) || (parsed.kind === "redis" && !isLoopback(parsed.host));
+  };
+  const databases = request.databases.map(async ({ address, key }) => {
+    if (!meansTheSame(address)) return null;
+    return isLoopback(host) ? probeDatabase(runtime, address, key) : { value: await readKey(runtime, address, key) };
+  });
+  return { databases: await Promise.all(databases), hasFiles: request.patterns.map(() => null) };
+}
+
+async function probeDatabase(runtime: Runtime, given: string, key: string): Promise<ProbedDatabase> {
+  const address = resolveHome(runtime, given);
+  try {
+    return { value: await readKey(runtime, address, key) };
+  } catch (error) {
+    return {
+      error: toErrorData(isStormLabError(error) ? error : databaseRefusedError(formatDatabase(address).en, error)),
+    };
+  }
+}
+
+async function readKey({ fs, databases }: Runtime, address: string, key: string): Promise<string | null> {
+  const parsed = parseDatabaseAddress(address);
+  if (parsed.kind === "sqlite" && (await fs.stat(parsed.path)) === null) {
+    await requireCreatable(fs, parsed.path);
+    return null;
+  }
+  const database = await databases.open(address);
+  try {
+    // A replica, or a Redis that evicts keys, refuses only a write. This one removes a key that never exists.
+    await database.write(new Map([[`${key}/probe`, undefined]]));
+    return (await database.get([key]))[0] ?? null;
+  } finally {
+    await database.close();
+  }
+}
+
+/** A task makes the missing folders of its file. */
+async function requireCreatable(fs: FileSystem, path: string): Promise<void> {
+  const folder = dirname(path);
+  const stat = await fs.stat(folder);
+  if (stat === null && folder !== path) return requireCreatable(fs, folder);
+  if (stat?.kind !== "directory") throw new Error(`${folder} is not a folder`);
+  await fs.checkWritable(folder);
+}

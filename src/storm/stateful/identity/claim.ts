@@ -1,0 +1,74 @@
+/** A task compares the two copies of its state's identity before it uses the state, and then writes both anew. */
+import { hidePassword, resolveStatePath, type SystemContext } from "../../topology/index.ts";
+import type { StateStore } from "../state-store.ts";
+import { compareIdentities, listPositions, parseIdentity, type StateIdentity } from "./compare.ts";
+import { clusterStateError, countedAgainError, stateMismatchError } from "./mismatch-error.ts";
+import { listStates, type StateSpec } from "./state-spec.ts";
+
+/** Returns the states of the task's component. */
+export function listOwnStates({ topologyName, components, thisComponentId, conf }: SystemContext): StateSpec[] {
+  const resolved = components.map((each) => (each.id === thisComponentId ? { ...each, conf } : each));
+  return listStates(topologyName, resolved).filter(({ component }) => component.id === thisComponentId);
+}
+
+/**
+ * Call it before anything else is written to the state. `store`: null for a state in memory. `generation`: the one that the task has
+ * entered. Throws SL-STATE-MISMATCH, and the errors of ZooKeeper and the database.
+ */
+export async function claimState(
+  context: SystemContext,
+  state: StateSpec,
+  store: StateStore | null,
+  generation: number,
+): Promise<void> {
+  const { transactional, topologyId, savepoints } = context;
+  const own = createIdentity(context, state, generation);
+  if (own.isLocal) return store === null ? undefined : claimLocally(context, state, store, own);
+  const path = resolveStatePath(context, state.identityPath);
+  // The other tasks write in the opposite order, so this one never finds their identity in ZooKeeper alone.
+  const recorded = parseIdentity(await transactional.get(path));
+  const stored = await readStored(store, state);
+  const isReplaced = savepoints.isRestoring(state.kind, state.kind === "trident" ? state.name : undefined);
+  const isClaimed = stored?.topologyId === topologyId;
+  if (!isReplaced) {
+    const verdict = compareIdentities({ ...own, state, stored, recorded: isClaimed ? stored : recorded });
+    if (verdict.outcome === "mismatch") throw stateMismatchError(context.topologyName, state, own.tasks, verdict);
+  }
+  // A worker of a replaced topology may start late.
+  if (stored !== null && (stored.generation > generation || (!isClaimed && stored.previousId === topologyId))) return;
+  // A first task that dies between its two writes must not leave a state that seems to have lost its position.
+  if (recorded === null && store !== null && (stored === null || stored.generation < generation))
+    await transactional.replace(path, null, JSON.stringify({ ...own, address: null, database: null }));
+  const text = JSON.stringify({ ...own, previousId: isReplaced ? null : (recorded?.topologyId ?? topologyId) });
+  if (!isClaimed) await store?.write(new Map([[state.identityKey, text]]));
+  if (recorded?.topologyId !== topologyId || recorded.database !== own.database) await transactional.set(path, text);
+}
+
+/** A local run keeps no positions. Trident notices an earlier run by its transactions, so only a bolt needs a check here. */
+async function claimLocally(context: SystemContext, state: StateSpec, store: StateStore, own: StateIdentity) {
+  const stored = await readStored(store, state);
+  if (stored === null || stored.generation < own.generation)
+    return store.write(new Map([[state.identityKey, JSON.stringify(own)]]));
+  if (state.kind !== "bolt" || stored.positions.length === 0 || stored.topologyId === own.topologyId) return;
+  if (!stored.isLocal) throw clusterStateError(state);
+  if (context.thisTaskIndex === 0) context.reportError(countedAgainError(state));
+}
+
+async function readStored(store: StateStore | null, { identityKey }: StateSpec): Promise<StateIdentity | null> {
+  return parseIdentity((await store?.get([identityKey]))?.[0]);
+}
+
+function createIdentity(context: SystemContext, state: StateSpec, generation: number): StateIdentity {
+  return {
+    name: state.name,
+    topologyId: context.topologyId,
+    previousId: null,
+    isLocal: context.host === null,
+    generation,
+    address: hidePassword(state.address),
+    database: hidePassword(state.database),
+    form: state.form,
+    tasks: context.getComponentTasks(context.thisComponentId).length,
+    positions: listPositions(state),
+  };
+}

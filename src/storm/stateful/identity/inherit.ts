@@ -1,0 +1,29 @@
+/** Lets a submit that names no place for a state use the recorded one. This code is pure. */
+import { type Conf, stateKeys } from "../../topology/index.ts";
+import type { StateIdentity } from "./compare.ts";
+import { configKey, homeVariable, providerKey } from "./state-address.ts";
+import type { StateSpec } from "./state-spec.ts";
+
+/**
+ * Returns the keys that lead the state to its recorded place and form. `named`: what the user has set, for the topology or the component;
+ * none of these keys is returned. A password in an address is hidden.
+ */
+export function inheritStateConf(state: StateSpec, named: Conf, recorded: StateIdentity): Conf {
+  const { address, database, form } = recorded;
+  if (address === null) return {};
+  const provider = state.kind === "bolt" ? inheritProvider(state, named, address) : {};
+  const isSameAddress = state.address === address || Object.keys(provider).length > 0;
+  const conf = {
+    ...provider,
+    ...(isSameAddress && database !== address && { [stateKeys.database]: database }),
+    ...(state.kind === "bolt" && state.form !== form && { [stateKeys.changelog]: form === "changelog" }),
+  };
+  return Object.fromEntries(Object.entries(conf).filter(([key]) => !(key in named)));
+}
+
+function inheritProvider(state: StateSpec, named: Conf, address: string): Conf {
+  const provider = address.startsWith("sqlite:") ? "sqlite" : "redis";
+  const namesOtherProvider = providerKey in named && state.address?.startsWith(provider) !== true;
+  if (state.address === address || namesOtherProvider || configKey in named) return {};
+  return { [providerKey]: provider, ...(!address.includes(homeVariable) && { [configKey]: address }) };
+}

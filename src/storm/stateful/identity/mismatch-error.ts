@@ -1,0 +1,118 @@
+/** The errors of a state that does not fit the positions of its sources. */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { hidePassword } from "../../topology/index.ts";
+import type { StateMismatch } from "./compare.ts";
+import { formatDatabase, providerKey } from "./state-address.ts";
+import type { StateSpec } from "./state-spec.ts";
+
+const forms = { rows: { en: "rows", zh: "每个 key 一行" }, changelog: { en: "a changelog", zh: "changelog" } } as const;
+
+const useMemory: Text = {
+  en: `to begin with an empty state, add --conf ${providerKey}=memory`,
+  zh: `要从空状态开始，请加上 --conf ${providerKey}=memory`,
+};
+
+/** `tasks`: the number that the state's component has now. */
+export function stateMismatchError(
+  topologyName: string,
+  state: StateSpec,
+  tasks: number,
+  mismatch: StateMismatch,
+): StormLabError {
+  const { name, kind } = state;
+  // Other programs may read a Trident state, so --fresh empties one only with consent.
+  const fresh = kind === "trident" && mismatch.reason !== "missing" ? "--fresh --accept-state-loss" : "--fresh";
+  const why = explainMismatch(state, tasks, mismatch);
+  return new StormLabError({
+    code: "SL-STATE-MISMATCH",
+    // `status` shows only this line of a task's error.
+    what: {
+      en: `${topologyName} cannot go on with its state "${name}": ${why.en}`,
+      zh: `${topologyName} 无法接着使用状态 "${name}"：${why.zh}`,
+    },
+    why: {
+      en: "a state and the position of its sources belong together; otherwise tuples are lost, or count twice",
+      zh: "状态和数据源的位置必须对应；否则 tuple 会丢失，或被重复统计",
+    },
+    hint: {
+      en: `to restore a savepoint, submit with --replace --from FILE; to empty the state and begin anew, with --replace ${fresh}`,
+      zh: `要恢复 savepoint，请在提交时加上 --replace --from FILE；要清空状态并从头开始，请加上 --replace ${fresh}`,
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: StateMismatch): Text {
+  const now = formatDatabase(state.database);
+  const before = formatDatabase(identity.database);
+  const isSamePlace = hidePassword(state.database) === identity.database;
+  const elsewhere = {
+    en: `its last run kept it in ${before.en}, but now it names ${now.en}`,
+    zh: `上次运行把它保存在 ${before.zh}，而现在指定的是 ${now.zh}`,
+  };
+  switch (reason) {
+    case "missing":
+      return isSamePlace ? { en: `it is gone from ${now.en}`, zh: `它已经不在 ${now.zh} 里了` } : elsewhere;
+    case "other":
+      if (!isSamePlace) return elsewhere;
+      return {
+        en: `${now.en} is an older copy, or another topology has written it since`,
+        zh: `${now.zh} 是较早的副本，或者后来被别的 topology 写过`,
+      };
+    case "no-position": {
+      const run = identity.isLocal
+        ? { en: "a local run", zh: "一次本地运行" }
+        : { en: "an earlier run", zh: "以前的一次运行" };
+      return {
+        en: `${now.en} has the state of ${run.en}, but this cluster does not know how far that run has read`,
+        zh: `${now.zh} 里有${run.zh}留下的状态，但这个集群不知道那次运行读到了哪里`,
+      };
+    }
+    case "form":
+      return {
+        en: `it was saved as ${forms[identity.form].en}, but now it asks for ${forms[state.form].en}`,
+        zh: `它保存的形式是“${forms[identity.form].zh}”，而现在要求的是“${forms[state.form].zh}”`,
+      };
+    case "tasks":
+      return {
+        en: `its number of tasks was ${identity.tasks} and is ${tasks} now, so keys would go to other tasks`,
+        zh: `它原来有 ${identity.tasks} 个 task，现在有 ${tasks} 个，key 会分到别的 task`,
+      };
+    case "sources":
+      return {
+        en: "one of its sources has another id now, and would read from the beginning",
+        zh: "它的一个数据源换了 id，会从头读取",
+      };
+  }
+}
+
+export function clusterStateError({ name, database }: StateSpec): StormLabError {
+  const place = formatDatabase(database);
+  return new StormLabError({
+    code: "SL-STATE-MISMATCH",
+    what: {
+      en: `the state "${name}" in ${place.en} belongs to a topology on a cluster`,
+      zh: `${place.zh} 里的状态 "${name}" 属于集群上的一个 topology`,
+    },
+    why: {
+      en: "a local run reads from the beginning, so that state would count the same lines twice",
+      zh: "本地运行从头读取，所以那个状态会把同样的行统计两次",
+    },
+    hint: useMemory,
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function countedAgainError({ name, database }: StateSpec): StormLabError {
+  const place = formatDatabase(database);
+  return new StormLabError({
+    code: "SL-STATE-MISMATCH",
+    what: {
+      en: `"${name}" goes on with the state of an earlier local run in ${place.en}, so lines that both runs read count twice`,
+      zh: `"${name}" 接着使用以前的本地运行留在 ${place.zh} 里的状态，所以两次都读到的行会被重复统计`,
+    },
+    why: { en: "a local run always reads from the beginning", zh: "本地运行总是从头读取" },
+    hint: useMemory,
+  });
+}

@@ -1,0 +1,137 @@
+/** The topology's conf says where its states are kept. Source of the keys: StateFactory and RedisKeyValueStateProvider of Storm 2.8. */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
+import { type Conf, hidePassword, stateKeys } from "../../topology/index.ts";
+
+/** Stands in an address for storm-lab's folder on the host that opens it. */
+export const homeVariable = "$STORM_LAB_HOME";
+
+export const providerKey = "topology.state.provider";
+export const configKey = "topology.state.provider.config";
+
+type Provider = "memory" | "sqlite" | "redis";
+
+/** Storm's class names, and shorter ones. */
+const providers: Readonly<Record<string, Provider>> = {
+  memory: "memory",
+  sqlite: "sqlite",
+  redis: "redis",
+  "org.apache.storm.state.InMemoryKeyValueStateProvider": "memory",
+  "org.apache.storm.redis.state.RedisKeyValueStateProvider": "redis",
+};
+
+/** Returns null for states in memory. `home`: storm-lab's folder. */
+export function getStateAddress(conf: Conf, home: string, topologyName: string): string | null {
+  const named = String(conf[providerKey] ?? "memory");
+  const provider = Object.hasOwn(providers, named) ? providers[named] : undefined;
+  const config = String(conf[configKey] ?? "");
+  switch (provider) {
+    case "memory":
+      return null;
+    case "sqlite":
+      return config === "" ? `sqlite:${home}/state/${topologyName}.db` : config;
+    case "redis":
+      return config.trimStart().startsWith("{") ? parseJedisAddress(config) : config || "redis://127.0.0.1:6379/0";
+    default:
+      throw unknownProviderError(named);
+  }
+}
+
+/** Returns the database of `storm-lab.state.database` for a SQLite file, if the conf has one. Otherwise it returns `address`. */
+export function replaceSqliteAddress(address: string, conf: Conf): string {
+  const replacement = address.startsWith("sqlite:") ? conf[stateKeys.database] : null;
+  return typeof replacement === "string" ? replacement : address;
+}
+
+/** Replaces `homeVariable` by storm-lab's folder on this host. */
+export function resolveHome({ processes, fs }: Runtime, address: string): string {
+  if (!address.includes(homeVariable)) return address;
+  const {
+    STORM_LAB_HOME: labHome,
+    USERPROFILE: windowsHome,
+    HOME: home = fs.temporaryDirectory,
+  } = processes.environment;
+  return address.replace(homeVariable, () => labHome || `${windowsHome ?? home}/.storm-lab`);
+}
+
+/** Returns the name under which ZooKeeper knows the file. The users of two hosts may have different home folders. Null: it is no file. */
+export function toSqliteFileKey(address: string, topologyName: string): string | null {
+  if (address.includes(homeVariable)) return `~/${topologyName}`;
+  const parsed = parseDatabaseAddress(address);
+  return parsed.kind === "sqlite" ? parsed.path : null;
+}
+
+/** Returns the place of a state for people, without a password. `address`: null for memory. */
+export function formatDatabase(address: string | null): Text {
+  const shown = hidePassword(address);
+  return { en: shown ?? "memory", zh: shown ?? "worker 的内存" };
+}
+
+/** Reads the address from the JSON text that Storm's own provider uses. */
+function parseJedisAddress(config: string): string {
+  const keys = parseConfig(config) as Readonly<Record<string, Readonly<Record<string, unknown>> | null | undefined>>;
+  const other = ["jedisClusterConfig", "jedisSentinelConfig"].find((key) => keys[key] != null);
+  if (other !== undefined) throw oneServerOnlyError(other);
+  const jedisPoolConfig = keys.jedisPoolConfig ?? {};
+  const { host = "127.0.0.1", port = 6379, database = 0, password } = jedisPoolConfig;
+  const secret = typeof password === "string" ? `:${encodeURIComponent(password)}@` : "";
+  return `redis://${secret}${String(host)}:${String(port)}/${String(database)}`;
+}
+
+function parseConfig(config: string): unknown {
+  try {
+    // Nimbus hides a password from clients together with its quotes.
+    return JSON.parse(config.replace(/(?<="\s*:\s*)\*+/g, '"$&"'));
+  } catch {
+    // The text may hold a password, and the parser's own error quotes it.
+    throw new StormLabError({
+      code: "SL-STATEFUL-PROVIDER",
+      what: { en: `${configKey} is not valid JSON`, zh: `${configKey} 不是合法的 JSON` },
+      why: {
+        en: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
+        zh: "它以 { 开头，所以被当作 Storm 的 Redis provider 的 JSON 来读取",
+      },
+      hint: {
+        en: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
+        zh: "改正这段 JSON，或改写成地址，比如 redis://localhost:6379/0",
+      },
+      exitCode: exitCodes.usage,
+    });
+  }
+}
+
+function oneServerOnlyError(key: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-PROVIDER",
+    what: {
+      en: `${configKey} has ${key}, which storm-lab does not support`,
+      zh: `${configKey} 里有 ${key}，storm-lab 不支持它`,
+    },
+    why: {
+      en: "storm-lab keeps states on one Redis server, where one transaction can change all keys of a task",
+      zh: "storm-lab 把状态保存在一台 Redis 服务器上，这样一个事务就能修改一个 task 的所有 key",
+    },
+    hint: {
+      en: "name one server with jedisPoolConfig, or write an address such as redis://localhost:6379/0",
+      zh: "用 jedisPoolConfig 指定一台服务器，或写一个地址，比如 redis://localhost:6379/0",
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+function unknownProviderError(named: string): StormLabError {
+  return new StormLabError({
+    code: "SL-STATEFUL-PROVIDER",
+    what: {
+      en: `${providerKey} is ${named}, but storm-lab does not know this provider`,
+      zh: `${providerKey} 是 ${named}，但 storm-lab 不认识这个 provider`,
+    },
+    why: {
+      en: "storm-lab can keep states in memory, in SQLite or in Redis",
+      zh: "storm-lab 可以把状态保存在内存、SQLite 或 Redis 里",
+    },
+    hint: { en: `set ${providerKey} to memory, sqlite or redis`, zh: `把 ${providerKey} 设为 memory、sqlite 或 redis` },
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,122 @@
+/** Lists the states of a topology, and the sources whose positions belong to each. This code is pure. */
+import {
+  type ComponentSpec,
+  getFileOffsetsPath,
+  getStateIdentitiesPath,
+  listStreamPositionPaths,
+  listTridentStates,
+  type StateForm,
+  savepointKeys,
+  stateKeys,
+  type TridentStateSpec,
+} from "../../topology/index.ts";
+import { getStateAddress, homeVariable, replaceSqliteAddress } from "./state-address.ts";
+
+/** `conf`: the component's, over its topology's. */
+type Component = Pick<ComponentSpec, "id" | "conf" | "inputs">;
+
+/** A spout or a Trident stream that goes on where it has stopped. */
+export interface Source {
+  readonly name: string;
+  readonly component: Component;
+  /** The node of its position, as `resolveStatePath` takes it. Null: Kafka has the position. */
+  readonly path: string | null;
+}
+
+export interface StateSpec {
+  readonly kind: "bolt" | "trident";
+  /** The id of a stateful bolt, or the name of a Trident state. */
+  readonly name: string;
+  readonly component: Component;
+  /** The database that the topology names, perhaps with a password or `homeVariable`. Null: the state lies in memory. */
+  readonly address: string | null;
+  /** The database that it uses. It differs from `address` if `storm-lab.state.database` replaces a SQLite file. */
+  readonly database: string | null;
+  readonly form: StateForm;
+  readonly sources: readonly Source[];
+  /** The node of its identity, as `resolveStatePath` takes it. So the identity begins and ends with the positions. */
+  readonly identityPath: string;
+  /** The key of its identity in its database. */
+  readonly identityKey: string;
+}
+
+/** Leaves out Trident states of the user's own classes. Throws SL-STATEFUL-PROVIDER. */
+export function listStates(topologyName: string, components: readonly Component[]): StateSpec[] {
+  const all = listSources(topologyName, components);
+  return components.flatMap((component) => {
+    const upstream = listUpstreamIds(component, components);
+    const sources = all.filter((source) => upstream.has(source.component.id));
+    if (component.conf[stateKeys.kind] === "keyed") return [describeBoltState(topologyName, component, sources)];
+    return listTridentStates(component.conf).map((state) => describeTridentState(state, component, sources));
+  });
+}
+
+/** Merged Trident streams are one source, whose name has theirs, joined by `+`. */
+export function listSources(topologyName: string, components: readonly Component[]): Source[] {
+  return components.flatMap((component): Source[] => {
+    const { id, conf } = component;
+    const stream = getStreamName(component);
+    if (stream !== undefined) return [{ name: stream, component, path: listStreamPositionPaths([stream])[0] }];
+    const kind = conf[stateKeys.kind];
+    if (kind === undefined || kind === "keyed") return [];
+    return [{ name: id, component, path: kind === "kafka" ? null : `${getFileOffsetsPath(topologyName)}/${id}` }];
+  });
+}
+
+/** Returns the nodes whose children are the identities of all states that the source may have fed, also in earlier topologies. */
+export function listIdentityFolders(topologyName: string, sources: readonly Source[]) {
+  return sources.map((source) => {
+    const stream = getStreamName(source.component);
+    return { source, path: stream === undefined ? getStateIdentitiesPath(topologyName) : toStreamFolder(stream) };
+  });
+}
+
+function describeBoltState(topologyName: string, component: Component, sources: readonly Source[]): StateSpec {
+  const { id, conf } = component;
+  const address = getStateAddress(conf, homeVariable, topologyName);
+  return {
+    kind: "bolt",
+    name: id,
+    component,
+    address,
+    database: address === null ? null : replaceSqliteAddress(address, conf),
+    form: conf[stateKeys.changelog] === true ? "changelog" : "rows",
+    sources,
+    identityPath: `${getStateIdentitiesPath(topologyName)}/${encodeURIComponent(id)}`,
+    identityKey: `${topologyName}/__identity/${id}`,
+  };
+}
+
+function describeTridentState(state: TridentStateSpec, component: Component, upstream: readonly Source[]): StateSpec {
+  const { name, stream, index, address, form, isShared } = state;
+  return {
+    kind: "trident",
+    name,
+    component,
+    address,
+    database: address === null ? null : replaceSqliteAddress(address, component.conf),
+    form,
+    // Other streams only query the state.
+    sources: upstream.filter((source) => (getStreamName(source.component) ?? stream) === stream),
+    identityPath: `${toStreamFolder(stream)}/${encodeURIComponent(name)}#${index}`,
+    identityKey: isShared ? `${name}/identity/${stream}` : `${name}/identity`,
+  };
+}
+
+function toStreamFolder(stream: string): string {
+  return `${stream}/states`;
+}
+
+/** Undefined: the component is no coordinator of Trident. */
+function getStreamName({ conf }: Component): string | undefined {
+  return (conf[savepointKeys.streams] as string[] | undefined)?.join("+");
+}
+
+/** The component itself is among them. */
+function listUpstreamIds(component: Component, components: readonly Component[]): ReadonlySet<string> {
+  const ids = new Set([component.id]);
+  // The loop also visits the ids that it adds.
+  for (const id of ids)
+    for (const { componentId } of components.find((each) => each.id === id)?.inputs ?? []) ids.add(componentId);
+  return ids;
+}

@@ -1,0 +1,62 @@
+/** Waits until the tasks of a restored topology have loaded their states. A task that is still starting has not failed. */
+import type { Text } from "../../../platform/i18n/index.ts";
+import type { TopologyInfo } from "../../../platform/wire/thrift/index.ts";
+import { pause } from "../../../runtime/index.ts";
+import { getRestorePath } from "../../savepoint/index.ts";
+import { listTaskErrors, type TaskError } from "../task-errors.ts";
+import type { SavepointContext } from "./context.ts";
+import { interrupted, notRestoredError } from "./errors.ts";
+
+const pollMs = 250;
+/** While tasks load, the open ones may report errors of their own. So an error counts only after this long without progress. */
+const quietMs = 5000;
+/** A worker may die once, as when its topology moves to its files. An error that comes at so many times will not go away. */
+const failuresMax = 3;
+/** A topology without slots, or with an error, may load nothing for so long. */
+const stalledMs = 120_000;
+/** Otherwise its workers are still starting. On Apache Storm and a busy machine, a process for each task takes minutes. */
+const startingMs = 600_000;
+
+/** `id`: the restore's. Throws SL-SAVEPOINT-RESTORE. */
+export async function waitUntilLoaded(context: SavepointContext, name: string, id: string): Promise<void> {
+  const { client, transactional, runtime, signal, onProgress } = context;
+  const folder = getRestorePath(id);
+  const entriesByTask = new Map<string, number>();
+  let seen = "";
+  let seenAtMs = runtime.clock.monotonicMs();
+  for (let pending = await transactional.list(folder); pending.length > 0; pending = await transactional.list(folder)) {
+    const texts = await Promise.all(pending.map((task) => transactional.get(`${folder}/${task}`)));
+    for (const [index, task] of pending.entries())
+      if (texts[index] !== null) entriesByTask.set(task, Number(texts[index]));
+    onProgress({ step: "loading", entries: [...entriesByTask.values()].reduce((sum, count) => sum + count, 0) });
+    if (texts.join() !== seen) seenAtMs = runtime.clock.monotonicMs();
+    seen = texts.join();
+    const info = await client.calls.getTopologyInfoByName({ name });
+    const failure = findFailure(info, runtime.clock.monotonicMs() - seenAtMs, decodeURIComponent(pending.join(", ")));
+    if (failure !== null) throw notRestoredError(name, failure);
+    await pause(runtime.timers, pollMs, signal);
+    if (signal.aborted) throw notRestoredError(name, interrupted);
+  }
+}
+
+/** `waitedMs`: since the last progress. Null: the tasks may still load. */
+function findFailure(info: TopologyInfo, waitedMs: number, pending: string): Text | null {
+  if (waitedMs < quietMs) return null;
+  const errors = listTaskErrors(info);
+  const countFailures = ({ component, line }: TaskError) =>
+    new Set(errors.filter((each) => each.component === component && each.line === line).map(({ atSecs }) => atSecs))
+      .size;
+  const error =
+    errors.find((each) => countFailures(each) >= failuresMax) ?? (waitedMs > stalledMs ? errors.at(-1) : undefined);
+  if (error !== undefined) {
+    const { component, host, line } = error;
+    return { en: `"${component}" has failed on ${host}: ${line}`, zh: `"${component}" 在 ${host} 上失败了：${line}` };
+  }
+  if (waitedMs <= (info.executors.length === 0 ? stalledMs : startingMs)) return null;
+  const seconds = Math.round(waitedMs / 1000);
+  const detail = (info.executors.length === 0 && info.sched_status) || pending;
+  return {
+    en: `its tasks have not started within ${seconds} s: ${detail}`,
+    zh: `它的 task 在 ${seconds} 秒内没有启动：${detail}`,
+  };
+}

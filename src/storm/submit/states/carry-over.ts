@@ -1,0 +1,70 @@
+/** Carries the states of a running topology into the one that replaces it, by a savepoint. The file stays if anything fails on the way. */
+import {
+  exitCodes,
+  getErrorMessage,
+  isStormLabError,
+  quoteTypedArg,
+  StormLabError,
+  verbatim,
+} from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { openSavepointFile, type SavepointFile } from "../../savepoint/index.ts";
+import type { StateAccess, SubmitContext } from "../context.ts";
+import type { Restore } from "../savepoint/restore.ts";
+import { takeSavepoint } from "../savepoint/take-savepoint.ts";
+import { listTaskErrors } from "../task-errors.ts";
+
+export interface Replacement {
+  readonly name: string;
+  /** Called while the old topology is at rest. If it rejects, that topology goes on. */
+  prepare(file: SavepointFile): Promise<Restore>;
+  send(restore: Restore): Promise<void>;
+}
+
+/** A topology is often replaced because it fails, and then it may never come to rest. So it gets less time after a recent error. */
+const recentErrorSecs = 60;
+const failingTimeoutSecs = 15;
+
+/** Returns the finished restore. If the old topology still runs, it returns the reason instead. Throws SL-SAVEPOINT-RESTORE. */
+export async function carryOver(
+  { runtime: { fs, clock }, client, signal, onEvent }: SubmitContext,
+  { savepoints, savepointFolder }: StateAccess,
+  { name, prepare, send }: Replacement,
+): Promise<Restore | Text> {
+  const path = `${savepointFolder}/${name}-${Math.floor(clock.nowMs())}.savepoint`;
+  await fs.makeDirectory(savepointFolder);
+  onEvent({ type: "carryingOver", name, path });
+  const errors = listTaskErrors(await client.calls.getTopologyInfoByName({ name }));
+  const isFailing = errors.some(({ atSecs }) => atSecs > clock.nowMs() / 1000 - recentErrorSecs);
+  const timeoutSecs = isFailing ? failingTimeoutSecs : undefined;
+  const prepared = Promise.withResolvers<Restore>();
+  try {
+    await using opened = new AsyncDisposableStack();
+    const beforeKill = async () => prepared.resolve(await prepare(opened.use(await openSavepointFile(fs, path))));
+    await takeSavepoint(savepoints, { name, path, kill: true, timeoutSecs, beforeKill });
+    const restore = await prepared.promise;
+    await restore.run(() => send(restore));
+  } catch (error) {
+    // The file exists only once the old topology may be killed.
+    if ((await fs.stat(path)) !== null) throw notCarriedError(name, path, error);
+    if (signal.aborted || !isStormLabError(error) || !error.code.startsWith("SL-SAVEPOINT-")) throw error;
+    const { en, zh } = error.messages.why;
+    return { en: `no savepoint can carry it over: ${en}`, zh: `无法用 savepoint 把它带过去：${zh}` };
+  }
+  await fs.remove(path);
+  return prepared.promise;
+}
+
+function notCarriedError(name: string, path: string, cause: unknown): StormLabError {
+  const options = `--replace --from ${quoteTypedArg(path)}`;
+  return new StormLabError({
+    code: "SL-SAVEPOINT-RESTORE",
+    what: {
+      en: `the new ${name} has not started; the state of the old one is safe in a savepoint`,
+      zh: `新的 ${name} 没有启动；旧的状态已安全地保存在 savepoint 里`,
+    },
+    why: isStormLabError(cause, "SL-SAVEPOINT-RESTORE") ? cause.messages.why : verbatim(getErrorMessage(cause)),
+    hint: { en: `mend the cause, and submit with ${options}`, zh: `请排除原因，再加上 ${options} 提交` },
+    exitCode: exitCodes.refused,
+  });
+}

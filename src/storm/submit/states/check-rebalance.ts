@@ -1,0 +1,29 @@
+/** Refuses a rebalance that would lose a state, or lead the tasks to another one. */
+import type { NimbusCalls } from "../../client/index.ts";
+import { listStates } from "../../stateful/identity/index.ts";
+import { type Conf, hidePassword } from "../../topology/index.ts";
+import { fetchRunningStates } from "./components.ts";
+import { toLoss } from "./decide.ts";
+import { rebalanceLossError, rebalanceMoveError, type StateLoss } from "./errors.ts";
+
+/** `conf`: the keys that the rebalance sets. Returns the losses that the user has accepted. Throws SL-STATE-LOSS and SL-STATE-MISMATCH. */
+export async function checkRebalance(
+  calls: NimbusCalls,
+  name: string,
+  conf: Conf,
+  acceptsLoss: boolean,
+): Promise<StateLoss[]> {
+  const running = await fetchRunningStates(calls, name);
+  if (running === null) return [];
+  for (const state of running.states.filter(({ database }) => database !== null)) {
+    const component = { ...state.component, conf: { ...state.component.conf, ...conf } };
+    const next = listStates(name, [component]).find(({ identityPath }) => identityPath === state.identityPath);
+    if (next?.form !== state.form || hidePassword(next.database) !== hidePassword(state.database))
+      throw rebalanceMoveError(name, state);
+  }
+  const losses = running.states
+    .filter(({ database }) => database === null && running.hasWorkers)
+    .map((state) => toLoss("empty", state));
+  if (losses.length > 0 && !acceptsLoss) throw rebalanceLossError(name, losses);
+  return losses;
+}

@@ -1,0 +1,143 @@
+/** Decides what a submit without `--from` does with the states of its topology (docs/decisions/110). This code is pure. */
+import type { Text } from "../../../platform/i18n/index.ts";
+import {
+  compareIdentities,
+  type StateIdentity,
+  type StateSpec,
+  type StateVerdict,
+  stateMismatchError,
+} from "../../stateful/identity/index.ts";
+import { hidePassword } from "../../topology/index.ts";
+import type { RunningStates } from "./components.ts";
+import type { StateLoss } from "./errors.ts";
+import type { RecordedState, StateRecords } from "./records.ts";
+
+export interface InspectedState {
+  readonly state: StateSpec;
+  readonly tasks: number;
+  /** The identity in its database. Null: there is none. Undefined: it is not known. */
+  readonly stored: StateIdentity | null | undefined;
+}
+
+export interface SubmitFacts {
+  readonly name: string;
+  readonly states: readonly InspectedState[];
+  /** The nodes of the positions of all its sources. */
+  readonly positions: readonly string[];
+  /** Null: ZooKeeper did not answer. */
+  readonly records: StateRecords | null;
+  /** The topology that the submit replaces. */
+  readonly running: RunningStates | null;
+  /** True: a Trident stream writes to a database, so a new generation does not begin it anew. */
+  readonly hasDatabaseStream: boolean;
+}
+
+export interface StateDecision {
+  /** `reset`: the tasks empty their Trident states, and the streams begin anew. */
+  readonly action: "submit" | "reset";
+  /** They need the user's consent, and `why` explains them. */
+  readonly losses: readonly StateLoss[];
+  readonly why: Text;
+  /** What the replaced topology loses with its workers, unless a savepoint carries it over. */
+  readonly inMemory: readonly StateLoss[];
+  /** The states that go on in their databases. */
+  readonly continuing: readonly StateSpec[];
+}
+
+const reasons = {
+  sourcesGoOn: {
+    en: "its sources go on where they have stopped, and do not read the earlier tuples again",
+    zh: "它的数据源会从停下的地方继续，不会重新读取以前的 tuple",
+  },
+  usersData: {
+    en: "other programs may read a Trident state in a database",
+    zh: "别的程序可能会读取数据库里的 Trident 状态",
+  },
+  noZooKeeper: {
+    en: "ZooKeeper did not answer, and it knows where each state lies",
+    zh: "ZooKeeper 没有应答，而状态的位置记录在它那里",
+  },
+} as const;
+
+const plainSubmit: StateDecision = {
+  action: "submit",
+  losses: [],
+  why: reasons.sourcesGoOn,
+  inMemory: [],
+  continuing: [],
+};
+
+/** Throws SL-STATE-MISMATCH. */
+export function decideStates(
+  facts: SubmitFacts,
+  { isFresh, acceptsLoss }: { isFresh: boolean; acceptsLoss: boolean },
+): StateDecision {
+  const { records, states, running } = facts;
+  if (isFresh && !facts.hasDatabaseStream) return plainSubmit;
+  if (records === null) {
+    const losses = (running?.states ?? []).map((state) => toLoss("unknown", state));
+    return { ...plainSubmit, losses, why: reasons.noZooKeeper };
+  }
+  const judged = states.map((each) => ({ ...each, verdict: judge(each, records) }));
+  const inMemory = listMemoryLosses(facts, records);
+  const empty = judged
+    .filter(
+      ({ state, verdict }) =>
+        verdict.outcome === "empty" && state.sources.some(({ name }) => records.started.has(name)),
+    )
+    .map(({ state }) => toLoss("empty", state));
+  const dropped = listDroppedStates(facts).map(({ identity }) => toLoss("dropped", identity));
+  if (isFresh && states.some(({ state }) => state.database !== null)) {
+    const filled = states.filter(({ stored }) => stored !== null).map(({ state }) => toLoss("emptied", state));
+    const fits =
+      !records.hasUnfinishedRestore &&
+      judged.every(({ verdict }) => verdict.outcome !== "mismatch") &&
+      [...empty, ...dropped, ...inMemory].length === 0;
+    if (!fits || (acceptsLoss && filled.length > 0))
+      return { ...plainSubmit, action: "reset", losses: filled, why: reasons.usersData };
+  }
+  for (const { state, tasks, verdict } of judged)
+    if (verdict.outcome === "mismatch") throw stateMismatchError(facts.name, state, tasks, verdict);
+  return {
+    ...plainSubmit,
+    losses: [...empty, ...dropped].filter(({ name }) => !inMemory.some((loss) => loss.name === name)),
+    inMemory,
+    continuing: judged
+      .filter(({ verdict, stored }) => verdict.outcome === "continues" && stored != null)
+      .map(({ state }) => state),
+  };
+}
+
+/** Returns the states in databases that the topology no longer has, although their sources go on. They will never fit again. */
+export function listDroppedStates({ records, states, positions }: SubmitFacts): RecordedState[] {
+  return [...(records?.states ?? [])]
+    .filter(([path]) => !states.some(({ state }) => state.identityPath === path))
+    .map(([, recorded]) => recorded)
+    .filter(
+      ({ identity }) => identity.database !== null && identity.positions.some((path) => positions.includes(path)),
+    );
+}
+
+export function toLoss(kind: StateLoss["kind"], { name, database }: Pick<StateSpec, "name" | "database">): StateLoss {
+  return { kind, name, database: hidePassword(database) };
+}
+
+/** A database that nobody could look at counts as unchanged. The tasks compare again. */
+function judge({ state, tasks, stored }: InspectedState, records: StateRecords): StateVerdict {
+  const recorded = records.states.get(state.identityPath)?.identity ?? null;
+  const expected = recorded?.database === hidePassword(state.database) ? recorded : null;
+  const generation = state.kind === "bolt" ? records.generation : 0;
+  return compareIdentities({ state, tasks, generation, recorded, stored: stored === undefined ? expected : stored });
+}
+
+function listMemoryLosses({ running, states }: SubmitFacts, records: StateRecords): StateLoss[] {
+  if (running === null || !running.hasWorkers) return [];
+  return running.states.flatMap((old) => {
+    if (old.database !== null) return [];
+    const next = states.find(({ state }) => state.identityPath === old.identityPath)?.state;
+    if (next === undefined) return [toLoss("dropped", old)];
+    // A topology that was never active has not opened its tasks.
+    const isOpen = running.isActive || records.states.get(old.identityPath)?.identity.topologyId === running.id;
+    return isOpen ? [toLoss("empty", next)] : [];
+  });
+}

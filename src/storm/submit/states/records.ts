@@ -1,0 +1,67 @@
+/** Reads what ZooKeeper has about the states and sources of a topology that is about to be submitted. */
+import { getUnfinishedPath } from "../../savepoint/index.ts";
+import {
+  listIdentityFolders,
+  listSources,
+  listStates,
+  parseIdentity,
+  type Source,
+  type StateIdentity,
+} from "../../stateful/identity/index.ts";
+import {
+  type Conf,
+  getGenerationsPath,
+  resolveStatePath,
+  stateKeys,
+  type TransactionalState,
+} from "../../topology/index.ts";
+import { listAllSqliteFiles, type SqliteFileRecord } from "../../topology/states.ts";
+import type { RestoredTopology } from "../savepoint/fit.ts";
+import { resolveComponents } from "./components.ts";
+
+export interface RecordedState {
+  /** The node in the `TransactionalState`. */
+  readonly node: string;
+  readonly identity: StateIdentity;
+}
+
+export interface StateRecords {
+  readonly generation: number;
+  /** The topology's states, and the others that its sources have fed, by their `identityPath`. */
+  readonly states: ReadonlyMap<string, RecordedState>;
+  /** The names of the sources that have read something, and would go on from there. */
+  readonly started: ReadonlySet<string>;
+  /** True: a restore has begun, and may have written only some states and positions. */
+  readonly hasUnfinishedRestore: boolean;
+  readonly files: readonly SqliteFileRecord[];
+}
+
+export async function readStateRecords(
+  state: TransactionalState,
+  { name, description, conf }: RestoredTopology,
+): Promise<StateRecords> {
+  const text = await state.get(getGenerationsPath(name));
+  const generation = text ? (JSON.parse(text) as { readonly generation: number }).generation : 0;
+  const components = resolveComponents(description, { ...conf, [stateKeys.generation]: generation });
+  const sources = listSources(name, components);
+  const resolve = (own: Conf, path: string) => resolveStatePath({ conf: own, topologyName: name }, path);
+  const nodes = new Map(
+    listStates(name, components).map(({ identityPath: path, component }) => [path, resolve(component.conf, path)]),
+  );
+  for (const { source, path } of listIdentityFolders(name, sources)) {
+    const folder = resolve(source.component.conf, path);
+    for (const child of await state.list(folder)) nodes.set(`${path}/${child}`, `${folder}/${child}`);
+  }
+  const states = new Map<string, RecordedState>();
+  for (const [path, node] of nodes) {
+    const identity = parseIdentity(await state.get(node));
+    if (identity !== null) states.set(path, { node, identity });
+  }
+  // Only Kafka knows a group's offsets. A group that has fed a state has some.
+  const hasStarted = async ({ path, component }: Source) =>
+    path === null ? states.size > 0 : (await state.get(resolve(component.conf, path))) !== null;
+  const started = new Set<string>();
+  for (const source of sources) if (await hasStarted(source)) started.add(source.name);
+  const hasUnfinishedRestore = (await state.get(getUnfinishedPath(name))) !== null;
+  return { generation, states, started, hasUnfinishedRestore, files: await listAllSqliteFiles(state) };
+}

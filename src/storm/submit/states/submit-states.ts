@@ -1,0 +1,177 @@
+/** Submits a topology so that each of its states fits the position of its sources. All checks come before the old topology stops. */
+import type { Text } from "../../../platform/i18n/index.ts";
+import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
+import { type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
+import { type Conf, hidePassword, isSameMachine } from "../../topology/index.ts";
+import { isFileOfTopology } from "../../topology/states.ts";
+import type { StateAccess, SubmitContext } from "../context.ts";
+import { findMissingStates, type MissingState } from "../missing-state.ts";
+import { createEmptySavepoint } from "../savepoint/empty-savepoint.ts";
+import type { RestoredTopology } from "../savepoint/fit.ts";
+import { Restore } from "../savepoint/restore.ts";
+import { forgetUnfinishedRestore, unfinishedRestoreError } from "../savepoint/unfinished-restore.ts";
+import { carryOver } from "./carry-over.ts";
+import { decideStates, listDroppedStates, type StateDecision, toLoss } from "./decide.ts";
+import { inactiveResetError, noSupervisorError, type StateLoss, stateLossError } from "./errors.ts";
+import { type Inspection, inspectStates } from "./inspect.ts";
+import { requireSourceFiles } from "./probe-hosts.ts";
+
+export interface StateSubmission {
+  readonly topology: RestoredTopology;
+  readonly isApache: boolean;
+  readonly isFresh: boolean;
+  readonly isInactive: boolean;
+  readonly acceptsLoss: boolean;
+  readonly from: SavepointFile | undefined;
+  /** Uploads the code, and returns the function that replaces the old topology. `conf`: the topology's. */
+  upload(conf: Conf): Promise<Send>;
+}
+
+/** With a restore, it submits the topology inactive and fresh, with the restore's conf. */
+export type Send = (restore: Restore | null) => Promise<void>;
+
+export interface StateOutcome {
+  readonly start: "continued" | "restored" | "reset";
+  /** The states that have begun in this way. `database`: without its password; null for memory. */
+  readonly states: readonly Pick<StateSpec, "name" | "database">[];
+  /** What the user has accepted. */
+  readonly losses: readonly StateLoss[];
+}
+
+interface Submit extends StateSubmission {
+  readonly context: SubmitContext;
+  readonly access: StateAccess;
+  readonly inspection: Inspection;
+}
+
+const notActive: Text = {
+  en: "a savepoint carries a state in memory over, but an inactive topology cannot load one",
+  zh: "内存里的状态靠 savepoint 带过去，但未激活的 topology 无法加载 savepoint",
+};
+
+/** Throws SL-STATE-MISMATCH, SL-STATE-LOSS, SL-DATA-ELSEWHERE, and the errors of databases, savepoints and `upload`. */
+export async function submitWithStates(
+  context: SubmitContext,
+  submission: StateSubmission,
+): Promise<StateOutcome & { readonly missing: readonly MissingState[] }> {
+  const { name, conf } = submission.topology;
+  const access = context.states;
+  if (access === undefined) {
+    const send = await submission.upload(conf);
+    await send(null);
+    return { ...toOutcome("continued", [], []), missing: [] };
+  }
+  const inspection = await inspectStates(context, access, submission.topology, submission.isApache);
+  for (const { databaseError } of inspection.states) if (databaseError !== undefined) throw databaseError;
+  if (inspection.records === null && inspection.states.length > 0) context.onEvent({ type: "statesUnchecked", name });
+  const submit = {
+    ...submission,
+    topology: { ...submission.topology, conf: inspection.conf },
+    context,
+    access,
+    inspection,
+  };
+  const outcome = submit.from === undefined ? await submitWithoutFile(submit) : await restoreFile(submit, submit.from);
+  // Without its identity, a dropped state is refused if it comes back.
+  for (const { node } of listDroppedStates(inspection)) await access.savepoints.transactional.remove(node);
+  const files = (inspection.records?.files ?? []).filter((file) => isFileOfTopology(file, name));
+  const earlier = { files: outcome.start === "continued" ? files : [], supervisorHosts: inspection.placement.hosts };
+  return { ...outcome, missing: findMissingStates(earlier, inspection, inspection.conf, submit.isFresh) };
+}
+
+async function restoreFile(submit: Submit, file: SavepointFile): Promise<StateOutcome> {
+  const restore = await prepareRestore(submit, file);
+  const components = restore.unsavedComponents;
+  if (components.length > 0) submit.context.onEvent({ type: "notInSavepoint", components });
+  const send = await submit.upload(submit.topology.conf);
+  await restore.run(() => send(restore));
+  return toOutcome("restored", listRestored(submit, restore), []);
+}
+
+async function submitWithoutFile(submit: Submit): Promise<StateOutcome> {
+  const { access, inspection, topology, isFresh } = submit;
+  const isUnfinished = inspection.records?.hasUnfinishedRestore === true;
+  if (isUnfinished && !isFresh) throw unfinishedRestoreError(topology.name);
+  const decision = decideStates(inspection, submit);
+  requireConsent(submit, decision.losses, decision.why);
+  if (decision.action === "reset") return reset(submit, decision);
+  const send = await submit.upload(topology.conf);
+  if (decision.inMemory.length > 0) {
+    const carried = submit.isInactive
+      ? notActive
+      : await carryOver(submit.context, access, {
+          name: topology.name,
+          prepare: (file) => prepareRestore(submit, file),
+          send,
+        });
+    if (carried instanceof Restore) return toOutcome("restored", listRestored(submit, carried), decision.losses);
+    requireConsent(submit, decision.inMemory, carried);
+  }
+  await send(null);
+  if (isUnfinished) await forgetUnfinishedRestore(access.savepoints, topology.name);
+  return toOutcome("continued", decision.continuing, [...decision.losses, ...decision.inMemory]);
+}
+
+/** A savepoint without entries empties the states, and removes the positions. */
+async function reset(submit: Submit, { losses }: StateDecision): Promise<StateOutcome> {
+  if (submit.isInactive) throw inactiveResetError();
+  const restore = await prepareRestore(
+    submit,
+    createEmptySavepoint(submit.topology.name, submit.inspection.components),
+  );
+  const send = await submit.upload(submit.topology.conf);
+  await restore.run(() => send(restore));
+  return toOutcome("reset", [], losses);
+}
+
+/** Tries all that the tasks will need to load the file. */
+async function prepareRestore(
+  { context, access, inspection, topology, acceptsLoss }: Submit,
+  file: SavepointFile,
+): Promise<Restore> {
+  const restore = await Restore.prepare(access.savepoints, file, topology);
+  requireHosts(inspection);
+  for (const { state, hostError } of inspection.states)
+    if (hostError !== undefined && !acceptsLoss)
+      throw stateLossError(topology.name, [toLoss("untried", state)], hostError.messages.what);
+  await requireSourceFiles(access.probe, inspection.placement, inspection.components, await listSavedHosts(file));
+  const components = restore.dividedComponents;
+  if (components.length > 0) context.onEvent({ type: "stateDivided", components });
+  return restore;
+}
+
+function requireHosts({ name, placement, states, records }: Inspection): void {
+  const { hosts, chosenHost } = placement;
+  if (hosts.length === 0) throw noSupervisorError(placement, null);
+  const keys = states.map(({ state }) => (state.database === null ? null : toSqliteFileKey(state.database, name)));
+  const fileHosts = (records?.files ?? []).filter(({ key }) => keys.includes(key)).map(({ host }) => host);
+  for (const needed of chosenHost === null ? fileHosts : [chosenHost])
+    if (!hosts.some((host) => isSameMachine(host, needed))) throw noSupervisorError(placement, needed);
+}
+
+/** Returns the hosts that have read the files whose positions the savepoint holds. */
+async function listSavedHosts(file: SavepointFile): Promise<string[]> {
+  const hosts = new Set<string | undefined>();
+  for (const [index, { kind }] of file.sections.entries()) {
+    if (kind !== "files") continue;
+    for await (const entries of parseEntries(file.readSection(index)))
+      for (const [, value] of entries) hosts.add((JSON.parse(value) as { readonly host?: string }).host);
+  }
+  return [...hosts].filter((host) => host !== undefined);
+}
+
+function requireConsent({ topology, acceptsLoss }: Submit, losses: readonly StateLoss[], why: Text): void {
+  if (losses.length > 0 && !acceptsLoss) throw stateLossError(topology.name, losses, why);
+}
+
+function listRestored({ inspection }: Submit, restore: Restore): StateSpec[] {
+  return inspection.states.map(({ state }) => state).filter((state) => restore.hasState(state));
+}
+
+function toOutcome(
+  start: StateOutcome["start"],
+  states: readonly StateSpec[],
+  losses: readonly StateLoss[],
+): StateOutcome {
+  return { start, states: states.map(({ name, database }) => ({ name, database: hidePassword(database) })), losses };
+}

@@ -1,0 +1,88 @@
+/** Commands in a row keep a total exact, or are refused and change nothing, on a cluster of real processes. */
+import assert from "node:assert/strict";
+import { readdir, writeFile } from "node:fs/promises";
+import { after, before, describe, it } from "node:test";
+import { exitCodes } from "../../src/platform/base/index.ts";
+import { dirname } from "../../src/platform/base/paths.ts";
+import { timeouts } from "../kit/index.ts";
+import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
+import { CountedText, name, save, savedCounts } from "./savepoints.ts";
+
+describe("a state and its position", { timeout: timeouts.test }, () => {
+  let lab: ClusterHome;
+  const toAddress = (file: string) => `sqlite:${lab.directory.join(file)}`;
+
+  /** Submits a new count in place of the last one. `submit` returns what the command has printed to standard error. */
+  async function begin(file: string, kind: string, database: string) {
+    const text = new CountedText(lab, file, 20);
+    const submit = async (options: readonly string[], exitCode: number = exitCodes.done) => {
+      await using child = lab.start(["submit", savedCounts, text.path, kind, database, ...options, "--replace"]);
+      await child.assertExit(exitCode, timeouts.job);
+      return child.stderr;
+    };
+    const assertCountsMore = async () => {
+      await text.addRound();
+      await text.assertCounted();
+    };
+    await text.addRound();
+    await submit(["--fresh"]);
+    await text.assertCounted();
+    return { submit, assertCountsMore };
+  }
+
+  before(async () => {
+    lab = await createClusterHome();
+    await writeFile(
+      lab.directory.join("cluster.yaml"),
+      "zookeeper: { servers: 1 }\nsupervisors: { count: 1, slots: 4 }\n",
+    );
+    await lab.up("-f", "cluster.yaml");
+  });
+  after(() => lab[Symbol.asyncDispose]());
+
+  for (const kind of ["bolt", "changelog"]) {
+    it(`stay together after a move to another database, and after down and up (${kind})`, async () => {
+      const { submit, assertCountsMore } = await begin(`moved-${kind}.txt`, kind, toAddress(`${kind}-first.db`));
+      await save(lab, `${kind}.savepoint`);
+      const moved = ["-c", `storm-lab.state.database=${toAddress(`${kind}-second.db`)}`];
+      assert.match(await submit(moved, exitCodes.refused), /kept it in \S+first\.db, but now it names \S+second\.db/);
+      assert.match(await submit(["--from", `${kind}.savepoint`, ...moved]), /is restored into \S+second\.db/);
+      assert.match(await submit([]), /inherits the place .*second\.db.*goes on in \S+second\.db/s);
+      await assertCountsMore();
+      const back = ["-c", "storm-lab.state.database=null"];
+      assert.match(await submit(back, exitCodes.refused), /kept it in \S+second\.db, but now it names \S+first\.db/);
+      assert.match(await lab.run(["rebalance", name, ...back], exitCodes.refused), /a rebalance does not move a state/);
+      await assertCountsMore();
+
+      await lab.run(["down", "--yes"]);
+      await lab.up("-f", "cluster.yaml");
+      const refusal = await submit([], exitCodes.refused);
+      assert.match(refusal, /SL-STATE-MISMATCH.*does not know how far.*--from FILE/s);
+      await submit(/--fresh.*/.exec(refusal)?.[0].split(" ") ?? []);
+      await assertCountsMore();
+    });
+  }
+
+  for (const kind of ["bolt", "memory"]) {
+    it(`are carried over by --replace if the state lies in memory, and are not parted without consent (${kind})`, async () => {
+      const { submit, assertCountsMore } = await begin(`carried-${kind}.txt`, kind, "memory");
+      const [, path = ""] = /A savepoint carries it over: (.*)/.exec(await submit(["3"])) ?? [];
+      assert.deepEqual(await readdir(dirname(path)), []);
+      const loss = /SL-STATE-LOSS.*"counts?" in memory begins empty.*--accept-state-loss/s;
+      assert.match(await submit(["--inactive"], exitCodes.usage), loss);
+      assert.match(await lab.run(["rebalance", name, "-n", "1"], exitCodes.usage), loss);
+      await assertCountsMore();
+      await lab.run(["kill", name, "-w", "0"]);
+      assert.match(await submit([], exitCodes.usage), loss);
+      assert.match(await submit(["--accept-state-loss"]), /"counts?" in memory begins empty/);
+    });
+  }
+
+  it("are safe in a file if the topology that replaces a state in memory does not start", async () => {
+    const { submit, assertCountsMore } = await begin("failed.txt", "bolt", "memory");
+    const failure = await submit(["--conf", "saved-counts.fails=true"], exitCodes.refused);
+    assert.match(failure, /a mistake in prepare/);
+    await submit(["--from", /--from "?([^"\s]+)/.exec(failure)?.[1] ?? ""]);
+    await assertCountsMore();
+  });
+});

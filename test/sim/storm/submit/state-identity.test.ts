@@ -1,0 +1,226 @@
+/** Tasks write the identities of their states, and later submits compare them. The databases are simulated, and nimbus runs nothing. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import { listSources } from "../../../../src/storm/stateful/identity/index.ts";
+import { claimState, listOwnStates, MemoryStore } from "../../../../src/storm/stateful/index.ts";
+import type { StateAccess, SubmitContext } from "../../../../src/storm/submit/context.ts";
+import { resolveComponents } from "../../../../src/storm/submit/index.ts";
+import { decideStates } from "../../../../src/storm/submit/states/decide.ts";
+import { inspectStates } from "../../../../src/storm/submit/states/inspect.ts";
+import {
+  type Conf,
+  type DataProbe,
+  MemoryTransactionalState,
+  type SystemContext,
+  type TopologyDescription,
+} from "../../../../src/storm/topology/index.ts";
+import { topologyToThrift } from "../../../../src/storm/user-code/index.ts";
+import savedCounts from "../../../kit/saved-counts/topology.ts";
+
+const describeCount = (...args: string[]) => savedCounts(["/words.txt", ...args]).topology.description;
+const rename = (description: TopologyDescription, from: string, to: string): TopologyDescription =>
+  JSON.parse(JSON.stringify(description).replaceAll(`"${from}"`, `"${to}"`));
+const bolt = describeCount("bolt");
+const rows = describeCount("rows", "sqlite:/a.db");
+const inSqlite = { "topology.state.provider": "sqlite" };
+const inRedis = (address: string) => ({
+  "topology.state.provider": "redis",
+  "topology.state.provider.config": address,
+});
+
+class Cluster {
+  transactional = new MemoryTransactionalState();
+  readonly databases = new Map<string, MemoryStore>();
+  readonly reported: unknown[] = [];
+  #runs = 0;
+
+  getDatabase(address: string): MemoryStore {
+    const database = this.databases.get(address) ?? new MemoryStore();
+    this.databases.set(address, database);
+    return database;
+  }
+
+  /** Opens all tasks of a new topology, and lets its sources read something. `host`: null for a local run. */
+  async run(description: TopologyDescription, topologyConf: Conf = {}, host: string | null = "node1"): Promise<void> {
+    const components = resolveComponents(description, topologyConf);
+    const transactional = host === null ? new MemoryTransactionalState() : this.transactional;
+    const topology = { topologyName: "words", topologyId: `words-${++this.#runs}-1`, components, host, transactional };
+    for (const { id, conf, parallelismHint } of components) {
+      const tasks = Array.from({ length: parallelismHint }, (_, index) => index);
+      const contexts = tasks.map((thisTaskIndex) => ({
+        ...topology,
+        conf,
+        thisComponentId: id,
+        thisTaskIndex,
+        getComponentTasks: () => tasks,
+        reportError: (error: unknown) => this.reported.push(error),
+        savepoints: { isRestoring: () => false },
+      }));
+      for (const context of contexts as unknown as SystemContext[])
+        for (const state of listOwnStates(context))
+          await claimState(context, state, state.database === null ? null : this.getDatabase(state.database), 0);
+    }
+    for (const { path } of listSources("words", components)) await transactional.set(path ?? "", "1");
+  }
+
+  async decide(description: TopologyDescription, conf: Conf = {}, { isFresh = false, acceptsLoss = false } = {}) {
+    const { runtime } = new SimulatedWorld({ seed: 1 }).start({ host: "laptop", name: "submit" });
+    const calls = {
+      getNimbusConf: async () => "{}",
+      getTopologySummaries: async () => [],
+      getClusterInfo: async () => ({ supervisors: [{ host: "node1" }] }),
+    };
+    const probe: DataProbe = async (_host, { databases }) => {
+      const values = databases.map(async ({ address, key }) => ({
+        value: (await this.getDatabase(address).get([key]))[0] ?? null,
+      }));
+      return { databases: await Promise.all(values), hasFiles: [] };
+    };
+    const context = { client: { calls }, onEvent: () => {} } as unknown as SubmitContext;
+    const access = { probe, savepoints: { runtime, transactional: this.transactional } } as unknown as StateAccess;
+    const inspection = await inspectStates(context, access, { name: "words", description, conf }, false);
+    const { action, losses, continuing } = decideStates(inspection, { isFresh, acceptsLoss });
+    const outcome = [
+      action,
+      ...losses.map(({ kind, name }) => `${kind} ${name}`),
+      ...continuing.map(({ name }) => `continues ${name}`),
+    ];
+    return { conf: inspection.conf, outcome: outcome.join(", ") };
+  }
+
+  /** The command refuses it, and so does a task that nobody has checked for. */
+  async assertRefused(description: TopologyDescription, conf: Conf, message: RegExp): Promise<void> {
+    await assert.rejects(this.decide(description, conf), { code: "SL-STATE-MISMATCH", message });
+    await assert.rejects(this.run(description, conf), { code: "SL-STATE-MISMATCH", message });
+  }
+}
+
+async function startWith(...args: Parameters<Cluster["run"]>): Promise<Cluster> {
+  const cluster = new Cluster();
+  await cluster.run(...args);
+  return cluster;
+}
+
+describe("the state of a stateful bolt", () => {
+  it("begins without a question, and goes on in later runs", async () => {
+    assert.equal((await new Cluster().decide(bolt, inSqlite)).outcome, "submit");
+    const cluster = await startWith(bolt, inSqlite);
+    await cluster.run(bolt, inSqlite);
+    assert.equal((await cluster.decide(bolt, inSqlite)).outcome, "submit, continues count");
+  });
+
+  it("gives its place and form to a submit that names none", async () => {
+    const moved = { ...inSqlite, "storm-lab.state.database": "redis://db/1", "storm-lab.state.changelog": true };
+    for (const conf of [inSqlite, inRedis("redis://db/2"), moved])
+      assert.deepEqual(await (await startWith(bolt, conf)).decide(bolt), { conf, outcome: "submit, continues count" });
+  });
+
+  it("needs its password again, which is recorded nowhere", async () => {
+    const conf = inRedis("redis://:sesame@db/0");
+    const cluster = await startWith(bolt, conf);
+    assert.doesNotMatch((await cluster.transactional.get("__states/words/count")) ?? "sesame", /sesame/);
+    await assert.rejects(cluster.decide(bolt), /needs a password/);
+    assert.equal((await cluster.decide(bolt, conf)).outcome, "submit, continues count");
+  });
+
+  it("is refused with another place, form, number of tasks or source, and then goes on as before", async () => {
+    const cluster = await startWith(bolt, inSqlite);
+    await cluster.assertRefused(bolt, inRedis("redis://db/0"), /now it names redis/);
+    await cluster.assertRefused(bolt, { "topology.state.provider": "memory" }, /now it names memory/);
+    await cluster.assertRefused(bolt, { ...inSqlite, "storm-lab.state.changelog": true }, /saved as rows/);
+    await cluster.assertRefused(describeCount("bolt", "", "3"), inSqlite, /was 2 and is 3/);
+    await cluster.assertRefused(rename(bolt, "lines", "text"), inSqlite, /another id/);
+    assert.equal((await cluster.decide(bolt)).outcome, "submit, continues count");
+  });
+
+  it("is refused without its position, and so is the position without it, unless the submit is fresh", async () => {
+    const down = await startWith(bolt, inSqlite);
+    down.transactional = new MemoryTransactionalState();
+    await down.assertRefused(bolt, inSqlite, /does not know how far/);
+    const emptied = await startWith(bolt, inSqlite);
+    emptied.databases.clear();
+    await emptied.assertRefused(bolt, inSqlite, /it is gone from/);
+    for (const cluster of [down, emptied])
+      assert.equal((await cluster.decide(bolt, inSqlite, { isFresh: true })).outcome, "submit");
+  });
+
+  it("goes on in a copy of its database, and then no longer in the original", async () => {
+    const cluster = await startWith(bolt, inRedis("redis://old/0"));
+    await cluster.getDatabase("redis://new/0").write(await cluster.getDatabase("redis://old/0").scan(""));
+    await cluster.run(bolt, inRedis("redis://new/0"));
+    await cluster.assertRefused(bolt, inRedis("redis://old/0"), /kept it in redis:\/\/new/);
+  });
+
+  it("goes on after tasks have died between their two writes", async (t) => {
+    for (const cluster of [new Cluster(), await startWith(bolt, inSqlite)]) {
+      const database = cluster.getDatabase("sqlite:$STORM_LAB_HOME/state/words.db");
+      const write = database.write.bind(database);
+      t.mock.method(
+        database,
+        "write",
+        async (changes: Map<string, string>) => {
+          await write(changes);
+          throw new Error("killed");
+        },
+        { times: 2 },
+      );
+      for (let run = 0; run < 2; run++) await assert.rejects(cluster.run(bolt, inSqlite), /killed/);
+      await cluster.run(bolt, inSqlite);
+      assert.equal((await cluster.decide(bolt)).outcome, "submit, continues count");
+    }
+  });
+
+  it("is a loss if it was in memory or has a new id, since its source goes on", async () => {
+    assert.equal((await (await startWith(bolt)).decide(bolt)).outcome, "submit, empty count");
+    const renamed = await (await startWith(bolt, inSqlite)).decide(rename(bolt, "count", "sum"), inSqlite);
+    assert.equal(renamed.outcome, "submit, empty sum, dropped count");
+  });
+
+  it("does not pass between a local run and a cluster, and a second local run reports it", async () => {
+    await assert.rejects(
+      (await startWith(bolt, inSqlite)).run(bolt, inSqlite, null),
+      /belongs to a topology on a cluster/,
+    );
+    const cluster = await startWith(bolt, inSqlite, null);
+    await cluster.assertRefused(bolt, inSqlite, /the state of a local run/);
+    await cluster.run(bolt, inSqlite, null);
+    assert.equal(cluster.reported.length, 1);
+  });
+});
+
+describe("a Trident state in a database", () => {
+  it("goes on with another number of tasks, but not with another stream or form", async () => {
+    const cluster = await startWith(rows);
+    assert.equal(
+      (await cluster.decide(describeCount("rows", "sqlite:/a.db", "3"))).outcome,
+      "submit, continues counts",
+    );
+    await cluster.assertRefused(rename(rows, "lines", "text"), {}, /does not know how far/);
+    await cluster.assertRefused(describeCount("changelog", "sqlite:/a.db"), {}, /saved as rows/);
+  });
+
+  it("begins anew without a question if stream and state have new names", async () => {
+    assert.equal(
+      (await (await startWith(rows)).decide(rename(rename(rows, "lines", "text"), "counts", "sums"))).outcome,
+      "submit",
+    );
+  });
+
+  it("is emptied by a fresh submit only as a named loss", async () => {
+    const cluster = await startWith(rows);
+    const decide = async (description: TopologyDescription, acceptsLoss = false) =>
+      (await cluster.decide(description, {}, { isFresh: true, acceptsLoss })).outcome;
+    assert.equal(await decide(rows), "submit, continues counts");
+    assert.equal(await decide(rows, true), "reset, emptied counts");
+    assert.equal(await decide(describeCount("changelog", "sqlite:/a.db")), "reset, emptied counts");
+    assert.equal(await decide(describeCount("rows", "sqlite:/new.db")), "reset");
+  });
+
+  it("does not send its password to nimbus", () => {
+    const { bolts } = topologyToThrift(describeCount("rows", "redis://:sesame@db/0"), "topology.ts");
+    const confs = [...bolts.values()].map(({ common }) => common.json_conf).join();
+    assert.match(confs, /@db/);
+    assert.doesNotMatch(confs, /sesame/);
+  });
+});
