@@ -34,6 +34,7 @@ import { groupStreams } from "./group-streams.ts";
 import { type EmptyBatch, OpenWindows } from "./open-windows.ts";
 import { FileBatches, type FileRange } from "./spout/file-batches.ts";
 import type { BatchCoordinator, ITridentSpout, TransactionAttempt } from "./spout/spout.ts";
+import { retryDuringOutage } from "./zookeeper-outage.ts";
 
 export interface CoordinatedSource {
   readonly streamId: string;
@@ -263,14 +264,25 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   private async askSources(txid: number): Promise<boolean> {
     const getPrevious = ({ streamId }: Source) => this.metadata.get(txid - 1)?.[streamId] ?? null;
     const ready = await Promise.all(
-      this.sources.map(async (source) => (await source.coordinator.isReady?.(txid, getPrevious(source))) !== false),
+      this.sources.map((source) => this.callSource(() => source.coordinator.isReady?.(txid, getPrevious(source)))),
     );
-    if (this.isOver || !ready.includes(true)) return false;
+    if (this.isOver || ready.every((isReady) => isReady === false)) return false;
     const metadata: Record<string, unknown> = {};
     for (const source of this.sources)
-      metadata[source.streamId] = await source.coordinator.initializeTransaction(txid, getPrevious(source));
+      metadata[source.streamId] = await this.callSource(() =>
+        source.coordinator.initializeTransaction(txid, getPrevious(source)),
+      );
     this.metadata.set(txid, metadata);
     return true;
+  }
+
+  /** A source may write to ZooKeeper. After an outage it does so only if no other coordinator has taken over meanwhile. */
+  private callSource<T>(call: () => T | Promise<T>): Promise<T> {
+    const { runtime, transactional } = this.context;
+    return retryDuringOutage(runtime, async (isRetry) => {
+      if (isRetry && (await transactional.get(this.path)) !== this.text) throw coordinatorReplacedError(this.path);
+      return call();
+    });
   }
 
   private addEmptyBatch(txid: number): boolean {
@@ -290,7 +302,8 @@ export class MasterBatchCoordinator extends BaseRichSpout {
       by: this.by,
     };
     const text = JSON.stringify(remembered);
-    if (text !== this.text && !(await this.context.transactional.replace(this.path, this.text, text)))
+    const replace = () => this.context.transactional.replace(this.path, this.text, text);
+    if (text !== this.text && !(await retryDuringOutage(this.context.runtime, replace)))
       throw coordinatorReplacedError(this.path);
     this.text = text;
   }
