@@ -80,6 +80,7 @@ export { findOtherNimbus, otherClusterError, unnamedClusterError } from "./opera
 export { type NamedEntry, readLogs } from "./operations/read-logs.ts";
 export { readDeployedEngine } from "./operations/refuse-move.ts";
 export { readWorkerResults } from "./operations/results.ts";
+export { fetchWorkerLosses } from "./operations/state-facts.ts";
 export {
   type ClusterStatus,
   type ComponentError,

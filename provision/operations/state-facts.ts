@@ -14,11 +14,13 @@ import { parseTopologyName } from "../../src/storm/topology/topology-id.ts";
 import { type ClusterLayout, type Node, toInternalLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listSteps, type Plan } from "../plan/actions.ts";
+import type { Loss } from "../plan/loss.ts";
 import { listKeptComponents, type StateFacts, type TopologyStates } from "../plan/losses.ts";
 import { callAnyNimbus } from "../processes/call-nimbus.ts";
 import { listCodeFiles } from "../processes/lost-code.ts";
 import type { WorkerProcess } from "../processes/workers.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
+import type { ProcessRow } from "../site/site.ts";
 import { createSite } from "./create-site.ts";
 import { findOtherNimbus } from "./other-cluster.ts";
 import { queryClusterTransactional } from "./stored-state.ts";
@@ -52,6 +54,30 @@ export async function fetchStateFacts(
   const read: TopologyStates[] = [];
   for (const placement of placements) read.push(await readStates(context, layout, plan, placement));
   return { topologies: read, files: stored === null ? null : files };
+}
+
+/** Returns the states in memory that end with these processes. Unless a supervisor's disk shows such a state, no daemon is asked. */
+export async function fetchWorkerLosses(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  rows: readonly ProcessRow[],
+): Promise<Loss[]> {
+  const losses = new Map<string, Loss>();
+  const workers = rows.filter(({ pid }) => pid !== null);
+  for (const [id, nodeName] of new Map(workers.map(({ topology, node }) => [topology, node]))) {
+    const node = layout.nodes.find((each) => each.name === nodeName);
+    if (id === null || node === undefined) continue;
+    const name = parseTopologyName(id);
+    const code = await readCode(context, layout, node, id).catch(() => null);
+    const components = code === null ? null : listKeptComponents(code.topology, code.conf).inMemory;
+    if (components === null) losses.set(id, { kind: "unknown", place: "workers", name, topology: null });
+    else if (components.length > 0) losses.set(id, { kind: "memory", topology: name, components });
+  }
+  if (losses.size === 0) return [];
+  // The workers of a killed topology are ending anyway.
+  await waitForAnswer(context.runtime, context.hosts.enter(layout.spec));
+  const running = await fetchPlacements(context.runtime, layout);
+  return running === null ? [...losses.values()] : running.flatMap(({ id }) => losses.get(id) ?? []);
 }
 
 /** Null: it has failed, or takes too long. */

@@ -36,6 +36,8 @@ it("names each loss, and loses a state only with --accept-state-loss", { timeout
 
   for (const role of ["nimbus", "zookeeper"]) {
     await lab.run(["stop", role]);
+    for (const command of [["stop"], ["restart", "workers"]])
+      assert.match(await lab.run(command, 2), /would be lost: volatile loses its state in memory \(\S+\)\n/);
     for (const command of [["upgrade"], ["down"], ["scale", "supervisor=0"]])
       assert.match(
         await lab.run([...command, "--yes"], 2),
@@ -43,6 +45,9 @@ it("names each loss, and loses a state only with --accept-state-loss", { timeout
       );
   }
   await lab.run(["start"]);
+  // Workers outlive their supervisor.
+  await lab.run(["restart", "supervisor"]);
+  assert.match(await lab.run(["stop", "workers", "--accept-state-loss"]), /^stopped worker \S+, worker /);
 
   const removed = await lab.run(["down", "--yes", "--accept-state-loss"]);
   assert.match(

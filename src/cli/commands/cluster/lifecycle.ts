@@ -1,16 +1,23 @@
-/** `storm-lab start|stop|pause|resume|restart [what]` acts on a whole cluster, a node, a role or one process. All data is kept. */
+/** `storm-lab start|stop|pause|resume|restart [what]` acts on a whole cluster, a node, a role or one process. All files are kept. */
 
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
 import type { CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { type CommandTranslator, getCommandTranslator, printResult } from "../texts.ts";
-import { clusterOption, openProvisionContext, resolveTargetCluster } from "./provision-context.ts";
+import {
+  acceptStateLossOption,
+  clusterOption,
+  openProvisionContext,
+  resolveTargetCluster,
+} from "./provision-context.ts";
 
 type MessageKey = Parameters<CommandTranslator>[0];
 
 interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "examples">> {
   /** The answer, and the answer when no process was concerned. */
   readonly messageKeys: readonly [done: MessageKey, nothing: MessageKey];
+  /** True: it may end a worker, and with it a state in memory. Default: false. */
+  readonly endsProcesses?: boolean;
   /** Returns the ids of the processes that it acted on. */
   readonly action: (site: Site, rows: readonly ProcessRow[]) => Promise<string[]>;
 }
@@ -28,7 +35,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
   }),
   createLifecycleCommand({
     name: "stop",
-    summary: { en: "end processes and keep their data", zh: "结束进程，保留数据" },
+    summary: { en: "end processes and keep their files", zh: "结束进程，保留文件" },
     examples: [
       [
         "stop",
@@ -40,6 +47,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
       ["stop node2", { en: "what runs on a node", zh: "一个节点上运行的所有进程" }],
     ],
     messageKeys: ["stopped", "nothingToStop"],
+    endsProcesses: true,
     action: (site, rows) => site.stop(rows),
   }),
   createLifecycleCommand({
@@ -47,6 +55,7 @@ export const lifecycleCommands: readonly CommandSpec[] = [
     summary: { en: "end processes and start them again", zh: "结束进程，再重新启动" },
     examples: [["restart nimbus", { en: "it reads its configuration again", zh: "重新读取配置" }]],
     messageKeys: ["restarted", "nothingToRestart"],
+    endsProcesses: true,
     action: async (site, rows) => {
       await site.stop(rows);
       const ids = new Set(rows.map(({ id }) => id));
@@ -81,7 +90,12 @@ function isPaused({ state }: ProcessRow): boolean {
   return state === "paused";
 }
 
-function createLifecycleCommand({ messageKeys: [done, nothing], action, ...spec }: Lifecycle): CommandSpec {
+function createLifecycleCommand({
+  messageKeys: [done, nothing],
+  endsProcesses = false,
+  action,
+  ...spec
+}: Lifecycle): CommandSpec {
   return defineCommand({
     ...spec,
     args: [
@@ -94,11 +108,17 @@ function createLifecycleCommand({ messageKeys: [done, nothing], action, ...spec 
         completes: "process",
       },
     ],
-    options: [clusterOption],
+    options: [clusterOption, ...(endsProcesses ? [acceptStateLossOption] : [])],
     run: async (context, input) => {
-      const { chooseProcesses, loadCluster, createSite, toNodeName, withClusterLock } = await import(
-        "../../../../provision/index.ts"
-      );
+      const {
+        chooseProcesses,
+        loadCluster,
+        createSite,
+        fetchWorkerLosses,
+        requireConsent,
+        toNodeName,
+        withClusterLock,
+      } = await import("../../../../provision/index.ts");
       const provisionContext = openProvisionContext(context, spec.name);
       const name = await resolveTargetCluster(provisionContext, input);
       const layout = await loadCluster(provisionContext, name);
@@ -106,7 +126,10 @@ function createLifecycleCommand({ messageKeys: [done, nothing], action, ...spec 
       return withClusterLock(provisionContext, name, async () => {
         const { what } = input.args;
         const selector = what === undefined ? undefined : toNodeName(layout.spec, what);
-        const ids = await action(site, chooseProcesses(await site.list(), selector));
+        const rows = chooseProcesses(await site.list(), selector);
+        if (endsProcesses && !input.options.acceptStateLoss)
+          requireConsent(name, await fetchWorkerLosses(provisionContext, layout, rows), false);
+        const ids = await action(site, rows);
         const message = getCommandTranslator(context)(ids.length === 0 ? nothing : done, { ids: ids.join(", ") });
         printResult(context, { [done]: ids }, `${message}\n`);
       });
