@@ -8,7 +8,14 @@ const furtherKinds = ["binary", "interop", "hosts", "windows", "web", "tui"];
 /** `npm test` leaves these out, although they need only Node. The longest come first, because they would run alone at the end. */
 const longFiles: readonly string[] = [
   ...toTestPaths("e2e", ["labs", "install", "cluster-commands", "quickstart", "local-processes", "cluster-kills"]),
-  ...toTestPaths("e2e", ["homework", "check-corpus", "check-mutants", "check-processes", "topologies-page"]),
+  ...toTestPaths("e2e", [
+    "homework",
+    "check-corpus",
+    "check-mutants",
+    "check-processes",
+    "topologies-page",
+    "sequences",
+  ]),
   ...toTestPaths("e2e", [
     "class-plays",
     "cluster-identity",

@@ -64,6 +64,11 @@ export class ClusterHome implements AsyncDisposable {
     return startStormLab(args, { cwd: this.directory.path, env, ...(input === undefined ? {} : { input }) });
   }
 
+  /** Linux shares the processor among sessions, and each daemon has one. Many commands in the test's own session would starve. */
+  startInOwnSession(args: readonly string[]): RunningProcess {
+    return startStormLab(args, { cwd: this.directory.path, env: this.#env, detached: true });
+  }
+
   /** Runs the command in another folder. */
   startIn(folder: string, args: readonly string[]): RunningProcess {
     return startStormLab(args, { cwd: folder, env: this.#env });

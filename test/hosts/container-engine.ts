@@ -48,12 +48,16 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
   // Podman's group has a fixed name. A group that is in use cannot be removed.
   const cgroup = engine === "Docker" ? `storm-lab-test-${process.pid}` : "libpod_parent";
   const host = `unix://${folder.join("docker.sock")}`;
-  const daemon = startProcess("setpriv", [
-    ...["--pdeathsig", "KILL"],
-    ...["unshare", "--net", "--mount", "--pid", "--mount-proc", "--fork", "--kill-child"],
-    ...["sh", "-c", script, "sh"],
-    ...(engine === "Docker" ? buildDockerCommand(folder, host, cgroup) : buildPodmanCommand(folder, host)),
-  ]);
+  const daemon = startProcess(
+    "setpriv",
+    [
+      ...["--pdeathsig", "KILL"],
+      ...["unshare", "--net", "--mount", "--pid", "--mount-proc", "--fork", "--kill-child"],
+      ...["sh", "-c", script, "sh"],
+      ...(engine === "Docker" ? buildDockerCommand(folder, host, cgroup) : buildPodmanCommand(folder, host)),
+    ],
+    { detached: true },
+  );
   const end = async (): Promise<void> => {
     await daemon[Symbol.asyncDispose]();
     await removeCgroup(cgroup);
@@ -79,7 +83,7 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
     },
     listProcesses: async () => (await runInside("ps", "-e", "-o", "comm=")).trim().split("\n"),
     startInside: (program, args) =>
-      startProcess("nsenter", ["--net", "--target", String(daemon.pid), program, ...args]),
+      startProcess("nsenter", ["--net", "--target", String(daemon.pid), program, ...args], { detached: true }),
     share: async (shared, volume, name) => {
       const mountPoint = folder.join("data", "volumes", volume, "_data", name);
       const script = 'mkdir -p "$2" && mount --bind "$1" "$2"';

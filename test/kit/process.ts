@@ -15,6 +15,8 @@ export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** Written to the standard input, which is then closed. Without it, standard input is empty. */
   readonly input?: string;
+  /** True: the process gets a session of its own, and so its own share of a busy processor. Default: false. */
+  readonly detached?: boolean;
 }
 
 export interface Ended {
@@ -59,6 +61,7 @@ export class RunningProcess implements AsyncDisposable {
     this.#title = [program, ...args].join(" ");
     this.#child = spawn(program, args, {
       cwd: options.cwd,
+      detached: options.detached,
       env: buildEnvironment(options.env ?? {}),
       stdio: [options.input === undefined ? "ignore" : "pipe", "pipe", "pipe"],
     });

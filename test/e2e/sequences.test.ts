@@ -1,0 +1,25 @@
+/** The bounded form of the soak `sequences`, as far as it needs only Node. test/interop/engines/sequences.test.ts has the rest. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { parseSequence, type Sequence, selectSequences } from "../kit/sequences/sequence.ts";
+import { createLocalSite } from "./sequences/site.ts";
+import { testSequences } from "./sequences/test-sequences.ts";
+
+/** Each of these once ended with a wrong total. */
+const known = [
+  "processes bolt memory rows 1 submit:replace stop",
+  "processes trident memory rows 1 submit:replace rebalance",
+  "processes bolt sqlite rows 1 down up submit",
+].map(parseSequence);
+
+test("the total is right after each command of a sequence", { concurrency: 3 }, async (context) => {
+  const drawn = selectSequences("1-50").filter((sequence) => !mayNeedRedis(sequence));
+  const outcomes = await testSequences(context, [...drawn.slice(0, 2), ...known], () => createLocalSite(null));
+  const seen = outcomes.map(({ name }) => name);
+  for (const name of ["exact", "accepted loss", "SL-STATE-LOSS", "SL-STATE-MISMATCH"])
+    assert.ok(seen.includes(name), name);
+});
+
+function mayNeedRedis({ program, steps }: Sequence): boolean {
+  return program.store === "redis" || steps.some((step) => /:(store|database)/.test(step));
+}

@@ -1,0 +1,84 @@
+/** Runs sequences side by side, each as a test. One that fails is shrunk, and the others go on (docs/decisions/116). */
+import { cp, mkdir, writeFile } from "node:fs/promises";
+import type { TestContext } from "node:test";
+import { timeouts } from "../../kit/index.ts";
+import { formatSequence, type Sequence, shrinkSequence } from "../../kit/sequences/sequence.ts";
+import { runtime } from "../zookeeper-process.ts";
+import { type Outcome, SequenceRun } from "./sequence-run.ts";
+import type { SequenceSite } from "./site.ts";
+
+type CreateSite = () => Promise<SequenceSite>;
+
+interface Result {
+  /** Without the steps behind a failure. */
+  readonly sequence: Sequence;
+  readonly outcomes: readonly Outcome[];
+  /** The commands, and what went wrong. Null: the sequence has passed. */
+  readonly failure: string | null;
+}
+
+/** No further candidate begins after this time. With 0, nothing is shrunk. */
+const shrinkMs = Number(process.env.STORM_LAB_SHRINK_SECONDS ?? 120) * 1000;
+/** A folder that gets the logs and the reports of each sequence that fails. */
+const logsFolder = process.env.STORM_LAB_KEEP_LOGS;
+
+/** The `concurrency` of the context's test says how many run at once. Returns the outcomes of all. */
+export async function testSequences(
+  context: TestContext,
+  sequences: readonly Sequence[],
+  createSite: CreateSite,
+): Promise<Outcome[]> {
+  const outcomes: Outcome[] = [];
+  const test = async (sequence: Sequence) => {
+    const result = await runSequence(sequence, createSite);
+    outcomes.push(...result.outcomes);
+    if (result.failure === null) return;
+    const shortest = await shrinkFailure(result, createSite);
+    const replay = `STORM_LAB_SEQUENCES="${formatSequence(shortest.sequence)}" npm run soak -- sequences`;
+    throw new Error(`${replay}\n${shortest.failure}`);
+  };
+  await Promise.all(sequences.map((sequence) => context.test(formatSequence(sequence), () => test(sequence))));
+  context.diagnostic(`${context.name}: ${sequences.length} sequences`);
+  for (const group of ["done", "refused", "totals"]) {
+    const names = outcomes.filter((outcome) => outcome.group === group).map(({ name }) => name);
+    const counts = [...Map.groupBy(names.sort(), (name) => name)].map(([name, all]) => `${all.length} × ${name}`);
+    context.diagnostic(`  ${group}: ${counts.join(", ") || "none"}`);
+  }
+  return outcomes;
+}
+
+async function shrinkFailure(failed: Result, createSite: CreateSite): Promise<Result> {
+  const endMs = runtime.clock.monotonicMs() + shrinkMs;
+  let shortest = failed;
+  await shrinkSequence(failed.sequence, async (candidate) => {
+    if (runtime.clock.monotonicMs() >= endMs) return false;
+    const result = await runSequence(candidate, createSite);
+    if (result.failure !== null) shortest = result;
+    return result.failure !== null;
+  });
+  return shortest;
+}
+
+async function runSequence(sequence: Sequence, createSite: CreateSite): Promise<Result> {
+  await using site = await createSite();
+  const run = new SequenceRun(site, sequence);
+  try {
+    await run.run();
+    return { sequence, outcomes: run.outcomes, failure: null };
+  } catch (error) {
+    const begun = { ...sequence, steps: sequence.steps.slice(0, run.stepsBegun) };
+    const failure = [...run.transcript, String(error)].join("\n");
+    if (logsFolder !== undefined) await keepLogs(site, `${formatSequence(begun)}\n${failure}\n`);
+    return { sequence: begun, outcomes: run.outcomes, failure };
+  }
+}
+
+async function keepLogs(site: SequenceSite, failure: string): Promise<void> {
+  const folder = `${logsFolder}/${site.folder.split("/").at(-1)}`;
+  await using logs = site.start(["logs", "-n", "10000", "--cluster", site.cluster]);
+  await logs.exit(timeouts.command);
+  await mkdir(folder, { recursive: true });
+  await writeFile(`${folder}/failure.txt`, failure);
+  await writeFile(`${folder}/logs.txt`, logs.stdout);
+  await cp(`${site.folder}/reports.ndjson`, `${folder}/reports.ndjson`);
+}

@@ -1,0 +1,35 @@
+/**
+ * The total stays right through drawn sequences of commands, with a real Redis: on processes, in containers, and through Apache Storm.
+ * STORM_LAB_SEQUENCES selects seeds, or repeats a sequence that has failed (docs/soak.md).
+ */
+import { test } from "node:test";
+import { testSequences } from "../../e2e/sequences/test-sequences.ts";
+import { type Part, selectSequences } from "../../kit/sequences/sequence.ts";
+import { interopSkipped } from "../interop.ts";
+import { ContainerSites, createApacheSite, createRedisSite } from "./sequence-sites.ts";
+
+/** Each of these once ended with a wrong total, or with a deleted state. */
+const known = [
+  "processes bolt sqlite rows 1 savepoint:kill submit:from:database submit:replace",
+  "containers bolt sqlite rows 1 stop:nimbus1 scale:in",
+  "apache trident sqlite changelog 1 migrate:dead migrate:database migrate submit:replace",
+];
+const { STORM_LAB_SEQUENCES: selection, STORM_LAB_SEEDS: seeds } = process.env;
+const sequences = selectSequences(selection ?? (seeds === undefined ? ["3-4", ...known].join() : `1-${seeds}`));
+const listIn = (part: Part) => sequences.filter((sequence) => sequence.part === part);
+
+if (listIn("processes").length > 0)
+  test("on processes", { skip: interopSkipped, concurrency: 8 }, async (context) => {
+    await testSequences(context, listIn("processes"), createRedisSite);
+  });
+
+if (listIn("containers").length > 0)
+  test("in containers", { skip: interopSkipped, concurrency: 4 }, async (context) => {
+    await using sites = await ContainerSites.start();
+    await testSequences(context, listIn("containers"), () => sites.create());
+  });
+
+if (listIn("apache").length > 0)
+  test("through Apache Storm", { skip: interopSkipped, concurrency: 3 }, async (context) => {
+    await testSequences(context, listIn("apache"), createApacheSite);
+  });

@@ -1,0 +1,202 @@
+/** What a user knows about the cluster and the topology, and how each command that succeeds changes it. This code is pure. */
+import { type Expectation, expectExact } from "./oracle.ts";
+import { type Part, type Program, type Sequence, stores } from "./sequence.ts";
+
+export interface Model {
+  readonly part: Part;
+  readonly exists: boolean;
+  readonly engine: "storm-lab" | "apache-storm";
+  readonly supervisors: number;
+  readonly zookeepers: number;
+  /** The targets of `stop` and `kill -9` that have not started again. `all` is the whole cluster. */
+  readonly stopped: readonly string[];
+  readonly first: Program;
+  /** The last submit has brought it. */
+  readonly program: Program;
+  /** `removed`: it has ended with its cluster, which had its position. */
+  readonly topology: "new" | "running" | "killed" | "removed";
+  /** True: a command has named a Redis in place of the program's SQLite file. */
+  readonly isMoved: boolean;
+  /** True: the container that may have the SQLite file was removed. */
+  readonly isFileDeleted: boolean;
+  /** True: workers may have ended since the last check. */
+  readonly isInterrupted: boolean;
+  readonly expected: Expectation;
+  /** What a restore of the last savepoint must bring. */
+  readonly saved: Expectation | null;
+  readonly savepoints: number;
+}
+
+/** A step, taken apart. The variant `accept` is `--accept-state-loss`. */
+export interface Command {
+  readonly name: string;
+  readonly variants: readonly string[];
+}
+
+export function createModel({ part, program }: Sequence): Model {
+  return {
+    part,
+    exists: false,
+    engine: "storm-lab",
+    supervisors: 2,
+    zookeepers: 1,
+    stopped: [],
+    first: program,
+    program,
+    topology: "new",
+    isMoved: false,
+    isFileDeleted: false,
+    isInterrupted: false,
+    expected: expectExact(),
+    saved: null,
+    savepoints: 0,
+  };
+}
+
+export function parseCommand(step: string): Command {
+  const [name = "", ...variants] = step.split(":");
+  return { name, variants };
+}
+
+export function isStopped({ stopped }: Model, ...daemons: string[]): boolean {
+  return stopped.some((target) => target === "all" || daemons.includes(target));
+}
+
+export function runsInMemory({ topology, program }: Model): boolean {
+  return topology === "running" && program.store === "memory";
+}
+
+/** Returns the program that a `submit` brings. */
+export function editProgram({ program, first }: Model, { variants }: Command): Program {
+  if (variants.includes("first")) return first;
+  if (variants.includes("tasks")) return { ...program, tasks: (program.tasks % 3) + 1 };
+  if (variants.includes("form")) return { ...program, form: program.form === "rows" ? "changelog" : "rows" };
+  if (variants.includes("store")) return { ...program, store: stores[stores.indexOf(program.store) + 1] ?? "memory" };
+  // The conf's database takes the place of SQLite only.
+  return variants.includes("dead") ? { ...program, store: "sqlite" } : program;
+}
+
+/** True: a `submit` names the state that belongs to the cluster's position. */
+export function fitsState(model: Model, command: Command): boolean {
+  const { kind, store, form, tasks } = editProgram(model, command);
+  const { program } = model;
+  const moves = command.variants.includes("database") && store === "sqlite" && !model.isMoved;
+  if (moves || model.isFileDeleted || model.topology === "removed") return false;
+  return store === program.store && form === program.form && (kind === "trident" || tasks === program.tasks);
+}
+
+/** Returns the cluster's size after a `scale`. At one supervisor and at three, it turns round. */
+function scaleCluster(
+  { supervisors, zookeepers }: Model,
+  { variants }: Command,
+): Pick<Model, "supervisors" | "zookeepers"> {
+  if (variants.includes("zookeeper")) return { supervisors, zookeepers: zookeepers === 1 ? 3 : 1 };
+  const wanted = variants.includes("in") ? 1 : 3;
+  return { supervisors: supervisors === wanted ? 2 : wanted, zookeepers };
+}
+
+export function endsWorkers(model: Model, command: Command): boolean {
+  const { name, variants } = command;
+  if (name === "scale")
+    return variants.includes("zookeeper") || scaleCluster(model, command).supervisors < model.supervisors;
+  if (name === "stop") return getTarget(command) === "all";
+  return ["rebalance", "upgrade", "down", "kill"].includes(name) || variants.includes("worker");
+}
+
+/** True: the command may remove the container that has the SQLite file. */
+export function deletesFile(model: Model, command: Command): boolean {
+  if (model.part !== "containers" || model.program.store !== "sqlite" || model.isMoved) return false;
+  if (command.name === "down") return !command.variants.includes("keep-data");
+  return command.name === "scale" && scaleCluster(model, command).supervisors < model.supervisors;
+}
+
+export function getTarget({ variants }: Command): string {
+  return variants.find((variant) => variant !== "accept") ?? "all";
+}
+
+/** Returns the model after the command has succeeded. */
+export function applyCommand(before: Model, command: Command): Model {
+  const { name, variants } = command;
+  const model = endsWorkers(before, command) ? interrupt(before, command) : before;
+  switch (name) {
+    case "submit":
+      return variants.includes("dry-run") ? model : applySubmit(model, command);
+    case "savepoint":
+      return {
+        ...model,
+        saved: model.expected,
+        savepoints: model.savepoints + 1,
+        topology: variants.includes("kill") ? "killed" : "running",
+      };
+    case "kill":
+      return { ...model, topology: "killed" };
+    case "scale": {
+      const needsNoConsent = model.topology === "killed";
+      const isDeleted = deletesFile(model, command) && (needsNoConsent || variants.includes("accept"));
+      return {
+        ...model,
+        ...scaleCluster(model, command),
+        stopped: [],
+        isFileDeleted: model.isFileDeleted || isDeleted,
+      };
+    }
+    case "stop":
+    case "kill-9":
+      return variants.includes("worker") ? model : { ...model, stopped: [...model.stopped, getTarget(command)] };
+    case "down":
+      if (variants.includes("keep-data")) return { ...model, stopped: ["all"] };
+      return {
+        ...model,
+        exists: false,
+        stopped: [],
+        topology: "removed",
+        isFileDeleted: false,
+        expected: expectExact(),
+      };
+    case "migrate": {
+      const isMoved = model.isMoved || (variants.includes("database") && model.topology === "running");
+      return { ...model, engine: model.engine === "storm-lab" ? "apache-storm" : "storm-lab", stopped: [], isMoved };
+    }
+    case "rebalance":
+      return model;
+    default:
+      return { ...model, exists: true, stopped: [] };
+  }
+}
+
+/** A consent allows only the loss of a state in memory. One in a database must survive it. */
+function interrupt(model: Model, { name, variants }: Command): Model {
+  if (model.topology !== "running") return model;
+  let { loss } = model.expected;
+  if (runsInMemory(model) && variants.includes("accept")) loss = "accepted loss";
+  if (runsInMemory(model) && name === "kill-9") loss = "memory lost by kill -9";
+  const expected = { ...model.expected, mayRepeat: model.program.kind === "bolt", loss };
+  return { ...model, isInterrupted: true, expected };
+}
+
+function applySubmit(model: Model, command: Command): Model {
+  const program = editProgram(model, command);
+  const isMoved = command.variants.includes("database") || (model.isMoved && model.topology !== "removed");
+  return {
+    ...model,
+    program,
+    topology: "running",
+    isMoved,
+    isFileDeleted: false,
+    expected: expectAfterSubmit(model, command),
+  };
+}
+
+function expectAfterSubmit(model: Model, command: Command): Expectation {
+  const { variants } = command;
+  const { kind, store } = model.program;
+  // Without a consent, `--fresh` does not empty a Trident state in a database.
+  const goesOn = kind === "trident" && store !== "memory" && fitsState(model, command) && !variants.includes("accept");
+  if (variants.includes("fresh") && !goesOn) return expectExact();
+  if (variants.includes("from") && model.saved !== null) return model.saved;
+  if (store !== "memory") return interrupt(model, command).expected;
+  // Without a consent, a savepoint carries the state over, so no line is replayed.
+  return variants.includes("accept")
+    ? { ...interrupt(model, command).expected, loss: "accepted loss" }
+    : model.expected;
+}

@@ -1,0 +1,89 @@
+/**
+ * Says which refusals a command may meet, and what the user does next. This code is pure. It seldom demands a refusal: a command that
+ * should have been refused shows in the total.
+ */
+import type { ErrorCode } from "../../../src/platform/base/index.ts";
+import {
+  type Command,
+  deletesFile,
+  editProgram,
+  endsWorkers,
+  fitsState,
+  isStopped,
+  type Model,
+  parseCommand,
+  runsInMemory,
+} from "./model.ts";
+
+const topologyCommands = ["savepoint", "kill", "rebalance"];
+const nimbusCommands = ["submit", "migrate", ...topologyCommands];
+
+export function listAllowedRefusals(model: Model, command: Command): ErrorCode[] {
+  const { name, variants } = command;
+  if (!model.exists) return name === "up" ? [] : ["SL-CLUSTER-NONE"];
+  const codes: ErrorCode[] = [];
+  const isRunning = model.topology === "running";
+  if (nimbusCommands.includes(name) && isStopped(model, "nimbus1", "zookeeper"))
+    codes.push("SL-NIMBUS-LEADER-NOT-FOUND");
+  if (name === "submit" && isRunning && !variants.includes("replace")) codes.push("SL-TOPOLOGY-NAME-TAKEN");
+  if (name === "submit" && mayMismatch(model, command)) codes.push("SL-STATE-MISMATCH");
+  if (!variants.includes("accept") && mayLose(model, command)) codes.push("SL-STATE-LOSS");
+  if (variants.includes("dead")) codes.push("SL-DATABASE-AWAY");
+  return codes;
+}
+
+/** Returns what the user types first, since the command would have nothing to work on. Null: nothing is missing. */
+export function findPrerequisite(model: Model, { name, variants }: Command): Command | null {
+  if (variants.includes("from") && model.saved === null) return parseCommand("savepoint");
+  const needsTopology = variants.includes("worker") || ["migrate", ...topologyCommands].includes(name);
+  if (needsTopology && model.topology !== "running") return parseCommand("submit");
+  const hasOtherSlots = model.supervisors > 1 && model.part !== "containers";
+  const lacksSlots = ["submit", "rebalance"].includes(name) && model.stopped.includes("supervisor1") && !hasOtherSlots;
+  const lacksTarget = name === "kill-9" && isStopped(model, ...variants);
+  return lacksSlots || lacksTarget ? parseCommand("start") : null;
+}
+
+/** Returns the commands that follow the refusal's advice, and the words with which the refusal must offer them. */
+export function followAdvice(model: Model, command: Command, code: ErrorCode): { offer: string; next: Command[] } {
+  const retryWith = (variant: string) => ({
+    offer: `--${variant}`,
+    next: [{ ...command, variants: [...command.variants, variant] }],
+  });
+  switch (code) {
+    case "SL-CLUSTER-NONE":
+      return { offer: "storm-lab up", next: [parseCommand("up"), command] };
+    case "SL-NIMBUS-LEADER-NOT-FOUND":
+      return { offer: "", next: [parseCommand("start"), command] };
+    case "SL-TOPOLOGY-NAME-TAKEN":
+      return retryWith("replace");
+    case "SL-STATE-MISMATCH":
+      return retryWith(chooseRecovery(model));
+    case "SL-STATE-LOSS":
+      return retryWith("accept");
+    default:
+      return { offer: "", next: [] };
+  }
+}
+
+export function chooseRecovery({ saved }: Model): "from" | "fresh" {
+  return saved === null ? "fresh" : "from";
+}
+
+function mayMismatch(model: Model, command: Command): boolean {
+  const { variants } = command;
+  if (variants.includes("from") || variants.includes("fresh") || model.topology === "new") return false;
+  return model.topology === "removed" ? editProgram(model, command).store !== "memory" : !fitsState(model, command);
+}
+
+function mayLose(model: Model, command: Command): boolean {
+  const { name, variants } = command;
+  if (name === "submit") {
+    const { kind, store } = editProgram(model, command);
+    if (variants.includes("fresh")) return kind === "trident" && store !== "memory" && !fitsState(model, command);
+    if (variants.includes("from") || model.program.store !== "memory") return false;
+    return model.topology === "killed" || (model.topology === "running" && variants.includes("inactive"));
+  }
+  if (name === "kill" || name === "kill-9" || !endsWorkers(model, command)) return false;
+  // Without ZooKeeper, nobody can tell what would be lost.
+  return runsInMemory(model) || deletesFile(model, command) || isStopped(model, "zookeeper");
+}
