@@ -27,7 +27,7 @@ export { ConnectionTable, TableConnection } from "./connection-table.ts";
 export { parseDatabaseAddress } from "./databases/address.ts";
 export { databaseRefusedError, findRefusedStatements } from "./databases/errors.ts";
 export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } from "./faults/fault-plan.ts";
-export { copyFolder, createTemporaryFolder, listFiles } from "./folders.ts";
+export { copyFolder, createTemporaryFolder, listFiles, type TemporaryFolder } from "./folders.ts";
 export { ForwardingSocket } from "./forwarding-socket.ts";
 export type { LogLine, LogSink } from "./log.ts";
 export { listFolderIfExists, readBytesIfExists, readTextIfExists } from "./optional-files.ts";

@@ -1,4 +1,5 @@
 /** The user says how a component's process is started. */
+import { isAbsolute } from "../../platform/base/paths.ts";
 
 export interface ShellCommand {
   readonly args: readonly string[];
@@ -15,5 +16,7 @@ export function createShellCommand(args: readonly string[]): ShellCommand {
 export function toShellComponent({ args, env, inResources }: ShellCommand): readonly [string, string] | undefined {
   const [command, script, ...more] = args;
   if (command === undefined || script === undefined || more.length > 0) return undefined;
+  // Apache Storm cannot run a file of `resources`, since it drops the file's mode. So storm-lab starts that program.
+  if (command.includes("/") && !isAbsolute(command)) return undefined;
   return inResources && Object.keys(env).length === 0 ? [command, script] : undefined;
 }

@@ -25,6 +25,7 @@ import {
   tooLargeError,
 } from "./errors.ts";
 import { toHandshakeContext } from "./handshake-context.ts";
+import { openScriptFolder } from "./script-folder.ts";
 import type { ShellSettings } from "./settings.ts";
 import type { ShellCommand } from "./shell-command.ts";
 
@@ -78,8 +79,9 @@ export class ShellProcess {
     listener: ShellListener,
     command: ShellCommand,
     child: Child,
-    pipe: Pipe,
+    folder: AsyncDisposable | null,
   ) {
+    const pipe = child.pipe as Pipe;
     this.name = { command: command.args, pid: child.pid };
     this.#context = context;
     this.#settings = settings;
@@ -102,6 +104,7 @@ export class ShellProcess {
     this.#gone = child.exited.then(async ({ code, signal }) => {
       this.#end(processEndedError(this.name, signal ?? `code ${code}`, this.#errorLine.text));
       if (context.pidDirectory === null) await fs.remove(this.#pids).catch(() => {});
+      await Promise.resolve(folder?.[Symbol.asyncDispose]()).catch(() => {});
     });
     context.addFailureCleanup(() => {
       this.#kill(processEndedError(this.name, "its worker has failed", this.#errorLine.text));
@@ -118,7 +121,8 @@ export class ShellProcess {
   ): Promise<ShellProcess> {
     const { runtime, resourcesDirectory } = context;
     const [program = "", ...args] = command.args;
-    const cwdOption = command.inResources ? { cwd: resourcesDirectory } : {};
+    const folder = command.inResources ? await openScriptFolder(runtime, resourcesDirectory, command.args) : null;
+    const cwdOption = folder === null ? {} : { cwd: folder.path };
     // Only on a cluster does a worker have its own session.
     const inSession = context.pidDirectory !== null;
     let child: Child;
@@ -132,10 +136,11 @@ export class ShellProcess {
         ...cwdOption,
       });
     } catch (error) {
+      await folder?.[Symbol.asyncDispose]();
       const hasDirectory = !command.inResources || (await runtime.fs.stat(resourcesDirectory)) !== null;
       throw cannotStartError({ command: command.args, pid: null }, resourcesDirectory, hasDirectory, error);
     }
-    const started = new ShellProcess(context, settings, listener, command, child, child.pipe as Pipe);
+    const started = new ShellProcess(context, settings, listener, command, child, folder);
     await started.#sendHandshake();
     return started;
   }

@@ -4,6 +4,7 @@ import { examineComponent, localizeFinding, resolveCommand } from "../../../../p
 import { escapeControls, exitCodes } from "../../../platform/base/index.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import { parseOverrides, parseYaml } from "../../../storm/conf/index.ts";
+import { openScriptFolder } from "../../../storm/multilang/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { CommandInput } from "../../define-command.ts";
 import { badOptionError } from "../option-values.ts";
@@ -25,7 +26,14 @@ export async function runDoctorMultilang(
   const timeoutMs = options.timeoutSecs * msPerSecond;
   const conf = parseOverrides(options.conf);
   const command = await resolveCommand(runtime, args.file, rest);
-  const { role, emitted, findings } = await examineComponent(runtime, { ...command, tuple, conf, timeoutMs });
+  await using folder = await openScriptFolder(runtime, command.folder, command.argv);
+  const { role, emitted, findings } = await examineComponent(runtime, {
+    ...command,
+    folder: folder.path,
+    tuple,
+    conf,
+    timeoutMs,
+  });
   const localized = findings.map((finding) => localizeFinding(finding, globals.language));
   if (globals.output === "text") {
     const t = createTranslator(doctorMessages, globals.language);

@@ -17,7 +17,7 @@ import {
   resourcesFolder,
 } from "./manifest.ts";
 import type { NativeAddon } from "./native-addons.ts";
-import { collectResources } from "./resource-files.ts";
+import { collectResources, listExecutables } from "./resource-files.ts";
 
 export interface PackOptions extends Pick<Manifest, "build" | "name"> {
   readonly runtime: Runtime;
@@ -52,6 +52,8 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
   const entry = toArchivePath(code.entry);
   const { args, workingDirectory } = given;
   const checksums = Object.fromEntries([...files].map(([path, bytes]) => [path, computeChecksum(bytes)]));
+  const programs = await listExecutables(runtime, given.path, [...resources.keys()]);
+  const executables = [...programs, ...code.executables.map(toArchivePath)];
   const manifest: Manifest = {
     version: formVersion,
     entry,
@@ -63,7 +65,7 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
     root: code.root,
     imports: code.imports.map((each) => mapImportPaths(each, toArchivePath)),
     files: checksums,
-    ...(code.executables.length > 0 ? { executables: code.executables.map(toArchivePath) } : {}),
+    ...(executables.length > 0 ? { executables } : {}),
     ...(imports.typeScriptSources.length > 0 ? { stripped: stripSources(imports.typeScriptSources) } : {}),
     packedBy,
   };

@@ -30,3 +30,14 @@ export async function collectResources({ fs }: Runtime, modulePath: string): Pro
   }
   return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
+
+/** Returns those of the collected files that their owner may run. */
+export async function listExecutables(
+  { fs }: Runtime,
+  modulePath: string,
+  paths: readonly string[],
+): Promise<string[]> {
+  const root = join(dirname(modulePath), resourcesFolder);
+  const stats = await Promise.all(paths.map((path) => fs.stat(join(root, path))));
+  return paths.filter((_, index) => ((stats[index]?.mode ?? 0) & 0o100) !== 0);
+}

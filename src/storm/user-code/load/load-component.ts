@@ -26,6 +26,7 @@ export async function loadComponent(
 ): Promise<LoadedComponent> {
   const resources = resolve(".");
   const manifest = await findManifest(runtime, resources);
+  await restoreExecutables(runtime, resources, manifest?.executables ?? []);
   const { topology, codeDirectory, mapUserPaths } =
     manifest === null
       ? { ...(await loadTopology(runtime, file, args)), mapUserPaths: (text: string) => text }
@@ -34,6 +35,20 @@ export async function loadComponent(
   if (!components.some((each) => each.id === id)) throw unknownComponentError(file, id, components);
   const resourcesDirectory = manifest === null ? join(codeDirectory, resourcesFolder) : resources;
   return { component: topology.makeComponent(id), topology, codeDirectory, resourcesDirectory, mapUserPaths };
+}
+
+/** Apache Storm unpacks an archive without the modes of its files. */
+async function restoreExecutables(
+  { fs, processes }: Runtime,
+  resources: string,
+  names: readonly string[],
+): Promise<void> {
+  const paths: string[] = [];
+  for (const path of names.map((name) => join(resources, name))) {
+    const mode = (await fs.stat(path))?.mode;
+    if (mode !== undefined && (mode & 0o100) === 0) paths.push(path);
+  }
+  if (paths.length > 0) await (await processes.spawn({ program: "chmod", args: ["+x", ...paths] })).exited;
 }
 
 function unknownComponentError(file: string, id: string, components: readonly ComponentSpec[]): StormLabError {
