@@ -49,7 +49,8 @@ export const runCommand = defineCommand({
           pathToFileURL(join(getPackageFolder(), "bin", "own-package.mjs")).href,
           file,
         ];
-    const inherited = runtime.processes.environment;
+    // A LocalCluster in the program warns in this language.
+    const inherited = { ...runtime.processes.environment, STORM_LAB_LANG: context.globals.language };
     const env = isSingleFile() ? { ...inherited, [asNodeVariable]: "1" } : inherited;
     return replaceProcess(process.execPath, [...nodeArgs, ...rest], env);
   },

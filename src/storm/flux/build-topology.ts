@@ -7,6 +7,7 @@ import {
   type TopologyDefinition,
   toConf,
   validateTopologyName,
+  withWarnings,
 } from "../topology/index.ts";
 import { assemble, findFailingPart, type Part } from "./assemble.ts";
 import type { StreamDef, TopologyDef, TopologySourceDef } from "./definition.ts";
@@ -73,11 +74,6 @@ function assembleDefinition(definition: TopologyDef, maker: ObjectFactory, locat
     if (!isStormLabError(error)) throw error;
     throw locateError(locations.get(findFailingPart(used, streams, groupings, error) ?? definition), error);
   }
-}
-
-function withWarnings(topology: StormTopology, warnings: readonly Text[]): StormTopology {
-  const { description } = topology;
-  return { ...topology, description: { ...description, warnings: [...description.warnings, ...warnings] } };
 }
 
 /** Throws SL-FLUX-FILE and SL-TOPOLOGY-NAME. */

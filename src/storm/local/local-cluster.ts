@@ -2,6 +2,7 @@
 
 import { exitCodes, formatErrorLine, StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
+import { detectLanguage } from "../../platform/i18n/index.ts";
 import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
 import { beginLocalRun } from "../user-code/index.ts";
@@ -65,6 +66,8 @@ export class LocalCluster implements AsyncDisposable {
     const plain = toConf(conf);
     validateConf(plain, { en: "the topology's conf", zh: "topology 的配置" });
     if (this.#running.has(name)) throw topologyExistsError(name);
+    const language = detectLanguage(undefined, this.#runtime.processes.environment);
+    for (const warning of topology.description.warnings) this.#runtime.log.warn(warning[language]);
     const started = await InProcessTopology.start({
       runtime: this.#runtime,
       topologyId: `${name}-${++this.#submitted}-${Math.floor(this.#runtime.clock.nowMs() / 1000)}`,

@@ -105,6 +105,7 @@ export {
   type TopologyDescription,
   type TopologyFunction,
   withRebuildPerTask,
+  withWarnings,
 } from "./topology.ts";
 export { isSystemId, parseTopologyName } from "./topology-id.ts";
 export { MemoryTransactionalState, type TransactionalState } from "./transactional-state.ts";

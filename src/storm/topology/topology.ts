@@ -70,3 +70,9 @@ export function withRebuildPerTask(first: StormTopology, build: () => StormTopol
     makeGrouping: (id, inputIndex) => build().makeGrouping(id, inputIndex),
   };
 }
+
+/** Adds the warnings of a builder that knows more than `TopologyBuilder` does. */
+export function withWarnings(topology: StormTopology, warnings: readonly Text[]): StormTopology {
+  const { description } = topology;
+  return { ...topology, description: { ...description, warnings: [...description.warnings, ...warnings] } };
+}

@@ -26,8 +26,10 @@ import {
   type StreamFields,
   TopologyBuilder,
   toConf,
+  withWarnings,
 } from "../../topology/index.ts";
 import { DRPCSpout } from "./drpc-spout.ts";
+import { describeMissingGrouping, listLastBoltWarnings } from "./grouping-warnings.ts";
 import { JoinResult } from "./join-result.ts";
 import type { LocalDRPC } from "./local-drpc.ts";
 import { PrepareRequest, prepareStreams } from "./prepare-request.ts";
@@ -109,7 +111,14 @@ export class LinearDRPCTopologyBuilder {
       .fieldsGrouping(formatBoltId(count - 1), result.streamId, [result.requestField])
       .fieldsGrouping(prepareId, prepareStreams.return, ["request"]);
     builder.setBolt(formatBoltId(count + 1), new ReturnResults()).noneGrouping(formatBoltId(count));
-    return builder.createTopology();
+    const topology = builder.createTopology();
+    const ungrouped = this.drafts.flatMap(({ groupings }, index) =>
+      index > 0 && groupings.length === 0 ? [formatBoltId(index)] : [],
+    );
+    return withWarnings(topology, [
+      ...ungrouped.map((id) => describeMissingGrouping(this.functionName, id)),
+      ...listLastBoltWarnings(this.functionName, topology.description, formatBoltId(count - 1), prepareId),
+    ]);
   }
 
   private setBolt(
@@ -134,7 +143,7 @@ export class LinearDRPCTopologyBuilder {
   }
 }
 
-/** Sets how a bolt gets the tuples of the one before it. Default: `noneGrouping`. */
+/** Sets how a bolt gets the tuples of the one before it. Default: `noneGrouping`; Storm has this default only for the first bolt. */
 export class LinearDRPCInputDeclarer {
   private readonly draft: Draft;
 

@@ -1,0 +1,45 @@
+/** Finds the groupings with which a linear DRPC function gives wrong answers without an error. This code is pure. */
+import { must } from "../../../platform/base/index.ts";
+import type { InputSpec, TopologyDescription } from "../../topology/index.ts";
+import { prepareStreams } from "./prepare-request.ts";
+
+type Warning = TopologyDescription["warnings"][number];
+
+/** With these groupings, the right task may get all tuples of its request. */
+const uncheckedTypes: ReadonlySet<string> = new Set(["all", "direct", "custom"]);
+
+/** Only one task of a last batch bolt answers: the one that a fields grouping gives the request's id. */
+export function listLastBoltWarnings(
+  functionName: string,
+  { components }: TopologyDescription,
+  boltId: string,
+  prepareId: string,
+): Warning[] {
+  const getComponent = (wanted: string) =>
+    must(
+      components.find(({ id }) => id === wanted),
+      wanted,
+    );
+  const { inputs, parallelismHint, conf } = getComponent(boltId);
+  const isIdStream = ({ componentId, streamId }: InputSpec) =>
+    componentId === prepareId && streamId === prepareStreams.id;
+  const tasks = Number(conf["topology.tasks"] ?? parallelismHint);
+  if (tasks === 1 || !inputs.some(isIdStream)) return [];
+  return inputs.flatMap(({ componentId, streamId, grouping }) => {
+    if (uncheckedTypes.has(grouping.type)) return [];
+    const field = getComponent(componentId).streams[streamId]?.fields[0];
+    if (grouping.type === "fields" && grouping.fields.length === 1 && grouping.fields[0] === field) return [];
+    const advice = `fieldsGrouping(${streamId === "default" ? "" : `"${streamId}", `}["${field}"])`;
+    return {
+      en: `the last bolt of "${functionName}" has ${tasks} tasks, and the one that answers may miss tuples of the request: use ${advice}`,
+      zh: `“${functionName}”的最后一个 bolt 有 ${tasks} 个 task，给出答案的那个可能收不全请求的 tuple：请使用 ${advice}`,
+    };
+  });
+}
+
+export function describeMissingGrouping(functionName: string, boltId: string): Warning {
+  return {
+    en: `${boltId} of "${functionName}" has no grouping, so in Java it would get no tuples: give it one, such as shuffleGrouping()`,
+    zh: `“${functionName}”的 ${boltId} 没有 grouping，在 Java 里它会收不到 tuple：请给它指定一个，例如 shuffleGrouping()`,
+  };
+}
