@@ -21,9 +21,12 @@ export const tridentErrorCodes: ErrorCodes = {
     },
   },
   "SL-TRIDENT-CYCLE": {
-    meaning: "A Trident stream comes back to the state that it was made from.",
-    hint: "Query the state before you write it, or use a second state.",
-    zh: { meaning: "Trident stream 又回到了产生它的 state。", hint: "在写入之前查询 state，或另外保留一个 state。" },
+    meaning: "A Trident stream comes back to a state that it has written or queried.",
+    hint: "Repartition only before the first use of the state, or use a second state.",
+    zh: {
+      meaning: "Trident stream 又回到了它写过或查询过的 state。",
+      hint: "只在第一次使用 state 之前重新分区，或另外保留一个 state。",
+    },
   },
   "SL-TRIDENT-ANSWER": {
     meaning: "The stream of a DRPC function has several ends, or none: it is not known which is the answer.",

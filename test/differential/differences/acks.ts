@@ -34,5 +34,19 @@ export const ackDifferences: DifferenceGroup = {
       reason: { en: "No loss may be silent.", zh: "数据不能悄悄丢失。" },
       isTrap: true,
     },
+    {
+      id: "linear-drpc-no-grouping",
+      when: {
+        en: "A bolt of `LinearDRPCTopologyBuilder` after the first has no grouping.",
+        zh: "`LinearDRPCTopologyBuilder` 里第一个之后的 bolt 没有 grouping。",
+      },
+      storm: {
+        en: "The bolt gets no tuples, so a count answers 0.",
+        zh: "这个 bolt 收不到 tuple，所以计数的答案是 0。",
+      },
+      stormLab: { en: "It uses `noneGrouping`, and warns.", zh: "使用 `noneGrouping`，并给出警告。" },
+      reason: { en: "No wrong result may be silent.", zh: "错误的结果不能悄悄出现。" },
+      isTrap: true,
+    },
   ],
 };

@@ -2,6 +2,7 @@
 import { ackDifferences } from "./acks.ts";
 import type { Difference, DifferenceGroup } from "./difference.ts";
 import { joinDifferences } from "./joins.ts";
+import { taskDifferences } from "./tasks.ts";
 import { tickAndValueDifferences } from "./ticks-and-values.ts";
 import { tridentDifferences } from "./trident.ts";
 import { windowDifferences } from "./windows.ts";
@@ -11,6 +12,7 @@ export const differenceGroups: readonly DifferenceGroup[] = [
   windowDifferences,
   joinDifferences,
   tridentDifferences,
+  taskDifferences,
   tickAndValueDifferences,
 ];
 

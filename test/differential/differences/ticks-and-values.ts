@@ -66,5 +66,12 @@ export const tickAndValueDifferences: DifferenceGroup = {
       stormLab: { en: "It gets the int `2`.", zh: "它收到 int `2`。" },
       reason: { en: "JavaScript has one type for both.", zh: "JavaScript 里两者是同一种类型。" },
     },
+    {
+      id: "negative-zero",
+      when: { en: "A Python component emits `-0.0`.", zh: "Python 组件发出 `-0.0`。" },
+      storm: { en: "The next Python bolt gets `-0.0`.", zh: "下一个 Python bolt 收到 `-0.0`。" },
+      stormLab: { en: "It gets `0`.", zh: "它收到 `0`。" },
+      reason: { en: "It is a whole float, too, and both are equal.", zh: "它也是整数值的浮点数，而且两者相等。" },
+    },
   ],
 };

@@ -255,5 +255,66 @@ export const tridentDifferences: DifferenceGroup = {
         zh: "调用没有顺序，失败的调用也不会重发。",
       },
     },
+    {
+      id: "fixed-batches-resubmitted",
+      when: {
+        en: "A topology with a `FixedBatchSpout` is submitted again, and its state is kept.",
+        zh: "带 `FixedBatchSpout` 的 topology 再次提交，状态保留。",
+      },
+      storm: {
+        en: "The spout begins again, so its tuples count once more.",
+        zh: "spout 从头开始，所以它的 tuple 会再计一次。",
+      },
+      stormLab: { en: "The spout goes on behind its last batch.", zh: "spout 从上一个批次之后继续。" },
+      reason: {
+        en: "The transaction id chooses the tuples, so a new worker replays the same batch.",
+        zh: "tuple 由事务 id 决定，所以新的 worker 会重发同样的批次。",
+      },
+    },
+    {
+      id: "renamed-stream",
+      when: {
+        en: "A stream gets another name, and writes its old transactional state.",
+        zh: "stream 换了名字，仍写原来的事务型状态。",
+      },
+      storm: {
+        en: "It counts on. It skips a batch for each key that has that transaction id already.",
+        zh: "继续计数。如果某个 key 已有某个批次的事务 id，就对它跳过这个批次。",
+      },
+      stormLab: { en: "It refuses the state.", zh: "拒绝这个状态。" },
+      reason: {
+        en: "The transaction ids begin again, so they no longer tell what is counted.",
+        zh: "事务 id 重新开始，无法再说明哪些已经计过。",
+      },
+      isTrap: true,
+    },
+    {
+      id: "surplus-value",
+      when: { en: "A function emits more values than it has output fields.", zh: "函数发出的值比它的输出字段多。" },
+      storm: { en: "It drops the surplus.", zh: "丢弃多余的值。" },
+      stormLab: { en: "It throws SL-EMIT-VALUES.", zh: "抛出 SL-EMIT-VALUES。" },
+      reason: { en: "No loss may be silent.", zh: "数据不能悄悄丢失。" },
+      isTrap: true,
+    },
+    {
+      id: "replay-metadata",
+      when: { en: "A batch of your own spout is replayed.", zh: "你自己的 spout 的一个批次被重发。" },
+      storm: { en: "It calls `initializeTransaction` again.", zh: "再次调用 `initializeTransaction`。" },
+      stormLab: { en: "It uses the metadata of the first call.", zh: "使用第一次调用得到的元数据。" },
+      reason: { en: "A replay should describe the same batch.", zh: "重发时描述的应当是同一个批次。" },
+    },
+    {
+      id: "state-cycle",
+      when: { en: "A stream comes back to a state that it has used.", zh: "stream 回到了它用过的状态。" },
+      storm: { en: "`build` does not check that.", zh: "`build` 不检查这一点。" },
+      stormLab: {
+        en: "It refuses a cycle of components with SL-TRIDENT-CYCLE.",
+        zh: "如果组件构成环，就以 SL-TRIDENT-CYCLE 拒绝。",
+      },
+      reason: {
+        en: "All operations on a state run in the same tasks.",
+        zh: "对同一个状态的所有操作都在同一组 task 里运行。",
+      },
+    },
   ],
 };

@@ -159,5 +159,31 @@ export const windowDifferences: DifferenceGroup = {
       },
       reason: { en: "A sum over a file would miss its last lines.", zh: "否则对文件求和会漏掉最后几行。" },
     },
+    {
+      id: "stateful-window-plain",
+      when: {
+        en: "A stateful window has neither a message id field nor persistence.",
+        zh: "有状态的窗口既没有 message id 字段，也没有持久化。",
+      },
+      storm: { en: "It refuses the topology.", zh: "拒绝这个 topology。" },
+      stormLab: {
+        en: "It runs the topology, and offers neither of the two.",
+        zh: "运行这个 topology，这两项它都不提供。",
+      },
+      reason: {
+        en: "The spout replays the tuples of open windows, so no window is lost.",
+        zh: "spout 会重发未结束的窗口里的 tuple，所以不会丢失窗口。",
+      },
+    },
+    {
+      id: "stateful-window-callbacks",
+      when: {
+        en: "A stateful window has `prePrepare` or `preCommit`.",
+        zh: "有状态的窗口定义了 `prePrepare` 或 `preCommit`。",
+      },
+      storm: { en: "It calls them only if the window is persistent.", zh: "只有窗口是持久化的才调用它们。" },
+      stormLab: { en: "It calls both.", zh: "两个都调用。" },
+      reason: { en: "Every other stateful bolt gets these calls.", zh: "其他有状态的 bolt 都会收到这些调用。" },
+    },
   ],
 };

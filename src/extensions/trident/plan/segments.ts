@@ -66,14 +66,17 @@ function cycleError({ nodes }: Segment): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-CYCLE",
     what: {
-      en: `a stream writes to a state that it comes from${names === "" ? "" : ` (${names})`}`,
-      zh: `一个 stream 在写它自己来源的状态${names === "" ? "" : `（${names}）`}`,
+      en: `a stream comes back to a state that it has used${names === "" ? "" : ` (${names})`}`,
+      zh: `一个 stream 回到了它用过的状态${names === "" ? "" : `（${names}）`}`,
     },
     why: {
       en: "all operations on a state run in the same tasks, so a batch would wait for itself",
       zh: "对同一个状态的所有操作都在同一组 task 里运行，所以批次会等待自己",
     },
-    hint: { en: "read the state before you write it, or use a second state", zh: "先读状态再写它，或使用第二个状态" },
+    hint: {
+      en: "repartition only before the first use of the state, or use a second state, such as one more newStaticState",
+      zh: "只在第一次使用状态之前重新分区，或使用第二个状态，例如再调用一次 newStaticState",
+    },
     exitCode: exitCodes.usage,
   });
 }

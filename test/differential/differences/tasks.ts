@@ -1,0 +1,54 @@
+/** Where the life of tasks, their counters and their hooks differ from Apache Storm's. */
+import type { DifferenceGroup } from "./difference.ts";
+
+export const taskDifferences: DifferenceGroup = {
+  title: { en: "Tasks, counters and hooks", zh: "task、计数器与 hook" },
+  rows: [
+    {
+      id: "counters-without-ackers",
+      when: { en: "A topology has no ackers.", zh: "topology 没有 acker。" },
+      storm: {
+        en: "It shows 0 acked and 0 failed, and calls no `boltAck` or `boltFail` hook.",
+        zh: "acked 和 failed 都显示 0，也不调用 hook 的 `boltAck` 和 `boltFail`。",
+      },
+      stormLab: { en: "It counts each ack and fail, and calls the hooks.", zh: "统计每次 ack 和 fail，并调用 hook。" },
+      reason: {
+        en: "You can see that a bolt fails tuples which nobody replays.",
+        zh: "你能看到 bolt 让 tuple 失败了，却没有人重发。",
+      },
+    },
+    {
+      id: "hook-latencies",
+      when: { en: "A hook reads a latency.", zh: "hook 读取延迟。" },
+      storm: {
+        en: "Only sampled tuples have one: 5 of 100 by default.",
+        zh: "只有被采样的 tuple 才有：默认每 100 个里有 5 个。",
+      },
+      stormLab: { en: "It measures every tuple of a task with a hook.", zh: "对带 hook 的 task，每个 tuple 都测量。" },
+      reason: { en: "A short run would have almost none.", zh: "否则短的运行几乎得不到延迟。" },
+    },
+    {
+      id: "cleanup-order",
+      when: { en: "A topology is killed.", zh: "topology 被终止。" },
+      storm: {
+        en: "It cleans up in the reverse order of the ids. An emit in `cleanup` may arrive.",
+        zh: "按 id 的逆序清理。在 `cleanup` 里发出的 tuple 可能到达。",
+      },
+      stormLab: {
+        en: "It cleans up in the order of the flow. An emit in `cleanup` is dropped.",
+        zh: "按数据流动的顺序清理。在 `cleanup` 里发出的 tuple 会被丢弃。",
+      },
+      reason: { en: "A result should not depend on the names of the bolts.", zh: "结果不应取决于 bolt 的名字。" },
+    },
+    {
+      id: "rebalance-activate",
+      when: { en: "A topology is rebalanced.", zh: "topology 被 rebalance。" },
+      storm: { en: "It activates the old spout again before it closes it.", zh: "关闭旧的 spout 之前会再激活它一次。" },
+      stormLab: { en: "It closes the old spout without that.", zh: "直接关闭旧的 spout。" },
+      reason: {
+        en: "What the spout emitted then would end with its worker.",
+        zh: "那时 spout 发出的 tuple 会随它的 worker 一起消失。",
+      },
+    },
+  ],
+};
