@@ -124,11 +124,24 @@ export function planUpgrade(layout: ClusterLayout, observed: ObservedProcesses):
   const actions = layout.nodes.flatMap(({ name }) => {
     const part = extractNodeLayout(layout, name);
     const running = new Map([...observed.running].filter(([id]) => part.daemons.some((daemon) => daemon.id === id)));
+    const daemons = part.daemons.filter(({ id }) => running.has(id));
     const software = new Set(part.software.map(({ home }) => home));
     const own: Observed = { running, workers: observed.workers, software, ...daemonsOnlyDefaults };
-    return running.size === 0 ? [] : planUp(part, [], [], own, "other").actions;
+    return running.size === 0 ? [] : planUp({ ...part, daemons }, [], [], own, "other").actions;
   });
-  return { summary: describeUpgrade(layout), actions };
+  return { summary: describeUpgrade(layout), actions: [...planMissingDaemons(layout, observed), ...actions] };
+}
+
+/** Each wait of an upgrade needs all daemons, so the stopped ones start first. Workers without a supervisor have the old version, too. */
+function planMissingDaemons(layout: ClusterLayout, observed: ObservedProcesses): Action[] {
+  const daemons = layout.daemons.filter(({ id }) => !observed.running.has(id));
+  if (daemons.length === 0) return [];
+  const orphans = daemons.flatMap(({ id }) => observed.workers.get(id) ?? []);
+  return [
+    ...orphans.map((worker) => stop(worker, reasons.program)),
+    { kind: "start", daemons },
+    { kind: "verify", what: verifyText(layout) },
+  ];
 }
 
 export function describeUpgrade({ spec: { name } }: ClusterLayout): Text {

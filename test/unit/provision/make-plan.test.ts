@@ -124,6 +124,15 @@ describe("the plan of up", () => {
 });
 
 describe("the plan of upgrade", () => {
+  it("first starts a stopped supervisor, only once, and ends the workers that it has left", () => {
+    const observed = observeAllRunning(defaultSpec);
+    const running = new Map([...observed.running].filter(([id]) => id !== "supervisor1"));
+    const { actions } = planUpgrade(buildDesired(defaultSpec).layout, { ...observed, running });
+    const lines = actions.map((action) => describeAction(action).en);
+    assert.match(lines.join("\n"), /^stop worker node2:6700.*\nstart supervisor1.*\nwait until/);
+    assert.equal(lines.filter((line) => line.includes("supervisor1")).length, 1);
+  });
+
   it("stops and starts one node after the other, and waits until the cluster works in between", () => {
     const { layout } = buildDesired(defaultSpec);
     const { summary, actions } = planUpgrade(layout, observeAllRunning(defaultSpec));
