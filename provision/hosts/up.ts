@@ -15,6 +15,7 @@ import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { type Action, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
+import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { changeText, describeUpgrade, type Observed, planUp, verifyText } from "../plan/make-plan.ts";
 import { applyPlan } from "../processes/apply.ts";
 import { observe } from "../processes/observe.ts";
@@ -87,7 +88,7 @@ export async function planUpOnHosts(
   const changed = planned.find((part) => part.actions.length > 0) ?? files;
   const gainsHost = planned.some(({ isNew }) => isNew) && !planned.every(({ isNew }) => isNew);
   const summary = gainsHost ? changeText(layout.spec.name) : changed.summary;
-  const plan = { summary: upgrades.length > 0 ? describeUpgrade(layout) : summary, actions };
+  const plan = deferNewServers({ summary: upgrades.length > 0 ? describeUpgrade(layout) : summary, actions }, layout);
   if (missing.length === 0) return { layout, plan };
   const withMachines = async (onMade: (node: string) => void): Promise<PreparedUp> => {
     await context.hosts.make(layout, program, onMade);

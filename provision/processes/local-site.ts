@@ -13,6 +13,7 @@ import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
 import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
 import type { Plan } from "../plan/actions.ts";
+import { deferNewServers } from "../plan/ensemble-growth.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
 import type { ProvisionContext } from "../site/provision-context.ts";
 import type {
@@ -61,7 +62,7 @@ export class LocalSite implements Site {
     const folders = listClusterFolders(layout);
     const observed = await observe(runtime, layout, files, folders);
     const plan = planUp(layout, files, folders, observed);
-    if (!upgrade) return { layout, plan };
+    if (!upgrade) return { layout, plan: deferNewServers(plan, layout) };
     const { summary, actions } = planUpgrade(layout, observed);
     return { layout, plan: { summary, actions: [...keepFileActions(plan).actions, ...actions] } };
   }

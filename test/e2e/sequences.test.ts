@@ -5,11 +5,12 @@ import { parseSequence, type Sequence, selectSequences } from "../kit/sequences/
 import { createLocalSite } from "./sequences/site.ts";
 import { testSequences } from "./sequences/test-sequences.ts";
 
-/** Each of these once ended with a wrong total. */
+/** Each of these once ended with a wrong total, or with a command that failed. */
 const known = [
   "processes bolt memory rows 1 submit:replace stop",
   "processes trident memory rows 1 submit:replace rebalance",
   "processes bolt sqlite rows 1 down up submit",
+  "processes trident sqlite rows 1 scale:zookeeper stop:supervisor1 upgrade",
 ].map(parseSequence);
 
 test("the total is right after each command of a sequence", { concurrency: 3 }, async (context) => {

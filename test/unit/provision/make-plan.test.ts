@@ -6,6 +6,7 @@ import { layoutCluster } from "../../../provision/cluster/layout.ts";
 import { formatClusterFile } from "../../../provision/cluster/template.ts";
 import type { ManagedProcess } from "../../../provision/machine/managed-process.ts";
 import { describeAction } from "../../../provision/plan/actions.ts";
+import { deferNewServers } from "../../../provision/plan/ensemble-growth.ts";
 import { type Observed, planDown, planUp, planUpgrade } from "../../../provision/plan/make-plan.ts";
 
 const folder = "/clusters/classroom";
@@ -121,6 +122,34 @@ describe("the plan of up", () => {
         lines.findIndex((line) => line.includes("201")),
     );
   });
+});
+
+describe("the plan for another number of ZooKeeper servers", () => {
+  const withServers = (servers: number) =>
+    ({ ...defaultSpec, zookeeper: { ...defaultSpec.zookeeper, servers } }) as ClusterSpec;
+  for (const [before, after, expected] of [
+    [1, 3, "1 2 verify 3 verify"],
+    [1, 5, "1 2 3 verify 4 5 verify"],
+    [3, 5, "1 2 3 verify 4 5 verify"],
+    [5, 3, "1 2 3 verify"],
+  ] as const)
+    it(`lets no majority form without the old data, from ${before} to ${after}`, () => {
+      const { layout, files, folders } = buildDesired(withServers(after));
+      const { actions } = deferNewServers(
+        planUp(layout, files, folders, observeAllRunning(withServers(before))),
+        layout,
+      );
+      const words = actions.flatMap((action) =>
+        action.kind === "start" ? action.daemons.map(({ id }) => id) : [action.kind],
+      );
+      assert.equal(
+        words
+          .join()
+          .match(/(?<=zookeeper)\d|verify/g)
+          ?.join(" "),
+        expected,
+      );
+    });
 });
 
 describe("the plan of upgrade", () => {
