@@ -55,6 +55,11 @@ it finds that feature in your source files.
   and ignore the load. If a spout sends one tuple to several tasks that way, each copy counts for \`topology.max.spout.pending\`.
 - Values arrive as they left, also \`Date\`, \`Map\`, \`bigint\` and bytes. An instance of a class is an error (\`SL-TUPLE-VALUE\`), also
   within one worker. If a program in another language reads a stream, all its readers get the values as JSON has them.
+  \`submit\` then adds to \`topology.kryo.register\`, so that fractions, lists and objects reach other workers.
+- A spout or a bolt may await as long as it likes. Code that blocks its thread for \`topology.subprocess.timeout.secs\` ends the worker.
+- A bolt need not ack untracked tuples. Ack them anyway if they have no values, or if a program in another language emits or reads their
+  stream. Otherwise Storm holds them for up to four message timeouts, or for ever if timeouts are off. Such a program must ack each tuple.
+- A few mistakes give [other results](differences.md#typescript-on-apache-storm) than on storm-lab.
 - \`submit\` and \`migrate\` wait until Storm reports that tuples flow, at most three minutes for a topology. A topology that runs for 20
   seconds without a tuple is fine, too. If a process ends before that, they fail with its error (\`SL-TOPOLOGY-START\`). The topology
   stays submitted. \`submit --no-wait\` does not wait.

@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ComponentCommon, StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import { isTopologyKey } from "../../src/storm/conf/index.ts";
+import { unregisterJsonClasses } from "../../src/storm/submit/apache.ts";
 import type { Conf } from "../../src/storm/topology/index.ts";
 import { bundledProgram } from "../../src/storm/user-code/index.ts";
 
@@ -46,7 +47,7 @@ export function restoreSubmittedConf(
   const classes = conf[kryoKey];
   if (classes !== undefined && !Array.isArray(classes))
     conf[kryoKey] = Object.entries(classes as object).map(([name, own]) => (own === null ? name : { [name]: own }));
-  return omitProgramKeys(conf);
+  return omitProgramKeys(unregisterJsonClasses(conf));
 }
 
 function isEmptyValue(value: unknown): boolean {

@@ -86,11 +86,10 @@ export class AckBatcher {
 
   /**
    * Comes before the second ack or fail of a tuple. Ackers must hear the same XOR twice, and not both in one message: a tree that is not
-   * complete after the first ack never will be, as in Storm. Returns false if nobody may hear of the second one.
+   * complete after the first ack never will be, as in Storm.
    */
-  prepareRepeat(): boolean {
+  prepareRepeat(): void {
     this.flush();
-    return true;
   }
 
   fail(tuple: TaskTuple, taskId: number): void {

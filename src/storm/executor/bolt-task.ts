@@ -93,7 +93,7 @@ export class BoltTask {
   }
 
   ack(tuple: TaskTuple): void {
-    if (tuple.settled && !this.environment.acks.prepareRepeat()) return;
+    if (tuple.settled) this.environment.acks.prepareRepeat();
     tuple.settled = true;
     const stats = tuple.stream === this.#stream ? this.#stats : this.#getStats(tuple.stream);
     stats.acked++;
@@ -107,7 +107,7 @@ export class BoltTask {
   }
 
   failTuple(tuple: TaskTuple): void {
-    if (tuple.settled && !this.environment.acks.prepareRepeat()) return;
+    if (tuple.settled) this.environment.acks.prepareRepeat();
     tuple.settled = true;
     this.#getStats(tuple.stream).failed++;
     this.environment.acks.fail(tuple, this.context.thisTaskId);

@@ -12,12 +12,16 @@ import { keepBlob } from "../client/index.ts";
 import { type Conf, type TopologyDescription, toSubprocessDescription } from "../topology/index.ts";
 import {
   bundledProgram,
+  confFromJson,
   confToJson,
   findLimitedFeatures,
   type PackedCode,
   topologyToThrift,
 } from "../user-code/index.ts";
 import type { SubmitContext } from "./context.ts";
+import { registerJsonClasses } from "./json-classes.ts";
+
+export { registerJsonClasses, unregisterJsonClasses } from "./json-classes.ts";
 
 export interface ApacheSubmissionOptions {
   readonly description: TopologyDescription;
@@ -49,10 +53,14 @@ export async function prepareForApacheStorm(
   const key = needsProgram ? ((await uploadProgram(context, executable)) ?? (await uploadStartScript(context))) : null;
   const blob = { localname: bundledProgram.program, uncompress: true };
   const blobs = key === null ? {} : { [blobsKey]: { ...(conf[blobsKey] as Conf | undefined), [key]: blob } };
+  const cluster = confFromJson(await context.client.calls.getNimbusConf({}), {
+    en: "nimbus' conf",
+    zh: "nimbus 的配置",
+  });
   return {
     topology: topologyToThrift(toSubprocessDescription(description), packed.entry, { isBundled: key !== null }),
     jsonConf: confToJson(
-      { ...createZooKeeperAuth(context), ...conf, ...blobs },
+      { ...createZooKeeperAuth(context), ...registerJsonClasses(description, conf, cluster), ...blobs },
       { en: "the topology's conf", zh: "topology 的配置" },
     ),
   };

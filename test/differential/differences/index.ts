@@ -1,5 +1,6 @@
 /** The table of every allowed difference from Apache Storm. Any other difference fails the differential tests. */
 import { ackDifferences } from "./acks.ts";
+import { bridgeDifferences } from "./bridge.ts";
 import type { Difference, DifferenceGroup } from "./difference.ts";
 import { joinDifferences } from "./joins.ts";
 import { taskDifferences } from "./tasks.ts";
@@ -14,6 +15,7 @@ export const differenceGroups: readonly DifferenceGroup[] = [
   tridentDifferences,
   taskDifferences,
   tickAndValueDifferences,
+  bridgeDifferences,
 ];
 
 export const differences: readonly Difference[] = differenceGroups.flatMap(({ rows }) => rows);

@@ -10,11 +10,15 @@ import {
   snapshotBolt,
   summarizeTask,
   type TaskMetrics,
+  type TaskTuple,
   type TopologyPlan,
 } from "../../executor/index.ts";
 import { type BoltComponent, listSubprocessStreams } from "../../topology/index.ts";
 import { type ChildOutputs, ChildTuple } from "./child-outputs.ts";
 import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
+import { hasAckers } from "./handshake-plan.ts";
+import type { HeldTuples } from "./held-tuples.ts";
+import { removeUntrackedMark } from "./untracked-mark.ts";
 
 /** When more tuples wait here, the worker is told to wait. It keeps some itself (`topology.shellbolt.max.pending`, 100). */
 const queueTuplesMax = 256;
@@ -25,22 +29,35 @@ const anyRoot = new Root(0, 0);
 export class ChildBolt implements ChildTask {
   readonly outputs: ChildOutputs;
   readonly #parts: TaskParts;
-  readonly #task: BoltTask;
+  readonly #task: ChildBoltTask;
   readonly #executor: BoltExecutor;
   readonly #streams: StreamNumbers;
   readonly #codec = new ValueTextCodec();
   /** The streams whose values arrive encoded. */
   readonly #encoded: ReadonlySet<StreamInfo>;
+  readonly #held: HeldTuples;
+  /** Infinite: trees do not time out. */
+  readonly #messageTimeoutMs: number;
+  #rotatedMs: number;
 
-  constructor(parts: TaskParts<BoltComponent>) {
+  constructor(parts: TaskParts<BoltComponent>, held: HeldTuples) {
     const { component, context, environment, loop, plan } = parts;
     this.#parts = parts;
     this.#streams = new StreamNumbers(plan);
     const encoded = listSubprocessStreams(plan.conf).filter(({ isEncoded }) => isEncoded);
     this.#encoded = new Set(encoded.map(({ componentId, streamId }) => this.#streams.getStream(componentId, streamId)));
     this.outputs = createOutputs(parts);
-    this.#task = new BoltTask(component, context, this.outputs, environment);
+    this.#held = held;
+    const hasTimeouts = plan.conf["topology.enable.message.timeouts"] !== false;
+    this.#messageTimeoutMs = hasTimeouts ? Number(plan.conf["topology.message.timeout.secs"]) * 1000 : Infinity;
+    this.#rotatedMs = environment.nowMs();
+    this.#task = new ChildBoltTask(held, component, context, this.outputs, environment);
     this.#executor = new BoltExecutor(context.thisComponentId, [this.#task], queueTuplesMax, environment, loop);
+  }
+
+  /** Heartbeats are not read while the queue is full. */
+  get isBehind(): boolean {
+    return this.#executor.queue.first !== undefined;
   }
 
   open(): Promise<void> {
@@ -56,14 +73,29 @@ export class ChildBolt implements ChildTask {
       return;
     }
     const info = this.#streams.getStream(comp ?? "__system", stream);
-    const values = this.#encoded.has(info) ? this.#codec.decode(sent) : sent;
+    const isEncoded = this.#encoded.has(info);
+    const unmarked = isEncoded ? removeUntrackedMark(sent) : sent;
+    const values = isEncoded ? this.#codec.decode(unmarked) : unmarked;
     const tuple = new ChildTuple(values, info, task, this.#parts.handshakeContext.taskid, anyRoot, 0, 0);
     tuple.id = id;
+    const { plan } = this.#parts;
+    tuple.mayBeTracked = unmarked === sent && info !== plan.tick && hasAckers(plan);
     this.#executor.queue.push(tuple);
   }
 
   step(): boolean {
-    return this.#executor.enter(1);
+    const isMore = this.#executor.enter(1);
+    this.#task.releaseTuples();
+    return isMore;
+  }
+
+  onTimer(): void {
+    // Executions that overlap may never all be over.
+    if (this.#task.context.conf["storm-lab.task.execute.max.in.flight"] !== 1) this.#held.ackUntracked();
+    const nowMs = this.#parts.environment.nowMs();
+    if (nowMs - this.#rotatedMs < this.#messageTimeoutMs) return;
+    this.#rotatedMs = nowMs;
+    this.#held.rotate();
   }
 
   metrics(): TaskMetrics {
@@ -72,6 +104,27 @@ export class ChildBolt implements ChildTask {
 
   close(): Promise<void> {
     return this.#task.cleanup();
+  }
+}
+
+class ChildBoltTask extends BoltTask {
+  readonly #held: HeldTuples;
+
+  constructor(held: HeldTuples, ...base: ConstructorParameters<typeof BoltTask>) {
+    super(...base);
+    this.#held = held;
+  }
+
+  override execute(tuple: TaskTuple): void {
+    this.releaseTuples();
+    this.#held.add(tuple as ChildTuple);
+    super.execute(tuple);
+  }
+
+  /** An untracked tuple waits for the end of its execution, so that Storm counts the bolt's own fail, and measures its latency. */
+  releaseTuples(): void {
+    this.#held.flushAcks();
+    if (this.inFlight === 0) this.#held.ackUntracked();
   }
 }
 

@@ -6,10 +6,17 @@ import { EdgeIds, type OutStream, type Root, type Target, TaskOutputs, TaskTuple
 import { defaultStreamId, type EmitInfo, type TaskHook } from "../../topology/index.ts";
 import { notInHandshakeError } from "./child-context.ts";
 import { RootCopies } from "./root-copies.ts";
+import { addUntrackedMark } from "./untracked-mark.ts";
 
 /** A tuple from the worker, which knows it by `id`. */
 export class ChildTuple extends TaskTuple {
   id = "";
+  /** False: it is known to belong to no tree. */
+  mayBeTracked = true;
+  /** True: a tuple that is anchored to it has gone to a task. */
+  hasChildren = false;
+  /** The set of `HeldTuples` that has it. Null: the worker has got its ack or fail. */
+  holder: Set<ChildTuple> | null = null;
 
   override getMessageId(): never {
     throw notInHandshakeError({
@@ -45,6 +52,8 @@ export class ChildOutputs extends TaskOutputs {
   readonly encoded = new Set<OutStream>();
   /** The streams whose tasks are chosen here. */
   readonly routed = new Set<OutStream>();
+  /** The streams that no bolt reads. */
+  readonly unread = new Set<OutStream>();
   readonly #codec = new ValueTextCodec();
   readonly #send: Send;
   readonly #taskIds: readonly number[];
@@ -87,9 +96,7 @@ export class ChildOutputs extends TaskOutputs {
   }
 
   override emitAnchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
-    return this.#emit(out, values, {
-      anchors: anchor.settled ? this.#toAnchorIds([anchor]) : [(anchor as ChildTuple).id],
-    });
+    return this.emitMultiAnchored(out, values, [anchor]);
   }
 
   override emitMultiAnchored(
@@ -97,7 +104,11 @@ export class ChildOutputs extends TaskOutputs {
     values: readonly unknown[],
     anchors: readonly TaskTuple[],
   ): readonly number[] {
-    return this.#emit(out, values, { anchors: this.#toAnchorIds(anchors) });
+    const open = this.#listOpenAnchors(anchors);
+    const tasks = this.#emit(out, values, { anchors: open.map(({ id }) => id) });
+    const hasTargets = tasks === this.#taskIds ? !this.unread.has(out) : tasks.length > 0;
+    if (hasTargets) for (const anchor of open) anchor.hasChildren = true;
+    return tasks;
   }
 
   override emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
@@ -105,14 +116,17 @@ export class ChildOutputs extends TaskOutputs {
   }
 
   override emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
-    this.#emitTo(out, values, target, { anchors: this.#toAnchorIds(anchors) });
+    const open = this.#listOpenAnchors(anchors);
+    this.#emitTo(out, values, target, { anchors: open.map(({ id }) => id) });
+    for (const anchor of open) anchor.hasChildren = true;
   }
 
-  /** Storm ends the worker of a process that anchors to a tuple after its ack. Without that anchor the tree ends as for a bolt in Java. */
-  #toAnchorIds(anchors: readonly TaskTuple[]): string[] {
-    const open = anchors.filter((anchor) => !anchor.settled);
-    if (open.length < anchors.length) this.onEmitAfterAck();
-    return open.map((anchor) => (anchor as ChildTuple).id);
+  /** Storm refuses an anchor that it no longer holds. An anchor without a tree would change nothing. */
+  #listOpenAnchors(anchors: readonly TaskTuple[]): ChildTuple[] {
+    if (anchors.some(({ settled }) => settled)) this.onEmitAfterAck();
+    return (anchors as readonly ChildTuple[]).filter(
+      (each) => each.mayBeTracked && !each.settled && each.holder !== null,
+    );
   }
 
   #emit(out: OutStream, tuple: readonly unknown[], tracked: Tracked): readonly number[] {
@@ -129,7 +143,7 @@ export class ChildOutputs extends TaskOutputs {
       need_task_ids: isAwaited,
       stream,
       ...tracked,
-      tuple: this.#encode(out, tuple),
+      tuple: this.#encode(out, tuple, tracked),
     } as ChildMessage);
     if (isAwaited) this.#unanswered.push({ values: tuple, stream: streamId, taskId: this.taskId });
     return isRouted ? [] : this.#taskIds;
@@ -137,7 +151,7 @@ export class ChildOutputs extends TaskOutputs {
 
   #emitRouted(out: OutStream, values: readonly unknown[], tracked: Tracked): readonly number[] {
     const outTasks = chooseTasks(out, values);
-    const tuple = this.#encode(out, values);
+    const tuple = this.#encode(out, values, tracked);
     const { streamId: stream } = out.info;
     out.countEmit(outTasks.length);
     if (tracked.id !== undefined) this.copies.add(tracked.id as number, outTasks.length);
@@ -156,8 +170,10 @@ export class ChildOutputs extends TaskOutputs {
     });
   }
 
-  #encode(out: OutStream, values: readonly unknown[]): readonly unknown[] {
-    return this.encoded.has(out) ? this.#codec.encode(values) : values;
+  #encode(out: OutStream, values: readonly unknown[], { anchors }: Tracked): readonly unknown[] {
+    if (!this.encoded.has(out)) return values;
+    const encoded = this.#codec.encode(values);
+    return anchors?.length === 0 ? addUntrackedMark(encoded) : encoded;
   }
 
   #emitTo(out: OutStream, tuple: readonly unknown[], { taskId: task, only: outTasks }: Target, tracked: Tracked): void {
@@ -169,7 +185,7 @@ export class ChildOutputs extends TaskOutputs {
       stream,
       task: task + aboveInt,
       ...tracked,
-      tuple: this.#encode(out, tuple),
+      tuple: this.#encode(out, tuple, tracked),
     });
     for (const hook of this.#emitHooks) hook.emit?.({ values: tuple, stream, taskId: this.taskId, outTasks });
   }

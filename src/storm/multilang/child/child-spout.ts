@@ -1,4 +1,7 @@
-/** Runs a spout on the worker's commands. Each command is answered with `sync`, after everything that the spout said because of it. */
+/**
+ * Runs a spout on the worker's commands. Each command is answered with `sync`, after everything that the spout said because of it. Only a
+ * `nextTuple` that waits is answered earlier, since Storm's executor reads no acks until then (docs/decisions/112).
+ */
 import type { AsyncResource } from "node:async_hooks";
 import { BoundedQueue, exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import type { SpoutCommand } from "../../../platform/wire/multilang/index.ts";
@@ -16,6 +19,7 @@ import {
 import { type IRichSpout, subprocessKeys } from "../../topology/index.ts";
 import { type ChildOutputs, RootNumbers, toRootId } from "./child-outputs.ts";
 import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
+import { hasAckers } from "./handshake-plan.ts";
 
 /** When more commands wait here, the worker is told to wait; it may send them in advance. */
 const commandsMax = 1024;
@@ -29,6 +33,8 @@ export class ChildSpout implements ChildTask {
   readonly #scope: AsyncResource;
   readonly #commands = new BoundedQueue<SpoutCommand>(commandsMax);
   readonly #ackerStreams: Readonly<Record<"ack" | "fail", StreamInfo>>;
+  readonly #hasAckers: boolean;
+  #owesSync = false;
   #isInactive = false;
   #hasKeepAlive = false;
 
@@ -37,14 +43,18 @@ export class ChildSpout implements ChildTask {
     const { thisComponentId: componentId, thisTaskId } = context;
     this.#parts = parts;
     this.outputs = createOutputs(parts);
-    // The worker knows whether there are ackers, and acks in any case.
-    const isTracked = true;
+    // Without ackers the task acks by itself, and Storm gets no ids. ShellSpout would send each ack in the middle of another command.
+    this.#hasAckers = hasAckers(parts.plan);
     const numbers = new RootNumbers(runtime.random);
-    this.#task = new SpoutTask(component, context, this.outputs, isTracked, numbers, environment);
+    this.#task = new SpoutTask(component, context, this.outputs, this.#hasAckers, numbers, environment);
     this.#task.settled = () => this.#sendSync();
     this.#scope = openTaskScope({ componentId, taskIds: [thisTaskId] });
     const createAckerStream = (streamId: string) => new StreamInfo(0, componentId, streamId, [], true);
     this.#ackerStreams = { ack: createAckerStream(ackAck), fail: createAckerStream(ackFail) };
+  }
+
+  get isBehind(): boolean {
+    return this.#commands.size > 0;
   }
 
   open(): Promise<void> {
@@ -58,12 +68,17 @@ export class ChildSpout implements ChildTask {
   }
 
   step(): boolean {
-    const command = this.#task.awaiting ? undefined : this.#commands.shift();
-    if (command === undefined) return false;
-    if (this.#commands.size === commandsMax - 1) this.#reportPressure(false);
+    if (this.#task.awaiting) return this.#answerMeanwhile();
+    if (this.#task.hasDeferred) this.#scope.runInAsyncScope(() => this.#task.reportDeferred({ calls: 0 }));
+    if (this.#commands.size === 0) return false;
+    const command = this.#takeCommand();
     this.#scope.runInAsyncScope(this.#handleCommand, this, command);
     if (!this.#task.awaiting) this.#sendSync();
     return true;
+  }
+
+  onTimer(): void {
+    if (this.#task.awaiting) this.#sendSync();
   }
 
   metrics(): TaskMetrics {
@@ -72,6 +87,24 @@ export class ChildSpout implements ChildTask {
 
   close(): Promise<void> {
     return this.#task.close();
+  }
+
+  #takeCommand(): SpoutCommand {
+    const command = this.#commands.shift() as SpoutCommand;
+    this.#owesSync = true;
+    if (this.#commands.size === commandsMax - 1) this.#reportPressure(false);
+    return command;
+  }
+
+  /** A `next` joins the call that is under way. A `deactivate` waits for its end, since Storm would not read a later emit. */
+  #answerMeanwhile(): boolean {
+    const name = this.#commands.peek()?.command;
+    if (this.#owesSync || (name !== "next" && name !== "ack" && name !== "fail")) return false;
+    const command = this.#takeCommand();
+    if (name === "next") return false;
+    this.#handleCommand(command);
+    this.#sendSync();
+    return true;
   }
 
   #handleCommand({ command, id }: SpoutCommand): void {
@@ -106,12 +139,14 @@ export class ChildSpout implements ChildTask {
   /** Storm reads what a spout says only after a command, and an inactive spout gets only acks. So each ack is answered with a new tuple. */
   #keepAlive(): void {
     const stream = this.#parts.plan.conf[subprocessKeys.inactiveStream];
-    if (typeof stream !== "string" || !this.#isInactive || this.#hasKeepAlive) return;
+    if (typeof stream !== "string" || !this.#hasAckers || !this.#isInactive || this.#hasKeepAlive) return;
     this.#hasKeepAlive = true;
     this.outputs.emitToNobody(stream, keepAliveId);
   }
 
   #sendSync(): void {
+    if (!this.#owesSync) return;
+    this.#owesSync = false;
     this.#parts.send({ command: "sync" });
   }
 

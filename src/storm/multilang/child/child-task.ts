@@ -26,6 +26,10 @@ export interface ChildTask {
   receive(message: unknown): void;
   /** Does one piece of the received work. Returns false when there is nothing to do now. */
   step(): boolean;
+  /** Called several times a second. It sends what must not wait for a promise of the component. */
+  onTimer(): void;
+  /** True: the worker may be waiting for an answer that cannot be given now. */
+  readonly isBehind: boolean;
   /** Returns the counters since the start. */
   metrics(): TaskMetrics;
   /** Runs `cleanup` or `close`. */
@@ -60,6 +64,7 @@ export function createOutputs(parts: TaskParts): ChildOutputs {
     const out = isRouted
       ? createRoutedStream(parts, ids, info)
       : new OutStream(info, [], findDirectTargets(plan, handshakeContext, info.streamId));
+    if (!hasReaders) outputs.unread.add(out);
     if (isRouted) outputs.routed.add(out);
     if (stream?.isEncoded === true) outputs.encoded.add(out);
     return out;

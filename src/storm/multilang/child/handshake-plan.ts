@@ -57,6 +57,11 @@ export function planFromHandshake({ conf: handshakeConf, context }: Handshake, k
   return { conf, components, componentOfTask, streams, executors: [], ackerTasks, tick };
 }
 
+/** Only Apache Storm's handshake names the ackers' tasks, so their absence alone proves nothing. */
+export function hasAckers({ conf, ackerTasks }: TopologyPlan): boolean {
+  return ackerTasks.length > 0 || conf["topology.acker.executors"] !== 0;
+}
+
 /** Returns the tasks that read the stream by direct grouping. */
 export function findDirectTargets(
   plan: TopologyPlan,

@@ -2,13 +2,7 @@
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
-import {
-  type ComponentFailure,
-  Loop,
-  type TaskEnvironment,
-  type TaskMetrics,
-  type TaskTuple,
-} from "../../executor/index.ts";
+import { type ComponentFailure, Loop, type TaskEnvironment, type TaskMetrics } from "../../executor/index.ts";
 import type { AnyComponent, Published, StormTopology } from "../../topology/index.ts";
 import { ChildBolt } from "./child-bolt.ts";
 import { ChildContext, type KnownWorker, type TaskDirectories } from "./child-context.ts";
@@ -16,6 +10,7 @@ import type { ChildTuple } from "./child-outputs.ts";
 import { ChildSpout } from "./child-spout.ts";
 import type { ChildTask, TaskParts } from "./child-task.ts";
 import { planFromHandshake } from "./handshake-plan.ts";
+import { HeldTuples } from "./held-tuples.ts";
 import type { Parent } from "./parent.ts";
 
 export interface ChildOptions {
@@ -46,6 +41,8 @@ export interface ErrorFormatter {
 const turnMsMax = 2;
 /** How long `cleanup` and `close` may take when the worker has gone. */
 const closeMsMax = 5000;
+/** Storm's spout executor reads its acks at every fourth command, and the shortest of its timeouts is a second. */
+const timerMs = 250;
 const msPerSecond = 1000;
 /** Storm's default for `topology.builtin.metrics.bucket.size.secs`. */
 const bucketSecs = 60;
@@ -55,8 +52,11 @@ export class ComponentProcess {
   readonly #loop: Loop;
   readonly #context: ChildContext;
   readonly #task: ChildTask;
+  readonly #held = new HeldTuples((message) => this.#send(message));
   readonly #failed = Promise.withResolvers<StormLabError>();
   #turnStartMs = 0;
+  /** True: a message has left since the timer last ran. */
+  #hasSent = false;
   #isReady = false;
   #isOver = false;
 
@@ -91,7 +91,7 @@ export class ComponentProcess {
     this.#task =
       component.componentKind === "spout"
         ? new ChildSpout({ ...parts, component })
-        : new ChildBolt({ ...parts, component });
+        : new ChildBolt({ ...parts, component }, this.#held);
     // Heartbeats are answered from now on. Other messages wait until the component is ready.
     parent.handle({
       onMessage: (message) => {
@@ -105,6 +105,7 @@ export class ComponentProcess {
   /** Resolves with the error that ends the component, which the worker then knows, or with null once `ended` has settled. */
   async run(ended: Promise<unknown>): Promise<StormLabError | null> {
     const metrics = this.#startMetricsTimer();
+    const timer = this.#options.runtime.timers.every(timerMs, () => this.#onTimer());
     this.#task.open().then(
       () => {
         this.#isReady = true;
@@ -118,6 +119,7 @@ export class ComponentProcess {
       return error;
     } finally {
       metrics.cancel();
+      timer.cancel();
       this.#isOver = true;
       this.#loop.stop();
     }
@@ -163,12 +165,21 @@ export class ComponentProcess {
     return isMore && !this.#isOver && !parent.isFull;
   }
 
+  /** Storm takes each message as a heartbeat, and by default writes none of the level trace into its log. */
+  #onTimer(): void {
+    this.#task.onTimer();
+    if (this.#task.isBehind && !this.#hasSent && !this.#options.parent.isFull)
+      this.#send({ command: "log", msg: "the component is busy", level: traceLevel });
+    this.#hasSent = false;
+  }
+
   #hasTime(): boolean {
     return this.#options.runtime.clock.monotonicMs() - this.#turnStartMs < turnMsMax;
   }
 
   #send(message: ChildMessage): void {
     this.#options.parent.send(message);
+    this.#hasSent = true;
     if (this.#isReady) this.#loop.wake();
     else this.#options.parent.flush();
   }
@@ -201,7 +212,6 @@ export class ComponentProcess {
 
   #createEnvironment(): TaskEnvironment {
     const { runtime, parent, errors } = this.#options;
-    const getTupleId = (tuple: TaskTuple): string => (tuple as ChildTuple).id;
     let hasReportedTimeout = false;
     return {
       log: runtime.log,
@@ -211,11 +221,13 @@ export class ComponentProcess {
       acks: {
         chooseLowHalf: (_hi, lo) => lo,
         start: () => {},
-        ack: (tuple) => this.#send({ command: "ack", id: getTupleId(tuple) }),
-        // Storm ends the worker of a process that settles a tuple twice.
-        prepareRepeat: () => false,
+        ack: (tuple) => {
+          this.#held.ack(tuple as ChildTuple);
+          this.#loop.wake();
+        },
+        prepareRepeat: () => {},
         flush: () => {},
-        fail: (tuple) => this.#send({ command: "fail", id: getTupleId(tuple) }),
+        fail: (tuple) => this.#held.fail(tuple as ChildTuple),
         resetTimeout: () => {
           if (!hasReportedTimeout) this.#send({ command: "log", msg: noResetTimeout, level: warnLevel });
           hasReportedTimeout = true;
@@ -241,5 +253,6 @@ export class ComponentProcess {
 
 const noResetTimeout =
   "resetTimeout does nothing here, because Storm's multilang protocol does not support it; raise topology.message.timeout.secs";
+const traceLevel = logLevels.indexOf("trace");
 const infoLevel = logLevels.indexOf("info");
 const warnLevel = logLevels.indexOf("warn");

@@ -65,8 +65,10 @@ describe("a coordinated bolt in a process of its own", () => {
     assert.equal((await side.waitForMessages(3)).length, 3);
     side.send([3], [2], [2]);
     assert.deepEqual((await side.waitForMessages(9)).slice(3), [
-      ...[createCoordination("1", 2, [1, 0]), createCoordination("1", 3, [1, 1]), { command: "ack", id: "1" }],
-      ...[createCoordination("2", 2, [2, 2]), createCoordination("2", 3, [2, 0]), { command: "ack", id: "2" }],
+      ...[createCoordination("1", 2, [1, 0]), createCoordination("1", 3, [1, 1])],
+      ...[createCoordination("2", 2, [2, 2]), createCoordination("2", 3, [2, 0])],
+      { command: "ack", id: "1" },
+      { command: "ack", id: "2" },
     ]);
   });
 

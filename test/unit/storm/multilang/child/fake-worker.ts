@@ -37,6 +37,14 @@ export function withConf(conf: Readonly<Record<string, unknown>>): Handshake {
   return { ...splitHandshake, conf: { ...splitHandshake.conf, ...conf } };
 }
 
+export const withoutAckers: Handshake = {
+  ...withConf({ "topology.acker.executors": 0 }),
+  context: {
+    ...splitHandshake.context,
+    "task->component": { ...splitHandshake.context["task->component"], 1: "count" },
+  },
+};
+
 /** Makes a tuple for `split`. */
 export function createSentence(id: string, ...tuple: readonly unknown[]) {
   return { id, comp: "sentences", stream: "default", task: 6, tuple };
@@ -98,6 +106,14 @@ export class FakeWorker {
   async waitForMessages(count: number): Promise<readonly ChildMessage[]> {
     await this.waitUntil(() => this.received.length >= count, `${count} messages`);
     return this.received;
+  }
+
+  /** Returns the messages that come within this much virtual time. */
+  async listen(ms: number): Promise<readonly ChildMessage[]> {
+    const count = this.received.length;
+    const endMs = this.#world.nowMs + ms;
+    await this.waitUntil(() => this.#world.nowMs >= endMs, `${ms} ms`);
+    return this.received.slice(count);
   }
 
   /** Closes the standard input, and returns the exit code. */

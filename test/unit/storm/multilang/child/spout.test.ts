@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { assertEvery } from "../../../../kit/index.ts";
 import { spout } from "../../../../kit/scripted-components.ts";
-import { FakeWorker, splitHandshake } from "./fake-worker.ts";
+import { FakeWorker, splitHandshake, withoutAckers } from "./fake-worker.ts";
 
 const handshake = {
   ...splitHandshake,
@@ -50,6 +50,49 @@ describe("a spout in a process of its own", () => {
     assert.deepEqual(log, ["activate", ["fail", ids[0]], ["ack", 0], ["ack", 7], "deactivate"]);
     assert.equal(log[1]?.[1 as never], ids[0], "the very object");
     assert.equal(await side.end(), 0);
+  });
+
+  it("answers while nextTuple waits, but calls the spout only afterwards, and lets deactivate wait", async () => {
+    const log: unknown[] = [];
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const side = await FakeWorker.start(
+      spout({
+        nextTuple: (out) => {
+          log.push("next");
+          out.emit(["a"], "acked");
+          return promise;
+        },
+        ack: (id) => log.push(id),
+        deactivate: () => log.push("deactivate"),
+      }),
+      handshake,
+    );
+    const listen = async () => (await side.listen(1000)).map(({ command }) => command);
+    side.send(next, { command: "ack", id: 1 }, next);
+    assert.deepEqual(await listen(), ["emit", "sync", "sync", "sync"]);
+    side.send({ command: "deactivate", id: "" });
+    assertEvery(await listen(), (command) => command === "log");
+    assert.deepEqual(log, ["next"]);
+    resolve();
+    assert.deepEqual(
+      (await listen()).filter((command) => command !== "log"),
+      ["sync"],
+    );
+    assert.deepEqual(log, ["next", "acked", "deactivate"]);
+  });
+
+  it("acks by itself if there are no ackers, and gives the worker no id", async () => {
+    const acked: unknown[] = [];
+    const side = await FakeWorker.start(
+      spout({ nextTuple: (out) => void out.emit(["a"], 7), ack: (id) => acked.push(id) }),
+      withoutAckers,
+    );
+    side.send(next);
+    assert.deepEqual(await side.listen(1000), [
+      { command: "emit", need_task_ids: false, anchors: [], tuple: ["a"] },
+      sync,
+    ]);
+    assert.deepEqual(acked, [7]);
   });
 
   it("answers thousands of pipelined commands", async () => {

@@ -1,0 +1,68 @@
+/**
+ * Storm's worker holds each tuple of a bolt's process until it gets one ack or fail, and accepts no second one. A bolt may give none, or
+ * several. This class turns what the bolt does into exactly one message for each tuple (docs/decisions/112).
+ */
+import type { ChildMessage } from "../../../platform/wire/multilang/index.ts";
+import type { ChildTuple } from "./child-outputs.ts";
+
+/** Storm's acker forgets a tree after at most three message timeouts. With four buckets, a tuple stays at least that long. */
+const bucketCount = 4;
+
+export class HeldTuples {
+  readonly #send: (message: ChildMessage) => void;
+  readonly #untracked = new Set<ChildTuple>();
+  /** The tuples that may belong to a tree. The newest bucket is the first. */
+  readonly #buckets = Array.from({ length: bucketCount }, () => new Set<ChildTuple>());
+  /** These tuples have children, so their acks complete no tree. A second call can still change how it ends. */
+  readonly #unsentAcks = new Set<ChildTuple>();
+
+  constructor(send: (message: ChildMessage) => void) {
+    this.#send = send;
+  }
+
+  /** Takes a tuple whose execution begins. */
+  add(tuple: ChildTuple): void {
+    tuple.holder = tuple.mayBeTracked ? (this.#buckets[0] as Set<ChildTuple>) : this.#untracked;
+    tuple.holder.add(tuple);
+  }
+
+  /** A second ack undoes the first, as in the acker's XOR. */
+  ack(tuple: ChildTuple): void {
+    if (!tuple.hasChildren) this.#release(tuple, "ack");
+    else if (!this.#unsentAcks.delete(tuple)) this.#unsentAcks.add(tuple);
+  }
+
+  fail(tuple: ChildTuple): void {
+    this.#release(tuple, "fail");
+  }
+
+  flushAcks(): void {
+    this.#releaseAll(this.#unsentAcks, "ack");
+  }
+
+  /** No spout hears of these acks. The bolt may go on using the tuples. */
+  ackUntracked(): void {
+    this.#releaseAll(this.#untracked, "ack");
+  }
+
+  /** Fails the tuples whose trees have timed out. Call it once in each message timeout. */
+  rotate(): void {
+    const oldest = this.#buckets.pop() as Set<ChildTuple>;
+    this.#releaseAll(oldest, "fail");
+    this.#buckets.unshift(oldest);
+  }
+
+  #releaseAll(tuples: Set<ChildTuple>, command: "ack" | "fail"): void {
+    for (const tuple of tuples) {
+      tuples.delete(tuple);
+      this.#release(tuple, command);
+    }
+  }
+
+  #release(tuple: ChildTuple, command: "ack" | "fail"): void {
+    if (tuple.holder === null) return;
+    tuple.holder.delete(tuple);
+    tuple.holder = null;
+    this.#send({ command, id: tuple.id });
+  }
+}
