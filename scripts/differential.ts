@@ -5,9 +5,12 @@
  *   npm run differential -- acks --seeds 1-200        compares generated descriptions, and prints each difference
  *   npm run differential -- acks --shrink 7           shrinks the description of a seed that differs
  *   npm run differential -- acks --file small.json    prints both outcomes of one description
+ *   npm run differential -- bridge --seeds 1-50       compares with TypeScript on Apache Storm; --shrink and --file work, too
  */
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { Bridge, bridgeRuns } from "../test/differential/bridge/bridge.ts";
+import { bridgeSuite, createBridgeSide } from "../test/differential/bridge/suite.ts";
 import { compareOutcomes, formatMismatches, runOnStormLab } from "../test/differential/compare.ts";
 import { Oracle } from "../test/differential/oracle.ts";
 import { writeRecording } from "../test/differential/recording.ts";
@@ -25,18 +28,21 @@ const { values, positionals } = parseArgs({
     file: { type: "string", multiple: true, default: [] },
   },
 });
-const chosen = suites.find(({ name }) => name === positionals[0]);
-if (chosen === undefined) throw new Error(`name a suite: ${suites.map(({ name }) => name).join(", ")}`);
+const choices = values.record ? suites : [...suites, bridgeSuite];
+const chosen = choices.find(({ name }) => name === positionals[0]);
+if (chosen === undefined) throw new Error(`name a suite: ${choices.map(({ name }) => name).join(", ")}`);
 
-await using oracle = await Oracle.start();
+await using oracle = await Oracle.start(chosen === bridgeSuite ? bridgeRuns : undefined);
+await using bridge = chosen === bridgeSuite ? await Bridge.open(oracle, "acks-topology.ts") : null;
+const side = bridge === null ? oracle : createBridgeSide(bridge);
 if (values.record) await writeRecording(oracle, chosen);
 for (const path of values.file) await compareFile(chosen, path);
 if (values.seeds !== undefined) await compareSeeds(chosen, values.seeds);
-for (const seed of values.shrink) print(await shrinkDifference(oracle, chosen, Number(seed)));
+for (const seed of values.shrink) print(await shrinkDifference(side, chosen, Number(seed)));
 
 async function compareFile(suite: AnySuite, path: string): Promise<void> {
   const description: unknown = JSON.parse(readFileSync(path, "utf8"));
-  const storm = await oracle.run(suite, description);
+  const storm = await side.run(suite, description);
   const stormLab = await runOnStormLab(suite, description);
   print(`Storm:     ${JSON.stringify(storm)}\nstorm-lab: ${JSON.stringify(stormLab)}`);
   print(formatMismatches(compareOutcomes(suite, description, stormLab, [storm]).unexplained));
@@ -45,7 +51,7 @@ async function compareFile(suite: AnySuite, path: string): Promise<void> {
 async function compareSeeds(suite: AnySuite, range: string): Promise<void> {
   const [first = 1, last = first] = range.split("-").map(Number);
   const seeds = Array.from({ length: last - first + 1 }, (_, index) => first + index);
-  const result = await searchDifferences(oracle, suite, seeds.values(), (seed, { unexplained }) =>
+  const result = await searchDifferences(side, suite, seeds.values(), (seed, { unexplained }) =>
     print(`seed ${seed}: ${formatMismatches(unexplained)}`),
   );
   print(formatSearchResult(result));

@@ -166,8 +166,15 @@ export const soaks: Readonly<Record<string, Soak>> = {
     what: "generated topologies on storm-lab and on Apache Storm: acks and groupings, windows and joins, Trident",
     kind: "interop",
     tests: "interop/differential",
-    measure: "seeds 1 to 667 of each of the three suites",
+    measure: "seeds 1 to 667 of each of the three suites, and 1 to 500 through the bridge",
     env: { STORM_LAB_SEEDS: "667" },
+  },
+  "differential-bridge": {
+    what: "generated topologies in TypeScript on storm-lab and on Apache Storm, with two workers",
+    kind: "interop",
+    tests: "interop/differential/bridge",
+    measure: "seeds 1 to 500",
+    env: { STORM_LAB_SEEDS: "500" },
   },
   "java-labs": {
     what: "labs 2 and 6 in Java, from a bundle, with a Maven that reaches no repository",

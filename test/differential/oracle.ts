@@ -18,6 +18,9 @@ const logLengthMax = 8000;
 /** `failure`: the run has no outcome, for instance because it did not end in time. */
 type Response = { readonly id: number } & (Outcome<unknown> | { readonly failure: string });
 
+/** Runs descriptions on Apache Storm: in Java, or in TypeScript through the bridge. */
+export type StormSide = Pick<Oracle, "run">;
+
 export class Oracle implements AsyncDisposable {
   readonly #java: ChildProcessWithoutNullStreams;
   readonly #folder: TemporaryDirectory;
@@ -26,8 +29,8 @@ export class Oracle implements AsyncDisposable {
   #lastId = 0;
   #log = "";
 
-  /** Compiles the Java sources of this folder, and starts Storm. Needs a JDK and Maven. */
-  static async start(): Promise<Oracle> {
+  /** Compiles the Java sources of this folder, and starts Storm. Needs a JDK and Maven. `runs`: how many at once. */
+  static async start(runs = concurrentRuns): Promise<Oracle> {
     const jars = join(await fetchStormJars(), "*");
     const folder = await createTemporaryDirectory();
     const sources = globSync(join(import.meta.dirname, "*", "*.java"));
@@ -38,12 +41,12 @@ export class Oracle implements AsyncDisposable {
       await folder[Symbol.asyncDispose]();
       throw error;
     }
-    return new Oracle(folder, [jars, folder.path].join(delimiter));
+    return new Oracle(folder, [jars, folder.path].join(delimiter), runs);
   }
 
-  private constructor(folder: TemporaryDirectory, classPath: string) {
+  private constructor(folder: TemporaryDirectory, classPath: string, runs: number) {
     const options = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx3g", `-Djava.io.tmpdir=${folder.path}`];
-    const args = [...options, "-cp", classPath, "Oracle", String(concurrentRuns), String(timeouts.cluster)];
+    const args = [...options, "-cp", classPath, "Oracle", String(runs), String(timeouts.cluster)];
     this.#folder = folder;
     this.#java = spawn("java", args, { cwd: folder.path });
     this.#java.stdin.on("error", () => {});
@@ -57,8 +60,8 @@ export class Oracle implements AsyncDisposable {
     this.#closed = once(this.#java, "close");
   }
 
-  /** Returns Storm's outcome. Rejects if the run does not end, or if Java does. Calls beyond `concurrentRuns` wait for their turn. */
-  async run(suite: AnySuite, description: unknown): Promise<Outcome<unknown>> {
+  /** Returns Storm's outcome. Rejects if the run does not end, or if Java does. Calls beyond `runs` wait for their turn. */
+  async run(suite: Pick<AnySuite, "javaClass">, description: unknown): Promise<Outcome<unknown>> {
     const id = ++this.#lastId;
     const answered = new Promise<Response>((resolve) => this.#pending.set(id, resolve));
     const ended = this.#closed.then((): Response => ({ id, failure: "Java has ended" }));

@@ -1,7 +1,7 @@
 /** Runs generated descriptions on both sides, and shrinks one that differs to its smallest form. */
 import fc from "fast-check";
 import { type Comparison, compareOutcomes, formatMismatches, runOnStormLab } from "./compare.ts";
-import { concurrentRuns, type Oracle } from "./oracle.ts";
+import { concurrentRuns, type StormSide } from "./oracle.ts";
 import type { AnySuite } from "./suite.ts";
 
 export interface SearchResult {
@@ -30,7 +30,7 @@ export function generateDescription(suite: AnySuite, seed: number): unknown {
   return fc.sample(suite.arbitrary, { seed, numRuns: 1, unbiased: true })[0];
 }
 
-async function compareWithStorm(oracle: Oracle, suite: AnySuite, description: unknown): Promise<Verdict> {
+async function compareWithStorm(oracle: StormSide, suite: AnySuite, description: unknown): Promise<Verdict> {
   const storm = await oracle.run(suite, description);
   const stormLab = await runOnStormLab(suite, description);
   const isError = "error" in storm;
@@ -42,7 +42,7 @@ async function compareWithStorm(oracle: Oracle, suite: AnySuite, description: un
 }
 
 export async function searchDifferences(
-  oracle: Oracle,
+  oracle: StormSide,
   suite: AnySuite,
   seeds: Iterator<number> & Iterable<number>,
   onDifferent: (seed: number, verdict: Verdict) => void = () => {},
@@ -65,7 +65,7 @@ export async function searchDifferences(
  * Returns the smallest description that still differs, with its mismatches. fast-check tries one candidate at a time, but a run on Storm
  * takes seconds. So each round asks fast-check which candidates come next, and runs them all at once.
  */
-export async function shrinkDifference(oracle: Oracle, suite: AnySuite, seed: number): Promise<string> {
+export async function shrinkDifference(oracle: StormSide, suite: AnySuite, seed: number): Promise<string> {
   const verdicts = new Map<string, Verdict | null>();
   for (let round = 0; ; round++) {
     const untried = new Map<string, unknown>();

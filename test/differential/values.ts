@@ -2,7 +2,6 @@
  * Writes the values of tuples as JSON, so that both sides read the same value. storm/Json.java is the counterpart. A whole number is a
  * `Long` in Java, any other a `Double`, and an object a `Map`.
  */
-import fc from "fast-check";
 
 export type EncodedValue =
   | null
@@ -54,29 +53,3 @@ export function formatValue(value: EncodedValue): string {
   const formatted = entries.map(([key, item]) => `${formatValue(key)}: ${formatValue(item)}`);
   return `{${formatted.sort().join(", ")}}`;
 }
-
-/** Values that are easily confused. Some are equal in Java although they are written differently, and others only look alike. */
-export const awkwardValues: readonly EncodedValue[] = [
-  ...["a", "b", "", "1", "null", "[1]", "Aa", "BB", "词"],
-  ...[null, true, 0, 1, -1, 1.5, 4_294_967_296],
-  ...[{ long: "1" }, { long: "9007199254740993" }, { long: "9007199254740992" }, { double: "NaN" }],
-  ...[[], [1], [null], ["a", "b"], ["b", "a"], [[1], 2]],
-  ...[{ set: [] }, { set: ["a"] }, { set: ["b"] }, { set: ["a", "b"] }, { set: ["b", "a"] }],
-  { map: [[1, "a"]] },
-  { map: [["1", "a"]] },
-  { object: [["1", "a"]] },
-  {
-    object: [
-      ["x", 1],
-      ["y", 2],
-    ],
-  },
-  {
-    object: [
-      ["y", 2],
-      ["x", 1],
-    ],
-  },
-];
-
-export const awkwardValue: fc.Arbitrary<EncodedValue> = fc.constantFrom(...awkwardValues);

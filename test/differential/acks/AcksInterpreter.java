@@ -21,6 +21,7 @@ import org.apache.storm.topology.base.BaseRichSpout;
 import org.apache.storm.tuple.Fields;
 import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.Values;
+import org.apache.storm.utils.Utils;
 
 /**
  * Runs a description of description.ts on Apache Storm, as interpreter.ts does on storm-lab.
@@ -143,6 +144,7 @@ public class AcksInterpreter extends Interpreter {
 
         @Override
         public void nextTuple() {
+            if (rows.path(turn).has("pauseMs")) Utils.sleep(rows.get(turn).get("pauseMs").longValue());
             synchronized (run) {
                 if (turn < rows.size()) {
                     emit(rows.get(turn));
@@ -188,6 +190,7 @@ public class AcksInterpreter extends Interpreter {
     private static class ScriptedBolt extends BaseRichBolt {
         private final String name;
         private final JsonNode scripts;
+        private final long delayMs;
         private transient AcksInterpreter run;
         private transient TopologyContext context;
         private transient OutputCollector collector;
@@ -196,6 +199,7 @@ public class AcksInterpreter extends Interpreter {
         ScriptedBolt(String name, JsonNode bolt) {
             this.name = name;
             this.scripts = bolt.get("scripts");
+            this.delayMs = bolt.path("delayMs").longValue();
         }
 
         @Override
@@ -212,6 +216,7 @@ public class AcksInterpreter extends Interpreter {
 
         @Override
         public void execute(Tuple tuple) {
+            if (delayMs > 0) Utils.sleep(delayMs);
             List<String> history = new ArrayList<>();
             Map<String, Object> execution = Json.createObject(
                 "bolt", context.getThisComponentId(),

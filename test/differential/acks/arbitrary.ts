@@ -1,6 +1,6 @@
 /** Generates descriptions. It draws loose parts, which shrink well, and then joins them into a valid topology. */
 import fc from "fast-check";
-import { awkwardValue } from "../values.ts";
+import { awkwardValue, randomFloat } from "../arbitrary-values.ts";
 import type { AcksDescription, Action, Grouping, Input, Subject, Target } from "./description.ts";
 import { hasFixedOrder, type Subscriber } from "./races.ts";
 
@@ -47,14 +47,22 @@ const script = fc.oneof(
   { arbitrary: fc.array(anyAction, { minLength: 1, maxLength: 4 }), weight: 3 },
   { arbitrary: joiningScript, weight: 2 },
   { arbitrary: lateScript, weight: 1 },
+  // The bolts of many tutorials never ack.
+  { arbitrary: fc.array(anchoredEmit, { maxLength: 1 }), weight: 1 },
 );
 
+/** Mostly there is none. The longer pause outlasts the time for which a subprocess leaves `next` unanswered. */
+const pause = fc.oneof({ arbitrary: fc.constant({}), weight: 7 }, fc.record({ pauseMs: fc.constantFrom(20, 600) }));
+const delay = fc.oneof({ arbitrary: fc.constant({}), weight: 4 }, fc.record({ delayMs: fc.constantFrom(2, 20) }));
+
 const row = fc.record({
-  key: awkwardValue,
+  key: fc.oneof({ arbitrary: awkwardValue, weight: 3 }, randomFloat),
+  pause,
   messageId: fc.constantFrom("given", "given", "given", "given", "given", "null", "none"),
   target,
 });
 const bolt = fc.record({
+  delay,
   tasks: fc.constantFrom(1, 1, 1, 2, 3, 4),
   inputs: fc.array(fc.record({ source: fc.constantFrom(0, 0, 0, 0, 1, 2, 3), stream, grouping }), {
     minLength: 1,
@@ -80,9 +88,15 @@ function assemble({ spouts, bolts, ackers, workers }: Parts): AcksDescription {
   }));
   return {
     spouts: spouts.map((rows, number) => ({
-      rows: rows.map(({ key, messageId, target }) => ({ key, messageId, ...aim(target, `s${number}`, subscribers) })),
+      rows: rows.map(({ key, messageId, pause, target }) => ({
+        key,
+        messageId,
+        ...pause,
+        ...aim(target, `s${number}`, subscribers),
+      })),
     })),
-    bolts: bolts.map(({ scripts }, number) => ({
+    bolts: bolts.map(({ scripts, delay }, number) => ({
+      ...delay,
       ...(subscribers[number] as Subscriber),
       scripts: scripts.map((actions) => actions.map((action) => resolveAction(action, `b${number}`, subscribers))),
     })),

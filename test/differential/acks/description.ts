@@ -18,7 +18,7 @@ export interface AcksDescription {
   /** Bolt number N is called `bN`. It reads only spouts and earlier bolts. */
   readonly bolts: readonly BoltDescription[];
   readonly ackers: 0 | 1;
-  /** Only storm-lab uses more than one worker. That must change nothing that is compared. */
+  /** Those of storm-lab. Java has one, and the bridge two. That must change nothing that is compared. */
   readonly workers: number;
 }
 
@@ -31,6 +31,8 @@ export interface Row extends Target {
   readonly key: EncodedValue;
   /** `null` passes null as the message id, and `none` passes none. */
   readonly messageId: "given" | "null" | "none";
+  /** `nextTuple` waits this long before it emits the row. Default: it does not wait. */
+  readonly pauseMs?: number;
 }
 
 export interface Target {
@@ -41,6 +43,8 @@ export interface Target {
 
 export interface BoltDescription {
   readonly tasks: number;
+  /** `execute` waits this long before each script. Default: it does not wait. */
+  readonly delayMs?: number;
   readonly inputs: readonly Input[];
   /** A tuple gets the script with the number `turn` modulo their count. */
   readonly scripts: ReadonlyArray<readonly Action[]>;

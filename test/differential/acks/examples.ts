@@ -1,5 +1,5 @@
 /** The hand-written descriptions of acks and groupings: a student's first mistakes, and one of each grouping. */
-import { awkwardValues } from "../values.ts";
+import { awkwardValues } from "../arbitrary-values.ts";
 import type { AcksDescription, Action, BoltDescription, Grouping, Row, Subject, Target } from "./description.ts";
 
 const ack: Action = { type: "ack", subject: "input" };

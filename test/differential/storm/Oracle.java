@@ -41,15 +41,21 @@ public final class Oracle {
         System.setOut(System.err);
         System.setProperty("zookeeper.forceSync", "no");
         Configurator.setRootLevel(Level.WARN);
+        // Each ShellBolt logs a long error when its topology is killed, which would hide all others. An earlier error reaches its run.
+        Configurator.setLevel("org.apache.storm.task.ShellBolt", Level.OFF);
         int runs = Integer.parseInt(args[0]);
-        // A slot needs some seconds to become free again.
-        LocalCluster.Builder builder = new LocalCluster.Builder().withSupervisors(1).withPortsPerSupervisor(runs * 3);
+        // A slot needs some seconds to become free again, and a run through the bridge takes two.
+        LocalCluster.Builder builder = new LocalCluster.Builder().withSupervisors(1).withPortsPerSupervisor(runs * 6);
         builder.withDaemonConf("supervisor.monitor.frequency.secs", 1).withDaemonConf("nimbus.monitor.freq.secs", 1);
         builder.withDaemonConf("supervisor.worker.shutdown.sleep.secs", 1);
         builder.withDaemonConf("nimbus.blobstore.class", MemoryBlobStore.class.getName());
         builder.withDaemonConf("storm.metricstore.class", "org.apache.storm.metricstore.NoOpMetricStore");
         // This delay counts from the submission. If nimbus cleans up before the worker has stopped, the supervisor ends the process.
         builder.withDaemonConf("nimbus.topology.blobstore.deletion.delay.ms", 2 * Integer.parseInt(args[1]));
+        // A worker that is started again would repeat its run. On a busy machine it is only slow.
+        for (String key : new String[] {"supervisor.worker.timeout.secs", "nimbus.task.timeout.secs", "nimbus.task.launch.secs"}) {
+            builder.withDaemonConf(key, 600);
+        }
         Oracle oracle = new Oracle(builder.build(), Long.parseLong(args[1]));
         ExecutorService pool = Executors.newFixedThreadPool(runs);
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

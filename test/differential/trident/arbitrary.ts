@@ -1,7 +1,7 @@
 /** Generates descriptions. fast-check draws numbers, and these choose among the streams and fields that exist by then. */
 import fc from "fast-check";
 import { StormLabError } from "../../../src/platform/base/index.ts";
-import { awkwardValue } from "../values.ts";
+import { awkwardValue } from "../arbitrary-values.ts";
 import {
   delaysItsInput,
   listUpstream,

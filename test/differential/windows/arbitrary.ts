@@ -1,6 +1,7 @@
 /** Generates descriptions of windows and joins. Times are small numbers, so that rows often meet each other and the edges of windows. */
 import fc from "fast-check";
-import { awkwardValue, type EncodedValue } from "../values.ts";
+import { awkwardValue } from "../arbitrary-values.ts";
+import type { EncodedValue } from "../values.ts";
 import type { EventTime, Extent, InputName, Join, JoinClause, Row, WindowsDescription } from "./description.ts";
 
 type Shape = Pick<WindowsDescription, "length" | "slide" | "eventTime">;

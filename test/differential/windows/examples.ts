@@ -1,5 +1,6 @@
 /** The hand-written descriptions of windows and joins. */
-import { awkwardValues, type EncodedValue } from "../values.ts";
+import { awkwardValues } from "../arbitrary-values.ts";
+import type { EncodedValue } from "../values.ts";
 import type { InputName, Join, JoinClause, Row, WindowsDescription } from "./description.ts";
 
 const tumbling = { length: { ms: 10 }, slide: { ms: 10 } };

@@ -1,0 +1,61 @@
+/** Runs the same TypeScript on storm-lab and, through the bridge, on Apache Storm. test/differential/README.md explains it. */
+import assert from "node:assert/strict";
+import { after, before, describe, it } from "node:test";
+import type { AcksDescription, AcksResult } from "../../differential/acks/description.ts";
+import { Bridge, bridgeRuns } from "../../differential/bridge/bridge.ts";
+import { lateFail, secondAnswers } from "../../differential/bridge/examples.ts";
+import { bridgeSuite, createBridgeSide } from "../../differential/bridge/suite.ts";
+import { compareOutcomes, formatMismatches, runOnStormLab } from "../../differential/compare.ts";
+import { differences } from "../../differential/differences/index.ts";
+import { Oracle, type StormSide } from "../../differential/oracle.ts";
+import { formatSearchResult, searchDifferences } from "../../differential/search.ts";
+import { assertEvery, generateSeeds } from "../../kit/index.ts";
+import { interopSkipped } from "../interop.ts";
+
+/** A topology costs seconds of processor time here, so the soak has fewer seeds than for Java. */
+const seedsMax = 500;
+
+function* generateBridgeSeeds(): Generator<number> {
+  let count = 0;
+  for (const seed of generateSeeds({ smoke: 12 })) {
+    yield seed;
+    if (++count === seedsMax) return;
+  }
+}
+
+describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
+  const stack = new AsyncDisposableStack();
+  let side: StormSide;
+  const runBoth = (description: AcksDescription) =>
+    Promise.all([runOnStormLab(bridgeSuite, description), side.run(bridgeSuite, description)]);
+
+  before(async () => {
+    const oracle = stack.use(await Oracle.start(bridgeRuns));
+    side = createBridgeSide(stack.use(await Bridge.open(oracle, "acks-topology.ts")));
+  });
+  after(() => stack.disposeAsync());
+
+  it("leaves a tree open after a second ack, and fails it for a fail after the ack", async () => {
+    for (const outcome of await runBoth(secondAnswers))
+      assert.deepEqual((outcome as { result: AcksResult }).result.callbacks, [
+        { type: "fail", row: "s0.1" },
+        { type: "ack", row: "s0.2" },
+      ]);
+  });
+
+  it("allows only differences that an example shows, and that the table has", async () => {
+    const [stormLab, storm] = await runBoth(lateFail);
+    const allowed = Object.keys(bridgeSuite.allowed);
+    assert.deepEqual(compareOutcomes(bridgeSuite, lateFail, stormLab, [storm]), { unexplained: [], allowed });
+    assertEvery(allowed, (id) => differences.some((difference) => difference.id === id));
+  });
+
+  it("agrees with storm-lab on generated topologies, and holds no tuple at the end", async (t) => {
+    const found: string[] = [];
+    const result = await searchDifferences(side, bridgeSuite, generateBridgeSeeds(), (seed, { unexplained }) =>
+      found.push(`npm run differential -- bridge --shrink ${seed}\n${formatMismatches(unexplained)}`),
+    );
+    t.diagnostic(`bridge: ${formatSearchResult(result)}`);
+    assert.equal(found.join("\n"), "");
+  });
+});
