@@ -28,6 +28,7 @@ export function listAllowedRefusals(model: Model, command: Command): ErrorCode[]
   if (name === "submit" && isRunning && !variants.includes("replace")) codes.push("SL-TOPOLOGY-NAME-TAKEN");
   if (name === "submit" && mayMismatch(model, command)) codes.push("SL-STATE-MISMATCH");
   if (!variants.includes("accept") && mayLose(model, command)) codes.push("SL-STATE-LOSS");
+  if (name === "migrate" && isStopped(model, "nimbus1")) codes.push("SL-MIGRATE-LEFT");
   if (variants.includes("dead")) codes.push("SL-DATABASE-AWAY");
   return codes;
 }
@@ -54,6 +55,8 @@ export function followAdvice(model: Model, command: Command, code: ErrorCode): {
       return { offer: "storm-lab up", next: [parseCommand("up"), command] };
     case "SL-NIMBUS-LEADER-NOT-FOUND":
       return { offer: "", next: [parseCommand("start"), command] };
+    case "SL-MIGRATE-LEFT":
+      return { offer: "storm-lab start", next: [parseCommand("start"), command] };
     case "SL-TOPOLOGY-NAME-TAKEN":
       return retryWith("replace");
     case "SL-STATE-MISMATCH":
