@@ -1,6 +1,6 @@
 /** Makes the routes from the plan: which queues and which tasks of other workers each task of this worker feeds. */
 import { AssertionFailure, pushAll } from "../../platform/base/index.ts";
-import { findCycles, type InputSpec, type StormTopology } from "../topology/index.ts";
+import { findCycles, groupingProperties, type InputSpec, type StormTopology } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { Executor } from "./executor.ts";
 import {
@@ -69,7 +69,7 @@ export class Wiring {
       const { type } = input.grouping;
       const make = () => this.#route(info, consumer, input, inputIndex, targets, context);
       if (type === "direct") for (const target of targets) directTargets.set(target.taskId, target);
-      else if (type === "custom" || type === "partial-key") routes.push(make());
+      else if (groupingProperties[type].isPerTask) routes.push(make());
       else routes.push(this.#getSharedRoute(`${info.index} ${inputIndex} ${consumer.id}`, make));
     }
     if (this.#options.plan.components.get(info.componentId)?.kind === "acker")

@@ -12,6 +12,43 @@ export type GroupingSpec =
   | { readonly type: "local-or-shuffle" }
   | { readonly type: "custom" /** The name of its class, to show to people. */; readonly className: string };
 
+interface GroupingProperties {
+  /**
+   * Where tuples with equal values go. `by-key`: to the one task of their key. `fixed`: to the same tasks as all others. `scattered`: to
+   * any task. `by-user`: where the user's code says.
+   */
+  readonly routing: "by-key" | "fixed" | "scattered" | "by-user";
+  /** True: each emitting task has a route of its own, since the route remembers what that task has sent. */
+  readonly isPerTask: boolean;
+  /** True: on Apache Storm our process chooses the tasks, since Java hashes other values than we do, and cannot run a user's class. */
+  readonly isChosenBySource: boolean;
+  /** Whether Storm's own worker can apply it. `first-field`: only to the first field of the stream. */
+  readonly inJava: "yes" | "first-field" | "no";
+}
+
+/** Code outside a `switch` asks this table, and keeps no list of its own. So the compiler demands each decision for a new grouping. */
+export const groupingProperties: Readonly<Record<GroupingSpec["type"], GroupingProperties>> = {
+  shuffle: { routing: "scattered", isPerTask: false, isChosenBySource: false, inJava: "yes" },
+  fields: { routing: "by-key", isPerTask: false, isChosenBySource: true, inJava: "yes" },
+  "partial-key": { routing: "scattered", isPerTask: true, isChosenBySource: true, inJava: "first-field" },
+  all: { routing: "fixed", isPerTask: false, isChosenBySource: false, inJava: "yes" },
+  global: { routing: "fixed", isPerTask: false, isChosenBySource: false, inJava: "yes" },
+  none: { routing: "scattered", isPerTask: false, isChosenBySource: false, inJava: "yes" },
+  direct: { routing: "by-user", isPerTask: false, isChosenBySource: false, inJava: "yes" },
+  "local-or-shuffle": { routing: "scattered", isPerTask: false, isChosenBySource: false, inJava: "yes" },
+  custom: { routing: "by-user", isPerTask: true, isChosenBySource: true, inJava: "no" },
+};
+
+/** True: all tuples of one key reach the same task. */
+export function isKeyedGrouping({ type }: GroupingSpec): boolean {
+  return groupingProperties[type].routing === "by-key";
+}
+
+/** Returns the fields that the grouping reads. Most groupings read none. */
+export function listGroupingFields(grouping: GroupingSpec): readonly string[] {
+  return "fields" in grouping ? grouping.fields : [];
+}
+
 /** A stream and the component that emits it. */
 export interface StreamId {
   /** The id of the component that emits the stream. */

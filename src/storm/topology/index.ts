@@ -44,6 +44,7 @@ export type { DataProbe, ProbedDatabase, ProbeRequest, ProbeResponse } from "./d
 export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";
 export type { TopologyFrame } from "./frames.ts";
 export type { CustomStreamGrouping, GroupingSpec, LoadMapping, StreamId } from "./groupings.ts";
+export { groupingProperties, isKeyedGrouping, listGroupingFields } from "./groupings.ts";
 export type {
   BoltAckInfo,
   BoltExecuteInfo,

@@ -3,7 +3,7 @@
  * subprocess chooses the tasks itself, and Storm sees a direct grouping (docs/decisions/094). This code is pure.
  */
 import type { Conf } from "./config.ts";
-import type { GroupingSpec, StreamId } from "./groupings.ts";
+import { type GroupingSpec, groupingProperties, type StreamId } from "./groupings.ts";
 import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
 
 export const subprocessKeys = {
@@ -23,9 +23,6 @@ export interface SubprocessStream extends StreamId {
   /** The user's grouping of each reader, if the source chooses the tasks. Empty: Storm's worker chooses them. */
   readonly groupings: readonly (readonly [readerId: string, grouping: GroupingSpec])[];
 }
-
-/** Java hashes other values than we do, and cannot run a user's class. */
-const chosenBySource: ReadonlySet<GroupingSpec["type"]> = new Set(["fields", "partial-key", "custom"]);
 
 export function isProgram({ shell, conf }: ComponentSpec): boolean {
   return shell !== undefined || conf[subprocessKeys.isProgram] === true;
@@ -84,7 +81,7 @@ function planStreams(source: ComponentSpec, { components }: TopologyDescription)
     // Storm refuses a plain emit if one reader has a direct grouping. So the source chooses for all readers of a stream, or for none.
     const isChosen =
       source.conf[subprocessKeys.needsTaskIds] === true ||
-      readers.some(({ grouping }) => chosenBySource.has(grouping.type));
+      readers.some(({ grouping }) => groupingProperties[grouping.type].isChosenBySource);
     const groupings = isChosen ? readers.map(({ reader, grouping }) => [reader.id, grouping] as const) : [];
     return [{ ...stream, isEncoded: !readers.some(({ reader }) => isProgram(reader)), groupings }];
   });

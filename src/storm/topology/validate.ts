@@ -5,6 +5,7 @@ import type { Text } from "../../platform/i18n/index.ts";
 import type { AnyComponent } from "./components.ts";
 import { type Conf, Config, isComponentKey, mergeConf, toConf, validateConf } from "./config.ts";
 import { findCycles } from "./cycles.ts";
+import { listGroupingFields } from "./groupings.ts";
 import { StreamCollector, type StreamSpec } from "./streams.ts";
 import { subprocessKeys } from "./subprocess-streams.ts";
 import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
@@ -282,8 +283,7 @@ function validateInput(id: string, input: InputSpec, byId: ReadonlyMap<string, C
     );
   }
   if ((input.grouping.type === "direct") !== stream.direct) throw directMismatchError(id, input, stream.direct);
-  if (input.grouping.type !== "fields" && input.grouping.type !== "partial-key") return;
-  for (const field of input.grouping.fields) {
+  for (const field of listGroupingFields(input.grouping)) {
     if (stream.fields.includes(field)) continue;
     throw usageError(
       "SL-FIELD-UNKNOWN",

@@ -8,7 +8,9 @@ import {
   type ComponentSpec,
   type Conf,
   type GroupingSpec,
+  groupingProperties,
   isProgram,
+  listGroupingFields,
   stateKeys,
   type TopologyDescription,
 } from "../topology/index.ts";
@@ -58,8 +60,9 @@ export const features = {
     },
     isUsed: (grouping, source, streamId) => {
       if (!isProgram(source)) return false;
-      if (grouping.type !== "partial-key") return grouping.type === "custom";
-      return !isFirstField(grouping.fields, source.streams[streamId]?.fields ?? []);
+      const { inJava } = groupingProperties[grouping.type];
+      if (inJava !== "first-field") return inJava === "no";
+      return !isFirstField(listGroupingFields(grouping), source.streams[streamId]?.fields ?? []);
     },
   },
   direct: {

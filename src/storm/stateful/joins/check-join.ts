@@ -1,5 +1,5 @@
 /** Compares a join with the streams that its bolt gets. Storm does not, so a wrong name gives it no rows, or nulls. */
-import { type GroupingSpec, type TopologyContext, toSystemContext } from "../../topology/index.ts";
+import { type GroupingSpec, groupingProperties, type TopologyContext, toSystemContext } from "../../topology/index.ts";
 import { checkpointStreamId } from "../checkpoint-markers.ts";
 import type { FieldSelector } from "./field-selector.ts";
 import type { JoinInput } from "./hash-join.ts";
@@ -13,9 +13,6 @@ interface Subscription {
   readonly fields: readonly string[];
   readonly grouping: GroupingSpec["type"];
 }
-
-/** These groupings may send two tuples with the same key to different tasks. */
-const scattering: readonly GroupingSpec["type"][] = ["shuffle", "local-or-shuffle", "none", "partial-key"];
 
 /** Throws SL-JOIN and SL-JOIN-FIELD. */
 export function checkJoin(
@@ -57,7 +54,7 @@ function warnOfScattering(context: TopologyContext, subscriptions: readonly Subs
   const { thisComponentId } = context;
   if (context.thisTaskIndex !== 0 || context.getComponentTasks(thisComponentId).length === 1) return;
   const divided = subscriptions.filter(({ grouping }) => grouping !== "all");
-  const scattered = divided.find(({ grouping }) => scattering.includes(grouping));
+  const scattered = divided.find(({ grouping }) => groupingProperties[grouping].routing === "scattered");
   if (scattered === undefined || divided.length === 1) return;
   toSystemContext(context).runtime.log.warn(
     `the join "${thisComponentId}" has several tasks, and the ${scattered.grouping} grouping of "${scattered.name}" ` +

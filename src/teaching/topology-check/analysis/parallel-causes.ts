@@ -1,5 +1,7 @@
 /** Finds out why a run with several tasks or workers differs from the reference. This code is pure. */
+
 import type { Text } from "../../../platform/i18n/index.ts";
+import { isKeyedGrouping } from "../../../storm/topology/index.ts";
 import { listLastBolts, listSpouts, listUpstream } from "../graph.ts";
 import { explainInstability, explainSplitReport } from "../reasons.ts";
 import { type Baseline, type Diagnosis, findWitnesses, takeEnds } from "./diagnosis.ts";
@@ -135,14 +137,15 @@ function findShuffledFeeder(run: RunSummary, component: string): string | undefi
   const spouts = listSpouts(run.nodes).filter((id) => listUpstream(run.nodes, component).includes(id));
   const spoutTasks = spouts.flatMap((id) => run.scenario.placement[id] ?? []);
   const own = getTrace(run).executions.filter((execution) => execution.component === component);
-  if (input?.grouping.type !== "fields" || others.length > 0 || spoutTasks.length !== 1) return undefined;
+  if (input === undefined || !isKeyedGrouping(input.grouping) || others.length > 0 || spoutTasks.length !== 1)
+    return undefined;
   if (own.some(({ emit }) => emit === null || listPath(emit)[0]?.message == null)) return undefined;
   const feeders = listUpstream(run.nodes, input.componentId).flatMap((id) =>
     run.nodes.filter((node) => node.id === id),
   );
   return feeders.find(
     ({ id, inputs }) =>
-      (run.scenario.placement[id]?.length ?? 1) > 1 && inputs.some(({ grouping }) => grouping.type !== "fields"),
+      (run.scenario.placement[id]?.length ?? 1) > 1 && inputs.some(({ grouping }) => !isKeyedGrouping(grouping)),
   )?.id;
 }
 

@@ -1,6 +1,8 @@
 /** Says in one sentence what a run shows. Each names the component and the cause, and then the effect. This code is pure. */
+
 import { escapeControls } from "../../../platform/base/index.ts";
 import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
+import { isKeyedGrouping, listGroupingFields } from "../../../storm/topology/index.ts";
 import type { Cause } from "../report.ts";
 import type { ComponentNode } from "../runner.ts";
 import type { Evidence } from "./diagnosis.ts";
@@ -111,8 +113,8 @@ export function describeParallelMistake(
   effect: Text,
 ): Text {
   const bolt = `"${component}"`;
-  const grouping = (inputs.find((input) => input.grouping.type !== "fields") ?? inputs[0])?.grouping;
-  const by = grouping?.type === "fields" ? ` (${grouping.fields.join(", ")})` : "";
+  const grouping = (inputs.find((input) => !isKeyedGrouping(input.grouping)) ?? inputs[0])?.grouping;
+  const by = grouping !== undefined && isKeyedGrouping(grouping) ? ` (${listGroupingFields(grouping).join(", ")})` : "";
   if (cause === "key-split")
     return join(
       `The ${grouping?.type} grouping${by} spreads tuples that belong together over the ${tasks} tasks of ${bolt}`,

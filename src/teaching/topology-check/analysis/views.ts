@@ -3,6 +3,7 @@
  * tuples. So each part of the result has several views, from strict to loose, and the first one counts that all runs without faults agree
  * on. This code is pure.
  */
+import { groupingProperties } from "../../../storm/topology/index.ts";
 import { listLastBolts } from "../graph.ts";
 import { nameState } from "../runner.ts";
 import { createAnswerView } from "./answer-view.ts";
@@ -79,9 +80,7 @@ export function mayBeCache(view: View, run: RunSummary): boolean {
 /** True: the bolt has several tasks, and chance does not decide which gets a tuple. */
 export function isKeyedOverTasks(run: RunSummary, component: string): boolean {
   const { inputs = [] } = run.nodes.find(({ id }) => id === component) ?? {};
-  const isKeyed = inputs.every(({ grouping }) =>
-    ["fields", "global", "all", "direct", "custom"].includes(grouping.type),
-  );
+  const isKeyed = inputs.every(({ grouping }) => groupingProperties[grouping.type].routing !== "scattered");
   return isKeyed && (run.scenario.placement[component]?.length ?? 1) > 1;
 }
 
