@@ -3,9 +3,6 @@ import { posix } from "node:path";
 import ts from "typescript";
 import type { SourceFile } from "./repository.ts";
 
-/** A sentence that begins with one of these words hides its subject. */
-export const lateStart = /(?<![\w'"`-])(Of|By|As|Its)\s/g;
-
 export interface Rule {
   /** A text that completes the sentence "Every file …". */
   readonly name: string;

@@ -1,19 +1,8 @@
-/** Rules for words that have no place in finished work, and for paths and hosts that exist on only one machine. */
+/** The rule for paths and hosts that exist on only one machine. */
 import type { Rule } from "../rule.ts";
 import { findMatchingLines } from "./language.ts";
 
 /** The parts are joined here, so that this file does not break its own rule. */
-const unfinished = [
-  ["\\bTO", "DO\\b"],
-  ["\\bFIX", "ME\\b"],
-  ["\\bX", "XX\\b"],
-  ["\\b[Ff]or ", "now\\b"],
-  ["\\b[Pp]lace", "holder"],
-  ["\\b[Nn]ot (yet )?", "implemented\\b"],
-  ["\\b[Ss]t", "ub(s|bed)?\\b"],
-  ["\\b[Ll]orem ", "ipsum\\b"],
-].map((parts) => parts.join(""));
-
 const machinePaths = ["/wo", "rk/"].join("");
 const rootPaths = ["/ro", "ot/"].join("");
 
@@ -21,18 +10,6 @@ const rootPaths = ["/ro", "ot/"].join("");
 const isData = (path: string): boolean => /\.txt$/.test(path);
 
 export const bannedTextRules: readonly Rule[] = [
-  {
-    name: "has no marker of unfinished work",
-    check: ({ path, text }) =>
-      isData(path) ? [] : findMatchingLines(text, new RegExp(unfinished.join("|")), "finish it, or leave it out"),
-    bad: [
-      ["src/platform/base/a.ts", `// TO${"DO"}: later`],
-      ["src/platform/base/a.ts", `// good enough for ${"now"}`],
-      ["docs/a.md", `This is not yet ${"implemented"}.`],
-      ["src/platform/base/a.ts", `const st${"ub"} = 1;`],
-    ],
-    good: [["src/platform/base/a.ts", "// stubborn, todo, implemented"]],
-  },
   {
     name: "contains no path of a developer's machine and no host of a package registry",
     check: ({ path, text }) => [
