@@ -9,6 +9,7 @@ import { languages } from "../src/platform/i18n/index.ts";
 import { knownKeys } from "../src/storm/conf/index.ts";
 import { features } from "../src/storm/user-code/index.ts";
 import { differenceGroups } from "../test/differential/differences/index.ts";
+import { modules } from "../test/tidy/modules.ts";
 import { writeApiReference } from "./api-reference.ts";
 import { renderBookPages } from "./book-pages.ts";
 import { renderCommandsPage } from "./commands-page.ts";
@@ -17,6 +18,7 @@ import { renderDecisionsPage } from "./decisions-page.ts";
 import { renderDifferencesPage } from "./differences-page.ts";
 import { renderEnginesPage, renderFeatureTable } from "./engines-page.ts";
 import { renderErrorCodeType, renderErrorsPage } from "./errors-page.ts";
+import { renderModulesTable } from "./modules-table.ts";
 import { renderNotice } from "./notice.ts";
 import { renderKeyTables, renderStormYamlPage } from "./storm-yaml-page.ts";
 import { replaceGeneratedPart } from "./translations.ts";
@@ -30,12 +32,13 @@ writeFileSync(join(docs, "..", "NOTICE"), renderNotice());
 writeFileSync(join(docs, "dashboard.md"), renderDashboardPage());
 writeFileSync(join(docs, "engines.md"), renderEnginesPage(features));
 writeFileSync(join(docs, "storm-yaml.md"), renderStormYamlPage(knownKeys));
-const translatedParts = {
+const generatedParts = {
+  "architecture.md": renderModulesTable(modules),
   "dashboard.zh.md": renderDashboardKeys("zh"),
   "engines.zh.md": renderFeatureTable(features, "zh"),
   "storm-yaml.zh.md": renderKeyTables(knownKeys, "zh"),
 };
-for (const [name, part] of Object.entries(translatedParts))
+for (const [name, part] of Object.entries(generatedParts))
   writeFileSync(join(docs, name), replaceGeneratedPart(readFileSync(join(docs, name), "utf8"), part));
 for (const [name, text] of Object.entries(buildGrafanaDashboards())) writeFileSync(join(docs, "grafana", name), text);
 for (const language of languages) {

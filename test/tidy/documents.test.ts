@@ -9,6 +9,7 @@ import { renderDifferencesPage } from "../../scripts/differences-page.ts";
 import { renderEnginesPage, renderFeatureTable } from "../../scripts/engines-page.ts";
 import { renderErrorCodeType, renderErrorsPage } from "../../scripts/errors-page.ts";
 import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
+import { renderModulesTable } from "../../scripts/modules-table.ts";
 import { soaks } from "../../scripts/soak-table.ts";
 import { renderKeyTables, renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
 import { allErrorCodes, commandTable, getErrorExplanations, globalOptionSpecs } from "../../src/cli/index.ts";
@@ -23,14 +24,8 @@ import { codeFiles, read, textFiles } from "./repository.ts";
 import { walk } from "./rule.ts";
 
 describe("the module table", () => {
-  it("matches docs/architecture.md", () => {
-    const rows = [...read("docs/architecture.md").matchAll(/^\| `([^`]+)` \| [^|]+ \| ([^|]+) \| ([^|]+) \|$/gm)];
-    const written = rows.map(([, path, mayImport = "", entryPoints = ""]) => ({
-      path,
-      mayImport: mayImport === "–" ? [] : mayImport.split(", "),
-      entryPoints: [...entryPoints.matchAll(/`([^`]+)`/g)].map(([, entryPoint]) => entryPoint),
-    }));
-    assert.deepEqual(written, modules);
+  it("matches docs/architecture.md (npm run docs)", () => {
+    assert.ok(read("docs/architecture.md").includes(renderModulesTable(modules)));
   });
 
   it("lists exactly the folders of src", () => {

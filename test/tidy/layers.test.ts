@@ -35,8 +35,8 @@ it("no module may import a layer above its own", () => {
 
 it("the check of layers finds an import that goes up", () => {
   const table = [
-    { path: "provision", mayImport: ["java"], entryPoints: [] },
-    { path: "src/storm/java", mayImport: ["provision"], entryPoints: [] },
+    { path: "provision", job: "", mayImport: ["java"], entryPoints: [] },
+    { path: "src/storm/java", job: "", mayImport: ["provision"], entryPoints: [] },
   ];
   assert.deepEqual(listUpwardImports(table), ["src/storm/java may import provision, which is in a layer above it"]);
 });

@@ -1,11 +1,10 @@
-/**
- * The modules of the code, and which modules each may import. docs/architecture.md has the same table with the reasons, and a test compares
- * the two.
- */
+/** The modules of the code, and which modules each may import. `npm run docs` writes this table into docs/architecture.md. */
 
 export interface Module {
   /** A folder, or a file if the module has only one. */
   readonly path: string;
+  /** What it is for, as Markdown. */
+  readonly job: string;
   /** The modules that it may import, by the last part of their path. */
   readonly mayImport: readonly string[];
   /** The files that other modules may import. */
@@ -14,148 +13,288 @@ export interface Module {
 
 // biome-ignore format: a line for each name would make this file too long
 export const modules: readonly Module[] = [
-  { path: "src/platform/i18n", mayImport: [], entryPoints: ["index.ts"] },
-  { path: "src/platform/base", mayImport: ["i18n"], entryPoints: ["index.ts", "paths.ts", "tar.ts", "zip.ts", "zip-archive.ts"] },
+  {
+    path: "src/platform/i18n",
+    job: "English and Chinese: message catalogues, and the width of a text on a terminal",
+    mayImport: [],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/platform/base",
+    job: "what every module needs: errors, assertions, collections, exact JSON, paths, quoting for shells, tar, zip",
+    mayImport: ["i18n"],
+    entryPoints: ["index.ts", "paths.ts", "tar.ts", "zip.ts", "zip-archive.ts"],
+  },
   {
     path: "src/runtime",
+    job: "the Runtime: time, network, disks, databases and processes, either real (`real/`) or simulated from a seed (`simulated/`)",
     mayImport: ["base", "i18n"],
     entryPoints: ["index.ts", "real/machine.ts", "real/foreign-code.ts", "simulated/index.ts"],
   },
   {
     path: "src/platform/wire",
+    job: "codecs, one folder for each protocol: Thrift, ZooKeeper, tuples, multilang, HTTP",
     mayImport: ["base", "i18n"],
     entryPoints: [
-      "http/index.ts", "multilang/index.ts", "thrift/index.ts", "tuple/index.ts", "zookeeper/index.ts",
-      "zookeeper/quorum/index.ts",
+      "http/index.ts", "multilang/index.ts", "thrift/index.ts", "tuple/index.ts", "zookeeper/index.ts", "zookeeper/quorum/index.ts",
     ],
   },
-  { path: "src/network/rpc", mayImport: ["base", "runtime", "i18n", "wire"], entryPoints: ["index.ts"] },
-  { path: "src/network/metrics", mayImport: ["base", "runtime"], entryPoints: ["index.ts"] },
-  { path: "src/network/http", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
-  { path: "src/tools", mayImport: ["base", "runtime", "i18n"], entryPoints: ["index.ts"] },
-  { path: "src/zookeeper", mayImport: ["base", "runtime", "i18n", "wire", "metrics", "http"], entryPoints: ["index.ts"] },
-  { path: "src/storm/topology", mayImport: ["base", "runtime", "i18n"], entryPoints: ["index.ts", "topology-id.ts", "states.ts"] },
-  { path: "src/storm/conf", mayImport: ["base", "runtime", "i18n", "topology"], entryPoints: ["index.ts", "worker-memory.ts"] },
-  { path: "src/storm/cluster-state", mayImport: ["base", "runtime", "i18n", "topology", "wire", "zookeeper"], entryPoints: ["index.ts"] },
-  { path: "src/storm/scheduler", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
+  {
+    path: "src/network/rpc",
+    job: "calls between daemons: Storm's services over framed Thrift, served and called",
+    mayImport: ["base", "runtime", "i18n", "wire"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/network/metrics",
+    job: "numbers of daemons and workers, as Prometheus reads them",
+    mayImport: ["base", "runtime"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/network/http",
+    job: "HTTP served over the Runtime's sockets",
+    mayImport: ["base", "runtime", "wire"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/tools",
+    job: "other people's programs on this machine: runs a tool, finds Java, fetches from Maven, installs Apache's software " +
+      "(`apache/`)",
+    mayImport: ["base", "runtime", "i18n"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/zookeeper",
+    job: "an ensemble to run (`server/`) and a client that survives expiry (`client/`)",
+    mayImport: ["base", "runtime", "i18n", "wire", "metrics", "http"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/storm/topology",
+    job: "what a user writes: fields, tuples, streams, groupings, spouts, bolts, builder, conf, validation",
+    mayImport: ["base", "runtime", "i18n"],
+    entryPoints: ["index.ts", "topology-id.ts", "states.ts"],
+  },
+  {
+    path: "src/storm/conf",
+    job: "Storm's keys with their defaults and rules; storm.yaml",
+    mayImport: ["base", "runtime", "i18n", "topology"],
+    entryPoints: ["index.ts", "worker-memory.ts"],
+  },
+  {
+    path: "src/storm/cluster-state",
+    job: "what Storm keeps in ZooKeeper, typed; the only owner of its paths, of the leader latch, and of the leader's fenced writes",
+    mayImport: ["base", "runtime", "i18n", "topology", "wire", "zookeeper"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/storm/scheduler",
+    job: "who gets which slot: a pure function from supervisors, topologies and what runs to assignments",
+    mayImport: ["base", "runtime", "topology"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "src/storm/client",
+    job: "clients of nimbus, of DRPC servers and of the ui daemon, ours or Apache Storm's; `ui-snapshot.ts` runs in a browser too",
     mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "rpc"],
     entryPoints: ["index.ts", "ui-api/index.ts", "ui-snapshot.ts"],
   },
   {
     path: "src/storm/results",
+    job: "what the tasks of a running topology publish and print: from its workers to a client, and as tables",
     mayImport: ["base", "runtime", "i18n", "wire", "rpc", "client"],
     entryPoints: ["index.ts", "format.ts", "values.ts"],
   },
   {
     path: "src/storm/multilang",
+    job: "components in any language: spouts and bolts that are processes, and speak Storm's protocol; our own as such processes " +
+      "(`child/`)",
     mayImport: ["base", "runtime", "i18n", "topology", "wire", "executor"],
     entryPoints: ["index.ts", "child/index.ts"],
   },
   {
     path: "src/storm/user-code",
+    job: "the user's code: from a file to a topology, to an archive, and to the topology again on a worker; a topology as Storm's " +
+      "Thrift",
     mayImport: ["base", "runtime", "i18n", "topology", "wire", "multilang", "flux"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/nimbus",
-    mayImport: ["base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http"],
+    job: "the daemon that takes topologies, places them, keeps their code and answers Storm's clients",
+    mayImport: [
+      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "cluster-state", "user-code", "scheduler", "metrics", "http",
+    ],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/drpc",
+    job: "function calls: the server that takes them and brings their results back, and what answers them inside a topology " +
+      "(`topology/`)",
     mayImport: ["base", "runtime", "topology", "conf", "wire", "rpc", "metrics", "http", "coordination"],
     entryPoints: ["index.ts", "topology/index.ts"],
   },
-  { path: "src/storm/transport", mayImport: ["base", "runtime", "wire"], entryPoints: ["index.ts"] },
-  { path: "src/storm/savepoint", mayImport: ["base", "runtime", "topology", "conf", "wire", "client"], entryPoints: ["index.ts"] },
-  { path: "src/storm/executor", mayImport: ["base", "runtime", "i18n", "topology", "savepoint"], entryPoints: ["index.ts"] },
+  {
+    path: "src/storm/transport",
+    job: "tuples between workers: the contract, in one process, over ZeroMQ and through rings between threads",
+    mayImport: ["base", "runtime", "wire"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/storm/savepoint",
+    job: "a task's part in a savepoint, what it and the command tell each other, and the file",
+    mayImport: ["base", "runtime", "topology", "conf", "wire", "client"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/storm/executor",
+    job: "runs tasks: spout loop, bolt loop, groupings, acker, metrics; never sees a socket",
+    mayImport: ["base", "runtime", "i18n", "topology", "savepoint"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "src/storm/worker",
+    job: "one process of a topology: executors wired to a transport, with back-pressure; on a cluster (`cluster/`) also heartbeats, " +
+      "logs and metrics",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "client", "results", "cluster-state", "user-code",
-      "transport", "executor", "metrics", "http",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "client", "results", "cluster-state", "user-code", "transport",
+      "executor", "metrics", "http",
     ],
     entryPoints: ["index.ts", "cluster/index.ts", "component-worker.ts"],
   },
   {
     path: "src/storm/local",
+    job: "runs a topology to its end without a cluster; LocalCluster for programs and tests",
     mayImport: ["base", "runtime", "i18n", "topology", "user-code", "executor", "transport", "worker"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/submit",
+    job: "submits a topology file to a cluster of either engine; what only Apache Storm needs (`apache.ts`); checks its states first" +
+      " (`states/`); takes and restores savepoints (`savepoint/`)",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "client", "cluster-state", "savepoint", "user-code", "tools", "stateful",
     ],
     entryPoints: ["index.ts", "apache.ts"],
   },
-  { path: "src/storm/dev", mayImport: ["base", "runtime", "conf", "client", "submit"], entryPoints: ["index.ts"] },
+  {
+    path: "src/storm/dev",
+    job: "runs a topology again at each save: watches its sources, and starts a process for each run",
+    mayImport: ["base", "runtime", "conf", "client", "submit"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "src/storm/java",
+    job: "topologies in Java: submits a jar, runs it in local mode (`local/`), inspects its code (`program/`), compiles sources " +
+      "(`sources/`), makes the commands of Java workers (`worker/`) and of Apache's daemons (`daemon/`)",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local",
-      "submit", "user-code", "tools",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "nimbus", "local", "submit",
+      "user-code", "tools",
     ],
     entryPoints: [
-      "index.ts", "local/index.ts", "program/index.ts", "sources/index.ts", "worker/index.ts", "daemon/index.ts",
-      "java-exception.ts",
+      "index.ts", "local/index.ts", "program/index.ts", "sources/index.ts", "worker/index.ts", "daemon/index.ts", "java-exception.ts",
     ],
   },
   {
     path: "src/storm/supervisor",
+    job: "keeps a node's slots equal to the assignment: fetches code, starts, watches and ends workers",
     mayImport: ["base", "runtime", "i18n", "conf", "wire", "cluster-state", "rpc", "client", "results", "metrics", "http", "java"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/storm/flux",
+    job: "topologies in YAML, as Storm's Flux reads them: from a file to a definition, and from that to a topology",
     mayImport: ["base", "runtime", "i18n", "topology", "conf", "multilang", "stateful"],
     entryPoints: ["index.ts"],
   },
-  { path: "src/storm/coordination", mayImport: ["base", "runtime", "topology"], entryPoints: ["index.ts"] },
-  { path: "src/extensions/connectors", mayImport: ["base", "runtime", "i18n", "topology"], entryPoints: ["index.ts"] },
+  {
+    path: "src/storm/coordination",
+    job: "bolts that know when they have seen all of a finite set of tuples",
+    mayImport: ["base", "runtime", "topology"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/extensions/connectors",
+    job: "spouts and bolts for files, Kafka, Redis and SQLite",
+    mayImport: ["base", "runtime", "i18n", "topology"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "src/storm/stateful",
+    job: "states that outlive their worker, their changelogs (`changelog/`), their identities (`identity/`), checkpoints, and " +
+      "windows (`windowing/`)",
     mayImport: ["base", "runtime", "i18n", "topology", "coordination"],
     entryPoints: ["index.ts", "identity/index.ts"],
   },
   {
     path: "src/extensions/trident",
+    job: "micro-batches, each of which counts once: streams, states and the planner that makes components of them; the published " +
+      "package `storm-lab/trident`",
     mayImport: ["base", "runtime", "i18n", "topology", "coordination", "drpc", "stateful", "connectors"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/index.ts",
+    job: "the published package `storm-lab`: what a topology file imports",
     mayImport: [
-      "base", "topology", "client", "user-code", "coordination", "drpc", "executor", "local", "multilang", "stateful",
-      "connectors", "topology-check",
+      "base", "topology", "client", "user-code", "coordination", "drpc", "executor", "local", "multilang", "stateful", "connectors",
+      "topology-check",
     ],
     entryPoints: ["index.ts"],
   },
-  { path: "src/web/logviewer", mayImport: ["base", "runtime", "http"], entryPoints: ["index.ts"] },
+  {
+    path: "src/web/logviewer",
+    job: "logs of workers and daemons: listed, paged, searched, downloaded",
+    mayImport: ["base", "runtime", "http"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "src/web/ui",
+    job: "what shows a cluster: Storm's REST API and the event stream",
     mayImport: [
       "base", "runtime", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "cluster-state", "client", "results",
       "connectors",
     ],
     entryPoints: ["index.ts"],
   },
-  { path: "src/web/page", mayImport: ["client", "i18n", "simulation"], entryPoints: [] },
-  { path: "src/web/docs", mayImport: ["base", "runtime", "i18n", "http"], entryPoints: ["index.ts"] },
-  { path: "src/web/plot", mayImport: ["base", "i18n", "client", "tui"], entryPoints: ["index.ts"] },
+  {
+    path: "src/web/page",
+    job: "the web page: what a browser runs; talks to the ui daemon by HTTP only; the playground (`playground/`) talks to a " +
+      "simulated world instead",
+    mayImport: ["client", "i18n", "simulation"],
+    entryPoints: [],
+  },
+  {
+    path: "src/web/docs",
+    job: "the documents as a web site, with navigation and search",
+    mayImport: ["base", "runtime", "i18n", "http"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/web/plot",
+    job: "draws the curves of a topology as SVG or PNG; the font of a PNG comes with the terminal's library",
+    mayImport: ["base", "i18n", "client", "tui"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "provision/migrate",
+    job: "moves a cluster to the other engine: saves its topologies, changes the daemons, and submits again",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint",
-      "submit", "java", "tools", "provision", "doctor", "stateful",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "cluster-state", "client", "user-code", "nimbus", "savepoint", "submit",
+      "java", "tools", "provision", "doctor", "stateful",
     ],
     entryPoints: ["index.ts"],
   },
-  { path: "provision/bundle", mayImport: ["base", "runtime", "i18n", "tools", "provision"], entryPoints: ["index.ts"] },
+  {
+    path: "provision/bundle",
+    job: "carries storm-lab to machines without a network: writes one archive, checks and unpacks it",
+    mayImport: ["base", "runtime", "i18n", "tools", "provision"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "provision/doctor",
+    job: "what is wrong with a machine, a cluster or configuration files: checks over facts, findings, a report",
     mayImport: [
       "base", "runtime", "topology", "conf", "wire", "rpc", "zookeeper", "cluster-state", "client", "i18n", "tools", "provision",
       "java",
@@ -164,6 +303,7 @@ export const modules: readonly Module[] = [
   },
   {
     path: "provision",
+    job: "clusters on machines: their folders, their processes, and the plan from one to the other",
     mayImport: [
       "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "rpc", "cluster-state", "results", "tools", "stateful",
       "connectors",
@@ -172,56 +312,81 @@ export const modules: readonly Module[] = [
   },
   {
     path: "src/teaching/simulation",
+    job: "whole clusters of the real daemons in a simulated world, under faults, with a timeline and checks; runs that are stepped " +
+      "by hand (`stepping/`); the world behind the playground (`playground/`)",
     mayImport: [
-      "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "client", "user-code", "nimbus", "transport",
-      "executor", "worker", "supervisor",
+      "base", "runtime", "i18n", "topology", "conf", "wire", "zookeeper", "client", "user-code", "nimbus", "transport", "executor",
+      "worker", "supervisor",
     ],
     entryPoints: ["index.ts", "playground/messages.ts"],
   },
   {
     path: "src/teaching/scenarios",
+    job: "the short runs of [the book](book/README.md): real topologies and servers in a simulated world, as lines of text",
     mayImport: ["base", "runtime", "i18n", "topology", "wire", "zookeeper", "local", "coordination", "drpc", "trident", "simulation"],
     entryPoints: ["index.ts"],
   },
   {
     path: "src/teaching/lab-engine",
+    job: "what a lab is, a student's progress in it, and its checks on the live cluster; starts, resets and verifies labs",
     mayImport: ["base", "runtime", "i18n", "conf", "client", "tools", "provision"],
     entryPoints: ["index.ts", "new-project.ts"],
   },
-  { path: "src/teaching/classroom", mayImport: ["base", "runtime", "i18n", "lab-engine"], entryPoints: ["index.ts"] },
-  { path: "src/teaching/checker", mayImport: ["base", "runtime", "i18n", "lab-engine"], entryPoints: ["index.ts"] },
+  {
+    path: "src/teaching/classroom",
+    job: "a class: the progress that students report, and the teacher's board",
+    mayImport: ["base", "runtime", "i18n", "lab-engine"],
+    entryPoints: ["index.ts"],
+  },
+  {
+    path: "src/teaching/checker",
+    job: "tries a part that the student has written on many seeds, and draws the shortest run that breaks a promise",
+    mayImport: ["base", "runtime", "i18n", "lab-engine"],
+    entryPoints: ["index.ts"],
+  },
   {
     path: "src/teaching/topology-check",
+    job: "finds out which guarantee a user's topology has: runs it in parallel and with faults (`stages/`, on the runners in `node/`" +
+      " and `java/`), and names the cause of each difference (`analysis/`)",
     mayImport: [
-      "stateful", "base", "runtime", "i18n", "topology", "results", "user-code", "transport", "executor", "worker", "drpc",
-      "local", "java", "tools", "checker",
+      "stateful", "base", "runtime", "i18n", "topology", "results", "user-code", "transport", "executor", "worker", "drpc", "local",
+      "java", "tools", "checker",
     ],
     entryPoints: ["index.ts", "published.ts", "node/check-process.ts", "java/index.ts"],
   },
   {
     path: "src/teaching/homework",
+    job: "labs as folders anywhere: loads them, judges a topology by a `lab.yaml`, packs the students' copy; marks submissions in a " +
+      "sandbox (`grading/`)",
     mayImport: ["base", "runtime", "i18n", "conf", "results", "user-code", "tools", "lab-engine", "checker", "topology-check"],
     entryPoints: ["index.ts", "grading/index.ts"],
   },
-  { path: "src/lab.ts", mayImport: ["lab-engine"], entryPoints: ["lab.ts"] },
+  {
+    path: "src/lab.ts",
+    job: "the published package `storm-lab/lab`: what a lab's `lab.ts` imports",
+    mayImport: ["lab-engine"],
+    entryPoints: ["lab.ts"],
+  },
   {
     path: "labs",
+    job: "labs for students: texts, checks, and topologies that import the published package and nothing else of ours",
     mayImport: ["index.ts", "trident", "conf", "client", "scheduler", "simulation", "zookeeper", "lab.ts", "checker"],
     entryPoints: ["lab-table.ts", "part-table.ts"],
   },
   {
     path: "src/tui",
+    job: "what needs a terminal: the wizard that plans a cluster, the dashboard that shows one, the board of a class",
     mayImport: ["base", "runtime", "conf", "i18n", "client", "results", "tools", "provision", "lab-engine", "classroom"],
     entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
   {
     path: "src/cli",
+    job: "the command line: parses, calls one function of a module, and prints; the only place that ends the process",
     mayImport: [
-      "base", "runtime", "topology", "conf", "wire", "rpc", "http", "zookeeper", "cluster-state", "client", "results",
-      "scheduler", "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local",
-      "stateful", "connectors", "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "tools",
-      "provision", "bundle", "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker",
-      "topology-check", "labs",
+      "base", "runtime", "topology", "conf", "wire", "rpc", "http", "zookeeper", "cluster-state", "client", "results", "scheduler",
+      "flux", "user-code", "nimbus", "drpc", "ui", "transport", "executor", "multilang", "worker", "local", "stateful", "connectors",
+      "trident", "savepoint", "submit", "dev", "java", "supervisor", "simulation", "scenarios", "tools", "provision", "bundle",
+      "migrate", "doctor", "i18n", "tui", "plot", "docs", "lab-engine", "homework", "classroom", "checker", "topology-check", "labs",
     ],
     entryPoints: ["index.ts"],
   },
