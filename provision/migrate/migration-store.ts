@@ -26,7 +26,7 @@ const thrift = gzipThrift(StormTopology);
 const extensions = { conf: ".conf.json", topology: ".topology", archive: ".jar", savepoint: ".savepoint" } as const;
 
 export class MigrationStore {
-  /** The folder, with `listTopologies` and `listBlobs` below it. */
+  /** The folder, with `topologies` and `blobs` below it. */
   readonly folder: string;
   readonly #runtime: Runtime;
 

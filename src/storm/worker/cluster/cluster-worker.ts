@@ -132,7 +132,7 @@ export class ClusterWorker {
     await this.ended.catch(() => undefined);
   }
 
-  /** Ends it for an error that nobody caught. To be called by whom Node tells of it: then it is known whose code ran. */
+  /** Ends the worker for an uncaught error. Call it directly from Node's handler, where it is still known whose code has thrown. */
   handleUncaught(thrown: unknown): void {
     const scope = getUserCodeScope();
     if (scope === null || scope === "module") void this.#onFatalError(thrown);
