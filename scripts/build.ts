@@ -17,7 +17,7 @@ import { collectLicences, listPackageFolders } from "./binary/licences.ts";
 import { buildPlayground } from "./playground/build.ts";
 import { buildInputsDigest } from "./prepare.mjs";
 import { buildProgram } from "./program/build.ts";
-import { buildProjectTypes } from "./project-types.ts";
+import { buildDeclarations, buildProjectTypes } from "./project-types.ts";
 
 /** A program that runs during a build may still load a chunk of the previous one. */
 const keepOldChunksMs = 24 * 60 * 60_000;
@@ -52,7 +52,8 @@ const pageFiles = ["page.html", "page.css"].map((name) => ({
   contents: readFileSync(join(root, "src", "web", "page", name)),
 }));
 pageFiles.push({ path: join(dist, "playground.html"), contents: playground.html });
-pageFiles.push({ path: join(dist, "types.json.gz"), contents: buildProjectTypes(root) });
+const declarations = buildDeclarations(root);
+pageFiles.push({ path: join(dist, "types.json.gz"), contents: buildProjectTypes(root, declarations) });
 const programFiles = [...program.files].map(([name, contents]) => ({ path: join(dist, name), contents }));
 const entriesLast = [...page.outputFiles, ...pageFiles, ...programFiles].sort(
   (a, b) => getRank(a.path) - getRank(b.path),
@@ -61,6 +62,12 @@ for (const file of entriesLast) {
   replace(file.path, file.contents);
   written.add(basename(file.path));
 }
+for (const [path, text] of declarations) {
+  const file = join(dist, "types", "src", path);
+  mkdirSync(dirname(file), { recursive: true });
+  replace(file, Buffer.from(text));
+}
+written.add("types");
 const inside = listPackageFolders({ ...program.metafile.inputs, ...page.metafile.inputs, ...playground.inputs });
 replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
 written.add("LICENSES");

@@ -65,6 +65,7 @@ const longFiles: readonly string[] = [
   ...toTestPaths("sim", ["extensions/connectors/file-spout", "storm/cluster-state/leader-latch"]),
   ...toTestPaths("e2e", [
     "api-reference",
+    "package",
     "fresh-submit",
     "state-loss",
     "blobs-in-workers",
