@@ -16,10 +16,12 @@ import { FullRun, recordResult } from "./ci/full-run.ts";
 import { installMissing } from "./ci/packages.ts";
 import { runStep, type Step } from "./ci/steps.ts";
 import { describeCommit } from "./commit.ts";
-import { readResults } from "./test-results.ts";
+import { formatDurations, readResults } from "./test-results.ts";
 
 /** A run that is killed loses this much of its measured time at most. */
 const saveEveryMs = 5000;
+/** The summary names so many files. */
+const slowestFiles = 15;
 
 const root = join(import.meta.dirname, "..");
 const write = (text: string) => void process.stdout.write(text);
@@ -76,9 +78,10 @@ async function runFull(): Promise<Counts> {
 async function runSteps(steps: readonly Step[], resultsFile: string): Promise<Counts> {
   const failures: string[] = [];
   for (const step of steps) failures.push(...(await runStep(step, { cwd: root, resultsFile, write })));
+  const results = readResults(resultsFile);
+  write(`\n== where the time went; several files run at once\n${formatDurations(results, slowestFiles)}`);
   // Readers see the end first, so failures are repeated there.
   if (failures.length > 0) write(`\n== what failed\n${failures.join("\n")}\n`);
-  const results = readResults(resultsFile);
   const sum = (key: keyof Counts) => results.reduce((count, result) => count + result[key], 0);
   return { passed: sum("passed"), failed: sum("failed") };
 }

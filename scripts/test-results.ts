@@ -6,6 +6,8 @@ export interface TestResult {
   readonly name: string;
   readonly passed: number;
   readonly failed: number;
+  /** How long a test file took by the clock, while others ran beside it. Files that share a process share its time. Absent for a step. */
+  readonly durationMs?: number;
 }
 
 /** Returns the results in `file`, and none if it is missing. A last line that a kill has cut off is left out. */
@@ -17,4 +19,16 @@ export function readResults(file: string): TestResult[] {
 
 export function appendResults(file: string, results: readonly TestResult[]): void {
   appendFileSync(file, results.map((result) => `${JSON.stringify(result)}\n`).join(""));
+}
+
+/** Returns lines with the minutes of each kind of tests, and of the `count` slowest files. The longest come first. */
+export function formatDurations(results: readonly TestResult[], count: number): string {
+  const files = results.flatMap(({ name, durationMs }) => (durationMs === undefined ? [] : [{ name, durationMs }]));
+  const kinds = [...Map.groupBy(files, ({ name }) => name.split("/", 2).join("/"))].map(([name, own]) => ({
+    name,
+    durationMs: own.reduce((sum, { durationMs }) => sum + durationMs, 0),
+  }));
+  const sort = (rows: typeof files) => rows.toSorted((a, b) => b.durationMs - a.durationMs);
+  const rows = [...sort(kinds), ...sort(files).slice(0, count)];
+  return rows.map(({ name, durationMs }) => `${(durationMs / 60_000).toFixed(1).padStart(6)} min  ${name}\n`).join("");
 }

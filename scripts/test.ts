@@ -12,7 +12,7 @@
  *   npm test -- --kinds scenarios --rewrite    golden texts get what came; look at the difference before you commit it
  *   npm test -- --patience 60 …                minutes that a test may take longer than usual
  *   npm test -- --notes …                      with what tests say of themselves
- *   npm test -- --results FILE …               adds each file's counts to FILE, and leaves out the files that it names
+ *   npm test -- --results FILE …               adds each file's counts and duration to FILE, and leaves out the files that it names
  *
  * The last line is `N passed, N failed`, with `, N skipped` when some were.
  */
@@ -95,10 +95,12 @@ if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm ru
 process.exitCode = tally.finish() ? 0 : 1;
 
 async function runFiles(group: readonly string[]): Promise<void> {
+  const startMs = performance.now();
   for (const file of group) tally.begin(file);
   const options = { files: group.map((file) => join(root, file)), cwd: root, execArgv };
   if (group.length > 1) await runGroup({ ...options, timeoutMs }, (event) => tally.add(event));
   else for await (const event of run({ ...options, timeout: timeoutMs })) tally.add(event);
-  const results = group.map((name) => ({ name, ...tally.end(name) }));
+  const durationMs = Math.round((performance.now() - startMs) / group.length);
+  const results = group.map((name) => ({ name, ...tally.end(name), durationMs }));
   if (values.results !== undefined) appendResults(values.results, results);
 }

@@ -4,7 +4,7 @@ import { appendFileSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { FullRun, recordResult } from "../../../scripts/ci/full-run.ts";
 import { runStep } from "../../../scripts/ci/steps.ts";
-import { appendResults, readResults } from "../../../scripts/test-results.ts";
+import { appendResults, formatDurations, readResults } from "../../../scripts/test-results.ts";
 import { join } from "../../../src/platform/base/paths.ts";
 import { createTemporaryDirectory, posixOnly, repositoryRoot } from "../../kit/index.ts";
 
@@ -90,4 +90,18 @@ it("the result of ci:full replaces its own block in docs/soak.md, and nothing el
   ];
   const parts = page.split("```");
   assert.deepEqual(recorded.split("```"), parts.with(1, `\n${block.join("\n")}\n`));
+});
+
+it("the summary of durations adds up each kind, and names the slowest files", () => {
+  const minutes = { "test/unit/a.test.ts": 2, "test/e2e/b.test.ts": 3, "test/unit/c.test.ts": 1.5 };
+  const files = Object.entries(minutes).map(([name, count]) => ({
+    name,
+    passed: 1,
+    failed: 0,
+    durationMs: count * 60_000,
+  }));
+  assert.equal(
+    formatDurations([...files, { name: "npm run lint", passed: 4, failed: 0 }], 1),
+    "   3.5 min  test/unit\n   3.0 min  test/e2e\n   3.0 min  test/e2e/b.test.ts\n",
+  );
 });
