@@ -23,6 +23,8 @@ export async function executeMigration(
   userFile: UserClusterFile | null = null,
 ): Promise<void> {
   const { operations, context, from, to, formerFile, clusterFile, acceptsStateLoss: acceptStateLoss } = migration;
+  // Workers go on without nimbus, so this refusal must come before they are stopped.
+  if (running === null && from !== to) await checkWithoutNimbus(migration);
   if (mayUpgradeHosts(migration))
     await operations.converge(formerFile, { yes: true, skipIfUnchanged: true, acceptStateLoss });
   await withSteps(migration, async (step) => {
@@ -111,20 +113,41 @@ async function waitUntilGone(
 
 /** Runs between the two engines. Only ZooKeeper runs then, and Storm's data in it is deleted. */
 async function changeHands(migration: Migration): Promise<void> {
-  const { kept, to } = migration;
+  const { to } = migration;
   const { site } = migration.operations;
   const rows = await site.list();
   const ofStorm = rows.filter(({ role }) => !["zookeeper", "drpc", "prometheus"].includes(role));
   await site.stop(ofStorm);
-  await site.start(rows.filter(({ role }) => role === "zookeeper"));
+  await requireNoLeftovers(migration);
+  await using cluster = await migration.operations.connect();
+  await cluster.state.forget();
+  await site.changeEngine(to);
+}
+
+/** A refusal leaves stopped ZooKeeper servers as they were. */
+async function checkWithoutNimbus(migration: Migration): Promise<void> {
+  const { site } = migration.operations;
+  const stopped = (await site.list()).filter(({ role, state }) => role === "zookeeper" && state === "stopped");
+  try {
+    await requireNoLeftovers(migration);
+  } catch (error) {
+    const started = (await site.list()).filter((row) => stopped.some(({ id }) => id === row.id));
+    if (started.length > 0) await site.stop(started);
+    throw error;
+  }
+}
+
+/** Starts ZooKeeper if it is stopped. Throws SL-MIGRATE-LEFT. */
+async function requireNoLeftovers(migration: Migration): Promise<void> {
+  const { kept } = migration;
+  const { site } = migration.operations;
+  await site.start((await site.list()).filter(({ role }) => role === "zookeeper"));
   await using cluster = await migration.operations.connect();
   const ids = await cluster.state.listTopologyIds();
   const keptBlobs = new Set(await kept.listBlobs());
   const blobs = (await cluster.state.listBlobKeys()).filter((key) => isPeoplesBlob(key) && !keptBlobs.has(key));
   // Either nimbus did not run before, or somebody has just submitted something.
   if (ids.length + blobs.length > 0) throw leftoversError([...ids, ...blobs]);
-  await cluster.state.forget();
-  await site.changeEngine(to);
 }
 
 async function restoreTopologies(migration: Migration, step: StepRunner): Promise<void> {

@@ -171,10 +171,11 @@ describe("a migration", () => {
     assert.equal(await finish(migration.kept.isOpen()), true);
   });
 
-  it("does not delete a topology that it has not saved", async () => {
+  it("neither stops nor deletes a topology that it has not saved", async () => {
     const { finish, migration, before, readTopologies } = await setUp();
-    await assert.rejects(finish(executeMigration(migration, null)), { code: "SL-MIGRATE-LEFT" });
-    await finish(migration.operations.converge(migration.formerFile, {}));
+    const site = { ...migration.operations.site, stop: () => assert.fail("it has stopped processes") };
+    const operations = { ...migration.operations, site };
+    await assert.rejects(finish(executeMigration({ ...migration, operations }, null)), { code: "SL-MIGRATE-LEFT" });
     assert.deepEqual(
       (await finish(readTopologies())).map(({ id }) => id),
       before.map(({ id }) => id),
