@@ -34,7 +34,7 @@ export type SchemaReader = (path: string) => Promise<readonly string[]>;
 
 /** The keys in which checkpoints and Trident keep their progress, and those of changelogs. Trident publishes what its changelogs hold. */
 const bookkeepingKey =
-  /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$/;
+  /\/(prepared|step|epoch|partitions|(transaction|epoch)\/\d+|changelog\/(layout|[\d/]*(head|\d)))$|__generation$|^[^/:]+\/_*identity\b/;
 /** The head of a stateful bolt's changelog. */
 const changelogHeadKey = /^(.*#\d+)\/changelog\/head$/s;
 
