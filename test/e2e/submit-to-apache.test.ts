@@ -72,6 +72,8 @@ describe("a submit to Apache Storm", () => {
         ...blobs.handlers,
         getLeader: () => ({ host, port, uptime_secs: 1, isLeader: true, version: "2.8.2" }),
         getNimbusConf: () => JSON.stringify(nimbusConf),
+        getTopologySummaries: () => [],
+        getClusterInfo: () => ({ supervisors: [], topologies: [], nimbuses: [] }),
         isTopologyNameAllowed: () => true,
         beginFileUpload: () => "inbox",
         uploadChunk: () => {},
