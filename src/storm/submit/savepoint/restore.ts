@@ -153,11 +153,14 @@ export class Restore {
     const { name } = this.#topology;
     const unfinished = getUnfinishedPath(name);
     const earlierId = await transactional.get(unfinished);
+    // Nimbus may have taken a topology whose submit was interrupted, so the mark then stays.
+    let isSent = false;
     let isSubmitted = false;
     try {
       await this.#upload();
       await this.#writePlan(false);
       await transactional.set(unfinished, this.#id);
+      isSent = true;
       await submit();
       isSubmitted = true;
       const { id } = await waitForAssignment(this.#context, name);
@@ -169,7 +172,7 @@ export class Restore {
       // Without its plan, a task would begin with an empty state. So the plan stays if the topology does.
       if (isSubmitted) await killWithoutWait(client, name);
       await removePlan(this.#context, this.#id, this.#sections).catch(() => undefined);
-      if (!isSubmitted && earlierId === null) await transactional.remove(unfinished).catch(() => undefined);
+      if (!isSent && earlierId === null) await transactional.remove(unfinished).catch(() => undefined);
       if (!isSubmitted || isStormLabError(error, "SL-SAVEPOINT-RESTORE")) throw error;
       const reason = getErrorMessage(error);
       throw notRestoredError(name, { en: reason, zh: reason });
