@@ -17,7 +17,7 @@ export const modules: readonly Module[] = [
     path: "src/platform/i18n",
     job: "English and Chinese: message catalogues, and the width of a text on a terminal",
     mayImport: [],
-    entryPoints: ["index.ts"],
+    entryPoints: ["index.ts", "language.ts"],
   },
   {
     path: "src/platform/base",

@@ -2,7 +2,7 @@
 
 import { exitCodes, formatErrorLine, StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
-import { detectLanguage } from "../../platform/i18n/index.ts";
+import { detectLanguage } from "../../platform/i18n/language.ts";
 import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
 import { beginLocalRun } from "../user-code/index.ts";
