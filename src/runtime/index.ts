@@ -85,7 +85,9 @@ export {
   type Timer,
   type Timers,
 } from "./runtime.ts";
+export { Scope } from "./scope.ts";
 export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
 export { diskFullPrefix, notEnoughSlots, toShortageError } from "./shortage.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";
 export type { MemoryUsage, Thread, ThreadEnd, Threads } from "./threads.ts";
+export { stretchTimeout, waitFor } from "./wait-for.ts";

@@ -35,6 +35,8 @@ export interface Timer {
 }
 
 export interface Timers {
+  /** `waitFor` and `stretchTimeout` multiply timeouts by it; the timers themselves do not. Absent: 1, as in virtual time. */
+  readonly timeoutFactor?: number;
   after(delayMs: number, callback: () => void): Timer;
   /** First call after one period. A call that comes late does not make the next ones bunch up. */
   every(periodMs: number, callback: () => void): Timer;

@@ -61,3 +61,9 @@ export function readEnvironment(env: Readonly<NodeJS.ProcessEnv> = process.env):
     inherited,
   };
 }
+
+/** Reads `STORM_LAB_TIMEOUT_FACTOR`, which children inherit. Anything but a number of at least 1 counts as 1. */
+export function readTimeoutFactor(env: Readonly<NodeJS.ProcessEnv> = process.env): number {
+  const factor = Number(env.STORM_LAB_TIMEOUT_FACTOR);
+  return Number.isFinite(factor) && factor >= 1 ? factor : 1;
+}

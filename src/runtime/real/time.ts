@@ -1,6 +1,7 @@
 /** The clock and timers of Node. */
 
 import type { Clock, Timer, Timers } from "../runtime.ts";
+import { readTimeoutFactor } from "./environment.ts";
 
 export const realClock: Clock = {
   nowMs: () => Date.now(),
@@ -11,6 +12,7 @@ export const realClock: Clock = {
 const longestDelayMs = 0x7fff_ffff;
 
 export const realTimers: Timers = {
+  timeoutFactor: readTimeoutFactor(),
   after: (delayMs, callback) => new RealTimer(delayMs, callback, false),
   every: (periodMs, callback) => new RealTimer(Math.max(1, periodMs), callback, true),
   soon: (callback) => {

@@ -1,0 +1,57 @@
+/** The one polling loop, and the factor that stretches timeouts on a slow or busy machine. */
+import { pause } from "./pause.ts";
+import type { Clock, Log, Timers } from "./runtime.ts";
+
+export interface WaitOptions {
+  /** Completes "waiting for …" in the log. */
+  readonly what: string;
+  /** The pause between two checks. */
+  readonly intervalMs: number | ((waitedMs: number) => number);
+  /** Counts from the start, or from the last progress. Infinity: only the check or the signal ends the wait. */
+  readonly timeoutMs: number;
+  /** True: the timeout factor does not apply, because the user or a protocol has set the timeout. Default false. */
+  readonly isExact?: boolean;
+  /** Read after each check. Whenever the value has changed, the timeout begins anew. */
+  readonly progress?: () => number | string | null;
+  readonly signal?: AbortSignal | undefined;
+}
+
+type NotYet = undefined | null | false;
+
+/**
+ * Calls `check` until it returns something other than undefined, null or false, and returns that. Returns undefined after the timeout,
+ * or when the signal is aborted: the caller knows which error helps then. It checks at least once. An error of `check` ends the wait.
+ *
+ * @example
+ * const stat = await waitFor(runtime, { what: "the pid file", intervalMs: 10, timeoutMs: 5000 }, () => runtime.fs.stat(path));
+ */
+export async function waitFor<T>(
+  { clock, timers, log }: { readonly clock: Clock; readonly timers: Timers; readonly log?: Log },
+  options: WaitOptions,
+  check: (waitedMs: number) => T | NotYet | Promise<T | NotYet>,
+): Promise<T | undefined> {
+  const { what, intervalMs, signal } = options;
+  const timeoutMs = options.isExact === true ? options.timeoutMs : stretchTimeout(timers, options.timeoutMs);
+  const startMs = clock.monotonicMs();
+  let progressMs = startMs;
+  let lastProgress = options.progress?.();
+  for (let waitedMs = 0; ; waitedMs = clock.monotonicMs() - startMs) {
+    const value = await check(waitedMs);
+    if (value !== undefined && value !== null && value !== false) return value;
+    const nowMs = clock.monotonicMs();
+    const progress = options.progress?.();
+    if (progress !== lastProgress) progressMs = nowMs;
+    lastProgress = progress;
+    if (nowMs - progressMs >= timeoutMs) {
+      log?.debug(`Gave up waiting for ${what} after ${Math.round(nowMs - startMs)} ms`);
+      return undefined;
+    }
+    await pause(timers, typeof intervalMs === "number" ? intervalMs : intervalMs(nowMs - startMs), signal);
+    if (signal?.aborted === true) return undefined;
+  }
+}
+
+/** Applies the timeout factor to one of storm-lab's own limits for work that a busy machine does more slowly. */
+export function stretchTimeout(timers: Timers, timeoutMs: number): number {
+  return Math.round(timeoutMs * (timers.timeoutFactor ?? 1));
+}

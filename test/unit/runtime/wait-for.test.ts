@@ -1,0 +1,60 @@
+/** When a wait ends, and what stretches its timeout. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { readTimeoutFactor } from "../../../src/runtime/real/environment.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
+import { type WaitOptions, waitFor } from "../../../src/runtime/wait-for.ts";
+
+async function wait(options: Partial<WaitOptions>, check: (waitedMs: number) => unknown, timeoutFactor = 1) {
+  const log: string[] = [];
+  const world = new SimulatedWorld({ seed: 1, logLevel: "debug", log: ({ message }) => log.push(message) });
+  const { runtime } = world.start({ host: "a" });
+  const timers = { ...runtime.timers, timeoutFactor };
+  const waiting = waitFor(
+    { ...runtime, timers },
+    { what: "a file", intervalMs: 1000, timeoutMs: 3000, ...options },
+    check,
+  );
+  const value = await world.finish(waiting, { what: "the wait" });
+  return { value, secs: Math.round(world.nowMs / 1000), log };
+}
+
+describe("waitFor", () => {
+  it("returns the first value, even 0", async () => {
+    const answers = [undefined, null, false, 0];
+    assert.deepEqual(await wait({}, () => answers.shift()), { value: 0, secs: 3, log: [] });
+  });
+
+  it("gives up after the timeout, and logs what it waited for", async () => {
+    const { value, log } = await wait({}, () => false);
+    assert.equal(value, undefined);
+    assert.match(log.join(), /^Gave up waiting for a file after 300\d ms$/);
+  });
+
+  it("counts the timeout from the last progress", async () => {
+    let checks = 0;
+    assert.equal((await wait({ progress: () => Math.min(checks, 11) }, () => ++checks < 0)).secs, 13);
+  });
+
+  it("stretches the timeout by the factor, unless it is exact", async () => {
+    assert.equal((await wait({}, () => false, 4)).secs, 12);
+    assert.equal((await wait({ isExact: true }, () => false, 4)).secs, 3);
+  });
+
+  it("ends with its signal, and with an error of the check", async () => {
+    const stop = new AbortController();
+    assert.deepEqual(await wait({ signal: stop.signal }, () => stop.abort()), { value: undefined, secs: 0, log: [] });
+    await assert.rejects(
+      wait({}, () => assert.fail("broken")),
+      /broken/,
+    );
+  });
+
+  it("takes only a number of at least 1 as the factor", () => {
+    const texts = ["2.5", undefined, "", "0.5", "much", "Infinity"];
+    assert.deepEqual(
+      texts.map((text) => readTimeoutFactor({ STORM_LAB_TIMEOUT_FACTOR: text })),
+      [2.5, 1, 1, 1, 1, 1],
+    );
+  });
+});
