@@ -1,5 +1,5 @@
 /** Ends every worker that a node's supervisor has launched, like Storm's `kill_workers`. The supervisor itself should not run. */
-import { pause, type Runtime } from "../../runtime/index.ts";
+import { type Runtime, stretchTimeout, waitFor } from "../../runtime/index.ts";
 import type { SupervisorSettings } from "./settings.ts";
 import { javaShutdownSecs, WorkerFiles, type WorkerPid } from "./worker-files.ts";
 
@@ -17,20 +17,24 @@ export async function killWorkers(runtime: Runtime, settings: SupervisorSettings
 async function end(runtime: Runtime, files: WorkerFiles, workerId: string, shutdownMs: number): Promise<number | null> {
   const port = await files.readPort(workerId);
   const extraMs = (await files.isJava(workerId)) ? javaShutdownSecs * 1000 : 0;
-  const deadlineMs = runtime.clock.monotonicMs() + shutdownMs + extraMs;
+  const deadlineMs = runtime.clock.monotonicMs() + stretchTimeout(runtime.timers, shutdownMs + extraMs);
   let sent: "SIGTERM" | "SIGKILL" | null = null;
-  for (;;) {
-    const running: WorkerPid[] = await files.listRunning(workerId);
-    if (running.length === 0) break;
-    const signal = runtime.clock.monotonicMs() < deadlineMs ? "SIGTERM" : "SIGKILL";
-    if (signal !== sent)
-      for (const { pid } of running) {
-        runtime.processes.signal(pid, signal);
-        runtime.processes.signal(pid, "SIGCONT");
-      }
-    sent = signal;
-    await pause(runtime.timers, pollMs);
-  }
+  await waitFor(
+    runtime,
+    { what: `the end of worker ${workerId}`, intervalMs: pollMs, timeoutMs: Infinity },
+    async () => {
+      const running: WorkerPid[] = await files.listRunning(workerId);
+      if (running.length === 0) return true;
+      const signal = runtime.clock.monotonicMs() < deadlineMs ? "SIGTERM" : "SIGKILL";
+      if (signal !== sent)
+        for (const { pid } of running) {
+          runtime.processes.signal(pid, signal);
+          runtime.processes.signal(pid, "SIGCONT");
+        }
+      sent = signal;
+      return false;
+    },
+  );
   await files.remove(workerId);
   return sent === null ? null : port;
 }

@@ -3,7 +3,7 @@
 import { servePages } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import { serveThrift, type ThriftServer } from "../../network/rpc/index.ts";
-import { getErrorMessage, type StormLabError } from "../../platform/base/index.ts";
+import { getErrorMessage } from "../../platform/base/index.ts";
 import {
   type Assignment,
   LSSupervisorAssignments,
@@ -11,7 +11,7 @@ import {
   type SupervisorInfo,
   Supervisor as SupervisorService,
 } from "../../platform/wire/thrift/index.ts";
-import { listenHost, RunningClock, type Runtime, type Timer } from "../../runtime/index.ts";
+import { listenHost, RunningClock, type Runtime, Scope, waitFor } from "../../runtime/index.ts";
 import { NimbusClient } from "../client/index.ts";
 import {
   type ClusterState,
@@ -53,6 +53,8 @@ export interface SupervisorOptions {
   readonly system?: string;
   /** Absent: this node runs no Java topologies. */
   readonly java?: NodeJava & FileTools;
+  /** Stops the supervisor, also while it starts. */
+  readonly signal?: AbortSignal;
 }
 
 export interface RunningDaemon {
@@ -70,18 +72,13 @@ const retryMs = 1000;
 
 /** Resolves when the slots of its previous process are taken over. ZooKeeper and nimbus may still be absent. */
 export async function startSupervisor(options: SupervisorOptions): Promise<RunningDaemon> {
-  const supervisor = new SupervisorDaemon(options);
-  try {
-    await supervisor.start();
-  } catch (error) {
-    await supervisor.stop();
-    throw error;
-  }
-  return supervisor;
+  const scope = new Scope(options.runtime, options.signal);
+  await scope.start(() => new SupervisorDaemon(scope, options).start());
+  return { ended: scope.ended, stop: () => scope.close() };
 }
 
-class SupervisorDaemon implements RunningDaemon {
-  readonly ended: Promise<void>;
+class SupervisorDaemon {
+  readonly #scope: Scope;
   readonly #runtime: Runtime;
   readonly #options: SupervisorOptions;
   readonly #settings: SupervisorSettings;
@@ -94,14 +91,10 @@ class SupervisorDaemon implements RunningDaemon {
   readonly #health: NodeHealth;
   readonly #slots = new Map<number, Slot>();
   readonly #counts = new SlotCounts();
-  readonly #timers: Timer[] = [];
-  readonly #fail: (error: StormLabError) => void;
   readonly #startedMs: number;
   #results: WorkerResultsReader | null = null;
   #id = "";
-  #launcher: WorkerLauncher | null = null;
   #server: ThriftServer | null = null;
-  #metrics: AsyncDisposable | null = null;
   #watcher: ZnodeWatcher | null = null;
   #javaRoutes: JavaRoutes | null = null;
   #assignments: ReadonlyMap<string, Assignment> = new Map();
@@ -109,27 +102,23 @@ class SupervisorDaemon implements RunningDaemon {
   #registration: PersistentNode | null = null;
   /** What nimbus is told about Java here. */
   #java: readonly (readonly [string, string])[] = [];
-  #stopped = false;
 
-  constructor(options: SupervisorOptions) {
+  constructor(scope: Scope, options: SupervisorOptions) {
     const { runtime, conf } = options;
-    const { promise, reject } = Promise.withResolvers<void>();
-    promise.catch(() => {});
-    this.ended = promise;
-    this.#fail = reject;
+    this.#scope = scope;
     this.#runtime = runtime;
     this.#options = options;
     this.#startedMs = runtime.clock.monotonicMs();
     this.#settings = readSupervisorSettings(conf, options.hostName);
     const { localDir } = this.#settings;
     this.#localState = new LocalState(runtime, `${localDir}/supervisor/localstate`);
+    this.#state = scope.use(openClusterState(runtime, getZooKeeperSettings(conf)));
     // A failed call is not repeated: the next heartbeat says the same.
-    this.#nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
+    this.#nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
     this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
     this.#files = new WorkerFiles(runtime, localDir);
-    this.#beats = new WorkerHeartbeats(runtime, conf, this.#files);
+    this.#beats = scope.use(new WorkerHeartbeats(runtime, conf, this.#files));
     this.#health = new NodeHealth(runtime, this.#settings, () => this.#onHealthChange());
-    this.#state = openClusterState(runtime, getZooKeeperSettings(conf));
   }
 
   async start(): Promise<void> {
@@ -141,31 +130,15 @@ class SupervisorDaemon implements RunningDaemon {
     await this.#serve();
     await this.#serveMetrics();
     const { monitorMs, workerHeartbeatMs, updateBlobMs } = this.#settings;
-    this.#timers.push(
-      runtime.timers.every(monitorMs, () => this.#monitor()),
-      runtime.timers.every(workerHeartbeatMs, () => void this.#beats.send(this.#id, this.#slots.values())),
-      runtime.timers.every(healthCheckMs, () => void this.#health.runScripts()),
-      runtime.timers.every(diskProbeMs, () => void this.#health.probeDisk()),
-      runtime.timers.every(healthCheckMs, () => void this.#findJava()),
-      runtime.timers.every(updateBlobMs, () => void this.#refreshCode()),
-    );
+    const scope = this.#scope;
+    scope.every(monitorMs, () => this.#monitor());
+    scope.every(workerHeartbeatMs, () => this.#beats.send(this.#id, this.#slots.values()));
+    scope.every(healthCheckMs, () => this.#health.runScripts());
+    scope.every(diskProbeMs, () => this.#health.probeDisk());
+    scope.every(healthCheckMs, () => this.#findJava());
+    scope.every(updateBlobMs, () => this.#refreshCode());
     this.#stepAll();
-    this.#join().catch((error: StormLabError) => this.#fail(error));
-  }
-
-  async stop(): Promise<void> {
-    if (this.#stopped) return;
-    this.#stopped = true;
-    for (const timer of this.#timers) timer.cancel();
-    this.#watcher?.stop();
-    this.#javaRoutes?.close();
-    await Promise.all([...this.#slots.values()].map((slot) => slot.stop()));
-    await this.#launcher?.close();
-    await this.#server?.close();
-    await this.#metrics?.[Symbol.asyncDispose]();
-    await this.#nimbus.close();
-    await this.#beats.close();
-    await this.#state.close();
+    scope.spawn(() => this.#join());
   }
 
   /** Opens the slots, and takes over the workers that still run from the previous process. */
@@ -178,8 +151,9 @@ class SupervisorDaemon implements RunningDaemon {
       code: this.#code,
       state: this.#state,
     });
-    this.#launcher = launcher;
-    this.#javaRoutes = new JavaRoutes({ runtime: this.#runtime, code: this.#code, launcher });
+    this.#scope.use(launcher);
+    this.#scope.defer(() => Promise.all([...this.#slots.values()].map((slot) => slot.stop())));
+    this.#javaRoutes = this.#scope.use(new JavaRoutes({ runtime: this.#runtime, code: this.#code, launcher }));
     const context: SlotContext = {
       runtime: this.#runtime,
       clock: new RunningClock(this.#runtime.clock, this.#settings.monitorMs),
@@ -190,7 +164,7 @@ class SupervisorDaemon implements RunningDaemon {
       counts: this.#counts,
       workerTimeoutMs,
       onError: (error) => this.#health.recordError(error),
-      // A worker that was killed has left its last heartbeat: to whoever reads it, it would live on.
+      // A killed worker leaves its last heartbeat behind, which would make it look alive.
       ended: (topologyId, port) => void this.#state.removeWorkerBeat(topologyId, this.#id, port).catch(() => {}),
       reportError: (topologyId, port, { componentId, error }) => {
         const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
@@ -252,6 +226,7 @@ class SupervisorDaemon implements RunningDaemon {
         getWorkerResults: ({ id, request }) => this.#readResults(id, request),
       },
     });
+    this.#scope.use(this.#server);
   }
 
   /** Returns JSON. The id is the caller's, so it names a folder only if a slot has that topology. */
@@ -273,29 +248,26 @@ class SupervisorDaemon implements RunningDaemon {
     if (address === null) return;
     const listStates = () => [...this.#slots.values()].map(({ state }) => state.name);
     const page = createMetricsPage(this.#runtime, () => this.#counts.collectFamilies(listStates()));
-    this.#metrics = await servePages(
-      this.#runtime,
-      { name: "The supervisor's metrics", ...address },
-      { "/metrics": page },
-    );
+    const listen = { name: "The supervisor's metrics", ...address };
+    this.#scope.use(await servePages(this.#runtime, listen, { "/metrics": page }));
   }
 
   /** Joins the cluster as soon as ZooKeeper is there, and logs that it waits. */
   async #join(): Promise<void> {
-    const { log, timers } = this.#runtime;
+    const { signal } = this.#scope;
     await this.#findJava();
-    for (;;) {
+    await waitFor(this.#runtime, { what: "ZooKeeper", intervalMs: retryMs, timeoutMs: Infinity, signal }, async () => {
       try {
         await this.#state.makeBaseNodes();
-        break;
+        return true;
       } catch (error) {
-        if (this.#stopped) return;
-        log.warn(`Waiting for ZooKeeper: ${getErrorMessage(error)}`);
-        await new Promise<void>((resolve) => this.#timers.push(timers.after(retryMs, resolve)));
+        signal.throwIfAborted();
+        this.#runtime.log.warn(`Waiting for ZooKeeper: ${getErrorMessage(error)}`);
+        return false;
       }
-    }
+    });
     await requireUniqueId(this.#state, this.#id, this.#settings);
-    if (this.#stopped) return;
+    signal.throwIfAborted();
     this.#registration = this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#buildInfo());
     this.#watcher = watchZnodes(this.#runtime, {
       name: "assignments",
@@ -303,6 +275,7 @@ class SupervisorDaemon implements RunningDaemon {
       read: (watch) => this.#readAssignments(watch),
       onValue: (assignments) => this.#onAssignments(assignments),
     });
+    this.#scope.own(this.#watcher, (watcher) => watcher.stop());
   }
 
   async #readAssignments(watch: () => void): Promise<Map<string, Assignment>> {
