@@ -35,6 +35,7 @@ interface PlannedPart extends HostPart {
   readonly summary: Text;
   /** True: daemons of another version run there. */
   readonly isUpgrade: boolean;
+  readonly hasStoppedDaemons: boolean;
   /** True: the host has nothing of the cluster yet. */
   readonly isNew: boolean;
 }
@@ -72,19 +73,24 @@ export async function planUpOnHosts(
   const { allowLists, parts } = separateAllowLists(planned);
   const program = await getProgram();
   const verify: Action = { kind: "verify", what: verifyText(layout) };
+  const upgrades = parts.filter(({ isUpgrade }) => isUpgrade);
+  const upgrade = (part: HostPart): Action => ({ kind: "hosts", do: "up", parts: [part] });
   const actions: Action[] = [
     ...(await planSoftwareHere(context, parts)),
     ...files.actions,
     { kind: "hosts", do: "down", parts: await Promise.all(leaving) },
     ...allowLists,
     { kind: "hosts", do: "up", parts: parts.filter(({ isUpgrade }) => !isUpgrade) },
+    // The cluster can be verified only when all its daemons run.
+    ...upgrades.filter(({ hasStoppedDaemons }) => hasStoppedDaemons).map(upgrade),
   ];
   // Machines that have just been started may have started their daemons themselves.
   const hasSteps = listSteps({ ...files, actions }).some(({ action }) => action.kind !== "left");
   if (hasSteps || known !== undefined) actions.push(verify);
   // One host is upgraded after the other, so that the others work meanwhile.
-  const upgrades = parts.filter(({ isUpgrade }) => isUpgrade);
-  actions.push(...upgrades.flatMap((part): Action[] => [{ kind: "hosts", do: "up", parts: [part] }, verify]));
+  actions.push(
+    ...upgrades.filter(({ hasStoppedDaemons }) => !hasStoppedDaemons).flatMap((part) => [upgrade(part), verify]),
+  );
   const changed = planned.find((part) => part.actions.length > 0) ?? files;
   const gainsHost = planned.some(({ isNew }) => isNew) && !planned.every(({ isNew }) => isNew);
   const summary = gainsHost ? changeText(layout.spec.name) : changed.summary;
@@ -128,6 +134,7 @@ function planMachine(
     summary: later?.summary ?? summary,
     actions: [make, ...(later?.actions ?? [])],
     isUpgrade: false,
+    hasStoppedDaemons: true,
     isNew,
   };
 }
@@ -168,6 +175,7 @@ async function planNode(
     summary: own.actions.length === 0 && service.length > 0 ? changeText(layout.spec.name) : own.summary,
     actions: [...install, ...own.actions, ...service],
     isUpgrade: !isThere && observed.running.size > 0,
+    hasStoppedDaemons: layout.daemons.some(({ id }) => !observed.running.has(id)),
     isNew: [...observed.files.values()].every((text) => text === null),
   };
 }

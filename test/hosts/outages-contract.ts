@@ -81,4 +81,10 @@ export function describeOutagesContract(machines: () => UnsteadyMachines): void 
     });
     context.diagnostic(summary);
   });
+
+  it("upgrades first the host on which a daemon is stopped", async () => {
+    await run("stop", "zookeeper3");
+    await machines().changePrograms();
+    assert.match(await run("upgrade", "--yes"), /✓ node3: put storm-lab at .*✓ node1: put storm-lab at /s);
+  });
 }
