@@ -82,7 +82,16 @@ describe("a state and its position", { timeout: timeouts.test }, () => {
     const { submit, assertCountsMore } = await begin("failed.txt", "bolt", "memory");
     const failure = await submit(["--conf", "saved-counts.fails=true"], exitCodes.refused);
     assert.match(failure, /a mistake in prepare/);
-    await submit(["--from", /--from "?([^"\s]+)/.exec(failure)?.[1] ?? ""]);
+    const [, path = "no path"] = /--from "?([^"\s]+)/.exec(failure) ?? [];
+    assert.ok((await submit([], exitCodes.refused)).includes(path));
+    await submit(["--from", path]);
+    await assertCountsMore();
+  });
+
+  it("are not shared with a second topology that has the same Trident stream", async () => {
+    const { submit, assertCountsMore } = await begin("shared.txt", "changelog", toAddress("shared.db"));
+    assert.match(await submit(["--name", "second"], exitCodes.refused), /runs with a stream "lines", too/);
+    assert.match(await submit([]), /also with --fresh \(lines\)/);
     await assertCountsMore();
   });
 });

@@ -36,13 +36,18 @@ function describeEvent(event: Exclude<StateEvent, { type: "state" }>): Text {
       };
     case "carryingOver":
       return {
-        en:
-          `${event.name} has a state in memory. A spout of your own begins anew, so what it repeats counts twice; --fresh avoids that. ` +
-          `A savepoint carries it over: ${event.path}`,
-        zh:
-          `${event.name} 有保存在内存里的状态。你自己写的 spout 会从头开始，重复发出的内容会被统计两次；--fresh 可以避免。` +
-          `将用 savepoint 把它带过去：${event.path}`,
+        en: `${event.name} has a state in memory. A savepoint carries it over: ${event.path}`,
+        zh: `${event.name} 有保存在内存里的状态。将用 savepoint 把它带过去：${event.path}`,
       };
+    case "positionUnknown": {
+      const spouts = event.spouts.join(", ");
+      return {
+        en:
+          `The state goes on, but storm-lab has no position for ${spouts}. Tuples that such a spout emits again count twice. ` +
+          "To start anew, submit with --replace --fresh.",
+        zh: `状态会接着使用，但 storm-lab 没有 ${spouts} 的位置。这样的 spout 再次发出的 tuple 会被统计两次。要从头开始，请在提交时加上 --replace --fresh。`,
+      };
+    }
     case "notInSavepoint": {
       const components = event.components.join(", ");
       return {

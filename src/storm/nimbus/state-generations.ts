@@ -3,23 +3,18 @@ import type { StormTopology } from "../../platform/wire/thrift/index.ts";
 import { TransactionalZnodes } from "../cluster-state/index.ts";
 import { getTransactionalSettings } from "../conf/index.ts";
 import {
+  type GenerationRecord,
   getFileOffsetsPath,
   getGenerationsPath,
   getStateGeneration,
   getStateIdentitiesPath,
   getStateKind,
+  parseGenerationRecord,
   stateKeys,
 } from "../topology/index.ts";
 import type { ConfObject } from "./conf-values.ts";
 import type { NimbusContext } from "./nimbus-context.ts";
 import { getAllComponents, getComponentConf } from "./system-topology.ts";
-
-/** The text of the node at `getGenerationsPath`. */
-interface GenerationRecord {
-  readonly generation: number;
-  /** The number of tasks with which each component began in this generation. */
-  readonly tasks: Readonly<Record<string, number>>;
-}
 
 /**
  * Records the submit, and returns `conf` with the generation of the topology's state. A fresh submit removes the older generations from
@@ -31,18 +26,19 @@ export async function assignStateGeneration(
   conf: ConfObject,
   topology: StormTopology,
 ): Promise<ConfObject> {
-  const { [stateKeys.fresh]: fresh, [stateKeys.earlierTasks]: _, ...rest } = conf;
-  const tasks = countStatefulTasks(conf, topology);
-  if (fresh !== true && Object.keys(tasks).length === 0) return rest;
+  const { [stateKeys.fresh]: fresh, [stateKeys.earlierComponents]: _, ...rest } = conf;
+  const components = listStatefulComponents(conf, topology);
+  if (fresh !== true && components.length === 0) return rest;
   const state = new TransactionalZnodes(runtime, getTransactionalSettings(cluster));
   try {
     const path = getGenerationsPath(name);
-    const text = await state.get(path);
-    const found: GenerationRecord = text ? JSON.parse(text) : { generation: getStateGeneration(conf), tasks: {} };
+    const recorded = parseGenerationRecord(await state.get(path));
     // Another nimbus may have had a clock that is ahead.
-    const newGeneration = Math.max(Math.floor(runtime.clock.nowMs()), text ? found.generation + 1 : 1);
-    const { generation, tasks: earlier } = fresh === true ? { generation: newGeneration, tasks: {} } : found;
-    await state.set(path, JSON.stringify({ generation, tasks: { ...tasks, ...earlier } } satisfies GenerationRecord));
+    const newGeneration = Math.max(Math.floor(runtime.clock.nowMs()), (recorded?.generation ?? 0) + 1);
+    const generation = fresh === true ? newGeneration : (recorded?.generation ?? getStateGeneration(conf));
+    const earlier = fresh === true ? [] : (recorded?.components ?? []);
+    const record: GenerationRecord = { generation, components: [...new Set([...earlier, ...components])] };
+    await state.set(path, JSON.stringify(record));
     if (fresh === true) {
       const old = [
         getFileOffsetsPath(name),
@@ -51,17 +47,14 @@ export async function assignStateGeneration(
       ];
       await Promise.all(old.map((each) => state.remove(each)));
     }
-    return { ...rest, [stateKeys.generation]: generation, [stateKeys.earlierTasks]: earlier };
+    return { ...rest, [stateKeys.generation]: generation, [stateKeys.earlierComponents]: earlier };
   } finally {
     await state.close();
   }
 }
 
-function countStatefulTasks(topologyConf: ConfObject, topology: StormTopology): Record<string, number> {
-  const confs = [...getAllComponents(topology)].map(([id, component]) => [id, getComponentConf(component)] as const);
-  return Object.fromEntries(
-    confs
-      .filter(([, conf]) => getStateKind({ ...topologyConf, ...conf }) !== null)
-      .map(([id, conf]) => [id, Number(conf["topology.tasks"])]),
-  );
+function listStatefulComponents(topologyConf: ConfObject, topology: StormTopology): string[] {
+  return [...getAllComponents(topology)]
+    .filter(([, component]) => getStateKind({ ...topologyConf, ...getComponentConf(component) }) !== null)
+    .map(([id]) => id);
 }

@@ -78,6 +78,8 @@ export type StateEvent =
   | { readonly type: "statesUnchecked"; readonly name: string }
   /** The running topology has a state in memory, which goes through this file. */
   | { readonly type: "carryingOver"; readonly name: string; readonly path: string }
+  /** These spouts feed a state that has gone on or was restored, but only their own code knows where they begin. */
+  | { readonly type: "positionUnknown"; readonly spouts: readonly string[] }
   /** The savepoint has nothing for these components, though they keep something. */
   | { readonly type: "notInSavepoint"; readonly components: readonly string[] }
   /** These bolts had one task, and their keys are now divided by their groupings. */

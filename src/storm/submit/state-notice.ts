@@ -1,11 +1,12 @@
 /** Finds out which components of a submitted topology go on where an earlier topology stopped (docs/decisions/077). */
 import type { NimbusCalls } from "../client/index.ts";
+import { getStreamName } from "../stateful/identity/index.ts";
 import { type Conf, getStateKind, stateKeys, type TopologyDescription } from "../topology/index.ts";
 import type { SubmitContext } from "./context.ts";
 import type { MissingState } from "./missing-state.ts";
 import type { StateOutcome } from "./states/submit-states.ts";
 
-/** The lists of strings have ids of components. */
+/** The lists of strings have ids of components, or names of Trident's streams. */
 export interface StateNotice extends StateOutcome {
   /** They have run under this name before, and continue. */
   readonly resumed: readonly string[];
@@ -49,12 +50,15 @@ function describeState(
   topologyConf: Conf,
   isFresh: boolean,
 ): Pick<StateNotice, "resumed" | "kafka" | "database"> {
-  const earlier = Object.keys(topologyConf[stateKeys.earlierTasks] ?? {});
-  const listIds = (...kinds: readonly ReturnType<typeof getStateKind>[]) =>
-    components.filter(({ conf }) => kinds.includes(getStateKind({ ...topologyConf, ...conf }))).map(({ id }) => id);
+  const earlier = (topologyConf[stateKeys.earlierComponents] ?? []) as readonly string[];
+  const listNames = (kinds: readonly ReturnType<typeof getStateKind>[], includesNew: boolean) =>
+    components
+      .filter(({ conf }) => kinds.includes(getStateKind({ ...topologyConf, ...conf })))
+      .filter(({ id }) => includesNew || earlier.includes(id))
+      .map((component) => getStreamName(component) ?? component.id);
   return {
-    resumed: listIds("position", "keyed").filter((id) => earlier.includes(id)),
-    kafka: listIds("kafka").filter((id) => isFresh || earlier.includes(id)),
-    database: listIds("database").filter((id) => isFresh || earlier.includes(id)),
+    resumed: listNames(["position", "keyed"], false),
+    kafka: listNames(["kafka"], isFresh),
+    database: listNames(["database"], isFresh),
   };
 }

@@ -68,11 +68,13 @@ export type {
 export { savepointKeys } from "./savepoint-parts.ts";
 export { getSqliteFilePath, listSqliteFiles, type SqliteFile } from "./sqlite-files.ts";
 export {
+  type GenerationRecord,
   getFileOffsetsPath,
   getGenerationsPath,
   getStateGeneration,
   getStateIdentitiesPath,
   getStateKind,
+  parseGenerationRecord,
   resolveStatePath,
   stateKeys,
 } from "./state-generation.ts";

@@ -22,8 +22,8 @@ export const stateKeys = {
   tridentStates: "storm-lab.state.trident",
   /** In a component's conf: the patterns of the files that it reads. */
   files: "storm-lab.state.files",
-  /** Set by nimbus: the components that have run in this generation before, with the number of tasks that each began with. */
-  earlierTasks: "storm-lab.state.earlier.tasks",
+  /** Set by nimbus: the ids of the components that have run in this generation before. */
+  earlierComponents: "storm-lab.state.earlier.components",
 } as const;
 
 /**
@@ -52,6 +52,18 @@ export function getStateGeneration(conf: Conf): number {
 /** Returns the node of the `TransactionalState` that has the generations of a topology's name as its children. */
 export function getGenerationsPath(topologyName: string): string {
   return `__topologies/${topologyName}`;
+}
+
+/** What the node at `getGenerationsPath` holds, as JSON. */
+export interface GenerationRecord {
+  readonly generation: number;
+  /** The ids of the components that have kept something in this generation. */
+  readonly components: readonly string[];
+}
+
+/** Returns null for a node that is missing or empty. */
+export function parseGenerationRecord(text: string | null): GenerationRecord | null {
+  return text ? (JSON.parse(text) as GenerationRecord) : null;
 }
 
 /** Returns the node below which the file spouts of a topology keep their offsets. */

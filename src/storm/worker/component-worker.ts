@@ -7,9 +7,11 @@ import { getTransactionalSettings, StormConf } from "../conf/index.ts";
 import type { WorkerIdentity } from "../executor/index.ts";
 import {
   type Conf,
+  type GenerationRecord,
   getGenerationsPath,
   getStateGeneration,
   getStateKind,
+  parseGenerationRecord,
   savepointKeys,
   stateKeys,
   type TopologyDescription,
@@ -89,8 +91,9 @@ async function recordGeneration(state: TransactionalState, conf: Conf): Promise<
   const path = getGenerationsPath(String(conf["topology.name"]));
   const given = getStateGeneration(conf);
   const text = await state.get(path);
-  const recorded = text ? (JSON.parse(text) as { readonly generation: number }).generation : 0;
-  if (given > recorded) await state.replace(path, text, JSON.stringify({ generation: given, tasks: {} }));
+  const recorded = parseGenerationRecord(text)?.generation ?? 0;
+  if (given > recorded)
+    await state.replace(path, text, JSON.stringify({ generation: given, components: [] } satisfies GenerationRecord));
   // A topology's id ends with the second of its submit.
   const submittedMs = Number(/\d+$/.exec(String(conf["storm.id"]))?.[0] ?? 0) * 1000;
   return recorded < submittedMs ? Math.max(given, recorded) : given;

@@ -37,7 +37,7 @@ export async function checkKeysAndOffsets(engine: Engine): Promise<void> {
 export async function checkFailedStart(engine: Engine): Promise<void> {
   const folder = engine.getPath("broken");
   await mkdir(folder);
-  const output = await engine.run(["submit", "-c", "topology.workers=1", keysTopology, folder, "broken"], {
+  const output = await engine.run(["submit", "--fresh", "-c", "topology.workers=1", keysTopology, folder, "broken"], {
     exitCode: 11,
   });
   assert.match(output, /SL-TOPOLOGY-START.*"read".*broken on purpose/s);

@@ -3,7 +3,7 @@ import { hidePassword, resolveStatePath, type SystemContext } from "../../topolo
 import type { StateStore } from "../state-store.ts";
 import { compareIdentities, listPositions, parseIdentity, type StateIdentity } from "./compare.ts";
 import { clusterStateError, countedAgainError, stateMismatchError } from "./mismatch-error.ts";
-import { listStates, type StateSpec } from "./state-spec.ts";
+import { getIdentityPrefix, listStates, type StateSpec } from "./state-spec.ts";
 
 /** Returns the states of the task's component. */
 export function listOwnStates({ topologyName, components, thisComponentId, conf }: SystemContext): StateSpec[] {
@@ -44,14 +44,22 @@ export async function claimState(
   if (recorded?.topologyId !== topologyId || recorded.database !== own.database) await transactional.set(path, text);
 }
 
-/** A local run keeps no positions. Trident notices an earlier run by its transactions, so only a bolt needs a check here. */
+/** A local run keeps no positions. Trident notices an earlier local run by its transactions, so only a bolt reports one here. */
 async function claimLocally(context: SystemContext, state: StateSpec, store: StateStore, own: StateIdentity) {
   const stored = await readStored(store, state);
+  if (stored?.isLocal === false) throw clusterStateError(state);
   if (stored === null || stored.generation < own.generation)
     return store.write(new Map([[state.identityKey, JSON.stringify(own)]]));
   if (state.kind !== "bolt" || stored.positions.length === 0 || stored.topologyId === own.topologyId) return;
-  if (!stored.isLocal) throw clusterStateError(state);
   if (context.thisTaskIndex === 0) context.reportError(countedAgainError(state));
+}
+
+/** A local run calls it before it writes below its topology's name. Throws SL-STATE-MISMATCH if a cluster has a bolt's state there. */
+export async function requireNoClusterState(store: StateStore, topologyName: string): Promise<void> {
+  for (const text of (await store.scan(getIdentityPrefix(topologyName))).values()) {
+    const identity = parseIdentity(text);
+    if (identity?.isLocal === false) throw clusterStateError({ ...identity, kind: "bolt" });
+  }
 }
 
 async function readStored(store: StateStore | null, { identityKey }: StateSpec): Promise<StateIdentity | null> {

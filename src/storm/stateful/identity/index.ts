@@ -3,4 +3,12 @@ export { compareIdentities, parseIdentity, type StateIdentity, type StateVerdict
 export { inheritStateConf } from "./inherit.ts";
 export { stateMismatchError } from "./mismatch-error.ts";
 export { formatDatabase, homeVariable, resolveHome, toSqliteFileKey } from "./state-address.ts";
-export { listIdentityFolders, listSources, listStates, type Source, type StateSpec } from "./state-spec.ts";
+export {
+  getStreamName,
+  listIdentityFolders,
+  listSources,
+  listSpoutsWithoutPosition,
+  listStates,
+  type Source,
+  type StateSpec,
+} from "./state-spec.ts";

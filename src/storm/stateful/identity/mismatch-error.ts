@@ -13,6 +13,11 @@ const useMemory: Text = {
   zh: `要从空状态开始，请加上 --conf ${providerKey}=memory`,
 };
 
+const useOtherDatabase: Text = {
+  en: "give the local run another database, or give its state another name",
+  zh: "请让本地运行使用另一个数据库，或者给它的状态换一个名字",
+};
+
 /** `tasks`: the number that the state's component has now. */
 export function stateMismatchError(
   topologyName: string,
@@ -24,6 +29,12 @@ export function stateMismatchError(
   // Other programs may read a Trident state, so --fresh empties one only with consent.
   const fresh = kind === "trident" && mismatch.reason !== "missing" ? "--fresh --accept-state-loss" : "--fresh";
   const why = explainMismatch(state, tasks, mismatch);
+  const undo = isChangedByUser(state, mismatch)
+    ? {
+        en: "to keep the state, undo that change, or first take a savepoint of the old topology; ",
+        zh: "要保留状态，请撤销这个改动，或者先给旧的 topology 做 savepoint；",
+      }
+    : { en: "", zh: "" };
   return new StormLabError({
     code: "SL-STATE-MISMATCH",
     // `status` shows only this line of a task's error.
@@ -36,11 +47,19 @@ export function stateMismatchError(
       zh: "状态和数据源的位置必须对应；否则 tuple 会丢失，或被重复统计",
     },
     hint: {
-      en: `to restore a savepoint, submit with --replace --from FILE; to empty the state and begin anew, with --replace ${fresh}`,
-      zh: `要恢复 savepoint，请在提交时加上 --replace --from FILE；要清空状态并从头开始，请加上 --replace ${fresh}`,
+      en:
+        `${undo.en}to restore a savepoint, submit with --replace --from FILE; ` +
+        `to empty the state and begin anew, with --replace ${fresh}`,
+      zh: `${undo.zh}要恢复 savepoint，请在提交时加上 --replace --from FILE；要清空状态并从头开始，请加上 --replace ${fresh}`,
     },
     exitCode: exitCodes.refused,
   });
+}
+
+/** Returns whether the state is intact, and the new topology only asks for another place, form or number of tasks. */
+function isChangedByUser({ database }: StateSpec, { reason, identity }: StateMismatch): boolean {
+  if (reason === "missing" || reason === "other") return hidePassword(database) !== identity.database;
+  return reason === "form" || reason === "tasks";
 }
 
 function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: StateMismatch): Text {
@@ -87,7 +106,11 @@ function explainMismatch(state: StateSpec, tasks: number, { reason, identity }: 
   }
 }
 
-export function clusterStateError({ name, database }: StateSpec): StormLabError {
+export function clusterStateError({
+  kind,
+  name,
+  database,
+}: Pick<StateSpec, "kind" | "name" | "database">): StormLabError {
   const place = formatDatabase(database);
   return new StormLabError({
     code: "SL-STATE-MISMATCH",
@@ -96,10 +119,10 @@ export function clusterStateError({ name, database }: StateSpec): StormLabError 
       zh: `${place.zh} 里的状态 "${name}" 属于集群上的一个 topology`,
     },
     why: {
-      en: "a local run reads from the beginning, so that state would count the same lines twice",
-      zh: "本地运行从头读取，所以那个状态会把同样的行统计两次",
+      en: "a local run would empty that state, or count the same tuples in it again",
+      zh: "本地运行会清空那个状态，或者把同样的 tuple 再统计一次",
     },
-    hint: useMemory,
+    hint: kind === "bolt" ? useMemory : useOtherDatabase,
     exitCode: exitCodes.refused,
   });
 }

@@ -71,6 +71,24 @@ export function listIdentityFolders(topologyName: string, sources: readonly Sour
   });
 }
 
+/** Returns the beginning of the keys of the identities of a topology's stateful bolts. */
+export function getIdentityPrefix(topologyName: string): string {
+  return `${topologyName}/__identity/`;
+}
+
+/** Returns the ids of the spouts that feed these states, and whose position storm-lab does not know. */
+export function listSpoutsWithoutPosition(
+  states: readonly StateSpec[],
+  components: readonly ComponentSpec[],
+): string[] {
+  const upstream = new Set(states.flatMap(({ component }) => [...listUpstreamIds(component, components)]));
+  return components
+    .filter(
+      ({ id, kind, conf }) => kind === "spout" && upstream.has(id) && !id.startsWith("$") && !(stateKeys.kind in conf),
+    )
+    .map(({ id }) => id);
+}
+
 function describeBoltState(topologyName: string, component: Component, sources: readonly Source[]): StateSpec {
   const { id, conf } = component;
   const address = getStateAddress(conf, homeVariable, topologyName);
@@ -83,7 +101,7 @@ function describeBoltState(topologyName: string, component: Component, sources: 
     form: conf[stateKeys.changelog] === true ? "changelog" : "rows",
     sources,
     identityPath: `${getStateIdentitiesPath(topologyName)}/${encodeURIComponent(id)}`,
-    identityKey: `${topologyName}/__identity/${id}`,
+    identityKey: getIdentityPrefix(topologyName) + id,
   };
 }
 
@@ -108,7 +126,7 @@ function toStreamFolder(stream: string): string {
 }
 
 /** Undefined: the component is no coordinator of Trident. */
-function getStreamName({ conf }: Component): string | undefined {
+export function getStreamName({ conf }: Component): string | undefined {
   return (conf[savepointKeys.streams] as string[] | undefined)?.join("+");
 }
 

@@ -41,7 +41,7 @@ export function listUnsavedComponents(fitted: readonly Section[], { description 
     .map(({ id }) => id);
 }
 
-/** Throws SL-SAVEPOINT-RESTORE if the restore would overwrite the position of a stream of one of the `others`, which run. */
+/** Throws SL-STATE-MISMATCH if the topology would overwrite the position of a stream of one of the `others`, which run. */
 export function requireOwnStreams(topology: RestoredTopology, others: readonly RestoredTopology[]): void {
   // Without a database, a stream gets a new generation, which nobody shares.
   const components = topology.description.components.filter(({ conf }) => conf[stateKeys.kind] === "database");

@@ -52,16 +52,22 @@ export function ungroupedKeyError({ component: id, tasks }: Section, key: string
 }
 
 export function sharedStreamError(stream: string, other: string): StormLabError {
-  return misfitError(
-    {
-      en: `the topology ${other} runs with a stream "${stream}", too, and would lose its position`,
-      zh: `正在运行的 topology ${other} 也有名为 "${stream}" 的 stream，它会丢失读取位置`,
+  return new StormLabError({
+    code: "SL-STATE-MISMATCH",
+    what: {
+      en: `nothing was changed, because the topology ${other} runs with a stream "${stream}", too`,
+      zh: `没有做任何改动，因为正在运行的 topology ${other} 也有名为 "${stream}" 的 stream`,
     },
-    {
-      en: `kill ${other} first, or restore the savepoint on another cluster`,
-      zh: `请先终止 ${other}，或者在另一个集群上恢复 savepoint`,
+    why: {
+      en: "Trident keeps one position for each name of a stream, so each topology would overwrite that of the other",
+      zh: "Trident 为每个 stream 名字只保存一个位置，所以两个 topology 会互相覆盖",
     },
-  );
+    hint: {
+      en: `kill ${other} first, or give the stream and its states other names`,
+      zh: `请先终止 ${other}，或者给 stream 和它的状态换个名字`,
+    },
+    exitCode: exitCodes.refused,
+  });
 }
 
 function misfitError(why: Text, hint: Text): StormLabError {

@@ -75,6 +75,11 @@ async function removePlan(
   await transactional.remove(getRestorePath(id));
 }
 
+/** Throws SL-STATE-MISMATCH if another topology runs with one of the Trident streams that write to a database. */
+export async function requireUnsharedStreams(context: SavepointContext, topology: RestoredTopology): Promise<void> {
+  requireOwnStreams(topology, await fetchOthers(context, topology.name));
+}
+
 /** Returns the other topologies that run and keep something. */
 async function fetchOthers({ client: { calls } }: SavepointContext, ownName: string): Promise<RestoredTopology[]> {
   const others: RestoredTopology[] = [];
@@ -104,10 +109,10 @@ export class Restore {
   readonly #fitted: readonly Section[];
   readonly #sections: StoredSection[] = [];
 
-  /** Changes nothing. Throws SL-SAVEPOINT-RESTORE if the file does not fit the topology, or the others that run. */
+  /** Changes nothing. Throws SL-SAVEPOINT-RESTORE if the file does not fit the topology, and like `requireUnsharedStreams`. */
   static async prepare(context: SavepointContext, file: SavepointFile, topology: RestoredTopology): Promise<Restore> {
     const fitted = await fitSavepoint(file, topology);
-    requireOwnStreams(topology, await fetchOthers(context, topology.name));
+    await requireUnsharedStreams(context, topology);
     return new Restore(context, file, topology, fitted);
   }
 
@@ -165,6 +170,7 @@ export class Restore {
       isSubmitted = true;
       const { id } = await waitForAssignment(this.#context, name);
       await this.#writePositions(JSON.parse(await client.calls.getTopologyConf({ id })) as Conf);
+      await this.#markTasksPending();
       await this.#writePlan(true);
       await client.calls.activate({ name });
       await waitUntilLoaded(this.#context, name, this.#id);
@@ -206,16 +212,20 @@ export class Restore {
     }
   }
 
-  async #writePlan(isReady: boolean): Promise<void> {
+  /** Each task removes its node when it has loaded its state. */
+  async #markTasksPending(): Promise<void> {
     const { transactional } = this.#context;
     const { description, conf } = this.#topology;
     const loading = description.components.filter(({ id }) => this.#sections.some(({ component }) => component === id));
-    for (const { id, parallelismHint, conf: own } of isReady ? loading : []) {
+    for (const { id, parallelismHint, conf: own } of loading) {
       const tasks = countTasks(parallelismHint, { ...conf, ...own });
       for (let index = 0; index < tasks; index++) await transactional.set(getPendingPath(this.#id, id, index), "0");
     }
+  }
+
+  async #writePlan(isReady: boolean): Promise<void> {
     const plan: RestorePlan = { isReady, sections: this.#sections };
-    await transactional.set(getRestorePath(this.#id), JSON.stringify(plan));
+    await this.#context.transactional.set(getRestorePath(this.#id), JSON.stringify(plan));
   }
 
   /** `submittedConf` has the generation that nimbus has chosen. */

@@ -18,7 +18,15 @@ export async function forgetUnfinishedRestore(
   await discardLeftoverBlobs(client, toBlobPrefix(name, "restore"));
 }
 
-export function unfinishedRestoreError(name: string): StormLabError {
+/** `carriedPath` is a savepoint that an earlier `submit --replace` has left, or null. */
+export function unfinishedRestoreError(name: string, carriedPath: string | null): StormLabError {
+  const left =
+    carriedPath === null
+      ? { en: "", zh: "" }
+      : {
+          en: `; an earlier --replace has left the savepoint ${carriedPath}`,
+          zh: `；以前的一次 --replace 留下了 savepoint ${carriedPath}`,
+        };
   return new StormLabError({
     code: "SL-SAVEPOINT-RESTORE",
     what: {
@@ -30,8 +38,8 @@ export function unfinishedRestoreError(name: string): StormLabError {
       zh: "上一次提交没有加载完 savepoint，所以它的状态和位置可能不一致",
     },
     hint: {
-      en: "submit it with --replace --from FILE again, or with --replace --fresh to start anew",
-      zh: "请再用 --replace --from FILE 提交一次，或者用 --replace --fresh 从头开始",
+      en: `submit it with --replace --from FILE again, or with --replace --fresh to start anew${left.en}`,
+      zh: `请再用 --replace --from FILE 提交一次，或者用 --replace --fresh 从头开始${left.zh}`,
     },
     exitCode: exitCodes.refused,
   });

@@ -8,6 +8,7 @@ import {
   verbatim,
 } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
+import { listFolderIfExists } from "../../../runtime/index.ts";
 import { openSavepointFile, type SavepointFile } from "../../savepoint/index.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
 import type { Restore } from "../savepoint/restore.ts";
@@ -53,6 +54,19 @@ export async function carryOver(
   }
   await fs.remove(path);
   return prepared.promise;
+}
+
+/** Returns the path of the newest savepoint that an unfinished `carryOver` of this topology has left, or null. */
+export async function findCarryOverFile(
+  { savepoints, savepointFolder }: StateAccess,
+  name: string,
+): Promise<string | null> {
+  const files = await listFolderIfExists(savepoints.runtime.fs, savepointFolder);
+  const newest = files
+    .filter((file) => file.replace(/-\d+\.savepoint$/, "") === name)
+    .sort()
+    .at(-1);
+  return newest === undefined ? null : `${savepointFolder}/${newest}`;
 }
 
 function notCarriedError(name: string, path: string, cause: unknown): StormLabError {

@@ -61,6 +61,22 @@ export function stateLossError(topologyName: string, losses: readonly StateLoss[
   });
 }
 
+export function inactiveLossError(topologyName: string, losses: readonly StateLoss[]): StormLabError {
+  return new StormLabError({
+    code: "SL-STATE-LOSS",
+    what: describeRefusal(topologyName, losses),
+    why: {
+      en: "a savepoint carries a state in memory over, but an inactive topology cannot load one",
+      zh: "内存里的状态靠 savepoint 带过去，但未激活的 topology 无法加载 savepoint",
+    },
+    hint: {
+      en: "to keep the state, leave out --inactive; to accept the loss, add --accept-state-loss",
+      zh: "要保留状态，请去掉 --inactive；要接受这个损失，请加上 --accept-state-loss",
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
 export function rebalanceLossError(topologyName: string, losses: readonly StateLoss[]): StormLabError {
   return new StormLabError({
     code: "SL-STATE-LOSS",

@@ -11,6 +11,7 @@ import {
 import {
   type Conf,
   getGenerationsPath,
+  parseGenerationRecord,
   resolveStatePath,
   stateKeys,
   type TransactionalState,
@@ -40,8 +41,7 @@ export async function readStateRecords(
   state: TransactionalState,
   { name, description, conf }: RestoredTopology,
 ): Promise<StateRecords> {
-  const text = await state.get(getGenerationsPath(name));
-  const generation = text ? (JSON.parse(text) as { readonly generation: number }).generation : 0;
+  const generation = parseGenerationRecord(await state.get(getGenerationsPath(name)))?.generation ?? 0;
   const components = resolveComponents(description, { ...conf, [stateKeys.generation]: generation });
   const sources = listSources(name, components);
   const resolve = (own: Conf, path: string) => resolveStatePath({ conf: own, topologyName: name }, path);

@@ -1,18 +1,18 @@
 /** Submits a topology so that each of its states fits the position of its sources. All checks come before the old topology stops. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import { parseEntries, type SavepointFile } from "../../savepoint/index.ts";
-import { type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
+import { listSpoutsWithoutPosition, type StateSpec, toSqliteFileKey } from "../../stateful/identity/index.ts";
 import { type Conf, hidePassword, isSameMachine } from "../../topology/index.ts";
 import { isFileOfTopology } from "../../topology/states.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
 import { findMissingStates, type MissingState } from "../missing-state.ts";
 import { createEmptySavepoint } from "../savepoint/empty-savepoint.ts";
 import type { RestoredTopology } from "../savepoint/fit.ts";
-import { Restore } from "../savepoint/restore.ts";
+import { Restore, requireUnsharedStreams } from "../savepoint/restore.ts";
 import { forgetUnfinishedRestore, unfinishedRestoreError } from "../savepoint/unfinished-restore.ts";
-import { carryOver } from "./carry-over.ts";
+import { carryOver, findCarryOverFile } from "./carry-over.ts";
 import { decideStates, listDroppedStates, type StateDecision, toLoss } from "./decide.ts";
-import { inactiveResetError, noSupervisorError, type StateLoss, stateLossError } from "./errors.ts";
+import { inactiveLossError, inactiveResetError, noSupervisorError, type StateLoss, stateLossError } from "./errors.ts";
 import { type Inspection, inspectStates } from "./inspect.ts";
 import { requireSourceFiles } from "./probe-hosts.ts";
 
@@ -44,11 +44,6 @@ interface Submit extends StateSubmission {
   readonly inspection: Inspection;
 }
 
-const notActive: Text = {
-  en: "a savepoint carries a state in memory over, but an inactive topology cannot load one",
-  zh: "内存里的状态靠 savepoint 带过去，但未激活的 topology 无法加载 savepoint",
-};
-
 /** Throws SL-STATE-MISMATCH, SL-STATE-LOSS, SL-DATA-ELSEWHERE, and the errors of databases, savepoints and `upload`. */
 export async function submitWithStates(
   context: SubmitContext,
@@ -74,6 +69,11 @@ export async function submitWithStates(
   const outcome = submit.from === undefined ? await submitWithoutFile(submit) : await restoreFile(submit, submit.from);
   // Without its identity, a dropped state is refused if it comes back.
   for (const { node } of listDroppedStates(inspection)) await access.savepoints.transactional.remove(node);
+  const kept = inspection.states
+    .map(({ state }) => state)
+    .filter((state) => outcome.states.some((each) => each.name === state.name));
+  const spouts = listSpoutsWithoutPosition(kept, inspection.components);
+  if (spouts.length > 0) context.onEvent({ type: "positionUnknown", spouts });
   const files = (inspection.records?.files ?? []).filter((file) => isFileOfTopology(file, name));
   const earlier = { files: outcome.start === "continued" ? files : [], supervisorHosts: inspection.placement.hosts };
   return { ...outcome, missing: findMissingStates(earlier, inspection, inspection.conf, submit.isFresh) };
@@ -91,19 +91,22 @@ async function restoreFile(submit: Submit, file: SavepointFile): Promise<StateOu
 async function submitWithoutFile(submit: Submit): Promise<StateOutcome> {
   const { access, inspection, topology, isFresh } = submit;
   const isUnfinished = inspection.records?.hasUnfinishedRestore === true;
-  if (isUnfinished && !isFresh) throw unfinishedRestoreError(topology.name);
+  if (isUnfinished && !isFresh)
+    throw unfinishedRestoreError(topology.name, await findCarryOverFile(access, topology.name));
+  if (inspection.hasDatabaseStream) await requireUnsharedStreams(access.savepoints, topology);
   const decision = decideStates(inspection, submit);
   requireConsent(submit, decision.losses, decision.why);
   if (decision.action === "reset") return reset(submit, decision);
+  const hasMemoryState = decision.inMemory.length > 0;
+  if (hasMemoryState && submit.isInactive && !submit.acceptsLoss)
+    throw inactiveLossError(topology.name, decision.inMemory);
   const send = await submit.upload(topology.conf);
-  if (decision.inMemory.length > 0) {
-    const carried = submit.isInactive
-      ? notActive
-      : await carryOver(submit.context, access, {
-          name: topology.name,
-          prepare: (file) => prepareRestore(submit, file),
-          send,
-        });
+  if (hasMemoryState && !submit.isInactive) {
+    const carried = await carryOver(submit.context, access, {
+      name: topology.name,
+      prepare: (file) => prepareRestore(submit, file),
+      send,
+    });
     if (carried instanceof Restore) return toOutcome("restored", listRestored(submit, carried), decision.losses);
     requireConsent(submit, decision.inMemory, carried);
   }

@@ -78,7 +78,7 @@ describe("the state of a topology's last run", () => {
 describe("a submit under the name of an earlier topology", () => {
   /** Returns the components that go on, and the hosts of the missing files. */
   async function submit(hosts: readonly string[]) {
-    const conf = { "topology.state.provider": "sqlite", "storm-lab.state.earlier.tasks": { lines: 1, count: 2 } };
+    const conf = { "topology.state.provider": "sqlite", "storm-lab.state.earlier.components": ["lines", "count"] };
     const calls = {
       getTopologyInfoByName: async () => ({ id: "words-2-1700000009" }),
       getTopologyConf: async () => JSON.stringify(conf),

@@ -93,7 +93,10 @@ describe("a restore beside other topologies", () => {
   it("is refused if it would overwrite the position of their stream", () => {
     for (const factory of [inDatabase("theirs"), inMemory("theirs")]) {
       const others = [toOther(countInto("lines", factory))];
-      assert.throws(() => requireOwnStreams(restored, others), refusal(/other runs with a stream "lines"/));
+      assert.throws(() => requireOwnStreams(restored, others), {
+        code: "SL-STATE-MISMATCH",
+        message: /other runs with a stream "lines"/,
+      });
     }
   });
 
