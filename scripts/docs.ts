@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildGrafanaDashboards } from "../provision/index.ts";
-import { commandTable, getErrorExplanations, globalOptionSpecs } from "../src/cli/index.ts";
+import { commandTable, globalOptionSpecs } from "../src/cli/index.ts";
 import { languages } from "../src/platform/i18n/index.ts";
 import { knownKeys } from "../src/storm/conf/index.ts";
 import { features } from "../src/storm/user-code/index.ts";
@@ -17,17 +17,17 @@ import { renderDashboardKeys, renderDashboardPage } from "./dashboard-page.ts";
 import { renderDecisionsPage } from "./decisions-page.ts";
 import { renderDifferencesPage } from "./differences-page.ts";
 import { renderEnginesPage, renderFeatureTable } from "./engines-page.ts";
-import { renderErrorCodeType, renderErrorsPage } from "./errors-page.ts";
+import { readExplanations } from "./error-definitions.ts";
+import { renderErrorCodeType, renderErrorsPage, renderExplanationsJson } from "./errors-page.ts";
 import { renderModulesTable } from "./modules-table.ts";
 import { renderNotice } from "./notice.ts";
 import { renderKeyTables, renderStormYamlPage } from "./storm-yaml-page.ts";
 import { replaceGeneratedPart } from "./translations.ts";
 
 const docs = join(dirname(fileURLToPath(import.meta.url)), "..", "docs");
-writeFileSync(
-  join(docs, "..", "src", "platform", "base", "error-code.ts"),
-  renderErrorCodeType(getErrorExplanations("en")),
-);
+const explanations = readExplanations(join(docs, ".."));
+writeFileSync(join(docs, "..", "src", "cli", "error-explanations.json"), renderExplanationsJson(explanations));
+writeFileSync(join(docs, "..", "src", "platform", "base", "error-code.ts"), renderErrorCodeType(explanations));
 writeFileSync(join(docs, "..", "NOTICE"), renderNotice());
 writeFileSync(join(docs, "dashboard.md"), renderDashboardPage());
 writeFileSync(join(docs, "engines.md"), renderEnginesPage(features));
@@ -43,7 +43,7 @@ for (const [name, part] of Object.entries(generatedParts))
 for (const [name, text] of Object.entries(buildGrafanaDashboards())) writeFileSync(join(docs, "grafana", name), text);
 for (const language of languages) {
   const ending = language === "en" ? "md" : `${language}.md`;
-  writeFileSync(join(docs, `errors.${ending}`), renderErrorsPage(getErrorExplanations(language), language));
+  writeFileSync(join(docs, `errors.${ending}`), renderErrorsPage(explanations, language));
   writeFileSync(join(docs, `differences.${ending}`), renderDifferencesPage(differenceGroups, language));
   writeFileSync(join(docs, `commands.${ending}`), renderCommandsPage(commandTable, globalOptionSpecs, language));
 }

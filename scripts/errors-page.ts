@@ -1,6 +1,7 @@
-/** Writes docs/errors.md and errors.zh.md. */
-import { type Explanation, exitCodes } from "../src/platform/base/index.ts";
-import { type Catalogue, createTranslator, type Language, type Translate } from "../src/platform/i18n/index.ts";
+/** Writes what is made from the definitions of the errors: docs/errors.md, its twin, the table of `explain`, and the type of the codes. */
+import { exitCodes } from "../src/platform/base/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translator } from "../src/platform/i18n/index.ts";
+import type { Explanation } from "./error-definitions.ts";
 
 const exitMeanings: Catalogue<keyof typeof exitCodes> = {
   done: { en: "done", zh: "完成" },
@@ -60,7 +61,7 @@ ${jsonExample}`,
   try: { en: "Try:", zh: "办法：" },
 } satisfies Catalogue<string>;
 
-export function renderErrorsPage(codes: Readonly<Record<string, Explanation>>, language: Language): string {
+export function renderErrorsPage(explanations: readonly Explanation[], language: Language): string {
   const t = createTranslator(texts, language);
   return `# ${t("title")}
 
@@ -68,9 +69,7 @@ ${t("about")}
 
 ## ${t("codes")}
 
-${Object.entries(codes)
-  .map((entry) => renderSection(entry, t))
-  .join("\n")}
+${explanations.map((explanation) => renderSection(explanation, t)).join("\n")}
 ## ${t("exitCodes")}
 
 | ${t("code")} | ${t("meaning")} |
@@ -81,17 +80,22 @@ ${Object.entries(exitCodes)
 `;
 }
 
-function renderSection([code, { meaning, hint }]: [string, Explanation], t: Translate<keyof typeof texts>): string {
-  return `### ${code}\n\n${meaning}\n\n*${t("try")}* ${hint}\n`;
+function renderSection({ code, meaning, hint }: Explanation, t: Translator<keyof typeof texts>): string {
+  return `### ${code}\n\n${meaning[t.language]}\n\n*${t("try")}* ${hint[t.language]}\n`;
 }
 
 /** Returns src/platform/base/error-code.ts. The modules own their codes, and the lowest one may import none of them. */
-export function renderErrorCodeType(explanations: Readonly<Record<string, unknown>>): string {
-  const members = Object.keys(explanations).map((code) => `  | "${code}"`);
-  return `/** Made by \`npm run docs\` from each module's error-codes.ts. */
+export function renderErrorCodeType(explanations: readonly Explanation[]): string {
+  const members = explanations.map(({ code }) => `  | "${code}"`);
+  return `/** Made by \`npm run docs\` from the definitions of the errors. */
 
 /** The code of an error. docs/errors.md explains each. */
 export type ErrorCode =
 ${members.join("\n")};
 `;
+}
+
+/** Returns src/cli/error-explanations.json, with one line for each code. */
+export function renderExplanationsJson(explanations: readonly Explanation[]): string {
+  return `[\n${explanations.map((explanation) => JSON.stringify(explanation)).join(",\n")}\n]\n`;
 }

@@ -1,5 +1,5 @@
 /** Runs firewall.sh on the machines of a cluster that has Apache's daemons. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import { platform, type Runtime } from "../../src/runtime/index.ts";
 import { runTool } from "../../src/tools/index.ts";
 import { firewallAppliedCode, getFirewallMarkerPath, getFirewallScriptPath } from "../cluster/firewall-script.ts";
@@ -59,17 +59,27 @@ async function runHere(runtime: Runtime, { folder, nodes }: ClusterLayout, comma
   return { node: nodes[0]?.name ?? "localhost", code: run?.code ?? null, output: run?.output ?? "no iptables" };
 }
 
-function firewallError({ folder }: ClusterLayout, command: string, { node, output }: ScriptRun): StormLabError {
-  const [cause] = output.trim().split("\n");
-  const line = `sudo sh ${getFirewallScriptPath(folder)} ${command}`;
-  return new StormLabError({
-    code: "SL-FIREWALL",
-    what: { en: `the firewall of ${node} could not be changed: ${cause}`, zh: `无法修改 ${node} 的防火墙：${cause}` },
-    why: {
-      en: "this needs iptables, and root or sudo without a password",
-      zh: "这需要 iptables，以及 root 或免密码的 sudo",
-    },
-    hint: { en: `type on that machine: ${line}`, zh: `在那台机器上输入：${line}` },
-    exitCode: exitCodes.access,
-  });
-}
+const firewallError = defineError({
+  code: "SL-FIREWALL",
+  meaning: {
+    en: "The firewall rules for Apache's daemons could not be changed.",
+    zh: "无法修改 Apache 守护进程的防火墙规则。",
+  },
+  hint: {
+    en: "This needs iptables, and root or sudo without a password. Run firewall.sh in the cluster's folder with sudo.",
+    zh: "这需要 iptables，以及 root 或免密码的 sudo。请用 sudo 运行集群文件夹里的 firewall.sh。",
+  },
+  exitCode: exitCodes.access,
+  describe: ({ folder }: ClusterLayout, command: string, { node, output }: ScriptRun) => {
+    const [cause] = output.trim().split("\n");
+    const line = `sudo sh ${getFirewallScriptPath(folder)} ${command}`;
+    return {
+      what: { en: `the firewall of ${node} could not be changed: ${cause}`, zh: `无法修改 ${node} 的防火墙：${cause}` },
+      why: {
+        en: "this needs iptables, and root or sudo without a password",
+        zh: "这需要 iptables，以及 root 或免密码的 sudo",
+      },
+      hint: { en: `type on that machine: ${line}`, zh: `在那台机器上输入：${line}` },
+    };
+  },
+});

@@ -1,7 +1,7 @@
 /** Unpacks a bundle that export has written. It checks everything first, and unpacks either all or nothing. */
 import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
-import { exitCodes, must, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, must, type StormLabError } from "../../src/platform/base/index.ts";
 import { readTar, type TarFile } from "../../src/platform/base/tar.ts";
 import { listZipEntries, readZipEntry } from "../../src/platform/base/zip-archive.ts";
 import type { FileSystem } from "../../src/runtime/index.ts";
@@ -9,7 +9,7 @@ import { isSafePath, writeTarFiles } from "../../src/tools/index.ts";
 import type { ProvisionContext } from "../index.ts";
 import { installMavenFiles } from "./bundled-maven.ts";
 import { excludeSoftware, installSoftware } from "./bundled-software.ts";
-import { bundleDamagedError, pathOccupiedError } from "./errors.ts";
+import { bundleDamagedError, invalidBundleError, pathOccupiedError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 
 /** A bundle has some 200 MB, and 500 MB with Java's files. */
@@ -127,8 +127,7 @@ function isEmpty(fs: FileSystem, folder: string): Promise<boolean> {
 }
 
 function bundleUnreadableError(file: string, error: NodeJS.ErrnoException): StormLabError {
-  return new StormLabError({
-    code: "SL-BUNDLE-DAMAGED",
+  return invalidBundleError({
     what: { en: `${file} cannot be read (${error.code})`, zh: `无法读取 ${file}（${error.code}）` },
     why: {
       en: "it is not there, is a folder, or belongs to somebody else",

@@ -1,5 +1,5 @@
 /** Finds the folders that cluster.yaml mounts into containers. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "./layout.ts";
@@ -34,28 +34,37 @@ function overlaps(one: string, other: string): boolean {
   return isInside(one, other) || isInside(other, one);
 }
 
+const containerMountError = defineError({
+  code: "SL-CONTAINER-MOUNT",
+  meaning: {
+    en: "A folder that cluster.yaml mounts into the containers does not exist, or its place there is taken.",
+    zh: "cluster.yaml 要挂载到容器里的文件夹不存在，或它在容器里的位置已被占用。",
+  },
+  hint: {
+    en: "Create it, or correct its paths in containers.mounts.",
+    zh: "创建它，或改正 containers.mounts 里的路径。",
+  },
+  exitCode: exitCodes.usage,
+});
+
 function mountTargetError(target: string, home: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CONTAINER-MOUNT",
+  return containerMountError({
     what: { en: `nothing can be mounted at ${target} in the containers`, zh: `不能挂载到容器里的 ${target}` },
     why: {
       en: `containers.mounts names that folder twice, or it would hide the data of a node, which is in ${home}`,
       zh: `containers.mounts 里这个文件夹写了两次，或者它会遮住节点在 ${home} 里的数据`,
     },
     hint: { en: "give each mount a folder of its own, such as /data", zh: "给每个挂载一个单独的文件夹，例如 /data" },
-    exitCode: exitCodes.usage,
   });
 }
 
 function mountMissingError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CONTAINER-MOUNT",
+  return containerMountError({
     what: { en: `there is no folder ${path} to mount`, zh: `没有可以挂载的文件夹 ${path}` },
     why: {
       en: "containers.mounts in cluster.yaml names it; a relative path starts at the folder of that file",
       zh: "cluster.yaml 的 containers.mounts 指定了它；相对路径从该文件所在的文件夹算起",
     },
     hint: { en: "create the folder, or correct the path", zh: "创建这个文件夹，或改正路径" },
-    exitCode: exitCodes.usage,
   });
 }

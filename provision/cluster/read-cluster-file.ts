@@ -1,5 +1,5 @@
 /** Reads cluster.yaml. Every mistake is reported with its line. */
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Language, Text } from "../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { parseYaml } from "../../src/storm/conf/index.ts";
@@ -44,9 +44,21 @@ export async function readClusterFileText(runtime: Runtime, file: string): Promi
   return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
 }
 
+const clusterFileError = defineError({
+  code: "SL-CLUSTER-FILE",
+  meaning: {
+    en: "A cluster file is not valid YAML, has an unknown key, or has a wrong value for a key.",
+    zh: "集群文件不是合法的 YAML、含有未知的配置项，或某个配置项的值不合法。",
+  },
+  hint: {
+    en: "Correct the line that is named. `storm-lab init --non-interactive --file other.yaml` writes a file that explains every key.",
+    zh: "改正出错的那一行；storm-lab init --non-interactive --file other.yaml 会写出一份带注释的文件。",
+  },
+  exitCode: exitCodes.usage,
+});
+
 function invalidFileError(what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-CLUSTER-FILE",
+  return clusterFileError({
     what,
     why: {
       en: "a cluster file must be YAML, with known keys and with values that fit them",
@@ -59,26 +71,29 @@ function invalidFileError(what: Text): StormLabError {
       },
       "storm-lab init --yes --print",
     ),
-    exitCode: exitCodes.usage,
   });
 }
 
 function wrongOptionError(what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-CLUSTER-FILE",
+  return clusterFileError({
     what,
     why: {
       en: "the command sets this key of the cluster file to a value that does not fit",
       zh: "命令给集群文件的这个键设了不合要求的值",
     },
     hint: { en: "run the command again with a value that is allowed above", zh: "换成上面允许的值，再运行这条命令" },
-    exitCode: exitCodes.usage,
   });
 }
 
-function missingFileError(file: string, exists: boolean): StormLabError {
-  return new StormLabError({
-    code: "SL-CLUSTER-FILE-MISSING",
+const missingFileError = defineError({
+  code: "SL-CLUSTER-FILE-MISSING",
+  meaning: { en: "The cluster file that was named is not there.", zh: "指定的集群文件不存在。" },
+  hint: {
+    en: "Write one with storm-lab init, or leave --file out: up then makes a cluster of the default size.",
+    zh: "用 storm-lab init 写一份，或去掉 --file：up 会创建一个默认规模的集群。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (file: string, exists: boolean) => ({
     what: { en: `there is no cluster file ${file}`, zh: `没有集群文件 ${file}` },
     why: exists
       ? { en: "it is a folder, or something else that is not a file", zh: "它是文件夹或别的东西，不是文件" }
@@ -95,6 +110,5 @@ function missingFileError(file: string, exists: boolean): StormLabError {
           },
           "storm-lab init",
         ),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

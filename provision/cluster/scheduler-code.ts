@@ -1,6 +1,6 @@
 /** Reads the scheduler that cluster.yaml names. Each nimbus gets a copy, wherever it runs. */
 
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
@@ -38,10 +38,26 @@ export async function withScheduler(
   return { ...layout, schedulerCode };
 }
 
-function schedulerCodeError(what: Text, why: Text, step: Text): StormLabError {
-  const hint = suggest(
-    { en: `${step.en}, or go back to Storm's scheduler: {0}`, zh: `${step.zh}，或换回 Storm 的调度器：{0}` },
-    "storm-lab up --scheduler default",
-  );
-  return new StormLabError({ code: "SL-CLUSTER-SCHEDULER", what, why, hint, exitCode: exitCodes.usage });
-}
+const schedulerCodeError = defineError({
+  code: "SL-CLUSTER-SCHEDULER",
+  meaning: {
+    en: "The file that storm.scheduler names cannot be read, or it imports a file beside it.",
+    zh: "storm.scheduler 指定的文件读不到，或它 import 了旁边的文件。",
+  },
+  hint: {
+    en: "Correct the path, and keep the scheduler in one file. `storm-lab up --scheduler default` goes back to Storm's scheduler.",
+    zh: "改正路径，并把调度器写在一个文件里。storm-lab up --scheduler default 可以换回 Storm 的调度器。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (what: Text, why: Text, step: Text) => {
+    const hint = suggest(
+      { en: `${step.en}, or go back to Storm's scheduler: {0}`, zh: `${step.zh}，或换回 Storm 的调度器：{0}` },
+      "storm-lab up --scheduler default",
+    );
+    return {
+      what,
+      why,
+      hint,
+    };
+  },
+});

@@ -1,15 +1,9 @@
 /** Calls `storm-lab node` on a host. */
-import {
-  exitCodes,
-  fromErrorData,
-  readJson,
-  StormLabError,
-  suggest,
-  writeJson,
-} from "../../src/platform/base/index.ts";
+import { fromErrorData, readJson, type StormLabError, suggest, writeJson } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";
+import { hostProgramError } from "./errors.ts";
 import type { NodeLine, NodeRequest, NodeResponses } from "./node-messages.ts";
 
 export interface CallOptions {
@@ -77,8 +71,7 @@ export function buildProgramArgs(host: Pick<Host, "home">): string[] {
 
 function noResponseError(host: Host, code: number | null, stderr: string): StormLabError {
   const output = stderr.trim().split("\n").slice(0, linesShown).join(" · ");
-  return new StormLabError({
-    code: "SL-HOST-PROGRAM",
+  return hostProgramError({
     what: {
       en: `storm-lab on ${host.name} (${host.address}) ended without an answer (code ${code}): ${output || "it printed nothing"}`,
       zh: `${host.name}（${host.address}）上的 storm-lab 没有应答就结束了（退出码 ${code}）：${output || "没有任何输出"}`,
@@ -88,7 +81,6 @@ function noResponseError(host: Host, code: number | null, stderr: string): Storm
       zh: "那里没有这个程序、版本不同，或者它不能在那台机器上运行",
     },
     hint: suggest({ en: "{0}   installs the right version there", zh: "{0}   会在那里安装正确的版本" }, "storm-lab up"),
-    exitCode: exitCodes.preflight,
   });
 }
 

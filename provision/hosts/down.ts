@@ -3,7 +3,7 @@
  * later.
  */
 
-import { exitCodes, isStormLabError, StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
+import { isStormLabError, type StormLabError, suggest, verbatim } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -14,6 +14,7 @@ import type { ApplyDownOptions } from "../site/site.ts";
 import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
 import { callNode, hasProgram } from "./call-node.ts";
 import { findAbandonedParts, openPartHost } from "./cluster-parts.ts";
+import { hostLeftError } from "./errors.ts";
 import { planService } from "./host-service.ts";
 import { deserializeObserved } from "./node-messages.ts";
 
@@ -111,8 +112,7 @@ function partsLeftError({ spec, folder }: ClusterLayout, left: ReadonlyMap<Clust
   const names = [...left.keys()].map(({ name }) => name).join(", ");
   const [problem] = left.values();
   const again = `storm-lab down --cluster ${spec.name}`;
-  return new StormLabError({
-    code: "SL-HOST-LEFT",
+  return hostLeftError({
     what: {
       en: `${names} could not be cleared: the files of ${spec.name} are still there, in ${folder}`,
       zh: `无法清理 ${names}：集群 ${spec.name} 在那里的部分还在 ${folder}`,
@@ -129,6 +129,5 @@ function partsLeftError({ spec, folder }: ClusterLayout, left: ReadonlyMap<Clust
       again,
       `${again} --forget`,
     ),
-    exitCode: exitCodes.partlyDone,
   });
 }

@@ -1,5 +1,5 @@
 /** Reads and writes single files on a host. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { hostFileError, type StormLabError } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import type { Host } from "../site/host.ts";
 import type { NodeFiles } from "../site/site.ts";
@@ -27,11 +27,9 @@ export function createHostFiles(runtime: Runtime, host: Host, tempPath: string):
 }
 
 function readRefusedError(node: string, path: string, reason: string): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-FILE",
+  return hostFileError({
     what: { en: `${path} on ${node} cannot be read`, zh: `无法读取 ${node} 上的 ${path}` },
     why: { en: `the host says: ${reason}`, zh: `主机返回：${reason}` },
     hint: { en: "correct that on the host, and run the command again", zh: "在那台主机上改正后再运行一次" },
-    exitCode: exitCodes.preflight,
   });
 }

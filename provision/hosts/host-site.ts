@@ -1,6 +1,6 @@
 /** The site of a cluster whose nodes have machines of their own. Each host does its part by itself; this machine tells it what. */
 
-import { exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
+import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
@@ -26,6 +26,7 @@ import type {
 import { buildHostEnv, callNode, getProgramPath, hasProgram } from "./call-node.ts";
 import { openPartHost, readFormerSpecs, saveFormerSpecs } from "./cluster-parts.ts";
 import { applyDownOnHosts, planDownOnHosts } from "./down.ts";
+import { hostLeftError } from "./errors.ts";
 import { applyFirewallRules } from "./firewall.ts";
 import { createHostFiles } from "./host-files.ts";
 import { buildShellCommand } from "./shell.ts";
@@ -253,15 +254,13 @@ async function writeRemoteFile(host: Host, path: string, text: string): Promise<
 
 function partlyChangedError(ids: readonly string[], hosts: readonly string[], cause: StormLabError): StormLabError {
   const { what, hint } = cause.messages;
-  return new StormLabError({
-    code: "SL-HOST-LEFT",
+  return hostLeftError({
     what: {
       en: `the command is done for ${ids.join(", ")}, but has failed on ${hosts.join(", ")}`,
       zh: `命令已对 ${ids.join("、")} 生效，但在 ${hosts.join("、")} 上失败了`,
     },
     why: what,
     hint,
-    exitCode: exitCodes.partlyDone,
     cause,
   });
 }

@@ -3,7 +3,7 @@
  * tells it from a later process with the same id. So a signal only ever goes to the process that has written the file.
  */
 
-import { exitCodes, formatKillCommand, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, formatKillCommand, suggest } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
 import { pause, type Runtime, readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 
@@ -26,9 +26,18 @@ export async function writePidFile(runtime: Runtime, path: string): Promise<void
   await replaceFile(runtime.fs, path, Buffer.from(`${pid}\n`));
 }
 
-function daemonRunningError(path: string, pid: number): StormLabError {
-  return new StormLabError({
-    code: "SL-DAEMON-RUNS",
+const daemonRunningError = defineError({
+  code: "SL-DAEMON-RUNS",
+  meaning: {
+    en: "The daemon's pid file names a process that still runs.",
+    zh: "守护进程的 pid 文件里记录的进程还在运行。",
+  },
+  hint: {
+    en: "Let that process run, or end it first. To run two daemons side by side, give each its own pid file.",
+    zh: "不必重复启动；确实要重启，就先结束那个进程。同时运行的守护进程要使用不同的 pid 文件。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (path: string, pid: number) => ({
     what: { en: `${path} names process ${pid}, which still runs`, zh: `${path} 记录的进程 ${pid} 还在运行` },
     why: {
       en: "a daemon can run only once, and needs its own pid file",
@@ -38,9 +47,8 @@ function daemonRunningError(path: string, pid: number): StormLabError {
       { en: "end it with   {0}   or name another --pid-file", zh: "{0}   结束它；或者换一个 --pid-file" },
       formatKillCommand(pid),
     ),
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});
 
 /** Called at an orderly end. Keeps the file when another process has written it. */
 export async function removePidFile(runtime: Runtime, path: string): Promise<void> {

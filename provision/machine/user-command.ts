@@ -5,10 +5,12 @@
  */
 
 import {
+  defineError,
   exitCodes,
   formatBatchFile,
+  pathFileError,
   quoteShellArg,
-  StormLabError,
+  type StormLabError,
   shellKind,
   suggest,
   verbatim,
@@ -170,9 +172,18 @@ async function writeAtomically(fs: FileSystem, file: string, bytes: Uint8Array, 
   }
 }
 
-function takenError(file: string): StormLabError {
-  return new StormLabError({
-    code: "SL-PATH-TAKEN",
+const takenError = defineError({
+  code: "SL-PATH-TAKEN",
+  meaning: {
+    en: "Your ~/.local/bin or ~/bin has a file storm-lab that `storm-lab path add` has not written.",
+    zh: "你的 ~/.local/bin 或 ~/bin 里有一个 storm-lab 文件，它不是 storm-lab path add 写的。",
+  },
+  hint: {
+    en: "Keep that program, or move it away and run `storm-lab path add` again.",
+    zh: "保留那个程序，或者把它移走后再运行 storm-lab path add。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (file: string) => ({
     what: { en: `${file} exists already`, zh: `${file} 已经存在` },
     why: { en: "storm-lab replaces only a file that it has written itself", zh: "storm-lab 只替换它自己写的文件" },
     hint: isBatchFile
@@ -182,13 +193,11 @@ function takenError(file: string): StormLabError {
           `mv ${quoteShellArg(file)} ${quoteShellArg(`${file}.old`)}`,
           "storm-lab path add",
         ),
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});
 
 function noFolderError(folder: string): StormLabError {
-  return new StormLabError({
-    code: "SL-PATH-FILE",
+  return pathFileError({
     what: { en: `${folder} is not on your PATH`, zh: `${folder} 不在你的 PATH 里` },
     why: { en: "storm-lab does not change the settings of Windows", zh: "storm-lab 不修改 Windows 的设置" },
     hint: suggest(
@@ -198,6 +207,5 @@ function noFolderError(folder: string): StormLabError {
       },
       "storm-lab path add",
     ),
-    exitCode: exitCodes.preflight,
   });
 }

@@ -1,6 +1,6 @@
 /** Asks everything that the other engine will ask of a topology, while the old engine still runs it. */
 
-import { exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
+import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import { InvalidTopologyException, isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
 import { checkConf, checkForOwnEngine, StormConf } from "../../src/storm/conf/index.ts";
 import { listJarClasses, requireBytecode } from "../../src/storm/java/index.ts";
@@ -8,6 +8,7 @@ import { validateTopology } from "../../src/storm/nimbus/index.ts";
 import { checkForApacheStorm, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { javaMin, readLocalJavaFacts } from "../../src/tools/index.ts";
 import { createSite, inspectHosts } from "../index.ts";
+import { migrateLacksError } from "./migrate-errors.ts";
 import type { Migration } from "./migration.ts";
 import { type RunningTopology, readBlobContent } from "./running.ts";
 
@@ -44,7 +45,7 @@ export async function findIncompatibility(
       why: error.messages.what,
       hint: { en: "change it, and submit it again", zh: "修改它，再重新提交" },
     };
-    return new StormLabError({ code: "SL-MIGRATE-LACKS", ...messages, exitCode: exitCodes.unsupported });
+    return migrateLacksError({ ...messages });
   }
 }
 

@@ -1,6 +1,6 @@
 /** Finds the processes and the node that a person means. */
 
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { clusterTargetError, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import { toNodeName } from "../cluster/node-part.ts";
@@ -46,5 +46,5 @@ export function requireNode({ nodes, spec }: Pick<ClusterLayout, "nodes" | "spec
 }
 
 export function unknownNameError(what: Text, why: Text, hint: Text): StormLabError {
-  return new StormLabError({ code: "SL-CLUSTER-TARGET", what, why, hint, exitCode: exitCodes.usage });
+  return clusterTargetError({ what, why, hint });
 }

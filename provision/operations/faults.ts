@@ -2,7 +2,7 @@
  * Causes and ends faults in a cluster. Signals kill and stop processes. Network faults between nodes act inside the processes themselves,
  * and firewalls of hosts can also cut programs that do not belong to the cluster.
  */
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import type { NetworkFault } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readNetworkFaults } from "../processes/fault-file.ts";
@@ -42,25 +42,7 @@ export async function addNetworkFault(
 /** Network faults cannot act inside Apache's programs. Only a firewall between hosts can cut them, and nothing can slow them. */
 function requireFaultSupport({ software }: ClusterLayout, { hasFirewalls }: Site, kind: NetworkFault["kind"]): void {
   if (software.length === 0 || (hasFirewalls && kind === "partition")) return;
-  throw new StormLabError({
-    code: "SL-FAULT-APACHE",
-    what: {
-      en: "storm-lab cannot cut or slow the network of Apache's programs here",
-      zh: "在这个集群里，storm-lab 无法切断或延迟 Apache 程序之间的网络",
-    },
-    why: {
-      en: "these faults work inside storm-lab's own daemons. Apache's can only be partitioned, and only on separate hosts",
-      zh: "storm-lab 只能切断或减慢自己守护进程的连接；对其他程序只能用主机之间的防火墙（partition，target: ssh）",
-    },
-    hint: suggest(
-      {
-        en: "{0}   freezes a node: the others get no answer from it, as in a partition",
-        zh: "{0}   冻结一个节点：其他节点得不到它的应答，就像网络被切断",
-      },
-      "storm-lab fault pause node2",
-    ),
-    exitCode: exitCodes.unsupported,
-  });
+  throw faultApacheError();
 }
 
 /** Returns the faults that are over now. Without `id` all of them end. */
@@ -86,3 +68,33 @@ export async function healProcesses(
   const site = createSite(context, layout);
   return [...(await site.signal(paused, "SIGCONT")), ...(await site.start(stopped))];
 }
+
+const faultApacheError = defineError({
+  code: "SL-FAULT-APACHE",
+  meaning: {
+    en: "storm-lab cannot cut or slow the connections between Apache's own programs in this cluster.",
+    zh: "在这个集群里，storm-lab 无法切断或延迟 Apache 程序之间的连接。",
+  },
+  hint: {
+    en: "Freeze the node instead: storm-lab fault pause NODE; between hosts, fault partition works for all programs.",
+    zh: "改为冻结节点：storm-lab fault pause NODE；在多台主机之间，fault partition 对所有程序都有效。",
+  },
+  exitCode: exitCodes.unsupported,
+  describe: () => ({
+    what: {
+      en: "storm-lab cannot cut or slow the network of Apache's programs here",
+      zh: "在这个集群里，storm-lab 无法切断或延迟 Apache 程序之间的网络",
+    },
+    why: {
+      en: "these faults work inside storm-lab's own daemons. Apache's can only be partitioned, and only on separate hosts",
+      zh: "storm-lab 只能切断或减慢自己守护进程的连接；对其他程序只能用主机之间的防火墙（partition，target: ssh）",
+    },
+    hint: suggest(
+      {
+        en: "{0}   freezes a node: the others get no answer from it, as in a partition",
+        zh: "{0}   冻结一个节点：其他节点得不到它的应答，就像网络被切断",
+      },
+      "storm-lab fault pause node2",
+    ),
+  }),
+});

@@ -1,5 +1,5 @@
 /** Explains a disk's error: a cluster's folder cannot be written, read or removed. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { FsError } from "../../src/runtime/index.ts";
 
@@ -49,13 +49,25 @@ export async function withFolderErrors<T>(work: () => Promise<T>): Promise<T> {
       why: { en: `the system reports ${error.code}`, zh: `系统返回 ${error.code}` },
       hint: { en: "check the folder and the disk", zh: "检查这个文件夹和磁盘" },
     };
-    throw new StormLabError({
-      code: "SL-CLUSTER-FOLDER",
-      what: { en: `${error.path} cannot be written (${error.code})`, zh: `${error.path} 无法写入（${error.code}）` },
-      why,
-      hint,
-      exitCode: exitCodes.preflight,
-      cause: error,
-    });
+    throw clusterFolderError(error, why, hint);
   }
 }
+
+const clusterFolderError = defineError({
+  code: "SL-CLUSTER-FOLDER",
+  meaning: {
+    en: "The folder of a cluster cannot be written: permissions, a full disk, or a file in its place.",
+    zh: "集群的文件夹无法写入：没有权限、磁盘已满，或已有同名的文件。",
+  },
+  hint: {
+    en: "Choose another folder with STORM_LAB_HOME, or correct what the error names.",
+    zh: "用 STORM_LAB_HOME 换一个文件夹，或解决错误信息里指出的问题。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (error: FsError, why: Text, hint: Text) => ({
+    what: { en: `${error.path} cannot be written (${error.code})`, zh: `${error.path} 无法写入（${error.code}）` },
+    why,
+    hint,
+    cause: error,
+  }),
+});

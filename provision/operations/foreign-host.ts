@@ -2,7 +2,7 @@
  * Notices a host of another group's cluster in a cluster.yaml. In a class all machines may have one password and all clusters one name, so
  * a mistyped address leads to a login that works. This code is pure.
  */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 
 /** A host of the file that has a node of a cluster with this name. */
@@ -35,17 +35,25 @@ export function refuseForeignHost(
   );
   if (foreign === undefined || answeredCount < 2) return;
   const { host, peers } = foreign;
-  throw new StormLabError({
-    code: "SL-CLUSTER-FOREIGN",
+  throw clusterForeignError(host, spec.name, peers);
+}
+
+const clusterForeignError = defineError({
+  code: "SL-CLUSTER-FOREIGN",
+  meaning: {
+    en: "A host in cluster.yaml belongs to another cluster of the same name. Nothing was changed.",
+    zh: "cluster.yaml 里的一台主机属于另一个同名的集群。没有做任何改动。",
+  },
+  hint: {
+    en: "correct hosts: in cluster.yaml. If both clusters should use that host, give yours another name and other ports",
+    zh: "改正 cluster.yaml 里的 hosts:。如果两个集群确实要共用这台主机，请给你的集群换一个名字和一段端口",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (host: string, name: string, peers: readonly string[]) => ({
     what: {
-      en: `${host} belongs to another cluster named ${spec.name}, with ${peers.join(", ")}. Nothing was changed`,
-      zh: `${host} 属于另一个也叫 ${spec.name} 的集群，它还有 ${peers.join("、")}。没有做任何改动`,
+      en: `${host} belongs to another cluster named ${name}, with ${peers.join(", ")}. Nothing was changed`,
+      zh: `${host} 属于另一个也叫 ${name} 的集群，它还有 ${peers.join("、")}。没有做任何改动`,
     },
     why: { en: "the address in cluster.yaml may be mistyped", zh: "cluster.yaml 里的地址可能写错了" },
-    hint: {
-      en: "correct hosts: in cluster.yaml. If both clusters should use that host, give yours another name and other ports",
-      zh: "改正 cluster.yaml 里的 hosts:。如果两个集群确实要共用这台主机，请给你的集群换一个名字和一段端口",
-    },
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});

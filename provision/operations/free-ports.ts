@@ -1,5 +1,5 @@
 /** Finds a free block of ports, for a cluster that must not disturb others. */
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 import { portsInBlock } from "../cluster/cluster-spec.ts";
 import { probePort } from "../machine/launch-daemon.ts";
@@ -19,23 +19,7 @@ export async function findFreePortBlock(runtime: Runtime): Promise<number> {
     const first = lowest + runtime.random.below(blocks) * portsInBlock;
     if (await tryClaimBlock(runtime, first)) return first;
   }
-  throw new StormLabError({
-    code: "SL-PORTS-TAKEN",
-    what: {
-      en: `no block of ${portsInBlock} free ports was found in ${triesMax} tries`,
-      zh: `试了 ${triesMax} 次，没有找到连续 ${portsInBlock} 个空闲端口`,
-    },
-    why: { en: `most ports from ${lowest} to ${highest} are taken`, zh: `${lowest} 到 ${highest} 的端口大多被占用` },
-    hint: suggest(
-      {
-        en: "remove other clusters ({0}   lists them), or name the first port of a block: {1}",
-        zh: "结束其他集群（{0}），或自己指定一段：{1}",
-      },
-      "storm-lab clusters",
-      "storm-lab up --ports 40000",
-    ),
-    exitCode: exitCodes.preflight,
-  });
+  throw portsTakenError();
 }
 
 async function tryClaimBlock(runtime: Runtime, first: number): Promise<boolean> {
@@ -51,3 +35,24 @@ async function tryClaimBlock(runtime: Runtime, first: number): Promise<boolean> 
   }
   return true;
 }
+
+const portsTakenError = defineError({
+  code: "SL-PORTS-TAKEN",
+  meaning: { en: "No block of free ports was found.", zh: "找不到一整段空闲的端口。" },
+  hint: suggest(
+    {
+      en: "remove other clusters ({0}   lists them), or name the first port of a block: {1}",
+      zh: "结束其他集群（{0}），或自己指定一段：{1}",
+    },
+    "storm-lab clusters",
+    "storm-lab up --ports 40000",
+  ),
+  exitCode: exitCodes.preflight,
+  describe: () => ({
+    what: {
+      en: `no block of ${portsInBlock} free ports was found in ${triesMax} tries`,
+      zh: `试了 ${triesMax} 次，没有找到连续 ${portsInBlock} 个空闲端口`,
+    },
+    why: { en: `most ports from ${lowest} to ${highest} are taken`, zh: `${lowest} 到 ${highest} 的端口大多被占用` },
+  }),
+});

@@ -1,5 +1,6 @@
 /** Finds out from how `logs` has ended on each host whether entries are missing. This code is pure. */
-import { exitCodes, findErrorJson, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { findErrorJson, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { hostProgramError } from "../hosts/errors.ts";
 import type { HostsRunResult } from "../site/site.ts";
 import { noLogError } from "./log-sources.ts";
 
@@ -26,14 +27,12 @@ export function checkHostResults(source: string, { ended, lost }: HostsRunResult
 }
 
 function hostLogsError(host: string, output: string): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-PROGRAM",
+  return hostProgramError({
     what: { en: `the logs of ${host} could not be read: ${output}`, zh: `无法读取 ${host} 的日志：${output}` },
     why: {
       en: "storm-lab is missing on that host, or has failed there",
       zh: "那台主机上没有 storm-lab，或者它运行失败了",
     },
     hint: suggest({ en: "{0}   examines the hosts", zh: "{0}   会检查各台主机" }, "storm-lab doctor"),
-    exitCode: exitCodes.preflight,
   });
 }

@@ -1,6 +1,6 @@
 /** Writes the cluster.yaml of `storm-lab init`, and the folder of the cluster that it describes. */
 
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import { dirname, resolve } from "../../src/platform/base/paths.ts";
 import { FsError } from "../../src/runtime/index.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
@@ -65,33 +65,38 @@ function requireWritable({ runtime }: ProvisionContext, path: string): Promise<v
   });
 }
 
-function notWritableError(path: string, error: FsError): StormLabError {
-  return new StormLabError({
-    code: "SL-INIT-FOLDER",
+const notWritableError = defineError({
+  code: "SL-INIT-FOLDER",
+  meaning: {
+    en: "init cannot write its file: the folder is not there, or may not be written to.",
+    zh: "init 无法写出文件：文件夹不存在，或没有写权限。",
+  },
+  hint: {
+    en: "name another file with --file, or use --print and save the text yourself",
+    zh: "用 --file 换一个文件，或用 --print 打印出来，再放到想放的地方",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (path: string, error: FsError) => ({
     what: { en: `nothing can be written to ${path} (${error.code})`, zh: `${path} 无法写入（${error.code}）` },
     why: { en: "it is not there, or belongs to somebody else", zh: "它不存在，或属于别人" },
-    hint: {
-      en: "name another file with --file, or use --print and save the text yourself",
-      zh: "用 --file 换一个文件，或用 --print 打印出来，再放到想放的地方",
-    },
-    exitCode: exitCodes.preflight,
     cause: error,
-  });
-}
+  }),
+});
 
-function fileExistsError(file: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CLUSTER-FILE-EXISTS",
+const fileExistsError = defineError({
+  code: "SL-CLUSTER-FILE-EXISTS",
+  meaning: { en: "The file that init should write exists already.", zh: "init 要写的文件已经存在。" },
+  hint: suggest(
+    {
+      en: "{0}   uses it, {1}   changes it; or name another file with --file",
+      zh: "{0}   使用它，{1}   修改它；或用 --file 换一个文件",
+    },
+    "storm-lab up",
+    "storm-lab init --edit",
+  ),
+  exitCode: exitCodes.conflict,
+  describe: (file: string) => ({
     what: { en: `${file} is there already`, zh: `${file} 已经存在` },
     why: { en: "init overwrites nothing", zh: "init 不会覆盖任何文件" },
-    hint: suggest(
-      {
-        en: "{0}   uses it, {1}   changes it; or name another file with --file",
-        zh: "{0}   使用它，{1}   修改它；或用 --file 换一个文件",
-      },
-      "storm-lab up",
-      "storm-lab init --edit",
-    ),
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});

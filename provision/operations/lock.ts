@@ -1,5 +1,5 @@
 /** Lets only one command at a time change a cluster. */
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes } from "../../src/platform/base/index.ts";
 import { FsError, readTextIfExists } from "../../src/runtime/index.ts";
 import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import { withFolderErrors } from "./folder-errors.ts";
@@ -43,16 +43,21 @@ async function take(context: ProvisionContext, name: string, path: string): Prom
 /** Each further try means that a lock's owner has died between the look and the try. */
 const attemptsMax = 5;
 
-function clusterBusyError(name: string, pid: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CLUSTER-BUSY",
+const clusterBusyError = defineError({
+  code: "SL-CLUSTER-BUSY",
+  meaning: { en: "Another command is changing the cluster.", zh: "另一个命令正在修改这个集群。" },
+  hint: {
+    en: "Wait until it has ended. A command that was killed leaves no lock behind: the next one takes it over.",
+    zh: "等它结束。被杀掉的命令不会留下锁：下一个命令会接管。",
+  },
+  exitCode: exitCodes.conflict,
+  retriable: true,
+  describe: (name: string, pid: string) => ({
     what: { en: `process ${pid} is changing the cluster ${name}`, zh: `进程 ${pid} 正在修改集群 ${name}` },
     why: {
       en: "another up, down, start, stop or scale is running for it",
       zh: "另一个 up、down、start、stop 或 scale 正在处理它",
     },
     hint: { en: "wait until it has ended, then run the command again", zh: "等它结束，再运行这个命令" },
-    exitCode: exitCodes.conflict,
-    retriable: true,
-  });
-}
+  }),
+});

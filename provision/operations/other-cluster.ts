@@ -1,7 +1,7 @@
 /** Notices that another cluster answers at a cluster's address. */
 
 import { clusterIdKey, fetchClusterId } from "../../src/network/rpc/index.ts";
-import { exitCodes, type Hint, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, type Hint, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { Runtime } from "../../src/runtime/index.ts";
 
@@ -33,10 +33,22 @@ export function suggestFreePorts(cluster: string): Hint {
   );
 }
 
+const clusterOtherError = defineError({
+  code: "SL-CLUSTER-OTHER",
+  meaning: {
+    en: "The nimbus at this address belongs to another cluster. The command has changed nothing there.",
+    zh: "这个地址上的 nimbus 属于另一个集群。命令没有改动那里的任何东西。",
+  },
+  hint: {
+    en: "Start your own cluster on other ports: `storm-lab up --ports free`.",
+    zh: "在别的端口上启动你自己的集群：storm-lab up --ports free。",
+  },
+  exitCode: exitCodes.noCluster,
+});
+
 /** `cluster`: the one that the command means. Null: only a storm.yaml names it. */
 export function otherClusterError(address: string, cluster: string | null): StormLabError {
-  return new StormLabError({
-    code: "SL-CLUSTER-OTHER",
+  return clusterOtherError({
     what: describeOtherCluster(address),
     why: {
       en: "your cluster does not run there, and the other one has taken its address",
@@ -46,14 +58,12 @@ export function otherClusterError(address: string, cluster: string | null): Stor
       cluster === null
         ? { en: "get the cluster's present storm.yaml from its owner", zh: "请向集群的所有者要它现在的 storm.yaml" }
         : suggestFreePorts(cluster),
-    exitCode: exitCodes.noCluster,
   });
 }
 
 /** The user has no cluster, and somebody's is at Storm's default address. */
 export function unnamedClusterError(address: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CLUSTER-OTHER",
+  return clusterOtherError({
     what: {
       en: `you have no cluster, and ${describeOtherCluster(address).en}`,
       zh: `你没有集群，而 ${describeOtherCluster(address).zh}`,
@@ -69,6 +79,5 @@ export function unnamedClusterError(address: string): StormLabError {
       },
       "storm-lab up --ports free",
     ),
-    exitCode: exitCodes.noCluster,
   });
 }

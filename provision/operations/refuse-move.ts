@@ -3,7 +3,7 @@
  * it would be empty.
  */
 
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import {
   getSoftwareKind,
@@ -62,9 +62,23 @@ async function refuseOlderStorm(
   );
 }
 
-function moveRefusedError(what: Text, why: Text, hint: Text): StormLabError {
-  return new StormLabError({ code: "SL-CLUSTER-MOVED", what, why, hint, exitCode: exitCodes.conflict });
-}
+const moveRefusedError = defineError({
+  code: "SL-CLUSTER-MOVED",
+  meaning: {
+    en: "The cluster file changes the cluster's target, home or engine, or the order of its hosts. The data would not move along.",
+    zh: "集群文件里的 target、home、engine 或主机顺序与现有集群不同，而数据不会随之迁移。",
+  },
+  hint: {
+    en: "Change the file back, or give the new cluster another name.",
+    zh: "改回原来的写法，或给新集群换一个名字。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (what: Text, why: Text, hint: Text) => ({
+    what,
+    why,
+    hint,
+  }),
+});
 
 /** Throws for a host that would become another node. */
 function refuseOrder(last: ClusterSpec, spec: ClusterSpec): void {

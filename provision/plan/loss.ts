@@ -1,5 +1,10 @@
 /** Defines what a plan may lose, describes it, and decides which loss needs the user's consent. This code is pure. */
-import { escapeControls, exitCodes, quoteTypedArg, StormLabError } from "../../src/platform/base/index.ts";
+import {
+  escapeControls,
+  quoteTypedArg,
+  type StormLabError,
+  wouldLoseStateError,
+} from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 
 export type Loss =
@@ -114,8 +119,7 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
     isAccepted === undefined
       ? { en: `then: ${up}`, zh: `然后运行：${up}` }
       : { en: "then add --accept-state-loss to the same command", zh: "然后在原来的命令后加上 --accept-state-loss" };
-  throw new StormLabError({
-    code: "SL-STATE-LOSS",
+  throw wouldLoseStateError({
     what: {
       en: `nothing was changed, because a state would be lost: ${texts.map(({ en }) => en).join("; ")}`,
       zh: `没有做任何改动，因为会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
@@ -129,7 +133,6 @@ export function requireConsent(cluster: string, losses: readonly Loss[], isAccep
       zh: `${savepoints.join("   ")}   把状态保存到文件里；${accept.zh}`,
       commands: isAccepted === undefined ? [...savepoints, up] : savepoints,
     },
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -138,8 +141,7 @@ function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: b
   const start = `storm-lab start --cluster ${cluster}`;
   const up = `storm-lab up --cluster ${cluster}`;
   const accept = hasOption ? "--accept-state-loss" : `${up} --accept-state-loss`;
-  return new StormLabError({
-    code: "SL-STATE-LOSS",
+  return wouldLoseStateError({
     what: {
       en: `nothing was changed, because a state may be lost: ${texts.map(({ en }) => en).join("; ")}`,
       zh: `没有做任何改动，因为可能会丢失状态：${texts.map(({ zh }) => zh).join("；")}`,
@@ -153,6 +155,5 @@ function unknownLossError(cluster: string, losses: readonly Loss[], hasOption: b
       zh: `${start}   启动它的守护进程；${up}   还会创建缺少的容器；如果不需要任何状态，请使用 ${accept}`,
       commands: hasOption ? [start, up] : [start, up, accept],
     },
-    exitCode: exitCodes.usage,
   });
 }

@@ -1,6 +1,6 @@
 /** The site of a cluster whose nodes are folders and processes of this machine. */
 
-import { buildShellArgv, exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
+import { buildShellArgv, defineError, exitCodes, isStormLabError } from "../../src/platform/base/index.ts";
 import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ProbeRequest, ProbeResponse } from "../../src/storm/topology/index.ts";
 import type { ApacheSoftware } from "../../src/tools/index.ts";
@@ -285,12 +285,13 @@ function createCheckpoint(interrupted: AbortSignal): () => void {
   };
 }
 
-function upInterruptedError(): StormLabError {
-  return new StormLabError({
-    code: "SL-UP-INTERRUPTED",
+const upInterruptedError = defineError({
+  code: "SL-UP-INTERRUPTED",
+  meaning: { en: "storm-lab up was interrupted, and has undone its changes.", zh: "up 被中断；已经做的都撤销了。" },
+  hint: { en: "run the command again", zh: "再运行一次" },
+  exitCode: exitCodes.interrupted,
+  describe: () => ({
     what: { en: "the command was interrupted, and its changes were undone", zh: "命令被中断；已经做的都撤销了" },
     why: { en: "somebody pressed Ctrl-C, or sent SIGTERM", zh: "有人按了 Ctrl-C，或发送了 SIGTERM" },
-    hint: { en: "run the command again", zh: "再运行一次" },
-    exitCode: exitCodes.interrupted,
-  });
-}
+  }),
+});

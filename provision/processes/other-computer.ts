@@ -2,7 +2,7 @@
  * Notices that a cluster of processes runs on another computer. In a classroom, all computers may share one home folder, and a pid file
  * means nothing on another computer.
  */
-import { exitCodes, formatRemoveCommand, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, formatRemoveCommand, suggest } from "../../src/platform/base/index.ts";
 import { readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
@@ -40,15 +40,44 @@ export async function refuseOtherComputer(context: ProvisionContext, layout: Clu
   const computer = await findOtherComputer(context, layout);
   if (computer === null) return;
   const { name } = layout.spec;
-  throw new StormLabError({
-    code: "SL-CLUSTER-ELSEWHERE",
+  throw clusterElsewhereError({ name, computer, hostName: context.hostName, home: context.home, layout });
+}
+
+function getComputerFilePath({ folder }: ClusterLayout): string {
+  return `${folder}/run/computer`;
+}
+
+const clusterElsewhereError = defineError({
+  code: "SL-CLUSTER-ELSEWHERE",
+  meaning: {
+    en: "Two computers share the cluster's folder, and the cluster runs on the other one.",
+    zh: "两台电脑共用这个集群的文件夹，而集群运行在另一台上。",
+  },
+  hint: {
+    en: "Use the cluster on that computer. For a cluster on this one, set STORM_LAB_HOME to a folder of its own.",
+    zh: "请在那台电脑上使用这个集群。要在本机创建集群，请把 STORM_LAB_HOME 设为单独的文件夹。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: ({
+    name,
+    computer,
+    hostName,
+    home,
+    layout,
+  }: {
+    name: string;
+    computer: string;
+    hostName: string;
+    home: string;
+    layout: ClusterLayout;
+  }) => ({
     what: {
-      en: `the cluster ${name} was started on the computer ${computer}, and this is ${context.hostName}`,
-      zh: `集群 ${name} 是在电脑 ${computer} 上启动的，而本机是 ${context.hostName}`,
+      en: `the cluster ${name} was started on the computer ${computer}, and this is ${hostName}`,
+      zh: `集群 ${name} 是在电脑 ${computer} 上启动的，而本机是 ${hostName}`,
     },
     why: {
-      en: `both computers use the folder ${context.home}, and the cluster was not stopped there`,
-      zh: `两台电脑都使用文件夹 ${context.home}，而那里的集群没有停止`,
+      en: `both computers use the folder ${home}, and the cluster was not stopped there`,
+      zh: `两台电脑都使用文件夹 ${home}，而那里的集群没有停止`,
     },
     hint: suggest(
       {
@@ -58,10 +87,5 @@ export async function refuseOtherComputer(context: ProvisionContext, layout: Clu
       `storm-lab stop --cluster ${name}`,
       formatRemoveCommand(getComputerFilePath(layout)),
     ),
-    exitCode: exitCodes.conflict,
-  });
-}
-
-function getComputerFilePath({ folder }: ClusterLayout): string {
-  return `${folder}/run/computer`;
-}
+  }),
+});

@@ -1,6 +1,7 @@
 /** Says why a daemon cannot start: a port is taken, or the daemon has ended. */
 
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type NetError, type Runtime, withTimeout } from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { readExitReason } from "../machine/exit-reason.ts";
@@ -48,8 +49,85 @@ export async function daemonExitedError(
 ): Promise<StormLabError> {
   const { code, signal } = await child.exited;
   const { what, why, hint } = await readExitReason(runtime, outputFile);
-  return new StormLabError({
-    code: "SL-DAEMON-ENDED",
+  return daemonEndedError({ id, signal, code, what, why, isUndone, hint });
+}
+
+const portBusyError = defineError({
+  code: "SL-PORT-BUSY",
+  meaning: {
+    en: "A port that a daemon needs is taken by another program.",
+    zh: "守护进程需要的端口被别的程序占用了。",
+  },
+  hint: suggest(
+    { en: "{0}   chooses other ports; or end that program", zh: "{0}   改用别的端口；或结束那个程序" },
+    "storm-lab up --ports free",
+  ),
+  exitCode: exitCodes.conflict,
+  describe: (
+    { host, port, use, daemon }: PlannedPort & { readonly daemon: string },
+    holder: PortHolder | null,
+    cause: NetError,
+  ) => {
+    const by = holder === null ? null : `${holder.pid} (${holder.command.slice(0, commandMax)})`;
+    return {
+      what:
+        by === null
+          ? {
+              en: `port ${port} on ${host} for ${use.en} cannot be used (${cause.code})`,
+              zh: `${daemon} 的端口 ${port}（${host}）无法监听（${cause.code}）`,
+            }
+          : {
+              en: `port ${port} on ${host} for ${use.en} is taken by process ${by}`,
+              zh: `${daemon} 的端口 ${port}（${host}）已被进程 ${by} 占用`,
+            },
+      why: {
+        en: "another cluster, Apache Storm, ZooKeeper or another program listens there",
+        zh: "那里有另一个集群、Apache Storm、ZooKeeper 或别的程序在监听",
+      },
+      cause,
+    };
+  },
+});
+
+/** This much of a command line is shown. */
+const commandMax = 60;
+
+/** A daemon with a full disk or a wrong configuration ends about this soon after it has written its pid file. */
+const survivalMs = 300;
+
+/** Throws SL-DAEMON-ENDED for a daemon that ends at once. It does not wait until they serve, which may need other daemons. */
+export async function requireSurvival(runtime: Runtime, launched: readonly LaunchedDaemon[]): Promise<void> {
+  if (launched.length === 0) return;
+  const firstEnded = Promise.race(launched.map((daemon) => daemon.child.exited.then(() => daemon)));
+  const ended = await withTimeout<LaunchedDaemon | null>(runtime.timers, survivalMs, firstEnded, () => null);
+  if (ended !== null) throw await daemonExitedError(runtime, ended, false);
+}
+
+const daemonEndedError = defineError({
+  code: "SL-DAEMON-ENDED",
+  meaning: {
+    en: "A daemon ended while the cluster was coming up: its configuration, its ports or its data do not allow it to run.",
+    zh: "集群启动时有守护进程退出了：它的配置、端口或数据有问题。",
+  },
+  hint: { en: "Read the end of the log that is named.", zh: "查看错误信息里那份日志的末尾。" },
+  exitCode: exitCodes.preflight,
+  describe: ({
+    id,
+    signal,
+    code,
+    what,
+    why,
+    isUndone,
+    hint,
+  }: {
+    id: string;
+    signal: string | null;
+    code: number | null;
+    what: string;
+    why: Text;
+    isUndone: boolean;
+    hint: string | null;
+  }) => ({
     what: {
       en: `${id} ended while it started (${signal ?? `code ${code}`}): ${what || "it printed nothing"}`,
       zh: `${id} 启动时退出了（${signal ?? `退出码 ${code}`}）：${what || "它什么都没有打印"}`,
@@ -67,51 +145,5 @@ export async function daemonExitedError(
           { en: `${hint ?? "correct what it names"}; then: {0}`, zh: `${hint ?? "解决它指出的问题"}；然后运行：{0}` },
           `storm-lab start ${id}`,
         ),
-    exitCode: exitCodes.preflight,
-  });
-}
-
-function portBusyError(
-  { host, port, use, daemon }: PlannedPort & { readonly daemon: string },
-  holder: PortHolder | null,
-  cause: NetError,
-): StormLabError {
-  const by = holder === null ? null : `${holder.pid} (${holder.command.slice(0, commandMax)})`;
-  return new StormLabError({
-    code: "SL-PORT-BUSY",
-    what:
-      by === null
-        ? {
-            en: `port ${port} on ${host} for ${use.en} cannot be used (${cause.code})`,
-            zh: `${daemon} 的端口 ${port}（${host}）无法监听（${cause.code}）`,
-          }
-        : {
-            en: `port ${port} on ${host} for ${use.en} is taken by process ${by}`,
-            zh: `${daemon} 的端口 ${port}（${host}）已被进程 ${by} 占用`,
-          },
-    why: {
-      en: "another cluster, Apache Storm, ZooKeeper or another program listens there",
-      zh: "那里有另一个集群、Apache Storm、ZooKeeper 或别的程序在监听",
-    },
-    hint: suggest(
-      { en: "{0}   chooses other ports; or end that program", zh: "{0}   改用别的端口；或结束那个程序" },
-      "storm-lab up --ports free",
-    ),
-    exitCode: exitCodes.conflict,
-    cause,
-  });
-}
-
-/** This much of a command line is shown. */
-const commandMax = 60;
-
-/** A daemon with a full disk or a wrong configuration ends about this soon after it has written its pid file. */
-const survivalMs = 300;
-
-/** Throws SL-DAEMON-ENDED for a daemon that ends at once. It does not wait until they serve, which may need other daemons. */
-export async function requireSurvival(runtime: Runtime, launched: readonly LaunchedDaemon[]): Promise<void> {
-  if (launched.length === 0) return;
-  const firstEnded = Promise.race(launched.map((daemon) => daemon.child.exited.then(() => daemon)));
-  const ended = await withTimeout<LaunchedDaemon | null>(runtime.timers, survivalMs, firstEnded, () => null);
-  if (ended !== null) throw await daemonExitedError(runtime, ended, false);
-}
+  }),
+});

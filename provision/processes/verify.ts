@@ -1,6 +1,6 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
 
-import { exitCodes, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { pause, type Runtime } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
@@ -121,28 +121,38 @@ function isServing(roles: readonly ServerRole[]): boolean {
   return serving.length > roles.length / 2 && serving.some((role) => role === "leader" || role === "standalone");
 }
 
-function startTimeoutError(missing: Text, layout: ClusterLayout, waitMs: number, isUnchanged: boolean): StormLabError {
-  const doctor = `storm-lab doctor --cluster ${layout.spec.name}`;
-  return new StormLabError({
-    code: "SL-UP-DEADLINE",
-    what: {
-      en: `after ${waitMs / 1000} s the cluster ${layout.spec.name} still waits for ${missing.en}`,
-      zh: `${waitMs / 1000} 秒后集群 ${layout.spec.name} 还在等：${missing.zh}`,
-    },
-    why: {
-      en: "its processes run, but cannot find each other, or refuse each other",
-      zh: "进程都在运行，但互相找不到或不接受对方",
-    },
-    hint: isUnchanged
-      ? suggest({ en: "{0}   finds the cause", zh: "{0}   查找原因" }, doctor)
-      : suggest(
-          {
-            en: "{0}   keeps everything after a failure; then {1}   finds the cause",
-            zh: "{0}   失败后保留现场；再用 {1}   查找原因",
-          },
-          "storm-lab up --retain",
-          "storm-lab doctor",
-        ),
-    exitCode: exitCodes.deadline,
-  });
-}
+const startTimeoutError = defineError({
+  code: "SL-UP-DEADLINE",
+  meaning: {
+    en: "The processes of a cluster run, but the cluster was not ready within half a minute.",
+    zh: "集群的进程都在运行，但过了半分钟集群仍未就绪。",
+  },
+  hint: {
+    en: "Read the logs of its nodes; they say what each daemon waits for.",
+    zh: "看各节点的日志，里面写着每个守护进程在等什么。",
+  },
+  exitCode: exitCodes.deadline,
+  describe: (missing: Text, layout: ClusterLayout, waitMs: number, isUnchanged: boolean) => {
+    const doctor = `storm-lab doctor --cluster ${layout.spec.name}`;
+    return {
+      what: {
+        en: `after ${waitMs / 1000} s the cluster ${layout.spec.name} still waits for ${missing.en}`,
+        zh: `${waitMs / 1000} 秒后集群 ${layout.spec.name} 还在等：${missing.zh}`,
+      },
+      why: {
+        en: "its processes run, but cannot find each other, or refuse each other",
+        zh: "进程都在运行，但互相找不到或不接受对方",
+      },
+      hint: isUnchanged
+        ? suggest({ en: "{0}   finds the cause", zh: "{0}   查找原因" }, doctor)
+        : suggest(
+            {
+              en: "{0}   keeps everything after a failure; then {1}   finds the cause",
+              zh: "{0}   失败后保留现场；再用 {1}   查找原因",
+            },
+            "storm-lab up --retain",
+            "storm-lab doctor",
+          ),
+    };
+  },
+});

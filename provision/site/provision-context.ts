@@ -1,6 +1,6 @@
 /** All clusters of this machine are in one folder. Each has a folder in it, and stores nothing outside. */
 
-import { exitCodes, readJson, StormLabError, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, readJson, type StormLabError, suggest } from "../../src/platform/base/index.ts";
 import { platform, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
@@ -102,34 +102,55 @@ export async function requireOnlyCluster(context: ProvisionContext): Promise<str
   const [first] = names;
   if (first === undefined) throw await noClusterError(context, null);
   if (names.length === 1) return first;
-  throw new StormLabError({
-    code: "SL-CLUSTER-WHICH",
+  throw clusterWhichError(names, first);
+}
+
+async function noClusterError(context: ProvisionContext, name: string | null): Promise<StormLabError> {
+  const names = await listClusterNames(context);
+  return clusterNoneError(name, names, context.home);
+}
+
+const clusterNoneError = defineError({
+  code: "SL-CLUSTER-NONE",
+  meaning: { en: "This machine does not have the cluster that you named.", zh: "本机没有指定的集群。" },
+  hint: {
+    en: "`storm-lab clusters` lists the clusters. `storm-lab up` makes one.",
+    zh: "storm-lab clusters 列出已有的集群；storm-lab up 创建一个。",
+  },
+  exitCode: exitCodes.noCluster,
+  describe: (name: string | null, names: readonly string[], home: string) => ({
+    what: {
+      en: name === null ? "this machine has no cluster" : `this machine has no cluster ${name}`,
+      zh: name === null ? "本机没有集群" : `本机没有集群 ${name}`,
+    },
+    why: {
+      en: names.length === 0 ? `${home}/clusters is empty` : `its clusters are: ${names.join(", ")}`,
+      zh: names.length === 0 ? `${home}/clusters 是空的` : `现有的集群：${names.join(", ")}`,
+    },
+    hint:
+      names.length === 0
+        ? suggest({ en: "{0}   makes one", zh: "{0}   会创建一个" }, "storm-lab up")
+        : { en: `name one of these, such as --cluster ${names[0]}`, zh: `指定其中一个，例如 --cluster ${names[0]}` },
+  }),
+});
+
+const clusterWhichError = defineError({
+  code: "SL-CLUSTER-WHICH",
+  meaning: {
+    en: "There are several clusters on this machine, and the command does not say which one is meant.",
+    zh: "本机有多个集群，命令没有说明是哪一个。",
+  },
+  hint: {
+    en: "Name it with --cluster, or set STORM_LAB_CLUSTER.",
+    zh: "用 --cluster 指定名字，或设置 STORM_LAB_CLUSTER。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (names: readonly string[], first: string) => ({
     what: {
       en: `there are ${names.length} clusters here: ${names.join(", ")}`,
       zh: `这里有 ${names.length} 个集群：${names.join(", ")}`,
     },
     why: { en: "the command does not say which one you mean", zh: "命令没有说明是哪一个" },
     hint: { en: `add --cluster ${first}`, zh: `加上 --cluster ${first}` },
-    exitCode: exitCodes.usage,
-  });
-}
-
-async function noClusterError(context: ProvisionContext, name: string | null): Promise<StormLabError> {
-  const names = await listClusterNames(context);
-  return new StormLabError({
-    code: "SL-CLUSTER-NONE",
-    what: {
-      en: name === null ? "this machine has no cluster" : `this machine has no cluster ${name}`,
-      zh: name === null ? "本机没有集群" : `本机没有集群 ${name}`,
-    },
-    why: {
-      en: names.length === 0 ? `${context.home}/clusters is empty` : `its clusters are: ${names.join(", ")}`,
-      zh: names.length === 0 ? `${context.home}/clusters 是空的` : `现有的集群：${names.join(", ")}`,
-    },
-    hint:
-      names.length === 0
-        ? suggest({ en: "{0}   makes one", zh: "{0}   会创建一个" }, "storm-lab up")
-        : { en: `name one of these, such as --cluster ${names[0]}`, zh: `指定其中一个，例如 --cluster ${names[0]}` },
-    exitCode: exitCodes.noCluster,
-  });
-}
+  }),
+});

@@ -1,9 +1,9 @@
 /** Starts, stops and observes the servers of an ensemble on this machine. */
 
-import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { exitCodes, type StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import type { NetError, Runtime } from "../../src/runtime/index.ts";
-import { loadZooKeeperServer, sendFourLetterWord } from "../../src/zookeeper/index.ts";
+import { loadZooKeeperServer, sendFourLetterWord, zkPortBusyError } from "../../src/zookeeper/index.ts";
 import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import { clusterFolder, type EnsembleLayout, type EnsembleServer, getServerPaths, parseServerId } from "./layout.ts";
@@ -119,8 +119,7 @@ export async function askServerRole(
 }
 
 function portBusyError(port: number, use: Text, cause: NetError): StormLabError {
-  return new StormLabError({
-    code: "SL-ZK-PORT-BUSY",
+  return zkPortBusyError({
     what: {
       en: `port ${port} for ${use.en} cannot be used (${cause.code})`,
       zh: `端口 ${port}（${use.zh}）无法监听（${cause.code}）`,

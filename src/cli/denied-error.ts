@@ -1,5 +1,5 @@
 /** Explains that the system has denied a file, wherever a command has met that. It is no mistake of storm-lab's. */
-import { exitCodes, StormLabError } from "../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError } from "../platform/base/index.ts";
 import type { Text } from "../platform/i18n/index.ts";
 
 const forbidden: Text = {
@@ -18,15 +18,23 @@ export function toDeniedError(error: unknown): StormLabError | null {
   const { code, path } = error as Error & { readonly code?: unknown; readonly path?: unknown };
   const why = reasons[String(code)];
   if (why === undefined || typeof path !== "string") return null;
-  return new StormLabError({
-    code: "SL-FILE-DENIED",
+  return fileDeniedError({ path, code, why, error });
+}
+
+const fileDeniedError = defineError({
+  code: "SL-FILE-DENIED",
+  meaning: {
+    en: "The system does not let the command read or write a file. Often the current folder is read-only.",
+    zh: "系统不允许命令读写某个文件。通常是因为当前文件夹是只读的。",
+  },
+  hint: {
+    en: "run the command in a folder of your own, or name a file there; or correct the permissions",
+    zh: "请在你自己的文件夹里运行这个命令，或指定那里的文件；或者改正权限",
+  },
+  exitCode: exitCodes.access,
+  describe: ({ path, code, why, error }: { path: string; code: unknown; why: Text; error: Error }) => ({
     what: { en: `the system denies access to ${path} (${code})`, zh: `系统拒绝访问 ${path}（${code}）` },
     why,
-    hint: {
-      en: "run the command in a folder of your own, or name a file there; or correct the permissions",
-      zh: "请在你自己的文件夹里运行这个命令，或指定那里的文件；或者改正权限",
-    },
-    exitCode: exitCodes.access,
     cause: error,
-  });
-}
+  }),
+});

@@ -1,6 +1,5 @@
 /** The entry for scripts and tests. No other module imports this one. */
 export type { CommandSpec, OptionSpec, Terminal } from "./command.ts";
 export { commandTable } from "./command-table.ts";
-export { allErrorCodes, getErrorExplanations } from "./error-registry.ts";
 export { globalOptionSpecs } from "./global-options.ts";
 export { parseCommandLine } from "./program.ts";

@@ -1,13 +1,13 @@
 /** Prints an error for people in three lines (what, why, what to try), and for programs as JSON. A stack comes only if it was asked for. */
 
 import {
+  bugError,
   type ErrorJson,
-  type ErrorParts,
   escapeControls,
   getErrorMessage,
   isStormLabError,
   rewriteCommands,
-  StormLabError,
+  type StormLabError,
   toHint,
 } from "../platform/base/index.ts";
 import { type Catalogue, createTranslator, type Language, localize } from "../platform/i18n/index.ts";
@@ -78,21 +78,15 @@ function localizeError(error: unknown, language: Language, formatCommand: Format
 
 function toKnownError(error: unknown): StormLabError {
   if (isStormLabError(error)) return error;
-  return toShortageError(error) ?? toDeniedError(error) ?? new StormLabError(describeBug(error));
+  return toShortageError(error) ?? toDeniedError(error) ?? toBugError(error);
 }
 
-/** An unexpected error. */
-function describeBug(error: unknown): ErrorParts {
+function toBugError(error: unknown): StormLabError {
   const message = getErrorMessage(error);
-  return {
-    code: "SL-BUG",
+  return bugError({
     what: { en: message, zh: message },
     why: { en: "this is a mistake in storm-lab, not in what you did", zh: "这是 storm-lab 的 bug，不是你的操作有误" },
-    hint: {
-      en: "run it again with --verbose and report what it prints",
-      zh: "加上 --verbose 再运行一次，把输出报告给我们",
-    },
-  };
+  });
 }
 
 function collectStacks(error: unknown): string[] {

@@ -1,5 +1,13 @@
 /** Turns commander's messages about a wrong command line into errors in both languages, with a hint. */
-import { exitCodes, type Hint, StormLabError, suggest, suggestCommand } from "../platform/base/index.ts";
+import {
+  commandValueError,
+  exitCodes,
+  type Hint,
+  type StormLabError,
+  suggest,
+  suggestCommand,
+  wrongUsageError,
+} from "../platform/base/index.ts";
 
 /** Commander's sentences, and the same in Chinese. */
 const commanderMessages: readonly (readonly [RegExp, string])[] = [
@@ -40,8 +48,8 @@ export function usageError(message: string, commanderCode: string, names: readon
     : /Did you mean (?:one of )?(.*?)[,?]/.exec(guess)?.[1];
   const program = ["storm-lab", ...names].join(" ");
   const help = names.length === 0 ? "storm-lab help" : `${program} --help`;
-  return new StormLabError({
-    code: commanderCode === "commander.invalidArgument" ? "SL-COMMAND-VALUE" : "SL-USAGE",
+  const create = commanderCode === "commander.invalidArgument" ? commandValueError : wrongUsageError;
+  return create({
     what: isHelp
       ? { en: `${program} needs a subcommand`, zh: `缺少 ${program} 的子命令` }
       : { en: sentence, zh: translateToChinese(sentence) },

@@ -1,5 +1,5 @@
 /** A machine or a process can run out of disk or of open files. The code that meets the shortage is not at fault. */
-import { exitCodes, isWindows, StormLabError } from "../platform/base/index.ts";
+import { defineError, exitCodes, isWindows, type StormLabError } from "../platform/base/index.ts";
 
 /** A path follows these words. Supervisors report the English ones to nimbus, and `status` recognizes them. */
 export const diskFullPrefix = { en: "the disk is full: ", zh: "磁盘已满：" } as const;
@@ -19,9 +19,18 @@ export function toShortageError(error: unknown): StormLabError | null {
   return null;
 }
 
-function diskFullError(path: string, cause: Error): StormLabError {
-  return new StormLabError({
-    code: "SL-DISK-FULL",
+const diskFullError = defineError({
+  code: "SL-DISK-FULL",
+  meaning: {
+    en: "A disk has no space left, or your quota on it is used up.",
+    zh: "磁盘没有空间了，或你的配额已用完。",
+  },
+  hint: {
+    en: "Delete what you do not need. On Linux and macOS, df -h shows the disks, and du -sh ~/.storm-lab shows storm-lab's share.",
+    zh: "删除不需要的文件。在 Linux 和 macOS 上，df -h 会列出各个磁盘，du -sh ~/.storm-lab 会显示 storm-lab 占用的空间。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (path: string, cause: Error) => ({
     what: { en: `${diskFullPrefix.en}${path}`, zh: `${diskFullPrefix.zh}${path}` },
     why: { en: "there is no space left, or your quota is used up", zh: "没有剩余空间，或你的配额已用完" },
     hint: isWindows
@@ -30,14 +39,22 @@ function diskFullError(path: string, cause: Error): StormLabError {
           zh: "删除不需要的文件；资源管理器的“此电脑”里会列出各个磁盘",
         }
       : { en: "delete what you do not need; df -h shows the disks", zh: "删除不需要的文件；df -h 会列出各个磁盘" },
-    exitCode: exitCodes.preflight,
     cause,
-  });
-}
+  }),
+});
 
-function tooManyFilesError(isMachine: boolean, cause: Error): StormLabError {
-  return new StormLabError({
-    code: "SL-OPEN-FILES",
+const tooManyFilesError = defineError({
+  code: "SL-OPEN-FILES",
+  meaning: {
+    en: "A process, or the whole machine, has reached its limit of open files and connections.",
+    zh: "一个进程或整台机器打开的文件和连接数已达上限。",
+  },
+  hint: {
+    en: "raise the limit (LimitNOFILE= of a systemd unit, nofile in /etc/security/limits.conf), then start it again",
+    zh: "提高上限（systemd 单元的 LimitNOFILE=，或 /etc/security/limits.conf 的 nofile），然后重新启动",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (isMachine: boolean, cause: Error) => ({
     what: isMachine
       ? { en: "this machine has reached its limit of open files", zh: "这台机器打开的文件数已达上限" }
       : {
@@ -48,11 +65,6 @@ function tooManyFilesError(isMachine: boolean, cause: Error): StormLabError {
       en: "it has many connections, or its limit is low; ulimit -n shows the limit",
       zh: "连接太多，或上限太低；ulimit -n 会显示上限",
     },
-    hint: {
-      en: "raise the limit (LimitNOFILE= of a systemd unit, nofile in /etc/security/limits.conf), then start it again",
-      zh: "提高上限（systemd 单元的 LimitNOFILE=，或 /etc/security/limits.conf 的 nofile），然后重新启动",
-    },
-    exitCode: exitCodes.preflight,
     cause,
-  });
-}
+  }),
+});

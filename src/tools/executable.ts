@@ -1,5 +1,5 @@
 /** Finds the single executable of storm-lab, and reads which processor it is for. */
-import { exitCodes, StormLabError, suggest } from "../platform/base/index.ts";
+import { hostExecutableError, type StormLabError, suggest } from "../platform/base/index.ts";
 import type { Runtime } from "../runtime/index.ts";
 
 /** Returns the path. Throws SL-HOST-EXECUTABLE. */
@@ -38,8 +38,7 @@ const processors = new Map([
 ]);
 
 function notSingleFileError(path: string | null): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-EXECUTABLE",
+  return hostExecutableError({
     what:
       path === null
         ? {
@@ -64,6 +63,5 @@ function notSingleFileError(path: string | null): StormLabError {
       },
       "npm run build:binary",
     ),
-    exitCode: exitCodes.preflight,
   });
 }

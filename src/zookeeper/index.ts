@@ -32,3 +32,4 @@ export { computeDigestId } from "./server/requests/auth.ts";
 export async function loadZooKeeperServer(): Promise<typeof import("./server/main.ts")> {
   return await import("./server/main.ts");
 }
+export { zkPortBusyError } from "./server/errors.ts";

@@ -2,14 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import ts from "typescript";
-import {
-  type CommandSpec,
-  commandTable,
-  getErrorExplanations,
-  parseCommandLine,
-  type Terminal,
-} from "../../src/cli/index.ts";
+import { readExplanations } from "../../scripts/error-definitions.ts";
+import { type CommandSpec, commandTable, parseCommandLine, type Terminal } from "../../src/cli/index.ts";
 import { languages } from "../../src/platform/i18n/index.ts";
+import { repositoryRoot } from "../kit/index.ts";
 import { codeFiles } from "./repository.ts";
 import { walk } from "./rule.ts";
 
@@ -29,9 +25,8 @@ const silent: Terminal = {
   rows: 40,
 };
 const commands = commandTable.flatMap((spec) => flattenCommands(spec, ""));
-// The texts of error codes are general sentences, and have a test of their own.
 const hintFiles = codeFiles.filter(
-  ({ path, text }) => /^(src|provision|labs)\/(?!.*error-codes)/.test(path) && /hint|suggest/.test(text),
+  ({ path, text }) => /^(src|provision|labs)\//.test(path) && /hint|suggest/.test(text),
 );
 
 describe("the command table", () => {
@@ -79,9 +74,9 @@ describe("the command table", () => {
   });
 
   it("accepts each command in the hint of an error code or of a doctor's finding, in each language", async () => {
-    const lines = languages
-      .flatMap((language) => Object.entries(getErrorExplanations(language)))
-      .flatMap(([code, { hint }]) => findCommands(hint, inSentence, code));
+    const lines = readExplanations(repositoryRoot).flatMap(({ code, hint }) =>
+      languages.flatMap((language) => findCommands(hint[language], inSentence, code)),
+    );
     assert.deepEqual(await findRejected(lines), []);
     // A command with any number of arguments would take the rest of its sentence for them.
     assert.deepEqual(
@@ -139,11 +134,18 @@ async function findRejected(lines: readonly Hinted[]): Promise<string[]> {
 function findHints(tree: ts.Node): string[] {
   const texts: string[] = [];
   walk(tree, (node) => {
-    if (!ts.isPropertyAssignment(node) || node.name.getText() !== "hint") return;
+    if (!ts.isPropertyAssignment(node) || node.name.getText() !== "hint" || isGeneralHint(node)) return;
     const suggested = findSuggested(node);
     texts.push(...listTexts(node.initializer).filter((text) => !suggested.includes(text)));
   });
   return texts;
+}
+
+/** Where each occurrence can have its own hint, that of the definition is a general sentence. It has a test of its own. */
+function isGeneralHint({ parent: definition }: ts.PropertyAssignment): boolean {
+  const find = (name: string) => definition.properties.find((property) => property.name?.getText() === name);
+  const described = find("describe");
+  return find("meaning") !== undefined && (described === undefined || /\bhint\b/.test(described.getText()));
 }
 
 /** Returns the command lines that `suggest` and `suggestCommand` get. */

@@ -7,12 +7,13 @@ import { renderCommandsPage } from "../../scripts/commands-page.ts";
 import { renderDashboardKeys, renderDashboardPage } from "../../scripts/dashboard-page.ts";
 import { renderDifferencesPage } from "../../scripts/differences-page.ts";
 import { renderEnginesPage, renderFeatureTable } from "../../scripts/engines-page.ts";
-import { renderErrorCodeType, renderErrorsPage } from "../../scripts/errors-page.ts";
+import { readExplanations } from "../../scripts/error-definitions.ts";
+import { renderErrorCodeType, renderErrorsPage, renderExplanationsJson } from "../../scripts/errors-page.ts";
 import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
 import { renderModulesTable } from "../../scripts/modules-table.ts";
 import { soaks } from "../../scripts/soak-table.ts";
 import { renderKeyTables, renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
-import { allErrorCodes, commandTable, getErrorExplanations, globalOptionSpecs } from "../../src/cli/index.ts";
+import { commandTable, globalOptionSpecs } from "../../src/cli/index.ts";
 import { dirname, join } from "../../src/platform/base/paths.ts";
 import { knownKeys } from "../../src/storm/conf/index.ts";
 import { features } from "../../src/storm/user-code/index.ts";
@@ -51,28 +52,21 @@ describe("the module table", () => {
 });
 
 describe("error codes and generated documents", () => {
-  const registers = new Set(codeFiles.filter(({ path }) => path.endsWith("/error-codes.ts")).map(({ path }) => path));
-  const launched = codeFiles.filter(
-    ({ path }) => /^(src|provision|labs|bin|scripts)\//.test(path) && !registers.has(path),
-  );
-  const thrown = new Set(launched.flatMap((file) => findErrorCodes(file.tree)));
+  const explanations = readExplanations(repositoryRoot);
+  const codes = explanations.map(({ code }) => code);
 
-  it("register every code that is thrown", () => {
-    assert.deepEqual([...thrown].filter((code) => allErrorCodes[code] === undefined).sort(), []);
-  });
-
-  it("register no code that is never thrown", () => {
+  it("define each code once", () => {
     assert.deepEqual(
-      Object.keys(allErrorCodes).filter((code) => !thrown.has(code)),
+      codes.filter((code, index) => codes.indexOf(code) !== index),
       [],
     );
   });
 
-  it("register each code in only one module", () => {
-    const registered = codeFiles.filter(({ path }) => registers.has(path)).flatMap((file) => findErrorCodes(file.tree));
-    assert.deepEqual(
-      registered.filter((code, index) => registered.indexOf(code) !== index),
-      [],
+  it("explain the codes of the launcher, whose JavaScript has no types", () => {
+    const launcher = codeFiles.filter(({ path }) => /^(bin|scripts)\/.*\.mjs$/.test(path));
+    assertEvery(
+      launcher.flatMap(({ tree }) => findErrorCodes(tree)),
+      (code) => codes.includes(code),
     );
   });
 
@@ -102,12 +96,13 @@ describe("error codes and generated documents", () => {
   });
 
   it("match the sources in docs/errors.md and errors.zh.md (npm run docs)", () => {
-    assert.equal(read("docs/errors.md"), renderErrorsPage(getErrorExplanations("en"), "en"));
-    assert.equal(read("docs/errors.zh.md"), renderErrorsPage(getErrorExplanations("zh"), "zh"));
+    assert.equal(read("docs/errors.md"), renderErrorsPage(explanations, "en"));
+    assert.equal(read("docs/errors.zh.md"), renderErrorsPage(explanations, "zh"));
   });
 
-  it("are the members of the type ErrorCode (npm run docs)", () => {
-    assert.equal(read("src/platform/base/error-code.ts"), renderErrorCodeType(allErrorCodes));
+  it("are in the type ErrorCode and in the table of explain (npm run docs)", () => {
+    assert.equal(read("src/platform/base/error-code.ts"), renderErrorCodeType(explanations));
+    assert.equal(read("src/cli/error-explanations.json"), renderExplanationsJson(explanations));
   });
 });
 

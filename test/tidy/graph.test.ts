@@ -24,7 +24,6 @@ const free = [
   "test/corpus/tasks/",
   "test/corpus/reach.ts",
   ".d.ts",
-  "error-codes.ts",
   "src/index.ts",
   "src/lab.ts",
   "src/extensions/trident/index.ts",

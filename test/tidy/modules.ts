@@ -404,13 +404,8 @@ export function getModuleName(module: Module): string {
   return module.path.slice(module.path.lastIndexOf("/") + 1);
 }
 
-/**
- * Besides its entry points, each module shows its error codes. They are texts alone, so that `src/cli` can read all of them and load no
- * module.
- */
 export function isEntryPoint(module: Module, path: string): boolean {
-  const isShown = path === module.path || path.endsWith("/error-codes.ts");
-  return isShown || module.entryPoints.some((entryPoint) => path === `${module.path}/${entryPoint}`);
+  return path === module.path || module.entryPoints.some((entryPoint) => path === `${module.path}/${entryPoint}`);
 }
 
 /** Tests of one module, and benchmarks of single functions, may import its inner files. Tests of the whole program may not. */

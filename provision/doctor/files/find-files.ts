@@ -1,6 +1,6 @@
 /** Finds each zoo.cfg and storm.yaml in the files and folders that the user names. */
 
-import { exitCodes, StormLabError, suggest } from "../../../src/platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../../src/platform/base/index.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { hasStormKeys } from "../apache/storm-yaml.ts";
 
@@ -98,9 +98,21 @@ function isCommentedStormYaml(name: string, text: string): boolean {
   return /\.ya?ml$/.test(name) && !/^\s*[^#\s]/m.test(text) && hasStormKeys(text.replace(/^#+ */gm, ""));
 }
 
-function noFileError(path: string, kind: string | null): StormLabError {
-  return new StormLabError({
-    code: "SL-DOCTOR-NO-FILE",
+const noFileError = defineError({
+  code: "SL-DOCTOR-NO-FILE",
+  meaning: {
+    en: "The doctor was given a file or a folder, and found no zoo.cfg and no storm.yaml there.",
+    zh: "doctor 在指定的位置没有找到 zoo.cfg 或 storm.yaml。",
+  },
+  hint: suggest(
+    {
+      en: "give the path of such a file or of its folder; {0}   alone checks this machine and its clusters",
+      zh: "给出这种文件或它所在文件夹的路径；只运行 {0}   则检查本机和它的集群",
+    },
+    "storm-lab doctor",
+  ),
+  exitCode: exitCodes.usage,
+  describe: (path: string, kind: string | null) => ({
     what:
       kind === "directory"
         ? { en: `${path} has no zoo.cfg and no storm.yaml`, zh: `${path} 里没有 zoo.cfg，也没有 storm.yaml` }
@@ -112,13 +124,5 @@ function noFileError(path: string, kind: string | null): StormLabError {
             en: "the doctor reads only files with the keys of ZooKeeper or Storm, and cluster.yaml",
             zh: "doctor 只读含有 ZooKeeper 或 Storm 配置项的文件，以及 cluster.yaml",
           },
-    hint: suggest(
-      {
-        en: "give the path of such a file or of its folder; {0}   alone checks this machine and its clusters",
-        zh: "给出这种文件或它所在文件夹的路径；只运行 {0}   则检查本机和它的集群",
-      },
-      "storm-lab doctor",
-    ),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

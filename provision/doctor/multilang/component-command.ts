@@ -1,10 +1,12 @@
 /** Finds the command that runs a component's file, as a ShellBolt or ShellSpout would name it. */
 
 import {
+  defineError,
   exitCodes,
+  fileMissingError,
   pythonProgram,
   quoteTypedArg,
-  StormLabError,
+  type StormLabError,
   suggestCommand,
 } from "../../../src/platform/base/index.ts";
 import { basename, dirname, extname, resolve } from "../../../src/platform/base/paths.ts";
@@ -58,18 +60,25 @@ function detectRole(text: string): ComponentToExamine["role"] {
 }
 
 function noFileError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-FILE-MISSING",
+  return fileMissingError({
     what: { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
     why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
     hint: { en: "give the path of your spout's or bolt's script", zh: "指定你的 spout 或 bolt 脚本的路径" },
-    exitCode: exitCodes.usage,
   });
 }
 
-function noProgramError(file: string, isFolder: boolean): StormLabError {
-  return new StormLabError({
-    code: "SL-DOCTOR-NO-PROGRAM",
+const noProgramError = defineError({
+  code: "SL-DOCTOR-NO-PROGRAM",
+  meaning: {
+    en: "The doctor was given a component's script, and cannot tell which program runs it.",
+    zh: "doctor 无法判断该用哪个程序运行这个组件脚本。",
+  },
+  hint: {
+    en: "Name it: storm-lab doctor multilang split.py -- python3.",
+    zh: "指定程序：storm-lab doctor multilang split.py -- python3。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (file: string, isFolder: boolean) => ({
     what: { en: `nothing says which program runs ${file}`, zh: `看不出用哪个程序运行 ${file}` },
     why: isFolder
       ? {
@@ -83,6 +92,5 @@ function noProgramError(file: string, isFolder: boolean): StormLabError {
     hint: suggestCommand(
       `storm-lab doctor multilang ${quoteTypedArg(file)} ${quoteTypedArg("--")} ${pythonProgram}${isFolder ? " SCRIPT" : ""}`,
     ),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

@@ -1,12 +1,32 @@
 /** The errors of nodes in containers. */
 
-import { exitCodes, getErrorMessage, StormLabError, suggest } from "../../../src/platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  getErrorMessage,
+  type StormLabError,
+  suggest,
+} from "../../../src/platform/base/index.ts";
+import { hostConnectionError } from "../errors.ts";
 import type { InstalledEngines } from "./installed-engines.ts";
 
 interface Attempt {
   readonly address: string;
   readonly error: unknown;
 }
+
+const containerEngineError = defineError({
+  code: "SL-CONTAINER-ENGINE",
+  meaning: {
+    en: "The nodes need containers, but neither Docker nor Podman answers on this machine.",
+    zh: "节点要在容器里运行，但本机的 Docker 和 Podman 都没有应答。",
+  },
+  hint: {
+    en: "Start Docker (sudo systemctl start docker) or install it; set DOCKER_HOST to use an engine elsewhere.",
+    zh: "启动 Docker（sudo systemctl start docker）或安装它；DOCKER_HOST 可以指定别处的引擎。",
+  },
+  exitCode: exitCodes.preflight,
+});
 
 /** `context`: the name of the Docker context that has chosen the address. Null: there is none. */
 export function noEngineError(
@@ -17,14 +37,12 @@ export function noEngineError(
   const reasons = tried.map(
     ({ address, error }) => `${address}: ${(error as { code?: string }).code ?? getErrorMessage(error)}`,
   );
-  return new StormLabError({
-    code: "SL-CONTAINER-ENGINE",
+  return containerEngineError({
     what: {
       en: `no container engine answers (${reasons.join("; ")})`,
       zh: `没有容器引擎应答（${reasons.join("；")}）`,
     },
     ...(context === null ? adviseOnEngine(tried, installed) : adviseOnContext(context)),
-    exitCode: exitCodes.preflight,
     cause: tried.at(-1)?.error,
   });
 }
@@ -83,8 +101,7 @@ function adviseOnEngine(tried: readonly Attempt[], { hasDocker, hasPodman, isRoo
 }
 
 export function unknownContextError(name: string, folder: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CONTAINER-ENGINE",
+  return containerEngineError({
     what: { en: `there is no Docker context ${name} in ${folder}`, zh: `${folder} 里没有 Docker context ${name}` },
     why: {
       en: "DOCKER_CONTEXT or config.json names a context that was removed, or is misspelt",
@@ -95,13 +112,24 @@ export function unknownContextError(name: string, folder: string): StormLabError
       "docker context ls",
       "docker context use default",
     ),
-    exitCode: exitCodes.preflight,
   });
 }
 
+const containerImageError = defineError({
+  code: "SL-CONTAINER-IMAGE",
+  meaning: {
+    en: "The engine does not have the image that cluster.yaml names, or the image lacks bash or another tool.",
+    zh: "容器引擎里没有 cluster.yaml 指定的镜像，或者镜像里缺少 bash 等工具。",
+  },
+  hint: {
+    en: "Pull or build the image, or remove the key containers.image.",
+    zh: "下载或构建这个镜像，或删除 containers.image 这个键。",
+  },
+  exitCode: exitCodes.preflight,
+});
+
 export function imageMissingError(image: string, client: "docker" | "podman"): StormLabError {
-  return new StormLabError({
-    code: "SL-CONTAINER-IMAGE",
+  return containerImageError({
     what: { en: `the container engine has no image ${image}`, zh: `容器引擎里没有镜像 ${image}` },
     why: {
       en: "containers.image in cluster.yaml names it, and storm-lab downloads no image",
@@ -111,60 +139,64 @@ export function imageMissingError(image: string, client: "docker" | "podman"): S
       { en: "{0}   fetches it; or build it first", zh: "{0}   会下载它；或者先构建它" },
       `${client} pull ${image}`,
     ),
-    exitCode: exitCodes.preflight,
   });
 }
 
 export function imageUnsuitableError(image: string, missing: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-CONTAINER-IMAGE",
+  return containerImageError({
     what: { en: `the image ${image} has no ${missing.join(", ")}`, zh: `镜像 ${image} 里没有 ${missing.join("、")}` },
     why: { en: "the scripts of a node need bash and the usual tools", zh: "节点的脚本需要 bash 和常用工具" },
     hint: {
       en: "name an image that is based on Debian or Ubuntu in containers.image, or remove that key",
       zh: "在 containers.image 里写一个基于 Debian 或 Ubuntu 的镜像，或删除这个键",
     },
-    exitCode: exitCodes.preflight,
   });
 }
 
-export function engineRefusedError(answer: string, cause?: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-CONTAINER-REFUSED",
+export const engineRefusedError = defineError({
+  code: "SL-CONTAINER-REFUSED",
+  meaning: {
+    en: "The container engine refused a request. The error shows its answer.",
+    zh: "容器引擎拒绝了某个操作，错误信息里附有它的原始输出。",
+  },
+  hint: {
+    en: "correct what it names; docker info or podman info shows what the engine supports",
+    zh: "解决它指出的问题；docker info 或 podman info 会显示引擎支持什么",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (answer: string, cause?: unknown) => ({
     what: { en: `the container engine answered: ${answer.trim()}`, zh: `容器引擎返回：${answer.trim()}` },
     why: {
       en: "usually the disk is full, the engine cannot limit memory or CPU, or a container has this name already",
       zh: "通常是磁盘已满、引擎无法限制内存或 CPU，或已有同名的容器",
     },
-    hint: {
-      en: "correct what it names; docker info or podman info shows what the engine supports",
-      zh: "解决它指出的问题；docker info 或 podman info 会显示引擎支持什么",
-    },
-    exitCode: exitCodes.preflight,
     cause,
-  });
-}
+  }),
+});
 
-export function portTakenError(node: string, answer: string, cause: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-CONTAINER-PORT",
+export const portTakenError = defineError({
+  code: "SL-CONTAINER-PORT",
+  meaning: {
+    en: "A node's container needs a port of this machine, but the port is taken.",
+    zh: "节点容器要用的本机端口已被占用。",
+  },
+  hint: suggest(
+    { en: "{0}   chooses other ports; or end that program", zh: "{0}   改用别的端口；或结束那个程序" },
+    "storm-lab up --ports free",
+  ),
+  exitCode: exitCodes.conflict,
+  describe: (node: string, answer: string, cause: unknown) => ({
     what: { en: `${node} cannot open its ports: ${answer.trim()}`, zh: `${node} 无法使用它的端口：${answer.trim()}` },
     why: {
       en: "another program on this machine, or another cluster, listens there",
       zh: "这台机器上的另一个程序或另一个集群占用了它",
     },
-    hint: suggest(
-      { en: "{0}   chooses other ports; or end that program", zh: "{0}   改用别的端口；或结束那个程序" },
-      "storm-lab up --ports free",
-    ),
-    exitCode: exitCodes.conflict,
     cause,
-  });
-}
+  }),
+});
 
 export function containerLostError(node: string, cause?: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-LOST",
+  return hostConnectionError({
     what: { en: `the container of ${node} does not run any more`, zh: `${node} 的容器已不再运行` },
     why: {
       en: "somebody stopped or removed it, or the container engine has ended",
@@ -178,29 +210,33 @@ export function containerLostError(node: string, cause?: unknown): StormLabError
       "storm-lab start",
       "storm-lab up",
     ),
-    exitCode: exitCodes.access,
-    retriable: true,
     cause,
   });
 }
 
 export function containerPausedError(node: string): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-LOST",
+  return hostConnectionError({
     what: { en: `the container of ${node} is paused`, zh: `${node} 的容器被暂停了` },
     why: {
       en: "docker pause or Docker Desktop has frozen all its processes",
       zh: "docker pause 或 Docker Desktop 冻结了它的所有进程",
     },
     hint: suggest({ en: "{0}   lets it go on", zh: "{0}   让它继续运行" }, "storm-lab start"),
-    exitCode: exitCodes.access,
-    retriable: true,
   });
 }
 
-export function programUnsuitableError(program: string, reason: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CONTAINER-PROGRAM",
+export const programUnsuitableError = defineError({
+  code: "SL-CONTAINER-PROGRAM",
+  meaning: {
+    en: "The container image cannot be built: this machine lacks storm-lab's executable, or a library or tool that it needs.",
+    zh: "无法构建容器镜像：本机缺少 storm-lab 可执行文件，或缺少它需要的库或工具。",
+  },
+  hint: {
+    en: "Containers are made on Linux, from the executable storm-lab; install what the error names.",
+    zh: "镜像要在 Linux 上用 storm-lab 可执行文件构建；请安装错误信息里指出的库或工具。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (program: string, reason: string) => ({
     what: { en: `no image can be made with ${program}: ${reason}`, zh: `无法用 ${program} 构建镜像：${reason}` },
     why: {
       en: "the image is made from the program, libraries and tools of this machine, which must run Linux",
@@ -210,6 +246,5 @@ export function programUnsuitableError(program: string, reason: string): StormLa
       en: "install what is missing, or name storm-lab's executable for Linux in STORM_LAB_EXECUTABLE",
       zh: "安装缺少的库或工具，或用 STORM_LAB_EXECUTABLE 指定 Linux 版的 storm-lab 可执行文件",
     },
-    exitCode: exitCodes.preflight,
-  });
-}
+  }),
+});

@@ -1,7 +1,15 @@
 /** The errors of reaching a host and working on it. */
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../src/platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  hostFileError,
+  quoteTypedArg,
+  type StormLabError,
+  suggest,
+} from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
 import { NetError } from "../../../src/runtime/index.ts";
+import { hostConnectionError } from "../errors.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
 import type { Target } from "./target.ts";
 
@@ -33,28 +41,35 @@ const causes: Readonly<Record<string, Text>> = {
   ENETUNREACH: { en: "this machine has no route to that network", zh: "本机没有到那个网络的路由" },
 };
 
-export function hostUnreachableError(target: Target, cause: Error & { code?: unknown }): StormLabError {
-  const isShutOut = /lost before handshake/i.test(cause.message);
-  const why = causes[isShutOut ? "ECONNRESET" : String(cause.code)] ?? {
-    en: `the connection failed: ${cause.message}`,
-    zh: `没能建立连接：${cause.message}`,
-  };
-  const tryIt = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)} true`;
-  return new StormLabError({
-    code: "SL-HOST-UNREACHABLE",
-    what: { en: `${formatTarget(target)} cannot be reached by SSH`, zh: `无法通过 SSH 连接 ${formatTarget(target)}` },
-    why,
-    hint: target.hasProxyCommand
-      ? {
-          en: "your ssh configuration has a ProxyCommand for it, which storm-lab does not support: use ProxyJump instead",
-          zh: "你的 ssh 配置为它写了 ProxyCommand，这里不支持：请改写成 ProxyJump",
-        }
-      : { en: `check whether this works: ${tryIt}`, zh: `看看这条命令能否成功：${tryIt}` },
-    exitCode: exitCodes.access,
-    retriable: true,
-    cause,
-  });
-}
+export const hostUnreachableError = defineError({
+  code: "SL-HOST-UNREACHABLE",
+  meaning: {
+    en: "A host cannot be reached by SSH: its name or address is wrong, its SSH server is down, or the network fails.",
+    zh: "无法与主机建立 SSH 连接：主机名、地址、SSH 服务器或网络有问题。",
+  },
+  hint: { en: "Check whether ssh USER@HOST works from this machine.", zh: "看看从本机运行 ssh 用户名@主机 能否成功。" },
+  exitCode: exitCodes.access,
+  retriable: true,
+  describe: (target: Target, cause: Error & { code?: unknown }) => {
+    const isShutOut = /lost before handshake/i.test(cause.message);
+    const why = causes[isShutOut ? "ECONNRESET" : String(cause.code)] ?? {
+      en: `the connection failed: ${cause.message}`,
+      zh: `没能建立连接：${cause.message}`,
+    };
+    const tryIt = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)} true`;
+    return {
+      what: { en: `${formatTarget(target)} cannot be reached by SSH`, zh: `无法通过 SSH 连接 ${formatTarget(target)}` },
+      why,
+      hint: target.hasProxyCommand
+        ? {
+            en: "your ssh configuration has a ProxyCommand for it, which storm-lab does not support: use ProxyJump instead",
+            zh: "你的 ssh 配置为它写了 ProxyCommand，这里不支持：请改写成 ProxyJump",
+          }
+        : { en: `check whether this works: ${tryIt}`, zh: `看看这条命令能否成功：${tryIt}` },
+      cause,
+    };
+  },
+});
 
 /** RFC 4254, 5.1: this `reason` means that the server does not allow it. */
 const prohibited = 1;
@@ -72,63 +87,76 @@ export function forwardFailedError(name: string, address: string, cause: Error &
     const [, code = "EHOSTUNREACH"] = failures.find(([pattern]) => pattern.test(cause.message)) ?? [];
     return new NetError(code, `connect ${code} ${address} from ${name}`);
   }
-  return new StormLabError({
-    code: "SL-HOST-FORWARD",
-    what: { en: `${name} does not forward connections to ${address}`, zh: `${name} 不允许把连接转发到 ${address}` },
-    why: { en: "its SSH server does not allow this", zh: "它的 SSH 服务器禁止端口转发" },
-    hint: {
-      en: "in its /etc/ssh/sshd_config, set AllowTcpForwarding yes and remove PermitOpen; then restart its SSH server",
-      zh: "在它的 /etc/ssh/sshd_config 里设置 AllowTcpForwarding yes 并去掉 PermitOpen，然后重启它的 SSH 服务器",
-    },
-    exitCode: exitCodes.access,
-    cause,
-  });
+  return hostForwardError(name, address, cause);
 }
 
-export function jumpLoopError(address: string): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-JUMPS",
+export const jumpLoopError = defineError({
+  code: "SL-HOST-JUMPS",
+  meaning: {
+    en: "The jump hosts for a host form a circle: each can be reached only through another one.",
+    zh: "跳板机的配置形成了循环，无法到达目标主机。",
+  },
+  hint: {
+    en: "in ~/.ssh/config, give the first jump host the line ProxyJump none, above any Host *",
+    zh: "在 ~/.ssh/config 里给第一台跳板机写上 ProxyJump none，放在 Host * 之前",
+  },
+  exitCode: exitCodes.access,
+  describe: (address: string) => ({
     what: { en: `the jump hosts for ${address} form a circle`, zh: `${address} 的跳板机形成了循环` },
     why: { en: "each of them can be reached only through another one", zh: "每台跳板机都要经过另一台才能到达" },
-    hint: {
-      en: "in ~/.ssh/config, give the first jump host the line ProxyJump none, above any Host *",
-      zh: "在 ~/.ssh/config 里给第一台跳板机写上 ProxyJump none，放在 Host * 之前",
-    },
-    exitCode: exitCodes.access,
-  });
-}
+  }),
+});
 
-export function loginRefusedError(target: Target, tried: readonly Text[], accepted: readonly string[]): StormLabError {
-  const methods = accepted.join(", ");
-  const copy = `ssh-copy-id -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)}`;
-  return new StormLabError({
-    code: "SL-HOST-LOGIN",
-    what: { en: `${formatTarget(target)} refuses the login`, zh: `${formatTarget(target)} 拒绝登录` },
-    why:
-      tried.length === 0
-        ? {
-            en: `you have no key and no password for it; it accepts: ${methods}`,
-            zh: `没有可用的密钥或密码；它接受：${methods}`,
-          }
-        : {
-            en: `it refused all of these: ${tried.map(({ en }) => en).join(", ")}; it accepts: ${methods}`,
-            zh: `这些都不行：${tried.map(({ zh }) => zh).join("、")}；它接受：${methods}`,
-          },
-    hint: {
-      en: `name the right user and key, or copy your key there: ${copy}`,
-      zh: `指定正确的用户名和密钥，或把你的公钥复制过去：${copy}`,
-    },
-    exitCode: exitCodes.access,
-  });
-}
+export const loginRefusedError = defineError({
+  code: "SL-HOST-LOGIN",
+  meaning: { en: "A host refused every key and password that was tried.", zh: "主机拒绝了试过的所有密钥和密码。" },
+  hint: {
+    en: "Name the right user and key, or put your public key there with ssh-copy-id.",
+    zh: "指定正确的用户名和密钥，或用 ssh-copy-id 把你的公钥复制到主机。",
+  },
+  exitCode: exitCodes.access,
+  describe: (target: Target, tried: readonly Text[], accepted: readonly string[]) => {
+    const methods = accepted.join(", ");
+    const copy = `ssh-copy-id -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)}`;
+    return {
+      what: { en: `${formatTarget(target)} refuses the login`, zh: `${formatTarget(target)} 拒绝登录` },
+      why:
+        tried.length === 0
+          ? {
+              en: `you have no key and no password for it; it accepts: ${methods}`,
+              zh: `没有可用的密钥或密码；它接受：${methods}`,
+            }
+          : {
+              en: `it refused all of these: ${tried.map(({ en }) => en).join(", ")}; it accepts: ${methods}`,
+              zh: `这些都不行：${tried.map(({ zh }) => zh).join("、")}；它接受：${methods}`,
+            },
+      hint: {
+        en: `name the right user and key, or copy your key there: ${copy}`,
+        zh: `指定正确的用户名和密钥，或把你的公钥复制过去：${copy}`,
+      },
+    };
+  },
+});
+
+const wrongHostKeyError = defineError({
+  code: "SL-HOST-KEY-CHANGED",
+  meaning: {
+    en: "A host's key differs from the one in known_hosts, or was revoked. Nothing was sent to it.",
+    zh: "主机密钥与已知的不一致，或已被吊销。storm-lab 没有向这台主机发送任何内容。",
+  },
+  hint: {
+    en: "Ask the host's administrator. If the new key is right, remove the old one with the ssh-keygen command that is shown.",
+    zh: "请向主机的管理员核实。如果新密钥无误，用显示的 ssh-keygen 命令从 known_hosts 删除旧密钥。",
+  },
+  exitCode: exitCodes.access,
+});
 
 export function hostKeyChangedError(target: Target, shown: HostKey, known: KnownHost): StormLabError {
   const now = computeFingerprint(shown);
   const before = computeFingerprint(known.key);
   const name = formatKnownHostName(target.keyName, target.keyPort);
   const file = known.location.slice(0, known.location.lastIndexOf(":"));
-  return new StormLabError({
-    code: "SL-HOST-KEY-CHANGED",
+  return wrongHostKeyError({
     what: {
       en: `${target.host} shows the host key ${now} (${shown.type}), but it is known by ${before} (${known.key.type}, ${known.location})`,
       zh: `${target.host} 出示的主机密钥是 ${now}（${shown.type}），但已知的是 ${before}（${known.key.type}，${known.location}）`,
@@ -141,13 +169,11 @@ export function hostKeyChangedError(target: Target, shown: HostKey, known: Known
       en: `ask its administrator; if the new key is right: ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`,
       zh: `请向它的管理员核实；如果新密钥无误：ssh-keygen -f ${quoteTypedArg(file)} -R ${quoteTypedArg(name)}`,
     },
-    exitCode: exitCodes.access,
   });
 }
 
 export function hostKeyRevokedError(target: Target, shown: HostKey, known: KnownHost): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-KEY-CHANGED",
+  return wrongHostKeyError({
     what: {
       en: `${target.host} shows the host key ${computeFingerprint(shown)}, but ${known.location} says that it is revoked`,
       zh: `${target.host} 出示的主机密钥 ${computeFingerprint(shown)} 已在 ${known.location} 里被吊销`,
@@ -157,84 +183,96 @@ export function hostKeyRevokedError(target: Target, shown: HostKey, known: Known
       zh: "这个密钥已经泄露：谁都可能冒充这台机器",
     },
     hint: { en: "ask its administrator for a new host key", zh: "请它的管理员换一个主机密钥" },
-    exitCode: exitCodes.access,
   });
 }
 
-export function hostKeyUnknownError(target: Target, shown: HostKey, hasAuthority: boolean): StormLabError {
-  const login = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)}`;
-  return new StormLabError({
-    code: "SL-HOST-KEY-UNKNOWN",
-    what: {
-      en: `nobody has confirmed that ${target.host} is the machine with the host key ${computeFingerprint(shown)} (${shown.type})`,
-      zh: `还没有人确认 ${target.host} 就是主机密钥为 ${computeFingerprint(shown)}（${shown.type}）的那台机器`,
-    },
-    why: hasAuthority
-      ? {
-          en: "known_hosts has a certificate authority for it, which storm-lab does not support",
-          zh: "known_hosts 为它配置了证书颁发机构（@cert-authority），storm-lab 不支持",
-        }
-      : { en: "it is not in known_hosts", zh: "它不在 known_hosts 里" },
-    hint: {
-      en: `compare the fingerprint with the one on the machine itself, and log in once: ${login}`,
-      zh: `与那台机器上的指纹核对，再登录一次：${login}`,
-    },
-    exitCode: exitCodes.access,
-  });
-}
+export const hostKeyUnknownError = defineError({
+  code: "SL-HOST-KEY-UNKNOWN",
+  meaning: {
+    en: "A host is not in known_hosts, and you have not confirmed its host key.",
+    zh: "首次连接这台主机，它的主机密钥还没有经过确认。",
+  },
+  hint: {
+    en: "Compare the fingerprint with what ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub says on the host itself.",
+    zh: "在主机上运行 ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub，与显示的指纹核对。",
+  },
+  exitCode: exitCodes.access,
+  describe: (target: Target, shown: HostKey, hasAuthority: boolean) => {
+    const login = `ssh -p ${target.port} ${quoteTypedArg(`${target.user}@${target.host}`)}`;
+    return {
+      what: {
+        en: `nobody has confirmed that ${target.host} is the machine with the host key ${computeFingerprint(shown)} (${shown.type})`,
+        zh: `还没有人确认 ${target.host} 就是主机密钥为 ${computeFingerprint(shown)}（${shown.type}）的那台机器`,
+      },
+      why: hasAuthority
+        ? {
+            en: "known_hosts has a certificate authority for it, which storm-lab does not support",
+            zh: "known_hosts 为它配置了证书颁发机构（@cert-authority），storm-lab 不支持",
+          }
+        : { en: "it is not in known_hosts", zh: "它不在 known_hosts 里" },
+      hint: {
+        en: `compare the fingerprint with the one on the machine itself, and log in once: ${login}`,
+        zh: `与那台机器上的指纹核对，再登录一次：${login}`,
+      },
+    };
+  },
+});
 
 export function hostLostError(name: string, cause?: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-LOST",
+  return hostConnectionError({
     what: { en: `the connection to ${name} broke`, zh: `到 ${name} 的连接断了` },
     why: { en: "the host or the network does not answer any more", zh: "那台主机或中间的网络不再应答" },
     hint: {
       en: "run the same command again when the host answers: it goes on where it stopped",
       zh: "等主机应答后再运行同一条命令：会从中断处继续",
     },
-    exitCode: exitCodes.access,
-    retriable: true,
     cause,
   });
 }
 
-export function hostBusyError(name: string, reason: string): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-BUSY",
+export const hostBusyError = defineError({
+  code: "SL-HOST-BUSY",
+  meaning: {
+    en: "A host accepts the login but starts no program: its SSH server allows no more sessions at once, or no commands.",
+    zh: "可以登录主机，但无法运行程序：它的 SSH 服务器的会话数已达上限，或禁止运行命令。",
+  },
+  hint: {
+    en: "raise MaxSessions in its /etc/ssh/sshd_config, then restart its SSH server",
+    zh: "调大它的 /etc/ssh/sshd_config 里的 MaxSessions，然后重启它的 SSH 服务器",
+  },
+  exitCode: exitCodes.access,
+  retriable: true,
+  describe: (name: string, reason: string) => ({
     what: { en: `${name} accepts the login, but starts no program`, zh: `${name} 接受登录，但不启动程序` },
     why: {
       en: `its SSH server allows no more programs at once, or none at all (${reason})`,
       zh: `它的 SSH 服务器的会话数已达上限，或禁止运行命令（${reason}）`,
     },
-    hint: {
-      en: "raise MaxSessions in its /etc/ssh/sshd_config, then restart its SSH server",
-      zh: "调大它的 /etc/ssh/sshd_config 里的 MaxSessions，然后重启它的 SSH 服务器",
-    },
-    exitCode: exitCodes.access,
-    retriable: true,
-  });
-}
+  }),
+});
 
-export function hostInterruptedError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-INTERRUPTED",
+export const hostInterruptedError = defineError({
+  code: "SL-HOST-INTERRUPTED",
+  meaning: {
+    en: "Ctrl-C interrupted the work on a host. The commands that ran there for it were ended.",
+    zh: "主机上的操作被 Ctrl-C 中断，相关的进程已经结束。",
+  },
+  hint: { en: "run the same command again: it goes on where it stopped", zh: "再运行同一条命令：会从中断处继续" },
+  exitCode: exitCodes.interrupted,
+  describe: (name: string) => ({
     what: { en: `the work on ${name} was interrupted`, zh: `${name} 上的工作被中断了` },
     why: { en: "somebody pressed Ctrl-C", zh: "有人按了 Ctrl-C" },
-    hint: { en: "run the same command again: it goes on where it stopped", zh: "再运行同一条命令：会从中断处继续" },
-    exitCode: exitCodes.interrupted,
-  });
-}
+  }),
+});
 
 export function fileRefusedError(
   name: string,
   path: string,
   reason: { readonly why: Text; readonly hint: Text },
 ): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-FILE",
+  return hostFileError({
     what: { en: `${path} cannot be written on ${name}`, zh: `${name} 上无法写入 ${path}` },
     ...reason,
-    exitCode: exitCodes.preflight,
   });
 }
 
@@ -273,3 +311,25 @@ export function diskFullError(name: string, path: string, neededBytes: number, f
     },
   });
 }
+
+const hostForwardError = defineError({
+  code: "SL-HOST-FORWARD",
+  meaning: {
+    en: "storm-lab reaches a cluster through SSH port forwarding, but a jump host or a host of the cluster does not allow it.",
+    zh: "连接集群要经过跳板机或集群里的某台主机，但它的 SSH 服务器不允许端口转发。",
+  },
+  hint: {
+    en: "Set AllowTcpForwarding yes in the sshd_config of the host that is named, and look at PermitOpen there.",
+    zh: "在错误信息里指出的那台主机的 sshd_config 里设置 AllowTcpForwarding yes，并看看 PermitOpen。",
+  },
+  exitCode: exitCodes.access,
+  describe: (name: string, address: string, cause: Error & { reason?: unknown }) => ({
+    what: { en: `${name} does not forward connections to ${address}`, zh: `${name} 不允许把连接转发到 ${address}` },
+    why: { en: "its SSH server does not allow this", zh: "它的 SSH 服务器禁止端口转发" },
+    hint: {
+      en: "in its /etc/ssh/sshd_config, set AllowTcpForwarding yes and remove PermitOpen; then restart its SSH server",
+      zh: "在它的 /etc/ssh/sshd_config 里设置 AllowTcpForwarding yes 并去掉 PermitOpen，然后重启它的 SSH 服务器",
+    },
+    cause,
+  }),
+});

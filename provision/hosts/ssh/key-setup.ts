@@ -1,6 +1,6 @@
 /** Sets up a login without a password, like `ssh-keygen` and `ssh-copy-id`: the host gets our public key. */
 
-import { exitCodes, isStormLabError, quoteTypedArg, StormLabError } from "../../../src/platform/base/index.ts";
+import { defineError, exitCodes, isStormLabError, quoteTypedArg } from "../../../src/platform/base/index.ts";
 import { dirname, join } from "../../../src/platform/base/paths.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { runTool } from "../../../src/tools/index.ts";
@@ -81,15 +81,20 @@ async function readPublicKey({ fs }: Runtime, file: string): Promise<string | nu
   return key === undefined || key instanceof Error ? null : `${key.type} ${key.getPublicSSH().toString("base64")}`;
 }
 
-function noUserKeyError(file: string): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-OWN-KEY",
+const noUserKeyError = defineError({
+  code: "SL-HOST-OWN-KEY",
+  meaning: {
+    en: "Login without a password needs an SSH key of yours; there is none, and none could be made.",
+    zh: "免密码登录需要你自己的 SSH 密钥；现在没有，也没能生成。",
+  },
+  hint: { en: "Make one with ssh-keygen -t ed25519.", zh: "用 ssh-keygen -t ed25519 生成一个。" },
+  exitCode: exitCodes.access,
+  describe: (file: string) => ({
     what: { en: `${file} has no SSH key, and none could be made`, zh: `${file} 里没有 SSH 密钥，也没能生成` },
     why: { en: "ssh-keygen is not installed, or cannot write there", zh: "没有安装 ssh-keygen，或它没有那里的写权限" },
     hint: {
       en: `install the package openssh-client if it is missing, then: ssh-keygen -t ed25519 -f ${quoteTypedArg(file)}`,
       zh: `如果没有 openssh-client 软件包，先安装它，然后运行：ssh-keygen -t ed25519 -f ${quoteTypedArg(file)}`,
     },
-    exitCode: exitCodes.access,
-  });
-}
+  }),
+});

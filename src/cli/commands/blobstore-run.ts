@@ -2,7 +2,13 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { addAbortSignal } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { escapeControls, exitCodes, getErrorMessage, StormLabError, verbatim } from "../../platform/base/index.ts";
+import {
+  commandValueError,
+  escapeControls,
+  getErrorMessage,
+  type StormLabError,
+  verbatim,
+} from "../../platform/base/index.ts";
 import { createTranslator } from "../../platform/i18n/index.ts";
 import type { AccessControl, SettableBlobMeta } from "../../platform/wire/thrift/index.ts";
 import {
@@ -176,28 +182,24 @@ async function openFile(path: string, mode: "r" | "w"): Promise<FileHandle> {
     await file.close();
     throw new Error("EISDIR: it is a folder");
   } catch (error) {
-    throw new StormLabError({
-      code: "SL-COMMAND-VALUE",
+    throw commandValueError({
       what: { en: `the file ${path} cannot be opened`, zh: `无法打开文件 ${path}` },
       why: verbatim(getErrorMessage(error)),
       hint: {
         en: "name a file with -f; a folder must be packed first, as a .tar.gz or a .zip",
         zh: "用 -f 指定一个文件；文件夹要先打包成 .tar.gz 或 .zip",
       },
-      exitCode: exitCodes.usage,
     });
   }
 }
 
 function fixedReplicationError(key: string): StormLabError {
-  return new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  return commandValueError({
     what: { en: "--update does not work on this cluster", zh: "--update 在这个集群上不起作用" },
     why: {
       en: `each nimbus keeps one copy of ${key} on its disk; only a blob store in HDFS can change the number`,
       zh: `每个 nimbus 在自己的磁盘上保存 ${key} 的一个副本；只有 HDFS 上的 blob store 才能修改副本数`,
     },
     hint: { en: "for more copies, run more nimbuses", zh: "要更多副本，请运行更多的 nimbus" },
-    exitCode: exitCodes.usage,
   });
 }

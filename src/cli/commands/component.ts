@@ -1,7 +1,8 @@
 /** `storm-lab component FILE#ID` is what Storm starts for each task of a topology that storm-lab has packed. */
 
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
+import { quoteTypedArg, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { defineCommand } from "../define-command.ts";
+import { componentAloneError } from "./errors.ts";
 import { badOptionError } from "./option-values.ts";
 
 export const componentCommand = defineCommand({
@@ -54,8 +55,7 @@ export const componentCommand = defineCommand({
 });
 
 function startedManuallyError(file: string): StormLabError {
-  return new StormLabError({
-    code: "SL-COMPONENT-ALONE",
+  return componentAloneError({
     what: {
       en: "storm-lab component is run by a Storm worker, not by hand",
       zh: "storm-lab component 供 Storm 的 worker 调用，不能手动运行",
@@ -68,6 +68,5 @@ function startedManuallyError(file: string): StormLabError {
       { en: "to run the whole topology: {0}", zh: "运行整个 topology：{0}" },
       `storm-lab local ${quoteTypedArg(file)}`,
     ),
-    exitCode: exitCodes.usage,
   });
 }

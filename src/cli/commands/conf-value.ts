@@ -1,13 +1,6 @@
 /** `storm-lab localconfvalue KEY` does the same as Storm's command. */
 
-import {
-  exitCodes,
-  findNearest,
-  StormLabError,
-  suggest,
-  suggestCommand,
-  writeJson,
-} from "../../platform/base/index.ts";
+import { defineError, exitCodes, findNearest, suggest, suggestCommand, writeJson } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { CommandContext } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
@@ -53,20 +46,30 @@ export function printConfValue({ globals, stdout }: CommandContext, key: string,
 }
 
 /** `command` is for the hint, which names the key that was probably meant. */
-export function unknownKeyError(
-  key: string,
-  known: readonly string[],
-  command: string,
-  messages: { readonly what: Text; readonly why: Text },
-): StormLabError {
-  const guess = findNearest(key, known, Math.max(2, Math.floor(key.length / 4)));
-  return new StormLabError({
-    code: "SL-CONF-KEY",
-    ...messages,
-    hint:
-      guess === null
-        ? suggest({ en: "{0}   lists the keys", zh: "{0}   列出所有配置项" }, "storm-lab docs storm-yaml")
-        : suggestCommand(`storm-lab ${command} ${guess}`),
-    exitCode: exitCodes.usage,
-  });
-}
+export const unknownKeyError = defineError({
+  code: "SL-CONF-KEY",
+  meaning: {
+    en: "A key is neither one of Storm's nor set in the configuration that was read.",
+    zh: "Storm 没有这个配置项，读取的配置文件里也没有设置它。",
+  },
+  hint: {
+    en: "`storm-lab docs storm-yaml` lists the keys; --config names another file.",
+    zh: "storm-lab docs storm-yaml 列出所有配置项；--config 可以指定别的文件。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (
+    key: string,
+    known: readonly string[],
+    command: string,
+    messages: { readonly what: Text; readonly why: Text },
+  ) => {
+    const guess = findNearest(key, known, Math.max(2, Math.floor(key.length / 4)));
+    return {
+      ...messages,
+      hint:
+        guess === null
+          ? suggest({ en: "{0}   lists the keys", zh: "{0}   列出所有配置项" }, "storm-lab docs storm-yaml")
+          : suggestCommand(`storm-lab ${command} ${guess}`),
+    };
+  },
+});

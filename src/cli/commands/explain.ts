@@ -1,11 +1,10 @@
 /** `storm-lab explain CODE` prints the long text of an error code. Without a code it lists them all. */
 
-import { type Explanation, exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { CommandContext } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
+import type { Explanations } from "../error-explanations.ts";
 import { printResult } from "./texts.ts";
-
-type Explanations = Readonly<Record<string, Explanation>>;
 
 export const explainCommand = defineCommand({
   name: "explain",
@@ -25,7 +24,7 @@ export const explainCommand = defineCommand({
     },
   ],
   run: async (context, { args }) => {
-    const codes = (await import("../error-registry.ts")).getErrorExplanations(context.globals.language);
+    const codes = (await import("../error-explanations.ts")).getErrorExplanations(context.globals.language);
     if (args.code === undefined) listCodes(context, codes);
     else explainCode(context, codes, args.code);
   },
@@ -42,17 +41,22 @@ function explainCode(context: CommandContext, entries: Explanations, query: stri
   const code = upper.startsWith("SL-") ? upper : `SL-${upper}`;
   const known = entries[code];
   if (known === undefined) {
-    throw new StormLabError({
-      code: "SL-EXPLAIN-UNKNOWN",
-      what: { en: `no error has the code "${query}"`, zh: `没有错误码 “${query}”` },
-      why: {
-        en: "it is misspelt; a code looks like SL-PORT-BUSY",
-        zh: "可能写错了；错误码形如 SL-PORT-BUSY",
-      },
-      hint: suggest({ en: "{0}   lists them all", zh: "{0}   会列出全部" }, "storm-lab explain"),
-      exitCode: exitCodes.usage,
-    });
+    throw explainUnknownError(query);
   }
   const hintLabel = context.globals.language === "zh" ? "办法" : "try ";
   printResult(context, { code, ...known }, `${code}\n\n${known.meaning}\n\n${hintLabel} ${known.hint}\n`);
 }
+
+const explainUnknownError = defineError({
+  code: "SL-EXPLAIN-UNKNOWN",
+  meaning: { en: "No error has the code that you gave to explain.", zh: "没有这个错误码。" },
+  hint: suggest({ en: "{0}   lists them all", zh: "{0}   会列出全部" }, "storm-lab explain"),
+  exitCode: exitCodes.usage,
+  describe: (query: string) => ({
+    what: { en: `no error has the code "${query}"`, zh: `没有错误码 “${query}”` },
+    why: {
+      en: "it is misspelt; a code looks like SL-PORT-BUSY",
+      zh: "可能写错了；错误码形如 SL-PORT-BUSY",
+    },
+  }),
+});

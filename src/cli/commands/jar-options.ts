@@ -3,7 +3,7 @@
  * `bin/storm.py` and AetherUtils, 2.8.
  */
 
-import { exitCodes, quoteTypedArg, StormLabError, verbatim } from "../../platform/base/index.ts";
+import { commandValueError, quoteTypedArg, type StormLabError, verbatim } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Artifact, ArtifactRepository } from "../../tools/index.ts";
 import { badOptionError } from "./option-values.ts";
@@ -25,15 +25,13 @@ const forJarsAlone = {
 export function refuseJarsOptions(options: Readonly<Record<string, unknown>>, file: string): void {
   for (const [option, flag] of Object.entries(forJarsAlone)) {
     if (options[option] === undefined) continue;
-    throw new StormLabError({
-      code: "SL-COMMAND-VALUE",
+    throw commandValueError({
       what: { en: `${flag} works only with a jar`, zh: `${flag} 只用于 jar` },
       why: { en: `${basename(file)} is not a Java topology`, zh: `${basename(file)} 不是 Java topology` },
       hint: {
         en: "leave it out; submit uploads the imports of a TypeScript topology and its folder resources/",
         zh: "去掉它；TypeScript topology 导入的文件和 resources/ 文件夹会随它一起上传",
       },
-      exitCode: exitCodes.usage,
     });
   }
 }
@@ -41,8 +39,7 @@ export function refuseJarsOptions(options: Readonly<Record<string, unknown>>, fi
 /** `option` is a name of CommandInput. */
 export function notForJarsError(option: string): StormLabError {
   const flag = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-  return new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  return commandValueError({
     what: { en: `${flag} does not work with a jar`, zh: `${flag} 对 jar 不起作用` },
     why: {
       en: "the Java program in it names its topology and submits it by itself",
@@ -52,7 +49,6 @@ export function notForJarsError(option: string): StormLabError {
       en: `leave it out; if it is an option of your program, write it at the end, after two dashes: ${quoteTypedArg("--")} ${flag}`,
       zh: `去掉它；如果它是你的程序自己的选项，把它写在最后、两个短横线之后：${quoteTypedArg("--")} ${flag}`,
     },
-    exitCode: exitCodes.usage,
   });
 }
 

@@ -1,6 +1,6 @@
 /** Checks files that a command writes where the user says. Existing files are never overwritten. */
 import { open } from "node:fs/promises";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 
 const headBytes = 256;
 
@@ -25,12 +25,13 @@ export async function requireNewFile(file: string, mayGo: RegExp | null = null):
   }
 }
 
-function fileExistsError(file: string): StormLabError {
-  return new StormLabError({
-    code: "SL-FILE-EXISTS",
+const fileExistsError = defineError({
+  code: "SL-FILE-EXISTS",
+  meaning: { en: "The file that the command should write exists already.", zh: "命令要写入的文件已经存在。" },
+  hint: { en: "name another file", zh: "换一个文件名" },
+  exitCode: exitCodes.conflict,
+  describe: (file: string) => ({
     what: { en: `${file} is there already`, zh: `${file} 已经存在` },
     why: { en: "storm-lab overwrites no file of yours", zh: "storm-lab 不会覆盖你的文件" },
-    hint: { en: "name another file", zh: "换一个文件名" },
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});

@@ -1,6 +1,6 @@
 /** The common types of options and arguments, and the error for a bad value. */
 
-import { exitCodes, padLatinStart, StormLabError } from "../../platform/base/index.ts";
+import { commandValueError, padLatinStart, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ValueType } from "../command.ts";
 
@@ -41,14 +41,12 @@ function parseInteger(option: string, value: string, min: number, max?: number):
 
 /** `wants` is a pattern such as COMPONENT=COUNT, or a text. */
 export function badOptionError(option: string, value: string, wants: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  return commandValueError({
     what: { en: `${option} is ${JSON.stringify(value)}`, zh: `${option} 的值是 ${JSON.stringify(value)}` },
     why: { en: `${option} must be ${wants.en}`, zh: `${option} 必须是${padLatinStart(wants.zh)}` },
     hint: {
       en: "correct this value, and run the command again; add --help to see examples",
       zh: "改正这个值后再运行；加上 --help 可以看到示例",
     },
-    exitCode: exitCodes.usage,
   });
 }

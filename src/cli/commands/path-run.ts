@@ -6,7 +6,7 @@ import {
   type ShellEnvironment,
   type UserCommandPlan,
 } from "../../../provision/index.ts";
-import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { getErrorMessage, pathFileError } from "../../platform/base/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import { FsError, getHomeFolder, getSelfCommand, platform, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
@@ -91,15 +91,13 @@ async function withPathErrors<T>(work: () => Promise<T>): Promise<T> {
     return await work();
   } catch (error) {
     if (!(error instanceof FsError)) throw error;
-    throw new StormLabError({
-      code: "SL-PATH-FILE",
+    throw pathFileError({
       what: { en: `${error.path} cannot be changed (${error.code})`, zh: `无法修改 ${error.path}（${error.code}）` },
       why: { en: "it is not yours, it is read-only, or the disk is full", zh: "它不属于你、是只读的，或者磁盘满了" },
       hint: {
         en: "check the file and its folder, then run the command again",
         zh: "检查这个文件和它的文件夹，然后再运行一次",
       },
-      exitCode: exitCodes.preflight,
       cause: error,
     });
   }

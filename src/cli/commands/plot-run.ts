@@ -1,7 +1,7 @@
 /** Runs `storm-lab plot`: it checks the options, and writes the image. */
 
 import { writeFile } from "node:fs/promises";
-import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { commandValueError, getErrorMessage, type StormLabError } from "../../platform/base/index.ts";
 import { UiClient } from "../../storm/client/index.ts";
 import { fetchCurves, madeBy, renderPlot } from "../../web/plot/index.ts";
 import type { CommandContext } from "../command.ts";
@@ -34,14 +34,12 @@ export async function runPlot(context: CommandContext, input: CommandInput<typeo
 }
 
 function wrongOptionError(option: string, value: string, example: string): StormLabError {
-  return new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  return commandValueError({
     what: { en: `${option} cannot be ${value}`, zh: `${option} 不能是 ${value}` },
     why: {
       en: "the file must end in .png or .svg, and its folder must be writable",
       zh: "文件必须以 .png 或 .svg 结尾，所在的文件夹必须可写",
     },
     hint: { en: `write it like this: ${option} ${example}`, zh: `这样写：${option} ${example}` },
-    exitCode: exitCodes.usage,
   });
 }

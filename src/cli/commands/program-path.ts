@@ -1,6 +1,6 @@
 /** Decides which program `local`, `submit` and `dev` run when the user names a project. */
 
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { fileDirectoryError, quoteTypedArg, type StormLabError } from "../../platform/base/index.ts";
 import { basename, dirname } from "../../platform/base/paths.ts";
 import { realFileSystem } from "../../runtime/index.ts";
 import { isJavaProgram } from "./java-program.ts";
@@ -23,11 +23,9 @@ export async function resolveProgramPath(given: string): Promise<string> {
 
 function severalTopologiesError(folder: string, files: readonly string[]): StormLabError {
   const names = files.map(quoteTypedArg).join("   ");
-  return new StormLabError({
-    code: "SL-FILE-DIRECTORY",
+  return fileDirectoryError({
     what: { en: `the folder ${folder} has several topology files`, zh: `文件夹 ${folder} 里有多个 topology 文件` },
     why: { en: "the command takes one of them", zh: "这条命令只接受其中一个" },
     hint: { en: `write one of these in place of the folder: ${names}`, zh: `把文件夹换成其中一个：${names}` },
-    exitCode: exitCodes.usage,
   });
 }

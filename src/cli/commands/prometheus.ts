@@ -1,6 +1,6 @@
 /** `up` starts Prometheus with this command. The process becomes Prometheus and keeps its id, so its pid file stays right. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { replaceProcess } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
@@ -31,15 +31,19 @@ export const prometheusCommand = defineCommand({
   },
 });
 
-function notInstalledError(): StormLabError {
-  return new StormLabError({
-    code: "SL-PROMETHEUS-MISSING",
+const notInstalledError = defineError({
+  code: "SL-PROMETHEUS-MISSING",
+  meaning: {
+    en: "cluster.yaml asks for a Prometheus server, but Prometheus is not installed on this machine.",
+    zh: "集群要运行 Prometheus，但本机没有安装。",
+  },
+  hint: {
+    en: "install Prometheus, and add it to the PATH; on Debian and Ubuntu: sudo apt-get install prometheus",
+    zh: "安装 Prometheus 并加入 PATH；在 Debian 和 Ubuntu 上：sudo apt-get install prometheus",
+  },
+  exitCode: exitCodes.usage,
+  describe: () => ({
     what: { en: "the program prometheus is not on the PATH", zh: "PATH 里没有 prometheus 这个程序" },
     why: { en: "cluster.yaml says prometheus: server", zh: "cluster.yaml 里写着 prometheus: server" },
-    hint: {
-      en: "install Prometheus, and add it to the PATH; on Debian and Ubuntu: sudo apt-get install prometheus",
-      zh: "安装 Prometheus 并加入 PATH；在 Debian 和 Ubuntu 上：sudo apt-get install prometheus",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

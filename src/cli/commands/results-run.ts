@@ -1,6 +1,12 @@
 /** Runs `storm-lab results`: it prints the results once, or again at each change. */
 
-import { escapeControls, exitCodes, quoteTypedArg, StormLabError, suggestCommand } from "../../platform/base/index.ts";
+import {
+  commandValueError,
+  escapeControls,
+  quoteTypedArg,
+  type StormLabError,
+  suggestCommand,
+} from "../../platform/base/index.ts";
 import { displayWidth, truncateLine, wrapText } from "../../platform/i18n/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import { NimbusClient, requireOnlyTopology } from "../../storm/client/index.ts";
@@ -44,15 +50,13 @@ export async function runResults(context: CommandContext, input: CommandInput<ty
 }
 
 function watchAllError(names: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  return commandValueError({
     what: { en: "--all and --watch do not go together", zh: "--all 和 --watch 不能一起用" },
     why: {
       en: "the workers would copy all their entries again and again",
       zh: "那样 worker 会一遍又一遍地复制所有条目",
     },
     hint: suggestCommand(["storm-lab results", ...names.map(quoteTypedArg), "--all"].join(" ")),
-    exitCode: exitCodes.usage,
   });
 }
 

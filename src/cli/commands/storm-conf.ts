@@ -1,7 +1,7 @@
 /** Handles `--config` and `-c`, the options by which every Storm command finds its configuration. */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { type StormLabError, wrongUsageError } from "../../platform/base/index.ts";
 import { basename, dirname, join, resolve } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { getHomeFolder, getLabHome, type Runtime } from "../../runtime/index.ts";
@@ -244,15 +244,13 @@ async function findClientConfFile(
 }
 
 function conflictingOptionsError(cluster: string, config: string): StormLabError {
-  return new StormLabError({
-    code: "SL-USAGE",
+  return wrongUsageError({
     what: {
       en: `--cluster ${cluster} and --config ${config} may name two clusters`,
       zh: `--cluster ${cluster} 和 --config ${config} 可能指两个集群`,
     },
     why: { en: "a command works on one cluster", zh: "一个命令只针对一个集群" },
     hint: { en: "leave one of the two options out", zh: "去掉其中一个选项" },
-    exitCode: exitCodes.usage,
   });
 }
 

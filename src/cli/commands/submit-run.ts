@@ -1,6 +1,6 @@
 /** Runs `storm-lab submit`: it reads the options, and prints what `submitFile` reports. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { commandValueError, exitCodes, type StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { getLabHome } from "../../runtime/index.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
@@ -75,8 +75,7 @@ export async function runSubmit(context: CommandContext, input: CommandInput<typ
 }
 
 function inactiveRestoreError(): StormLabError {
-  return new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  return commandValueError({
     what: { en: "--inactive does not work with --from", zh: "--inactive 不能和 --from 一起使用" },
     why: {
       en: "the tasks load a savepoint only when their topology is active",
@@ -86,6 +85,5 @@ function inactiveRestoreError(): StormLabError {
       en: "leave out --inactive, and deactivate the topology afterwards",
       zh: "去掉 --inactive，之后再停用 topology",
     },
-    exitCode: exitCodes.usage,
   });
 }

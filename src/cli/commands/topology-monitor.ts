@@ -1,6 +1,6 @@
 /** `storm-lab monitor NAME` prints how much a component emits, line by line, in the format of Storm's Monitor. */
 
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg, suggest } from "../../platform/base/index.ts";
 import type { ExecutorStats, ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { defineCommand } from "../define-command.ts";
@@ -110,15 +110,20 @@ function formatComponents(name: string, executors: readonly ExecutorSummary[], i
   );
 }
 
-function unknownComponentError(name: string, component: string): StormLabError {
-  return new StormLabError({
-    code: "SL-MONITOR-COMPONENT",
+const unknownComponentError = defineError({
+  code: "SL-MONITOR-COMPONENT",
+  meaning: {
+    en: "The topology does not run the component that you want to monitor.",
+    zh: "要观察的组件不在这个 topology 里。",
+  },
+  hint: { en: "`storm-lab monitor NAME` lists the components.", zh: "storm-lab monitor NAME 会列出它的组件。" },
+  exitCode: exitCodes.usage,
+  describe: (name: string, component: string) => ({
     what: { en: `component: ${component} not found`, zh: `没有组件 ${component}` },
     why: { en: `no executor of ${name} runs it`, zh: `${name} 没有运行它的 executor` },
     hint: suggest(
       { en: "{0}   lists the components", zh: "{0}   列出它的组件" },
       `storm-lab monitor ${quoteTypedArg(name)}`,
     ),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

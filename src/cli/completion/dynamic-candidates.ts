@@ -23,7 +23,7 @@ export async function listDynamicCandidates(
     case "process":
       return listProcessNames(findClusterName(argv));
     case "error-code":
-      return Object.keys((await import("../error-registry.ts")).allErrorCodes);
+      return Object.keys((await import("../error-explanations.ts")).getErrorExplanations("en"));
     case "topology":
       return fetchTopologyNames(argv, context);
     case "file":

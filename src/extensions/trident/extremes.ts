@@ -1,5 +1,5 @@
 /** Finds the tuple with the smallest or the largest value. Source: ComparisonAggregator, Min and Max of Storm 2.8. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { type StormLabError, tupleTypeError } from "../../platform/base/index.ts";
 import type { Values } from "../../storm/topology/index.ts";
 import type { Aggregator } from "./operations.ts";
 
@@ -39,8 +39,7 @@ function getComparableType(value: unknown): string | null {
 }
 
 function notComparableError(field: string): StormLabError {
-  return new StormLabError({
-    code: "SL-TUPLE-TYPE",
+  return tupleTypeError({
     what: {
       en: `minBy or maxBy cannot compare two values of the field "${field}"`,
       zh: `minBy 或 maxBy 无法比较字段 "${field}" 的两个值`,
@@ -53,6 +52,5 @@ function notComparableError(field: string): StormLabError {
       en: "add a field of one such type with each(…), and compare by that field",
       zh: "用 each(…) 添加一个这种类型的字段，再按它比较",
     },
-    exitCode: exitCodes.refused,
   });
 }

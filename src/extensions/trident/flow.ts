@@ -1,6 +1,7 @@
 /** A flow is a place in the user's plan where tuples come out, and where further operations can be added. */
-import { exitCodes, findNearest, StormLabError } from "../../platform/base/index.ts";
-import { copyComponent, type FieldList, toFieldNames } from "../../storm/topology/index.ts";
+import { findNearest, type StormLabError } from "../../platform/base/index.ts";
+import { copyComponent, type FieldList, fieldUnknownError, toFieldNames } from "../../storm/topology/index.ts";
+import { tridentFieldError } from "./errors.ts";
 import type { Edge, Node, Repartition } from "./plan/node.ts";
 import { ProjectStep } from "./steps/join-step.ts";
 import { Selection } from "./trident-tuple.ts";
@@ -53,8 +54,7 @@ export function addPassThrough(flow: Flow): Flow {
 export function toInputNames(inputFields: FieldList): readonly string[] {
   const names = toFieldNames(inputFields);
   if (Array.isArray(names)) return names;
-  throw new StormLabError({
-    code: "SL-TRIDENT-FIELD",
+  throw tridentFieldError({
     what: {
       en: "an operation of a Trident stream has no list of input fields",
       zh: "Trident stream 的一个操作缺少输入字段的列表",
@@ -67,7 +67,6 @@ export function toInputNames(inputFields: FieldList): readonly string[] {
       en: 'give a list such as ["word"], or [] for no fields: aggregate([], new Count(), ["count"])',
       zh: '请给出 ["word"] 这样的列表，不需要字段时写 []：aggregate([], new Count(), ["count"])',
     },
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -76,8 +75,7 @@ export function select({ node }: Flow, selected: readonly string[]): Selection {
   const unknown = selected.find((field) => !node.fields.includes(field));
   if (unknown === undefined) return new Selection(node.fields, selected);
   const near = findNearest(unknown, [...node.fields], 2);
-  throw new StormLabError({
-    code: "SL-FIELD-UNKNOWN",
+  throw fieldUnknownError({
     what: {
       en: `an operation of a Trident stream asks for the field "${unknown}"`,
       zh: `Trident stream 的一个操作要用字段“${unknown}”`,
@@ -90,7 +88,6 @@ export function select({ node }: Flow, selected: readonly string[]): Selection {
       near === null
         ? { en: "correct the name of the field", zh: "改正字段名" }
         : { en: `did you mean ${near}?`, zh: `你是想写 ${near} 吗？` },
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -102,15 +99,13 @@ export function withFields({ node }: Flow, added: readonly string[]): readonly s
 }
 
 function repeatedFieldError(field: string, fields: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-TRIDENT-FIELD",
+  return tridentFieldError({
     what: {
       en: `an operation adds the field "${field}" to a Trident stream that has it already`,
       zh: `一个操作给 Trident stream 添加字段“${field}”，但它已经有这个字段了`,
     },
     why: { en: `the stream has: ${fields.join(", ")}`, zh: `这个 stream 的字段：${fields.join(", ")}` },
     hint: { en: "choose another name, or project the stream first", zh: "换一个名字，或先对 stream 做 project" },
-    exitCode: exitCodes.usage,
   });
 }
 

@@ -1,9 +1,10 @@
 /** A Trident topology begins here. Source: TridentTopology of Storm 2.8. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { LocalDRPC } from "../../storm/drpc/topology/index.ts";
 import { type FieldList, type IRichSpout, type StormTopology, toFieldNames } from "../../storm/topology/index.ts";
+import { tridentFieldError } from "./errors.ts";
 import { addOperation, begin, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { assemble } from "./plan/assemble.ts";
 import type { Node } from "./plan/node.ts";
@@ -136,9 +137,18 @@ function toBatchSpout<M>(spout: AnySource<M>): ITridentSpout<M> | ITridentSpout<
   return new PartitionedSpoutExecutor(spout);
 }
 
-function badStreamIdError(streamId: string): StormLabError {
-  return new StormLabError({
-    code: "SL-TRIDENT-STREAM",
+const badStreamIdError = defineError({
+  code: "SL-TRIDENT-STREAM",
+  meaning: {
+    en: "A Trident stream has no valid, unique name. ZooKeeper saves the stream's position under that name.",
+    zh: "Trident stream 没有自己的名字，ZooKeeper 无法用它记住 stream 读到了哪里。",
+  },
+  hint: {
+    en: "give each newStream a different name without / and +",
+    zh: "给每个 newStream 起一个不同的名字，不要含 / 和 +",
+  },
+  exitCode: exitCodes.usage,
+  describe: (streamId: string) => ({
     what: {
       en: `the stream id ${JSON.stringify(streamId)} is empty, has a / or +, or is used twice`,
       zh: `stream id ${JSON.stringify(streamId)} 是空的、含有 / 或 +，或者用了两次`,
@@ -147,17 +157,11 @@ function badStreamIdError(streamId: string): StormLabError {
       en: "ZooKeeper saves the position of the stream under this id",
       zh: "ZooKeeper 用这个 id 保存 stream 的位置",
     },
-    hint: {
-      en: "give each newStream a different name without / and +",
-      zh: "给每个 newStream 起一个不同的名字，不要含 / 和 +",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 function fieldMismatchError(what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-TRIDENT-FIELD",
+  return tridentFieldError({
     what,
     why: {
       en: "merged streams must have the same number of fields; a join names its key once, then all other fields",
@@ -167,19 +171,22 @@ function fieldMismatchError(what: Text): StormLabError {
       en: "drop fields with project first, or give the join one output name for each field",
       zh: "先用 project 去掉多余的字段，或给 join 的每个字段一个输出名",
     },
-    exitCode: exitCodes.usage,
   });
 }
 
-function noResultStreamError(functionName: string, ends: number): StormLabError {
-  return new StormLabError({
-    code: "SL-TRIDENT-ANSWER",
+const noResultStreamError = defineError({
+  code: "SL-TRIDENT-ANSWER",
+  meaning: {
+    en: "The stream of a DRPC function has several ends, or none: it is not known which is the answer.",
+    zh: "DRPC 函数的 stream 有多个末端，或没有末端，无法确定哪个是结果。",
+  },
+  hint: { en: "merge the ends, or remove those that nobody needs", zh: "合并这些终点，或删掉用不到的" },
+  exitCode: exitCodes.usage,
+  describe: (functionName: string, ends: number) => ({
     what: {
       en: `the stream of the DRPC function "${functionName}" has ${ends} ends`,
       zh: `DRPC 函数“${functionName}”的 stream 有 ${ends} 个终点`,
     },
     why: { en: "it must have one end, which gives the answer to a call", zh: "它必须只有一个终点，由它给出调用的结果" },
-    hint: { en: "merge the ends, or remove those that nobody needs", zh: "合并这些终点，或删掉用不到的" },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

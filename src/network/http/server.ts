@@ -1,6 +1,6 @@
 /** Serves HTTP, and closes connections whose clients do nothing. */
 
-import { exitCodes, getErrorMessage, listPortsCommand, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, listPortsCommand } from "../../platform/base/index.ts";
 import { encodeHttpResponse, type HttpRequest } from "../../platform/wire/http/index.ts";
 import {
   ConnectionTable,
@@ -111,9 +111,19 @@ export class Server implements HttpServer {
   }
 }
 
-function listenFault({ name, portKey }: HttpServerOptions, where: string, cause: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-HTTP-LISTEN",
+const listenFault = defineError({
+  code: "SL-HTTP-LISTEN",
+  meaning: { en: "A daemon could not listen on its port for HTTP.", zh: "守护进程无法在它的 HTTP 端口上监听。" },
+  hint: {
+    en:
+      "See which process has the port, or set another one, with `-1` for none: `drpc.http.port`, `storm-lab.nimbus.metrics.port`, " +
+      "`storm-lab.supervisor.metrics.port`; or `ui.port`, and `metricsProvider.httpPort` of zoo.cfg.",
+    zh:
+      "看哪个进程占用了端口，或换一个端口（-1 表示不用）：drpc.http.port、storm-lab.nimbus.metrics.port、" +
+      "storm-lab.supervisor.metrics.port、ui.port，或 zoo.cfg 里的 metricsProvider.httpPort。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: ({ name, portKey }: HttpServerOptions, where: string, cause: unknown) => ({
     what: {
       en: `${name} cannot listen on ${where}: ${getErrorMessage(cause)}`,
       zh: `${name} 无法在 ${where} 上监听：${getErrorMessage(cause)}`,
@@ -126,7 +136,6 @@ function listenFault({ name, portKey }: HttpServerOptions, where: string, cause:
       en: `end the process that has the port (${listPortsCommand} names it), or set another ${portKey}; or correct the address`,
       zh: `结束占用端口的进程（${listPortsCommand} 可以找到它），或另设一个 ${portKey}；或者改正地址`,
     },
-    exitCode: exitCodes.preflight,
     cause,
-  });
-}
+  }),
+});

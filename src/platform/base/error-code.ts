@@ -1,4 +1,4 @@
-/** Made by `npm run docs` from each module's error-codes.ts. */
+/** Made by `npm run docs` from the definitions of the errors. */
 
 /** The code of an error. docs/errors.md explains each. */
 export type ErrorCode =

@@ -27,7 +27,7 @@ export const exitCodes = {
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
 export interface ErrorParts {
-  /** Stable, `SL-` followed by capitals and dashes; registered in `error-codes.ts` of the module that throws it. */
+  /** The stable code: `SL-`, followed by capitals and dashes. */
   readonly code: ErrorCode;
   /** One sentence: what went wrong, with the offending value in it. */
   readonly what: Text;
@@ -142,12 +142,3 @@ export function formatErrorLine({ code, message, why, hint }: StormLabError): st
 function toText(text: string | Text): Text {
   return typeof text === "string" ? { en: text, zh: text } : text;
 }
-
-/** What an error code means, and what to do about it. */
-export interface Explanation {
-  readonly meaning: string;
-  readonly hint: string;
-}
-
-/** A module's register of its codes, in `error-codes.ts`, with the same in Chinese. `explain CODE` and docs/errors.md are made from it. */
-export type ErrorCodes = Readonly<Record<string, Explanation & { readonly zh: Explanation }>>;

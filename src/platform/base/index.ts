@@ -1,16 +1,37 @@
 /** This module holds what every other room needs. Nothing here knows Storm. */
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
+export {
+  apacheHomeError,
+  apacheMavenError,
+  bugError,
+  clusterTargetError,
+  commandValueError,
+  componentUnknownError,
+  confValueError,
+  emitValuesError,
+  fileDirectoryError,
+  fileMissingError,
+  hostExecutableError,
+  hostFileError,
+  incompatibleStateError,
+  pathFileError,
+  stepRecordError,
+  tupleTypeError,
+  windowError,
+  workerDiedError,
+  wouldLoseStateError,
+  wrongUsageError,
+} from "./cross-module-errors.ts";
 export { formatCsv } from "./csv.ts";
+export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-error.ts";
 export type { ErrorCode } from "./error-code.ts";
 export { getErrorHeadline } from "./error-headline.ts";
 export { type ErrorJson, findErrorJson } from "./error-json.ts";
 export { padLatinStart, verbatim } from "./error-texts.ts";
 export {
-  type ErrorCodes,
   type ErrorData,
   type ErrorParts,
   type ExitCode,
-  type Explanation,
   exitCodes,
   formatErrorLine,
   fromErrorData,

@@ -1,6 +1,6 @@
 /** The sentences about a refused connection: one for the client, and one for the cluster's log. This code is pure. */
 
-import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type ServiceName, serviceNames } from "./allow-list.ts";
 
@@ -38,26 +38,36 @@ export function parseRefusal(text: string): Refusal | null {
 }
 
 /** `where` names the server, such as `Nimbus at node1:6627`. */
-export function notAllowedError(where: string, refusal: Refusal): StormLabError {
-  const { cluster, address } = refusal;
-  const command = formatAllowCommand(refusal);
-  return new StormLabError({
-    code: "SL-NOT-ALLOWED",
-    what: { en: `${where} refuses the address ${address}`, zh: `${where} 拒绝了地址 ${address}` },
-    why: {
-      en: `the cluster ${cluster} accepts only its own hosts and the addresses on its allow list`,
-      zh: `集群 ${cluster} 只接受它自己的主机和允许列表里的地址`,
-    },
-    hint: suggest(
-      {
-        en: "check that you mean this cluster. To let you in, its owner types: {0}",
-        zh: "先确认你要连的是这个集群。要让你连接，请它的所有者输入：{0}",
+export const notAllowedError = defineError({
+  code: "SL-NOT-ALLOWED",
+  meaning: {
+    en: "A cluster refuses this machine's address. It accepts only its own hosts and its allow list.",
+    zh: "集群拒绝了本机的地址。它只接受自己的主机和允许列表里的地址。",
+  },
+  hint: {
+    en: "Check that you mean this cluster. The owner can let you in with `storm-lab allow ADDRESS`.",
+    zh: "先确认你要连的是这个集群。它的所有者可以用 storm-lab allow 地址 允许你连接。",
+  },
+  exitCode: exitCodes.access,
+  describe: (where: string, refusal: Refusal) => {
+    const { cluster, address } = refusal;
+    const command = formatAllowCommand(refusal);
+    return {
+      what: { en: `${where} refuses the address ${address}`, zh: `${where} 拒绝了地址 ${address}` },
+      why: {
+        en: `the cluster ${cluster} accepts only its own hosts and the addresses on its allow list`,
+        zh: `集群 ${cluster} 只接受它自己的主机和允许列表里的地址`,
       },
-      command,
-    ),
-    exitCode: exitCodes.access,
-  });
-}
+      hint: suggest(
+        {
+          en: "check that you mean this cluster. To let you in, its owner types: {0}",
+          zh: "先确认你要连的是这个集群。要让你连接，请它的所有者输入：{0}",
+        },
+        command,
+      ),
+    };
+  },
+});
 
 /** Java workers write the same line, and the doctor reads it. */
 export function formatRefusalLine(address: string, port: number, service: ServiceName | undefined): string {

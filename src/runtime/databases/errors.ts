@@ -1,31 +1,49 @@
 /** The errors that a database can cause, in words for people. */
 
-import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 /** How long a call waits for a database that is away or held: less than a tuple's timeout, more than a restart of a server. */
 export const databaseTimeoutMs = 10_000;
 
-export function databaseAddressError(address: string): StormLabError {
-  // The address may hold a password.
-  const shown = address.replace(/:[^:@/]*@/, ":…@");
-  return new StormLabError({
-    code: "SL-DATABASE-ADDRESS",
-    what: { en: `${shown} is not an address of a database.`, zh: `${shown} 不是数据库的地址。` },
-    why: {
-      en: "An address is sqlite:/folder/file.db, with the whole path, or redis://host:port/0.",
-      zh: "地址写作 sqlite:/文件夹/文件.db（完整路径）或 redis://主机:端口/0。",
-    },
-    hint: { en: "Write it in one of these two ways.", zh: "请用这两种写法之一。" },
-    exitCode: exitCodes.usage,
-  });
-}
+export const databaseAddressError = defineError({
+  code: "SL-DATABASE-ADDRESS",
+  meaning: { en: "The address of a database has a wrong form.", zh: "数据库地址的格式不对。" },
+  hint: {
+    en: "Write sqlite:/folder/file.db with the whole path, or redis://host:port/0.",
+    zh: "写成 sqlite:/文件夹/文件.db（完整路径）或 redis://主机:端口/0。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (address: string) => {
+    // The address may hold a password.
+    const shown = address.replace(/:[^:@/]*@/, ":…@");
+    return {
+      what: { en: `${shown} is not an address of a database.`, zh: `${shown} 不是数据库的地址。` },
+      why: {
+        en: "An address is sqlite:/folder/file.db, with the whole path, or redis://host:port/0.",
+        zh: "地址写作 sqlite:/文件夹/文件.db（完整路径）或 redis://主机:端口/0。",
+      },
+      hint: { en: "Write it in one of these two ways.", zh: "请用这两种写法之一。" },
+    };
+  },
+});
+
+const databaseAwayError = defineError({
+  code: "SL-DATABASE-AWAY",
+  meaning: {
+    en:
+      "A database did not answer for ten seconds, or went away before it had answered: it does not run, cannot be reached, " +
+      "or is held by another process. The last write may have succeeded.",
+    zh: "数据库十秒内没有应答，或在应答之前断开了：它没有运行、无法连接，或被另一个进程占用。正在写入的内容可能已经写入。",
+  },
+  hint: { en: "Check whether it runs, and try again.", zh: "检查它是否在运行，然后再试。" },
+  retriable: true,
+});
 
 /** `cause`: what the last attempt came to. */
 export function databaseUnreachableError(shown: string, cause: unknown): StormLabError {
   const seconds = databaseTimeoutMs / 1000;
-  return new StormLabError({
-    code: "SL-DATABASE-AWAY",
+  return databaseAwayError({
     what: {
       en: `The database ${shown} did not answer within ${seconds} seconds: ${getErrorMessage(cause)}`,
       zh: `数据库 ${shown} 在 ${seconds} 秒内没有应答：${getErrorMessage(cause)}`,
@@ -34,8 +52,6 @@ export function databaseUnreachableError(shown: string, cause: unknown): StormLa
       en: "It does not run, cannot be reached, or another process has locked it. Your last write may have succeeded.",
       zh: "它没有运行、无法连接，或被另一个进程锁定。最后一次写入可能已经成功。",
     },
-    hint: { en: "Check whether it runs, and try again.", zh: "检查它是否在运行，然后再试。" },
-    retriable: true,
     cause,
   });
 }
@@ -50,13 +66,21 @@ export function databaseRefusedError(shown: string, cause: unknown): StormLabErr
   });
 }
 
+const databaseCommandError = defineError({
+  code: "SL-DATABASE-REFUSED",
+  meaning: {
+    en: "A database refused a request. The error shows its reason, such as a wrong password, a full disk or a wrong file.",
+    zh: "数据库拒绝了请求，并说明了原因：密码错误、磁盘已满、文件不是数据库等。",
+  },
+  hint: { en: "Correct what the message names.", zh: "修复它所说的问题。" },
+});
+
 function createRefusal(
   shown: string,
   cause: unknown,
   advice: { readonly why: Text; readonly hint: Text },
 ): StormLabError {
-  return new StormLabError({
-    code: "SL-DATABASE-REFUSED",
+  return databaseCommandError({
     what: {
       en: `The database ${shown} refuses: ${getErrorMessage(cause)}`,
       zh: `数据库 ${shown} 拒绝了：${getErrorMessage(cause)}`,
@@ -81,8 +105,7 @@ export function findRefusedStatements(error: unknown): ReadonlyMap<number, Storm
 }
 
 export function databaseIsReplicaError(shown: string, cause: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-DATABASE-AWAY",
+  return databaseAwayError({
     what: {
       en: `The database ${shown} is a replica, not a master: ${getErrorMessage(cause)}`,
       zh: `数据库 ${shown} 是副本（replica），不是主节点：${getErrorMessage(cause)}`,
@@ -95,7 +118,6 @@ export function databaseIsReplicaError(shown: string, cause: unknown): StormLabE
       en: "Use the master's address, or a name that always leads to the master. `redis-cli role` on the replica shows its master.",
       zh: "请使用主节点的地址，或始终指向主节点的域名。在副本上运行 `redis-cli role` 可以看到它的主节点。",
     },
-    retriable: true,
     cause,
   });
 }
@@ -114,8 +136,7 @@ export function databaseFenceRefusedError(shown: string, cause: unknown): StormL
 }
 
 export function databaseEvictsError(shown: string, policy: string): StormLabError {
-  return new StormLabError({
-    code: "SL-DATABASE-REFUSED",
+  return databaseCommandError({
     what: {
       en: `The database ${shown} cannot keep a state: its maxmemory-policy is ${policy}.`,
       zh: `数据库 ${shown} 不能用来保存状态：它的 maxmemory-policy 是 ${policy}。`,
@@ -131,11 +152,15 @@ export function databaseEvictsError(shown: string, policy: string): StormLabErro
   });
 }
 
-export function databaseClosedError(): StormLabError {
-  return new StormLabError({
-    code: "SL-DATABASE-CLOSED",
+export const databaseClosedError = defineError({
+  code: "SL-DATABASE-CLOSED",
+  meaning: {
+    en: "A part of the program used a database after it had closed it.",
+    zh: "程序的某个部分关闭数据库之后还在使用它。",
+  },
+  hint: { en: "Await all writes before close.", zh: "在 close 之前 await 所有写操作" },
+  describe: () => ({
     what: { en: "A database was used after it was closed.", zh: "数据库关闭之后又被使用了" },
     why: { en: "Some code still writes to it.", zh: "还有代码在写它" },
-    hint: { en: "Await all writes before close.", zh: "在 close 之前 await 所有写操作" },
-  });
-}
+  }),
+});

@@ -1,7 +1,7 @@
 /** The real Runtime is made of Node. */
 
 import { isMainThread } from "node:worker_threads";
-import { isWindows, StormLabError } from "../../platform/base/index.ts";
+import { defineError, isWindows } from "../../platform/base/index.ts";
 import { createRestrictedNet } from "../access/restricted-net.ts";
 import { createFaultyLinks, createFaultyNet } from "../faults/faulty-network.ts";
 import { Gates } from "../faults/gates.ts";
@@ -115,14 +115,18 @@ const absentLinks: Links = {
   },
 };
 
-function linksAbsentError(): StormLabError {
-  return new StormLabError({
-    code: "SL-LINKS-ABSENT",
+const linksAbsentError = defineError({
+  code: "SL-LINKS-ABSENT",
+  meaning: {
+    en: "Some code needs links between workers, but its process was started without ZeroMQ.",
+    zh: "这个进程启动时没有加载 worker 之间的通信模块，但有代码要用到它。",
+  },
+  hint: {
+    en: "This is a mistake in storm-lab: run the command again with --verbose, and report what it prints.",
+    zh: "这是 storm-lab 的 bug：加上 --verbose 再运行一次，把输出报告给我们",
+  },
+  describe: () => ({
     what: { en: "This process cannot exchange tuples with other workers.", zh: "这个进程无法与其他 worker 交换 tuple" },
     why: { en: "This process was started without ZeroMQ.", zh: "这个进程启动时没有加载 ZeroMQ" },
-    hint: {
-      en: "This is a mistake in storm-lab: run the command again with --verbose, and report what it prints.",
-      zh: "这是 storm-lab 的 bug：加上 --verbose 再运行一次，把输出报告给我们",
-    },
-  });
-}
+  }),
+});

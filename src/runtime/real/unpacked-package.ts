@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { lstatSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
-import { exitCodes, getErrorMessage, StormLabError, verbatim } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, verbatim } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
 import { readEmbeddedFiles } from "./embedded-files.ts";
 
@@ -24,16 +24,7 @@ export function ensureUnpackedPackage(): string {
       refusals.push(getErrorMessage(error));
     }
   }
-  throw new StormLabError({
-    code: "SL-PACKAGE-UNPACK",
-    what: { en: "the files of the labs and the web page cannot be written", zh: "无法写出实验和网页的文件" },
-    why: verbatim(refusals.join("; ")),
-    hint: {
-      en: "name a folder where you can write: XDG_CACHE_HOME=/path storm-lab …",
-      zh: "指定一个属于你自己、可以写入的文件夹：XDG_CACHE_HOME=/path storm-lab …",
-    },
-    exitCode: exitCodes.preflight,
-  });
+  throw packageUnpackError(refusals);
 }
 
 function listCacheFolders(): string[] {
@@ -70,3 +61,23 @@ function unpackInto(home: string, name: string, files: ReadonlyMap<string, Uint8
 function isFolder(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
+
+const packageUnpackError = defineError({
+  code: "SL-PACKAGE-UNPACK",
+  meaning: {
+    en:
+      "The single executable found no folder to unpack the labs and the web page into. It tries " +
+      "~/.cache/storm-lab, then a temporary folder, and uses only a folder that nobody else can write to.",
+    zh: "单文件版的 storm-lab 内置了实验和网页，但找不到可以解压它们的文件夹。它先尝试 ~/.cache/storm-lab，再尝试临时文件夹，并要求其他用户没有写权限。",
+  },
+  hint: { en: "Set XDG_CACHE_HOME to a folder of your own.", zh: "用 XDG_CACHE_HOME 指定一个你自己的文件夹。" },
+  exitCode: exitCodes.preflight,
+  describe: (refusals: readonly string[]) => ({
+    what: { en: "the files of the labs and the web page cannot be written", zh: "无法写出实验和网页的文件" },
+    why: verbatim(refusals.join("; ")),
+    hint: {
+      en: "name a folder where you can write: XDG_CACHE_HOME=/path storm-lab …",
+      zh: "指定一个属于你自己、可以写入的文件夹：XDG_CACHE_HOME=/path storm-lab …",
+    },
+  }),
+});

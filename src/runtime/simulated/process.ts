@@ -3,7 +3,7 @@
  * Runtime. After its death its calls do nothing, and its promises never settle.
  */
 
-import { BoundedQueue, StormLabError } from "../../platform/base/index.ts";
+import { BoundedQueue, defineError } from "../../platform/base/index.ts";
 import type { SeededRandom } from "../random.ts";
 import type { ExitStatus, Runtime, Signal } from "../runtime.ts";
 import { fsError } from "./disk.ts";
@@ -197,22 +197,28 @@ export class SimulatedProcess {
   }
 }
 
-function uncaughtError(label: string, nowUs: number, cause: unknown): StormLabError {
-  const message = cause instanceof Error ? cause.message : String(cause);
-  return new StormLabError({
-    code: "SL-SIM-UNCAUGHT",
-    what: {
-      en: `${label} ended by an error at ${(nowUs / 1000).toFixed(3)} ms that nothing caught: ${message}`,
-      zh: `${label} 在 ${(nowUs / 1000).toFixed(3)} ms 时因未捕获的错误而结束：${message}`,
-    },
-    why: {
-      en: "A callback threw, or the promise of the program's main was rejected.",
-      zh: "一个回调抛出了错误，或者程序 main 的 promise 被拒绝",
-    },
-    hint: {
-      en: 'Correct the code that threw. If the test expects this, make the simulated world with { uncaught: "end the process" }.',
-      zh: '改正抛出错误的代码。如果这是测试的预期，创建模拟世界时加上 { uncaught: "end the process" }',
-    },
-    cause,
-  });
-}
+const uncaughtError = defineError({
+  code: "SL-SIM-UNCAUGHT",
+  meaning: {
+    en: "A process of the simulated world ended by an error that nothing caught.",
+    zh: "模拟世界的一个进程因为没有被捕获的错误而结束。",
+  },
+  hint: {
+    en: 'Correct the code that threw. If the test expects this, make the simulated world with { uncaught: "end the process" }.',
+    zh: '改正抛出错误的代码。如果这是测试的预期，创建模拟世界时加上 { uncaught: "end the process" }',
+  },
+  describe: (label: string, nowUs: number, cause: unknown) => {
+    const message = cause instanceof Error ? cause.message : String(cause);
+    return {
+      what: {
+        en: `${label} ended by an error at ${(nowUs / 1000).toFixed(3)} ms that nothing caught: ${message}`,
+        zh: `${label} 在 ${(nowUs / 1000).toFixed(3)} ms 时因未捕获的错误而结束：${message}`,
+      },
+      why: {
+        en: "A callback threw, or the promise of the program's main was rejected.",
+        zh: "一个回调抛出了错误，或者程序 main 的 promise 被拒绝",
+      },
+      cause,
+    };
+  },
+});

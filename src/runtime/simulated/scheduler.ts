@@ -3,7 +3,7 @@
  * process code. After a turn of a process, every promise settles before anything else happens.
  */
 
-import { type ErrorParts, StormLabError } from "../../platform/base/index.ts";
+import { defineError } from "../../platform/base/index.ts";
 import { repeatSettled } from "../real/settle.ts";
 import { EventHeap, type SimulatedEvent } from "./event-heap.ts";
 
@@ -46,7 +46,7 @@ export class Scheduler {
    * `done` is asked after each turn, when every promise has settled.
    */
   run(untilUs: number, done: () => boolean): Promise<void> {
-    if (this.#running) throw new StormLabError(alreadyRunning);
+    if (this.#running) throw alreadyRunningError();
     this.#running = true;
     return new Promise((resolve, reject) => {
       const next = (): boolean => {
@@ -82,7 +82,7 @@ export class Scheduler {
       this.#heap.pop();
       this.events++;
       if (next.timeUs > this.nowUs) this.#atOneTime = 0;
-      else if (++this.#atOneTime > eventsAtOneTime) throw new StormLabError(runawayError(next.timeUs));
+      else if (++this.#atOneTime > eventsAtOneTime) throw runawayError(next.timeUs);
       this.nowUs = next.timeUs;
       const run = next.run!;
       next.run = null;
@@ -92,27 +92,37 @@ export class Scheduler {
   }
 }
 
-const alreadyRunning: ErrorParts = {
+const alreadyRunningError = defineError({
   code: "SL-SIM-RUNNING",
-  what: { en: "The simulated world is already running.", zh: "模拟世界已经在运行" },
-  why: {
-    en: "run, until or finish was called before an earlier call had ended.",
-    zh: "上一次调用还没结束，就又调用了 run、until 或 finish",
+  meaning: {
+    en: "The simulated world was started again while it was running.",
+    zh: "模拟世界正在运行时又被要求运行。",
   },
   hint: { en: "Await each call before the next one.", zh: "每次调用都先 await，再进行下一次" },
-};
+  describe: () => ({
+    what: { en: "The simulated world is already running.", zh: "模拟世界已经在运行" },
+    why: {
+      en: "run, until or finish was called before an earlier call had ended.",
+      zh: "上一次调用还没结束，就又调用了 run、until 或 finish",
+    },
+  }),
+});
 
-function runawayError(timeUs: number): ErrorParts {
-  return {
-    code: "SL-SIM-RUNAWAY",
+const runawayError = defineError({
+  code: "SL-SIM-RUNAWAY",
+  meaning: {
+    en: "Something in the simulated world repeats itself without letting time pass.",
+    zh: "模拟世界里有进程陷入循环，虚拟时间无法前进。",
+  },
+  hint: {
+    en: "Look at the timeline of the seed for the process that repeats itself.",
+    zh: "在这个随机种子的时间线里找出不断重复的进程",
+  },
+  describe: (timeUs: number) => ({
     what: {
       en: `More than ${eventsAtOneTime} events happened at ${timeUs / 1000} ms of virtual time.`,
       zh: `在虚拟时间 ${timeUs / 1000} ms 发生了超过 ${eventsAtOneTime} 个事件`,
     },
     why: { en: "Some code keeps scheduling events without any delay.", zh: "有代码在不断安排没有延迟的事件" },
-    hint: {
-      en: "Look at the timeline of the seed for the process that repeats itself.",
-      zh: "在这个随机种子的时间线里找出不断重复的进程",
-    },
-  };
-}
+  }),
+});

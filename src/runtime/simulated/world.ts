@@ -3,7 +3,7 @@
  * the byte. Time passes only while a test runs the world.
  */
 
-import { type ErrorParts, StormLabError } from "../../platform/base/index.ts";
+import { defineError } from "../../platform/base/index.ts";
 import type { LogLine } from "../log.ts";
 import { hashText } from "../random.ts";
 import type { LogLevel } from "../runtime.ts";
@@ -102,7 +102,7 @@ export class SimulatedWorld {
 
   start(options: StartOptions): SimulatedProcess {
     const host = this.host(options.host);
-    if (!host.up) throw new StormLabError(hostIsDownError(options.host));
+    if (!host.up) throw hostIsDownError(options.host);
     const { program } = options;
     const main = typeof program === "string" ? this.#getProgram(program) : (program ?? null);
     return startProcess(this.#kernel, {
@@ -255,7 +255,7 @@ export class SimulatedWorld {
       holds = condition();
       return holds;
     });
-    if (!holds && !condition()) throw new StormLabError(missedDeadlineError(options.what, this.nowMs, this.seed));
+    if (!holds && !condition()) throw missedDeadlineError(options.what, this.nowMs, this.seed);
   }
 
   /** Runs until the promise is settled, and gives its value or its error. */
@@ -271,7 +271,7 @@ export class SimulatedWorld {
 
   #getProgram(name: string): Program {
     const program = this.#kernel.programs.get(name);
-    if (program === undefined) throw new StormLabError(noSuchProgramError(name));
+    if (program === undefined) throw noSuchProgramError(name);
     return program;
   }
 
@@ -288,30 +288,48 @@ export class SimulatedWorld {
   }
 }
 
-function hostIsDownError(name: string): ErrorParts {
-  return {
-    code: "SL-SIM-HOST",
+const hostIsDownError = defineError({
+  code: "SL-SIM-HOST",
+  meaning: {
+    en: "A process cannot start on a simulated host that is switched off.",
+    zh: "模拟主机已断电，无法在上面启动进程。",
+  },
+  hint: { en: "Power it on first.", zh: "先给它通电。" },
+  describe: (name: string) => ({
     what: { en: `The simulated host ${name} is off.`, zh: `模拟主机 ${name} 已关机` },
     why: { en: "powerOff was called for it and powerOn was not.", zh: "对它调用了 powerOff，之后没有调用 powerOn" },
     hint: { en: `Call world.powerOn("${name}") first.`, zh: `先调用 world.powerOn("${name}")` },
-  };
-}
+  }),
+});
 
-function noSuchProgramError(name: string): ErrorParts {
-  return {
-    code: "SL-SIM-PROGRAM",
+const noSuchProgramError = defineError({
+  code: "SL-SIM-PROGRAM",
+  meaning: {
+    en: "The simulated world was asked for a program that nobody registered.",
+    zh: "模拟世界里没有注册这个程序。",
+  },
+  hint: { en: "Register it before the first start.", zh: "在第一次启动之前注册它。" },
+  describe: (name: string) => ({
     what: { en: `The simulated world knows no program ${name}.`, zh: `模拟世界里没有程序 ${name}` },
     why: { en: "registerProgram was not called for it.", zh: "没有为它调用 registerProgram" },
     hint: {
       en: `Call world.registerProgram("${name}", main) first.`,
       zh: `先调用 world.registerProgram("${name}", main)`,
     },
-  };
-}
+  }),
+});
 
-function missedDeadlineError(what: string, nowMs: number, seed: number): ErrorParts {
-  return {
-    code: "SL-SIM-DEADLINE",
+const missedDeadlineError = defineError({
+  code: "SL-SIM-DEADLINE",
+  meaning: {
+    en: "A simulation waited for something that did not happen within its virtual time.",
+    zh: "模拟所等待的事件没有在规定的虚拟时间内发生。",
+  },
+  hint: {
+    en: "Run the seed again with a timeline to see what happened instead.",
+    zh: "带上时间线再运行这个随机种子，看看实际发生了什么",
+  },
+  describe: (what: string, nowMs: number, seed: number) => ({
     what: {
       en: `At ${nowMs.toFixed(3)} ms of virtual time this had not happened: ${what} (seed ${seed}).`,
       zh: `到虚拟时间 ${nowMs.toFixed(3)} ms 时，这件事还没有发生：${what}（随机种子 ${seed}）`,
@@ -320,9 +338,5 @@ function missedDeadlineError(what: string, nowMs: number, seed: number): ErrorPa
       en: "The deadline passed, or nothing was left that could happen.",
       zh: "期限已过，或者已经没有任何事情可以发生",
     },
-    hint: {
-      en: "Run the seed again with a timeline to see what happened instead.",
-      zh: "带上时间线再运行这个随机种子，看看实际发生了什么",
-    },
-  };
-}
+  }),
+});

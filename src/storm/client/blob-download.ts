@@ -1,5 +1,5 @@
 /** Downloads a blob from nimbus piece by piece, so that a large one is never in memory as a whole. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
 export type BlobDownload = Awaited<ReturnType<typeof downloadBlob>>;
@@ -35,9 +35,19 @@ async function* readChunks(
   if (size !== null && received !== size) throw truncatedBlobError(key, size, received);
 }
 
-function truncatedBlobError(key: string, size: number, received: number): StormLabError {
-  return new StormLabError({
-    code: "SL-BLOB-CUT",
+const truncatedBlobError = defineError({
+  code: "SL-BLOB-CUT",
+  meaning: {
+    en: "The length of a downloaded blob differs from the length that nimbus reported.",
+    zh: "收到的 blob 的长度与 nimbus 给出的不一致。",
+  },
+  hint: {
+    en: "Download it again. If the error stays, check nimbus' log and disk.",
+    zh: "重新获取；如果还是这样，查看 nimbus 的日志和磁盘。",
+  },
+  exitCode: exitCodes.refused,
+  retriable: true,
+  describe: (key: string, size: number, received: number) => ({
     what: {
       en: `the blob ${key} has ${received} bytes instead of ${size}`,
       zh: `blob ${key} 有 ${received} 字节，而不是 ${size} 字节`,
@@ -47,7 +57,5 @@ function truncatedBlobError(key: string, size: number, received: number): StormL
       zh: "它在下载期间变了，或者 nimbus 磁盘上的文件损坏了",
     },
     hint: { en: "download it again", zh: "重新下载" },
-    exitCode: exitCodes.refused,
-    retriable: true,
-  });
-}
+  }),
+});

@@ -1,6 +1,13 @@
 /** Says for each DRPC server why it did not answer. */
 
-import { exitCodes, getErrorMessage, StormLabError, suggest, verbatim } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  getErrorMessage,
+  type StormLabError,
+  suggest,
+  verbatim,
+} from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
 
@@ -9,12 +16,23 @@ export interface ServerFailure {
   readonly error: unknown;
 }
 
+const drpcNoServerError = defineError({
+  code: "SL-DRPC-NO-SERVER",
+  meaning: {
+    en: "No DRPC server answered a call: the client knows none, or none runs at the addresses that it knows.",
+    zh: "没有 DRPC 服务器应答：没有指定服务器，或指定的服务器没有运行、已经退出。",
+  },
+  hint: {
+    en: "Start a DRPC server (storm-lab drpc), and name it in drpc.servers or with --server HOST:PORT.",
+    zh: "启动一个 DRPC 服务器（storm-lab drpc），并写进 drpc.servers，或用 --server HOST:PORT 指定。",
+  },
+});
+
 export function noDRPCServerError(functionName: string, failures: readonly ServerFailure[]): StormLabError {
   const reasons = new Map(
     failures.map(({ server, error }) => [`${server.host}:${server.port}`, getErrorMessage(error)]),
   );
-  return new StormLabError({
-    code: "SL-DRPC-NO-SERVER",
+  return drpcNoServerError({
     what: {
       en: `no DRPC server answers the call of "${functionName}" (${[...reasons.keys()].join(", ")})`,
       zh: `没有 DRPC 服务器回答对“${functionName}”的调用（${[...reasons.keys()].join(", ")}）`,
@@ -36,8 +54,7 @@ export function noDRPCServerError(functionName: string, failures: readonly Serve
 }
 
 export function noDRPCServersConfiguredError(): StormLabError {
-  return new StormLabError({
-    code: "SL-DRPC-NO-SERVER",
+  return drpcNoServerError({
     what: { en: "the address of the DRPC server is missing", zh: "缺少 DRPC 服务器的地址" },
     why: { en: "the configuration has no drpc.servers", zh: "配置里没有 drpc.servers" },
     hint: {
@@ -68,9 +85,21 @@ export function withFunction(functionName: string, error: unknown): unknown {
   return DRPCExecutionException.error(error.value, { why });
 }
 
-export function drpcTimeoutError(functionName: string, timeoutMs: number, cause: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-DRPC-DEADLINE",
+export const drpcTimeoutError = defineError({
+  code: "SL-DRPC-DEADLINE",
+  meaning: {
+    en: "A DRPC call was not answered in the time that its client gave it.",
+    zh: "DRPC 调用超过了客户端设置的超时时间。",
+  },
+  hint: suggest(
+    {
+      en: "check the function's name; {0}   shows whether its topology runs; if so, raise --timeout or timeoutMs",
+      zh: "检查函数名；{0}   显示它的 topology 是否在运行；如果在运行，调大 --timeout 或 timeoutMs",
+    },
+    "storm-lab list",
+  ),
+  exitCode: exitCodes.deadline,
+  describe: (functionName: string, timeoutMs: number, cause: unknown) => ({
     what: {
       en: `the call of "${functionName}" was not answered within ${timeoutMs} ms`,
       zh: `对“${functionName}”的调用在 ${timeoutMs} ms 内没有得到回答`,
@@ -79,14 +108,6 @@ export function drpcTimeoutError(functionName: string, timeoutMs: number, cause:
       en: "no topology answers this function, or it needs more time",
       zh: "没有 topology 回答这个函数，或者它需要更多时间",
     },
-    hint: suggest(
-      {
-        en: "check the function's name; {0}   shows whether its topology runs; if so, raise --timeout or timeoutMs",
-        zh: "检查函数名；{0}   显示它的 topology 是否在运行；如果在运行，调大 --timeout 或 timeoutMs",
-      },
-      "storm-lab list",
-    ),
-    exitCode: exitCodes.deadline,
     cause,
-  });
-}
+  }),
+});

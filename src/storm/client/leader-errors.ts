@@ -1,5 +1,5 @@
 /** Explains why no leader was found, for the person who has to repair it. */
-import { exitCodes, getErrorMessage, isStormLabError, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, isStormLabError, suggest } from "../../platform/base/index.ts";
 
 export interface SeedFailure {
   /** The seed as `host:port`. */
@@ -15,31 +15,47 @@ interface BilingualText {
 }
 
 /** Storm throws NimbusLeaderNotFoundException here. */
-export function leaderNotFoundError(hosts: readonly string[], failures: readonly SeedFailure[]): StormLabError {
-  const lost = findLostLeader(failures);
-  const [more, moreInChinese] =
-    lost === null
-      ? ["", ""]
-      : [
-          `: the leader ${lost} does not answer, and there is no new one yet`,
-          `：原来的 leader ${lost} 没有应答，新的 leader 还没有选出`,
-        ];
-  return new StormLabError({
-    code: "SL-NIMBUS-LEADER-NOT-FOUND",
-    what: {
-      en: `Could not find leader nimbus from seed hosts [${hosts.join(", ")}]${more}`,
-      zh: `在 nimbus.seeds [${hosts.join(", ")}] 里找不到 nimbus leader${moreInChinese}`,
-    },
-    why: {
-      en: failures.map((failure) => describeFailure(failure).en).join("; "),
-      zh: failures.map((failure) => describeFailure(failure).zh).join("；"),
-    },
-    hint: buildHint(failures, lost),
-    exitCode: exitCodes.noCluster,
-    retriable: true,
-    cause: failures[0]?.error,
-  });
-}
+export const leaderNotFoundError = defineError({
+  code: "SL-NIMBUS-LEADER-NOT-FOUND",
+  meaning: {
+    en:
+      "No leader nimbus was found through nimbus.seeds: no nimbus runs, none is the leader yet, or this machine cannot reach the " +
+      "leader by the name that it registered.",
+    zh: "通过 nimbus.seeds 找不到连得上的 nimbus leader：没有 nimbus 在运行，还没有选出 leader，或本机连不上 leader 注册的主机名。",
+  },
+  hint: {
+    en:
+      "Start the cluster; or name its nimbus in nimbus.seeds and nimbus.thrift.port (-c, or --config FILE); on the leader, " +
+      "set storm.local.hostname to a name that all nodes know.",
+    zh:
+      "启动集群；或在 nimbus.seeds 和 nimbus.thrift.port 里写对地址（-c 或 --config FILE）；" +
+      "在 leader 上把 storm.local.hostname 设为所有节点都能解析的名字。",
+  },
+  exitCode: exitCodes.noCluster,
+  retriable: true,
+  describe: (hosts: readonly string[], failures: readonly SeedFailure[]) => {
+    const lost = findLostLeader(failures);
+    const [more, moreInChinese] =
+      lost === null
+        ? ["", ""]
+        : [
+            `: the leader ${lost} does not answer, and there is no new one yet`,
+            `：原来的 leader ${lost} 没有应答，新的 leader 还没有选出`,
+          ];
+    return {
+      what: {
+        en: `Could not find leader nimbus from seed hosts [${hosts.join(", ")}]${more}`,
+        zh: `在 nimbus.seeds [${hosts.join(", ")}] 里找不到 nimbus leader${moreInChinese}`,
+      },
+      why: {
+        en: failures.map((failure) => describeFailure(failure).en).join("; "),
+        zh: failures.map((failure) => describeFailure(failure).zh).join("；"),
+      },
+      hint: buildHint(failures, lost),
+      cause: failures[0]?.error,
+    };
+  },
+});
 
 /** Returns `host:port` of a seed that is away while others still name it as the leader. */
 function findLostLeader(failures: readonly SeedFailure[]): string | null {

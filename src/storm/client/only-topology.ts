@@ -1,5 +1,5 @@
 /** Finds the topology that a command without a name means. */
-import { escapeControls, exitCodes, StormLabError, suggestCommand } from "../../platform/base/index.ts";
+import { defineError, escapeControls, exitCodes, suggestCommand } from "../../platform/base/index.ts";
 import type { NimbusCalls } from "./nimbus-client.ts";
 
 /** Returns the name of the only topology. One that is killed counts only if there is no other. Throws SL-TOPOLOGY-WHICH. */
@@ -10,8 +10,21 @@ export async function requireOnlyTopology(calls: NimbusCalls): Promise<string> {
   const [first] = names;
   if (first !== undefined && names.length === 1) return first;
   const listed = escapeControls(names.join(", "));
-  throw new StormLabError({
-    code: "SL-TOPOLOGY-WHICH",
+  throw topologyWhichError(first, names, listed);
+}
+
+const topologyWhichError = defineError({
+  code: "SL-TOPOLOGY-WHICH",
+  meaning: {
+    en: "The command names no topology, and the cluster has none, or several.",
+    zh: "命令没有指定 topology，而集群里没有 topology，或者有多个。",
+  },
+  hint: {
+    en: "Add the topology's name. `storm-lab list` shows the names.",
+    zh: "请加上 topology 的名字。storm-lab list 会列出名字。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (first: string | undefined, names: readonly string[], listed: string) => ({
     what:
       first === undefined
         ? { en: "no topology runs", zh: "没有正在运行的 topology" }
@@ -21,6 +34,5 @@ export async function requireOnlyTopology(calls: NimbusCalls): Promise<string> {
       first === undefined
         ? suggestCommand("storm-lab submit TOPOLOGY.ts")
         : { en: "add one of these names to the command", zh: "请在命令里加上其中一个名字" },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

@@ -4,10 +4,11 @@
  */
 
 import {
+  defineError,
   exitCodes,
   getErrorMessage,
   isStormLabError,
-  StormLabError,
+  type StormLabError,
   suggest,
   suggestCommand,
   verbatim,
@@ -213,9 +214,20 @@ function buildTarget(path: string, query: Readonly<Record<string, string>>): str
   return `${apiRoot}${path}${queryString === "" ? "" : `?${queryString}`}`;
 }
 
+const uiAwayError = defineError({
+  code: "SL-UI-AWAY",
+  meaning: {
+    en: "The ui daemon did not answer: none runs there, or it is busy or frozen.",
+    zh: "UI 守护进程没有应答：它没有运行、太忙，或被冻结了。",
+  },
+  hint: {
+    en: "`storm-lab status` shows whether it runs, `storm-lab start ui1` starts it.",
+    zh: "storm-lab status 显示它是否在运行，storm-lab start ui1 启动它。",
+  },
+});
+
 function uiUnreachableError(url: string, reason: string, cause?: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-UI-AWAY",
+  return uiAwayError({
     what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
     why: {
       en: "it does not run, is busy, or another program uses its port",
@@ -239,17 +251,7 @@ export function getRefusalStatus(error: unknown): number | null {
 
 /** Uses the daemon's own text as the reason. */
 function requestRefusedError(target: string, status: number, text: string): StormLabError {
-  const error = new StormLabError({
-    code: "SL-UI-REFUSED",
-    what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
-    why: parseErrorMessage(text) ?? { en: "it gives no reason", zh: "它没有说明原因" },
-    hint:
-      status === 401 || status === 403
-        ? suggest({ en: "{0}   says who may ask", zh: "{0}   说明谁可以访问" }, 'storm-lab docs "ui#who-may-ask"')
-        : suggestCommand("storm-lab status"),
-    exitCode: exitCodes.refused,
-    retriable: status >= 500,
-  });
+  const error = uiRefusedError(status, target, text);
   return Object.assign(error, { status });
 }
 
@@ -264,25 +266,52 @@ function parseErrorMessage(text: string): Text | null {
   }
 }
 
-function requestAbortedError(target: string): StormLabError {
-  return new StormLabError({
-    code: "SL-UI-ABORTED",
+const requestAbortedError = defineError({
+  code: "SL-UI-ABORTED",
+  meaning: {
+    en: "A command was stopped before the UI answered its request.",
+    zh: "UI 还没有回答请求，命令就被中止了。",
+  },
+  hint: { en: "run the same command again", zh: "再运行一次同样的命令" },
+  exitCode: exitCodes.interrupted,
+  describe: (target: string) => ({
     what: {
       en: `the request ${target} was cancelled before the UI answered`,
       zh: `UI 还没回答，请求 ${target} 就被取消了`,
     },
     why: { en: "somebody pressed Ctrl-C, or the command was ending", zh: "有人按了 Ctrl-C，或者命令正在结束" },
-    hint: { en: "run the same command again", zh: "再运行一次同样的命令" },
-    exitCode: exitCodes.interrupted,
-  });
-}
+  }),
+});
 
 function notHttpError(url: string): StormLabError {
-  return new StormLabError({
-    code: "SL-UI-AWAY",
+  return uiAwayError({
     what: { en: `${url} is not an address of a ui daemon`, zh: `${url} 不是 ui 守护进程的地址` },
     why: { en: "the address must begin with http:", zh: "地址必须以 http: 开头" },
     hint: suggest({ en: "{0}   shows the right address", zh: "{0}   显示正确的地址" }, "storm-lab open --print"),
     exitCode: exitCodes.usage,
   });
 }
+
+const uiRefusedError = defineError({
+  code: "SL-UI-REFUSED",
+  meaning: {
+    en:
+      "The ui daemon answered with an error: no nimbus is the leader, the thing you asked for does not exist, " +
+      "or you lack the permission.",
+    zh: "UI 守护进程返回了错误：nimbus 没有 leader、请求的对象不存在，或没有权限。",
+  },
+  hint: {
+    en: "Read the reason in the answer. `storm-lab docs ui` says who may ask for what.",
+    zh: "请看返回的原因；权限规则见 storm-lab docs ui。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (status: number, target: string, text: string) => ({
+    what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
+    why: parseErrorMessage(text) ?? { en: "it gives no reason", zh: "它没有说明原因" },
+    hint:
+      status === 401 || status === 403
+        ? suggest({ en: "{0}   says who may ask", zh: "{0}   说明谁可以访问" }, 'storm-lab docs "ui#who-may-ask"')
+        : suggestCommand("storm-lab status"),
+    retriable: status >= 500,
+  }),
+});

@@ -4,7 +4,7 @@ import { Assignment, Credentials, LogConfig, ProfileRequest, StormBase } from ".
 import type { Acl } from "../../platform/wire/zookeeper/index.ts";
 import type { MultiPart } from "../../zookeeper/index.ts";
 import type { Paths } from "./paths.ts";
-import { stateError } from "./state-errors.ts";
+import { stateContendedError } from "./state-errors.ts";
 import { encodeValue, encodeVersion } from "./values.ts";
 import type { Znodes } from "./znodes.ts";
 
@@ -65,9 +65,11 @@ export class LeaderWrites {
       if (made.failed === 0) return false;
       if (made.error === "SL-ZK-NO-NODE") await this.#znodes.makePath(this.#paths.base("assignments"));
     }
-    throw stateError("SL-STATE-CONTENDED", {
-      en: `${path} was made and deleted by others again and again`,
-      zh: `${path} 被别人反复创建和删除`,
+    throw stateContendedError({
+      what: {
+        en: `${path} was made and deleted by others again and again`,
+        zh: `${path} 被别人反复创建和删除`,
+      },
     });
   }
 
@@ -110,9 +112,11 @@ export class LeaderWrites {
       }
       if ((await this.#znodes.read(assignment.path)) === null && (await this.#znodes.transact([base])) === null) return;
     }
-    throw stateError("SL-STATE-CONTENDED", {
-      en: `${base.path} could not be deleted: others write there`,
-      zh: `无法删除 ${base.path}：别人在那里写入`,
+    throw stateContendedError({
+      what: {
+        en: `${base.path} could not be deleted: others write there`,
+        zh: `无法删除 ${base.path}：别人在那里写入`,
+      },
     });
   }
 

@@ -5,7 +5,7 @@
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { ZooKeeperClient, ZooKeeperSession } from "../../zookeeper/index.ts";
-import { stateError } from "./state-errors.ts";
+import { stateContendedError } from "./state-errors.ts";
 import { getParentPath, isSame, type Znodes } from "./znodes.ts";
 
 /** Tries for one write: it may meet the end of an older session, or lose its answer. */
@@ -133,9 +133,11 @@ async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: strin
       if (!passing.some((code) => isStormLabError(error, code))) throw error;
     }
   }
-  throw stateError("SL-STATE-CONTENDED", {
-    en: `${path} was written by others again and again`,
-    zh: `${path} 被别人反复写入`,
+  throw stateContendedError({
+    what: {
+      en: `${path} was written by others again and again`,
+      zh: `${path} 被别人反复写入`,
+    },
   });
 }
 

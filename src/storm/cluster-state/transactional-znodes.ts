@@ -7,7 +7,7 @@ import type { Runtime } from "../../runtime/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
 import type { ClusterStateOptions } from "./cluster-state.ts";
 import { getOwnerAclOptions } from "./ownership.ts";
-import { stateError } from "./state-errors.ts";
+import { stateContendedError } from "./state-errors.ts";
 import { Znodes } from "./znodes.ts";
 
 /** Tries for one call, since answers may be lost. */
@@ -50,7 +50,9 @@ export class TransactionalZnodes {
         if (!isStormLabError(error, "SL-ZK-CONNECTION-LOSS")) throw error;
       }
     }
-    throw stateError("SL-STATE-CONTENDED", { en: `others write ${at} again and again`, zh: `别人在反复写入 ${at}` });
+    throw stateContendedError({
+      what: { en: `others write ${at} again and again`, zh: `别人在反复写入 ${at}` },
+    });
   }
 
   remove(path: string): Promise<void> {

@@ -1,6 +1,6 @@
 /** The values of Storm's znodes: gzipped Thrift structs, and plain numbers for the versions of blobs. */
 import { gzipThrift, type StructType } from "../../platform/wire/thrift/index.ts";
-import { stateError } from "./state-errors.ts";
+import { stateValueError } from "./state-errors.ts";
 
 export function encodeValue<T>(type: StructType<T>, value: T): Uint8Array {
   return gzipThrift(type).encode(value);
@@ -11,11 +11,10 @@ export function decodeValue<T>(type: StructType<T>, bytes: Uint8Array | null, pa
   try {
     return gzipThrift(type).decode(bytes ?? new Uint8Array());
   } catch (error) {
-    throw stateError(
-      "SL-STATE-VALUE",
-      { en: `the znode ${path} holds no ${type.name}`, zh: `znode ${path} 的内容不是 ${type.name}` },
-      error,
-    );
+    throw stateValueError({
+      what: { en: `the znode ${path} holds no ${type.name}`, zh: `znode ${path} 的内容不是 ${type.name}` },
+      cause: error,
+    });
   }
 }
 
@@ -28,9 +27,11 @@ export function encodeVersion(version: number): Uint8Array {
 
 export function decodeVersion(bytes: Buffer | null, path: string): number {
   if (bytes?.length !== 4)
-    throw stateError("SL-STATE-VALUE", {
-      en: `${path} holds ${bytes?.length ?? 0} bytes, not a number`,
-      zh: `${path} 的内容是 ${bytes?.length ?? 0} 个字节，不是一个数`,
+    throw stateValueError({
+      what: {
+        en: `${path} holds ${bytes?.length ?? 0} bytes, not a number`,
+        zh: `${path} 的内容是 ${bytes?.length ?? 0} 个字节，不是一个数`,
+      },
     });
   return bytes.readInt32BE();
 }

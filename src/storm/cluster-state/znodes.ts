@@ -5,7 +5,7 @@
 import { isStormLabError } from "../../platform/base/index.ts";
 import type { Acl } from "../../platform/wire/zookeeper/index.ts";
 import type { MultiPart, NodeData, ZooKeeperClient, ZooKeeperOperations } from "../../zookeeper/index.ts";
-import { stateError } from "./state-errors.ts";
+import { stateContendedError, stateNotLeaderError, stateRefusedError } from "./state-errors.ts";
 
 /** The session that a write goes through, and what must hold at that moment. */
 export interface WriteBarrier {
@@ -70,9 +70,11 @@ export class Znodes {
       if (await this.#execute([{ op: "setData", path, data }], { otherwise: "SL-ZK-NO-NODE" })) return;
       if (await this.create(path, data, acl)) return;
     }
-    throw stateError("SL-STATE-CONTENDED", {
-      en: `${path} was made and deleted by others again and again`,
-      zh: `${path} 被别人反复创建和删除`,
+    throw stateContendedError({
+      what: {
+        en: `${path} was made and deleted by others again and again`,
+        zh: `${path} 被别人反复创建和删除`,
+      },
     });
   }
 
@@ -89,9 +91,11 @@ export class Znodes {
       if (failure.error !== "SL-ZK-NO-NODE") throw unexpectedError(failure.error, path);
       await this.makePath(getParentPath(path));
     }
-    throw stateError("SL-STATE-CONTENDED", {
-      en: `the parents of ${path} were deleted by others again and again`,
-      zh: `${path} 的父节点被别人反复删除`,
+    throw stateContendedError({
+      what: {
+        en: `the parents of ${path} were deleted by others again and again`,
+        zh: `${path} 的父节点被别人反复删除`,
+      },
     });
   }
 
@@ -137,9 +141,11 @@ export class Znodes {
       }
       if (await this.#deleteAll([path])) return;
     }
-    throw stateError("SL-STATE-CONTENDED", {
-      en: `others write below ${path} while it is deleted`,
-      zh: `删除 ${path} 时，别人在它下面写入`,
+    throw stateContendedError({
+      what: {
+        en: `others write below ${path} while it is deleted`,
+        zh: `删除 ${path} 时，别人在它下面写入`,
+      },
     });
   }
 
@@ -200,15 +206,19 @@ function toWatchOptions(watch: (() => void) | undefined) {
 }
 
 function notLeaderError(path: string): Error {
-  return stateError("SL-STATE-NOT-LEADER", {
-    en: `${path} was not written: this nimbus does not hold the leader latch any more`,
-    zh: `没有写入 ${path}：这个 nimbus 已不再持有 leader 锁`,
+  return stateNotLeaderError({
+    what: {
+      en: `${path} was not written: this nimbus does not hold the leader latch any more`,
+      zh: `没有写入 ${path}：这个 nimbus 已不再持有 leader 锁`,
+    },
   });
 }
 
 function unexpectedError(error: string, path: string): Error {
-  return stateError("SL-STATE-REFUSED", {
-    en: `ZooKeeper refused a write to ${path}: ${error}`,
-    zh: `ZooKeeper 拒绝写入 ${path}：${error}`,
+  return stateRefusedError({
+    what: {
+      en: `ZooKeeper refused a write to ${path}: ${error}`,
+      zh: `ZooKeeper 拒绝写入 ${path}：${error}`,
+    },
   });
 }

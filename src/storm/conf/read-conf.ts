@@ -3,7 +3,14 @@
  * and Utils.readCommandLineOpts, 2.8.
  */
 
-import { exitCodes, getErrorMessage, readJson, StormLabError, verbatim } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  getErrorMessage,
+  readJson,
+  type StormLabError,
+  verbatim,
+} from "../../platform/base/index.ts";
 import { dirname, resolve } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { FsError, type Runtime } from "../../runtime/index.ts";
@@ -115,8 +122,7 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
   try {
     return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
   } catch (error) {
-    throw new StormLabError({
-      code: "SL-CONF-FILE",
+    throw confFileError({
       what: { en: `the configuration ${file} cannot be read`, zh: `无法读取配置 ${file}` },
       why:
         error instanceof FsError
@@ -126,7 +132,6 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
             }
           : verbatim(getErrorMessage(error)),
       hint: { en: "give the path of a storm.yaml with --config", zh: "用 --config 给出 storm.yaml 的路径" },
-      exitCode: exitCodes.usage,
       cause: error,
     });
   }
@@ -135,8 +140,7 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
 function invalidYamlError(what: Text, fault: string): StormLabError {
   const tab = /tab/i.test(fault);
   const colon = /implicit (map )?key|missing space/i.test(fault);
-  return new StormLabError({
-    code: "SL-CONF-FILE",
+  return confFileError({
     what,
     why: explainInvalidYaml(tab, colon),
     hint: tab
@@ -145,7 +149,6 @@ function invalidYamlError(what: Text, fault: string): StormLabError {
           en: "write each key like this:   nimbus.thrift.port: 6627",
           zh: "每个配置项都这样写：   nimbus.thrift.port: 6627",
         },
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -162,12 +165,26 @@ function explainInvalidYaml(hasTab: boolean, lacksColon: boolean): Text {
   };
 }
 
-function badOverrideError(arg: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CONF-OVERRIDE",
+const badOverrideError = defineError({
+  code: "SL-CONF-OVERRIDE",
+  meaning: { en: "A -c option is not of the form key=value.", zh: "-c 选项的写法不是 键=值。" },
+  hint: { en: "write it like this: -c nimbus.thrift.port=6627", zh: "这样写：-c nimbus.thrift.port=6627" },
+  exitCode: exitCodes.usage,
+  describe: (arg: string) => ({
     what: { en: `-c ${arg} has no key and value`, zh: `-c ${arg} 缺少配置项和值` },
     why: { en: "it must look like key=value", zh: "它必须写成 key=value" },
-    hint: { en: "write it like this: -c nimbus.thrift.port=6627", zh: "这样写：-c nimbus.thrift.port=6627" },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
+
+const confFileError = defineError({
+  code: "SL-CONF-FILE",
+  meaning: {
+    en: "A storm.yaml cannot be read, is not YAML, or holds no keys with values.",
+    zh: "storm.yaml 无法读取、不是合法的 YAML，或内容不是键值对。",
+  },
+  hint: {
+    en: "Correct the line that is named: spaces instead of tabs, a space after each colon and dash.",
+    zh: "改正出错的那一行：用空格不用制表符，冒号和短横后面要有空格。",
+  },
+  exitCode: exitCodes.usage,
+});

@@ -2,10 +2,12 @@
 
 import {
   assert,
+  confValueError,
+  defineError,
   exitCodes,
   findNearest,
   padLatinStart,
-  StormLabError,
+  type StormLabError,
   truncateText,
   writeJson,
 } from "../../platform/base/index.ts";
@@ -197,27 +199,33 @@ function formatValue(value: unknown): string {
 const shownMax = 100;
 
 function badValueError(what: Text, key: string, wants: Text, byDefault: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-CONF-VALUE",
+  return confValueError({
     what,
     why: { en: `${key} must be ${wants.en}`, zh: `${key} 必须是${padLatinStart(wants.zh)}` },
     hint: {
       en: `set it to ${wants.en}; ${byDefault === undefined ? "Storm does not set it" : `Storm's default is ${formatValue(byDefault)}`}`,
       zh: `把它设为${padLatinStart(wants.zh)}；${byDefault === undefined ? "Storm 不设置它" : `Storm 的默认值是 ${formatValue(byDefault)}`}`,
     },
-    exitCode: exitCodes.usage,
   });
 }
 
-function refusedValueError(what: Text, why: Text, byDefault: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-CONF-REFUSED",
+const refusedValueError = defineError({
+  code: "SL-CONF-REFUSED",
+  meaning: {
+    en: "storm-lab does not support this value of a Storm key. It stops, so that you do not rely on the value.",
+    zh: "storm-lab 不支持某个 Storm 配置项的这个值。忽略它会让你误以为它已生效，所以直接报错。",
+  },
+  hint: {
+    en: "Leave the line out, or use Apache Storm for this feature. `storm-lab docs storm-yaml` describes each key.",
+    zh: "去掉这一行；确实需要这个功能就改用 Apache Storm。各配置项的说明见 storm-lab docs storm-yaml。",
+  },
+  exitCode: exitCodes.unsupported,
+  describe: (what: Text, why: Text, byDefault: unknown) => ({
     what: { en: `${what.en}, but storm-lab does not support this`, zh: `${what.zh}，但 storm-lab 不支持` },
     why,
     hint: {
       en: `remove this setting${byDefault === undefined ? "" : `; storm-lab supports only ${formatValue(byDefault)}`}`,
       zh: `删掉这项设置${byDefault === undefined ? "" : `；storm-lab 只支持 ${formatValue(byDefault)}`}`,
     },
-    exitCode: exitCodes.unsupported,
-  });
-}
+  }),
+});

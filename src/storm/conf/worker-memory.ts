@@ -1,5 +1,11 @@
 /** The memory limit of a Node worker, and the errors of a worker that nears or passes a limit. This code is pure. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import {
+  confValueError,
+  defineError,
+  exitCodes,
+  quoteTypedArg,
+  type StormLabError,
+} from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
@@ -39,8 +45,7 @@ export interface MemoryReport {
 export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): number | null {
   const value = topologyConf[key] ?? (nodeConf[key] === knownKeys[key]?.default ? null : nodeConf[key]) ?? null;
   if (value === null || (typeof value === "number" && value > 0)) return value;
-  throw new StormLabError({
-    code: "SL-CONF-VALUE",
+  throw confValueError({
     what: {
       en: `${key} is ${JSON.stringify(value)} in the topology's conf`,
       zh: `topology 的配置里 ${key} 是 ${JSON.stringify(value)}`,
@@ -50,7 +55,6 @@ export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): numb
       en: "set it to the MB that a worker may use, such as 2048",
       zh: "把它设为一个 worker 可以使用的 MB 数，比如 2048",
     },
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -60,23 +64,44 @@ export function toHeapOption(limitMb: number | null): { readonly heapMbMax?: num
 }
 
 /** `topologyName` is null in a local run. */
-export function memoryLowError(problem: MemoryProblem, topologyName: string | null): StormLabError {
-  const { usedMb, limitMb, limit } = problem;
-  const source = describeLimit(limit);
-  return new StormLabError({
-    code: "SL-MEMORY-LOW",
-    what: {
-      en: `the worker uses ${usedMb} of its ${limitMb} MB (${source.en})`,
-      zh: `worker 已用了 ${limitMb} MB 中的 ${usedMb} MB（${source.zh}）`,
-    },
-    ...explain(problem, topologyName),
-  });
-}
+export const memoryLowError = defineError({
+  code: "SL-MEMORY-LOW",
+  meaning: {
+    en: "A worker uses 80 % of its memory: of worker.heap.memory.mb, of V8's heap, or of the machine. The warning names its largest state.",
+    zh: "worker 已用了 80% 的内存：worker.heap.memory.mb、V8 的堆或机器的内存。警告里有它最大的状态。",
+  },
+  hint: {
+    en: "Keep fewer keys, use more workers, or raise worker.heap.memory.mb.",
+    zh: "少保存一些 key，使用更多 worker，或调高 worker.heap.memory.mb。",
+  },
+  describe: (problem: MemoryProblem, topologyName: string | null) => {
+    const { usedMb, limitMb, limit } = problem;
+    const source = describeLimit(limit);
+    return {
+      what: {
+        en: `the worker uses ${usedMb} of its ${limitMb} MB (${source.en})`,
+        zh: `worker 已用了 ${limitMb} MB 中的 ${usedMb} MB（${source.zh}）`,
+      },
+      ...explain(problem, topologyName),
+    };
+  },
+});
+
+const outOfMemoryError = defineError({
+  code: "SL-MEMORY-FULL",
+  meaning: {
+    en: "A worker ran out of memory, and ended. On a cluster it starts again, and its states in memory begin empty.",
+    zh: "worker 用完了内存，已经退出。在集群上它会重新启动，内存里的状态从空开始。",
+  },
+  hint: {
+    en: "Keep fewer keys, use more workers, or raise worker.heap.memory.mb.",
+    zh: "少保存一些 key，使用更多 worker，或调高 worker.heap.memory.mb。",
+  },
+});
 
 export function memoryFullError(problem: Omit<MemoryProblem, "usedMb">, topologyName: string | null): StormLabError {
   const source = describeLimit(problem.limit);
-  return new StormLabError({
-    code: "SL-MEMORY-FULL",
+  return outOfMemoryError({
     what: {
       en: `the worker ran out of memory at ${problem.limitMb} MB (${source.en})`,
       zh: `worker 用完了 ${problem.limitMb} MB 内存（${source.zh}）`,
@@ -94,8 +119,7 @@ export function heapFullError(
   const state = warned?.state ?? null;
   if (limitMb !== null) return memoryFullError({ limit: "conf", limitMb, state }, topologyName);
   if (warned?.limit === "heap") return memoryFullError(warned, topologyName);
-  return new StormLabError({
-    code: "SL-MEMORY-FULL",
+  return outOfMemoryError({
     what: { en: "the worker ran out of memory (V8's heap limit)", zh: "worker 用完了内存（V8 的堆上限）" },
     ...explain({ limit: "heap", limitMb: v8HeapMb, state }, topologyName),
   });

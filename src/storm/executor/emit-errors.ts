@@ -1,5 +1,5 @@
 /** The errors for an emit that a task may not make. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, emitValuesError, exitCodes, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isSystemId } from "../topology/index.ts";
 import type { StreamInfo } from "./plan.ts";
@@ -11,8 +11,7 @@ export function wrongValuesError(stream: StreamInfo, values: unknown): StormLabE
     en: `stream "${stream.streamId}" of "${stream.componentId}" was given ${given.en}`,
     zh: `“${stream.componentId}”的 stream“${stream.streamId}”${given.zh}`,
   };
-  return new StormLabError({
-    code: "SL-EMIT-VALUES",
+  return emitValuesError({
     what,
     why:
       fields.length === 0
@@ -24,7 +23,6 @@ export function wrongValuesError(stream: StreamInfo, values: unknown): StormLabE
           zh: "为每个声明的字段发出一个值；null 算一个值，undefined 不算",
         }
       : { en: "put the values into one list: emit([a, b])", zh: "把值放进一个列表：emit([a, b])" },
-    exitCode: exitCodes.refused,
   });
 }
 
@@ -42,22 +40,44 @@ function describeWrongValues(values: unknown, fields: readonly string[]): Text {
   return { en: `undefined for its field "${field}"`, zh: `的字段“${field}”收到的是 undefined` };
 }
 
-export function unknownStreamError(streamId: string, known: readonly string[]): StormLabError {
-  const declared = known.filter((id) => !isSystemId(id)).join(", ");
-  return new StormLabError({
-    code: "SL-EMIT-STREAM",
-    what: {
-      en: `a tuple was emitted on stream "${streamId}", which the component does not declare`,
-      zh: `在 stream“${streamId}”上发出了 tuple，但组件没有声明这个 stream`,
-    },
-    why: { en: `it declares: ${declared || "none"}`, zh: `它声明的 stream：${declared || "无"}` },
-    hint: {
-      en: `if "${streamId}" is a value, put all values into one list: emit(["${streamId}", …]); else declare the stream, or correct its id`,
-      zh: `如果“${streamId}”是一个值，把所有值放进一个列表：emit(["${streamId}", …])；否则声明这个 stream，或改正它的 id`,
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+export const unknownStreamError = defineError({
+  code: "SL-EMIT-STREAM",
+  meaning: {
+    en: "A component emitted on a stream that it does not declare.",
+    zh: "组件向未声明的 stream 发出了 tuple。",
+  },
+  hint: { en: "Declare it in declareOutputFields.", zh: "在 declareOutputFields 里声明它。" },
+  exitCode: exitCodes.refused,
+  describe: (streamId: string, known: readonly string[]) => {
+    const declared = known.filter((id) => !isSystemId(id)).join(", ");
+    return {
+      what: {
+        en: `a tuple was emitted on stream "${streamId}", which the component does not declare`,
+        zh: `在 stream“${streamId}”上发出了 tuple，但组件没有声明这个 stream`,
+      },
+      why: { en: `it declares: ${declared || "none"}`, zh: `它声明的 stream：${declared || "无"}` },
+      hint: {
+        en:
+          `if "${streamId}" is a value, put all values into one list: emit(["${streamId}", …]); else declare the stream, ` +
+          `or correct its id`,
+        zh: `如果“${streamId}”是一个值，把所有值放进一个列表：emit(["${streamId}", …])；否则声明这个 stream，或改正它的 id`,
+      },
+    };
+  },
+});
+
+const emitDirectError = defineError({
+  code: "SL-EMIT-DIRECT",
+  meaning: {
+    en: "A direct stream got a plain emit, or emitDirect named a task that does not subscribe to the stream by direct grouping.",
+    zh: "对 direct stream 调用了普通的 emit，或者 emitDirect 指定的 task 没有用 direct grouping 订阅这个 stream。",
+  },
+  hint: {
+    en: "Declare the stream direct, subscribe with directGrouping, and call emitDirect with a task id from context.getComponentTasks.",
+    zh: "把 stream 声明为 direct，用 directGrouping 订阅，再调用 emitDirect；task id 从 context.getComponentTasks 得到。",
+  },
+  exitCode: exitCodes.refused,
+});
 
 export function directEmitError(info: StreamInfo, targets: Iterable<number>, taskId: number): StormLabError {
   const tasks = [...targets].join(", ");
@@ -67,8 +87,7 @@ export function directEmitError(info: StreamInfo, targets: Iterable<number>, tas
         zh: `用 direct grouping 订阅它的 task：${tasks || "无"}`,
       }
     : { en: "the stream is not declared direct", zh: "这个 stream 没有声明为 direct" };
-  return new StormLabError({
-    code: "SL-EMIT-DIRECT",
+  return emitDirectError({
     what: {
       en: `emitDirect on stream "${info.streamId}" of "${info.componentId}" cannot send to task ${taskId}`,
       zh: `“${info.componentId}”的 stream“${info.streamId}”上的 emitDirect 无法发给 task ${taskId}`,
@@ -78,13 +97,11 @@ export function directEmitError(info: StreamInfo, targets: Iterable<number>, tas
       en: "declare the stream direct, subscribe with directGrouping, and take task ids from context.getComponentTasks",
       zh: "把 stream 声明为 direct，用 directGrouping 订阅，并从 context.getComponentTasks 获取 task id",
     },
-    exitCode: exitCodes.refused,
   });
 }
 
 export function plainEmitError({ streamId, componentId }: StreamInfo): StormLabError {
-  return new StormLabError({
-    code: "SL-EMIT-DIRECT",
+  return emitDirectError({
     what: {
       en: `"${componentId}" called emit on its direct stream "${streamId}"`,
       zh: `“${componentId}”在它的 direct stream“${streamId}”上调用了 emit`,
@@ -97,19 +114,26 @@ export function plainEmitError({ streamId, componentId }: StreamInfo): StormLabE
       en: "call emitDirect with a task id from context.getComponentTasks, or subscribe by another grouping to a stream that is not direct",
       zh: "用 context.getComponentTasks 给出的 task id 调用 emitDirect，或用别的 grouping 订阅一个非 direct 的 stream",
     },
-    exitCode: exitCodes.refused,
   });
 }
 
-export function emitClosedError(taskId: number): StormLabError {
-  return new StormLabError({
-    code: "SL-EMIT-CLOSED",
+export const emitClosedError = defineError({
+  code: "SL-EMIT-CLOSED",
+  meaning: {
+    en: "A component emitted after its cleanup or close: something it started outlived it.",
+    zh: "组件在 cleanup 或 close 之后仍在发出 tuple：它启动的异步任务没有停止。",
+  },
+  hint: {
+    en: "Stop timers, streams and promises in cleanup (bolt) or close (spout).",
+    zh: "在 cleanup（bolt）或 close（spout）里停止定时器、流和 promise。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (taskId: number) => ({
     what: { en: `task ${taskId} emitted after it was closed`, zh: `task ${taskId} 在关闭之后发出了 tuple` },
     why: {
       en: "a timer, a promise or a thread of the component still ran after cleanup or close",
       zh: "cleanup 或 close 之后，组件的定时器、promise 或线程还在运行",
     },
     hint: { en: "stop them in cleanup (bolt) or close (spout)", zh: "在 cleanup（bolt）或 close（spout）里停止它们" },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

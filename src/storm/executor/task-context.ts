@@ -1,5 +1,5 @@
 /** Implements `TopologyContext` with a plan. */
-import { exitCodes, must, StormLabError } from "../../platform/base/index.ts";
+import { componentUnknownError, exitCodes, must } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { TaskAgent, takesPart } from "../savepoint/index.ts";
 import type {
@@ -218,8 +218,7 @@ export class TaskContext implements SystemContext {
   #getComponent(componentId: string): PlannedComponent {
     const component = this.#plan.components.get(componentId);
     if (component !== undefined) return component;
-    throw new StormLabError({
-      code: "SL-COMPONENT-UNKNOWN",
+    throw componentUnknownError({
       what: {
         en: `component "${this.thisComponentId}" asked for "${componentId}", which does not exist`,
         zh: `组件“${this.thisComponentId}”查询了“${componentId}”，但它不存在`,
@@ -228,7 +227,6 @@ export class TaskContext implements SystemContext {
         en: `the topology has: ${this.getComponentIds().join(", ")}`,
         zh: `这个 topology 的组件：${this.getComponentIds().join(", ")}`,
       },
-      hint: { en: "correct the id", zh: "改正 id" },
       exitCode: exitCodes.refused,
     });
   }

@@ -1,8 +1,9 @@
 /** Reads the arguments after a YAML file on the command line: Flux's own options, which decide how the file is read. */
 
-import { exitCodes, parseProperties, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, parseProperties, type StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
+import { fluxVariableError } from "./flux-errors.ts";
 import type { VariableSources } from "./variables.ts";
 
 /** Throws SL-TOPOLOGY-ARGUMENT and SL-FLUX-VARIABLE. */
@@ -43,9 +44,18 @@ async function readFilter(
   return new Map(properties.map(({ key, value }) => [key, value]));
 }
 
-function unknownArgError(arg: string): StormLabError {
-  return new StormLabError({
-    code: "SL-TOPOLOGY-ARGUMENT",
+const unknownArgError = defineError({
+  code: "SL-TOPOLOGY-ARGUMENT",
+  meaning: {
+    en: "The function that builds the topology got an argument that it does not know.",
+    zh: "topology 文件导出的函数不支持某个参数。",
+  },
+  hint: {
+    en: "Look up the arguments in the topology's file, or in its lab.",
+    zh: "查看 topology 的文件，或它所属的实验。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (arg: string) => ({
     what: /^(-f|--filter)$/.test(arg)
       ? { en: `${arg} has no file after it`, zh: `${arg} 后面没有文件` }
       : { en: `a YAML topology does not know "${arg}"`, zh: `YAML topology 不认识 "${arg}"` },
@@ -57,19 +67,16 @@ function unknownArgError(arg: string): StormLabError {
       en: `leave "${arg}" out, or write an option as shown above`,
       zh: `去掉 "${arg}"，或按上面的写法给出选项`,
     },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 function noFilterError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-FLUX-VARIABLE",
+  return fluxVariableError({
     what: { en: `there is no file ${path} to filter with`, zh: `--filter 指定的文件 ${path} 不存在` },
     why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
     hint: {
       en: "correct the path after --filter, or make this file, with lines such as   kafka.topic=words",
       zh: "改正 --filter 后面的路径，或创建这个文件，每行形如   kafka.topic=words",
     },
-    exitCode: exitCodes.usage,
   });
 }

@@ -1,5 +1,5 @@
 /** Makes the errors for a Flux file. Each names the line. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 export interface Problem {
@@ -14,30 +14,49 @@ const othersShown = 8;
 const correctIt: Text = { en: "correct the line", zh: "改正这一行" };
 
 /** The first fault is the error's message. The others are listed below it. */
-export function fluxFileError(
-  [first, ...others]: readonly [Problem, ...Problem[]],
-  hint: Text = correctIt,
-): StormLabError {
-  return new StormLabError({
-    code: "SL-FLUX-FILE",
+export const fluxFileError = defineError({
+  code: "SL-FLUX-FILE",
+  meaning: {
+    en:
+      "A YAML topology is not valid YAML or not valid Flux: it has an unknown key, a value of the wrong type, or an id that is " +
+      "not defined.",
+    zh: "YAML topology 不是合法的 YAML，或不符合 Storm Flux 的格式：有未知的键、类型不对的值，或不存在的 id。",
+  },
+  hint: {
+    en: "Correct the line that is named. `storm-lab docs topologies/12-yaml` has an example.",
+    zh: "改正错误指出的那一行。storm-lab docs topologies/12-yaml 有一个例子。",
+  },
+  exitCode: exitCodes.usage,
+  describe: ([first, ...others]: readonly [Problem, ...Problem[]], hint: Text = correctIt) => ({
     what: withLocation(first.location, first.what),
     why: first.why,
     hint,
-    exitCode: exitCodes.usage,
     trace: others.slice(0, othersShown).map(({ location, what }) => `${location} ${what.en}`),
-  });
-}
+  }),
+});
 
 /** The error for a class that does not exist, or that cannot be used in this way. */
-export function fluxClassError({ location, what, why }: Problem, hint: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-FLUX-CLASS",
+export const fluxClassError = defineError({
+  code: "SL-FLUX-CLASS",
+  meaning: {
+    en:
+      "A YAML topology names a class that does not exist here. You can use FluxShellSpout and FluxShellBolt for programs in any " +
+      "language, TypeScript classes as ./file.ts#Name, and a few of Storm's own classes. Other Java classes need Apache Storm.",
+    zh:
+      "YAML topology 指定的类在这里不存在，或调用方式不对。可以用 FluxShellSpout 和 FluxShellBolt 运行任何语言的程序，" +
+      "用 ./file.ts#Name 写 TypeScript 的类，还有几个 Storm 自带的类；其他 Java 类需要 Apache Storm。",
+  },
+  hint: {
+    en: "Name one of these, or submit the file to Apache Storm.",
+    zh: "改用这些类，或把文件提交给 Apache Storm。",
+  },
+  exitCode: exitCodes.usage,
+  describe: ({ location, what, why }: Problem, hint: Text) => ({
     what: withLocation(location, what),
     why,
     hint,
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 /** Adds the place in the file to an error from other code. */
 export function locateError(location: string, error: StormLabError): StormLabError {
@@ -50,3 +69,16 @@ export function locateError(location: string, error: StormLabError): StormLabErr
 function withLocation(location: string, what: Text): Text {
   return { en: `${location} ${what.en}`, zh: `${location} ${what.zh}` };
 }
+
+export const fluxVariableError = defineError({
+  code: "SL-FLUX-VARIABLE",
+  meaning: {
+    en: `A YAML topology has a variable such as \${kafka.topic}, and nothing that gives it a value.`,
+    zh: `YAML topology 里有 \${kafka.topic} 这样的变量，却没有为它提供值。`,
+  },
+  hint: {
+    en: `Add --filter FILE.properties after the file, or --env-filter for variables such as \${ENV-USER}.`,
+    zh: `在文件后面加上 --filter FILE.properties；\${ENV-USER} 这样的变量用 --env-filter。`,
+  },
+  exitCode: exitCodes.usage,
+});

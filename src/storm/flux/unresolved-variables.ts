@@ -3,9 +3,10 @@
  * Without a filter nothing could have replaced them, so this is an error, also as in Storm.
  */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { YamlPath } from "../conf/index.ts";
+import { fluxVariableError } from "./flux-errors.ts";
 import type { Locate } from "./source-locations.ts";
 import { listVariables, type VariableSources } from "./variables.ts";
 
@@ -35,8 +36,7 @@ export function unresolvedVariableError(location: string, name: string): StormLa
   const inEnvironment = name.startsWith(environmentPrefix);
   const option = inEnvironment ? "--env-filter" : "--filter FILE.properties";
   const line = inEnvironment ? `export ${name.slice(environmentPrefix.length)}=VALUE` : `${name}=VALUE`;
-  return new StormLabError({
-    code: "SL-FLUX-VARIABLE",
+  return fluxVariableError({
     what: { en: `${location} \${${name}} has no value`, zh: `${location} \${${name}} 没有值` },
     why: inEnvironment
       ? { en: "variables of the environment are filled in with --env-filter", zh: "加上 --env-filter 才会填入环境变量" }
@@ -45,7 +45,6 @@ export function unresolvedVariableError(location: string, name: string): StormLa
       en: `add ${option} behind the YAML file, and ${inEnvironment ? "first type" : "write into FILE.properties"}: ${line}`,
       zh: `在 YAML 文件后面加上 ${option}，并${inEnvironment ? "先输入" : "在 FILE.properties 里写上"}：${line}`,
     },
-    exitCode: exitCodes.usage,
   });
 }
 

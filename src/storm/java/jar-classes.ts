@@ -1,6 +1,6 @@
 /** Lists the classes in a jar with the Java that each needs. It reads piece by piece, since jars of Java topologies are large. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { exitCodes, type StormLabError } from "../../platform/base/index.ts";
 import {
   locateZipDirectory,
   parseZipDirectory,
@@ -10,6 +10,7 @@ import {
   zipTailBytes,
 } from "../../platform/base/zip-archive.ts";
 import type { FileHandle, FileSystem } from "../../runtime/index.ts";
+import { jarError } from "./jar-errors.ts";
 
 /** So many packed bytes hold the start of a class. */
 const classStartBytes = 1024;
@@ -107,14 +108,9 @@ function invalidJarError(
   why: { readonly en: string; readonly zh: string },
   cause?: unknown,
 ): StormLabError {
-  return new StormLabError({
-    code: "SL-JAR",
+  return jarError({
     what: { en: `${path} is not a jar`, zh: `${path} 不是 jar` },
     why,
-    hint: {
-      en: "build it again, for example with mvn package, and give the path of the jar",
-      zh: "重新构建它（例如 mvn package），再指定 jar 的路径",
-    },
     exitCode: exitCodes.usage,
     cause,
   });

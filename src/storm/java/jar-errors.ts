@@ -1,11 +1,13 @@
 /** The errors of a jar and of the program in it. */
 
 import {
+  apacheHomeError,
+  defineError,
   exitCodes,
   findNearest,
   formatUnsetCommand,
   quoteTypedArg,
-  StormLabError,
+  type StormLabError,
   suggest,
   suggestCommand,
 } from "../../platform/base/index.ts";
@@ -34,6 +36,19 @@ export function requireClass(
   return mainClass;
 }
 
+export const jarClassError = defineError({
+  code: "SL-JAR-CLASS",
+  meaning: {
+    en: "The command names no class that submits the topology, or the jar does not have that class.",
+    zh: "没有指定提交 topology 的主类，或 jar 里没有这个类。",
+  },
+  hint: {
+    en: "Write the class's full name after the jar: storm-lab submit APP.jar org.example.WordCountTopology.",
+    zh: "在 jar 后面写出完整的类名：storm-lab submit APP.jar org.example.WordCountTopology。",
+  },
+  exitCode: exitCodes.usage,
+});
+
 function classNotFoundError(
   command: JarCommand,
   jar: string,
@@ -41,15 +56,13 @@ function classNotFoundError(
   classes: ReadonlySet<string>,
 ): StormLabError {
   const file = basename(jar);
-  return new StormLabError({
-    code: "SL-JAR-CLASS",
+  return jarClassError({
     what: { en: `the command does not say which class of ${file} to run`, zh: `没有写明运行 ${file} 的哪个类` },
     why: {
       en: "a jar has many classes; the one that submits the topology must stand after the jar, before its arguments",
       zh: "jar 里有很多类；负责提交 topology 的那个类要写在 jar 之后、它的参数之前",
     },
     hint: suggestCommand(formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args)),
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -61,8 +74,7 @@ export function wrongClassError(
 ): StormLabError {
   const file = basename(jar);
   const meant = suggestClass(mainClass, classes);
-  return new StormLabError({
-    code: "SL-JAR-CLASS",
+  return jarClassError({
     what: { en: `${file} has no class ${mainClass}`, zh: `${file} 里没有类 ${mainClass}` },
     why: { en: "its name is wrong, or its package is missing", zh: "类名写错了，或缺少包名" },
     hint:
@@ -72,15 +84,26 @@ export function wrongClassError(
             zh: `jar tf ${quoteTypedArg(jar)} 会列出其中的内容`,
           }
         : suggestCommand(formatCommand(command, [jar, meant], args)),
-    exitCode: exitCodes.usage,
   });
 }
+
+export const jarFailedError = defineError({
+  code: "SL-JAR-FAILED",
+  meaning: {
+    en: "A Java program ended with an error. Java's message shows why.",
+    zh: "Java 程序出错退出了，原因见 Java 的输出。",
+  },
+  hint: {
+    en: "Correct the program, or write its arguments after its class.",
+    zh: "改正程序，或在类名后面写上它需要的参数。",
+  },
+  exitCode: exitCodes.refused,
+});
 
 /** Nimbus ends the connection of a call that is too long, as Storm's does. So the program learns no reason. */
 export function submissionBrokenError(callBytesMax: number): StormLabError {
   const limit = `${Math.round(callBytesMax / 1024)} kB (nimbus.thrift.max_buffer_size)`;
-  return new StormLabError({
-    code: "SL-JAR-FAILED",
+  return jarFailedError({
     what: { en: "nimbus closed the connection while it got the topology", zh: "nimbus 在接收 topology 时断开了连接" },
     why: {
       en: `the topology is probably too large: its spouts, bolts and conf may take ${limit}`,
@@ -93,14 +116,25 @@ export function submissionBrokenError(callBytesMax: number): StormLabError {
       },
       "storm-lab logs nimbus",
     ),
-    exitCode: exitCodes.refused,
   });
 }
 
+export const apacheJavaError = defineError({
+  code: "SL-APACHE-JAVA",
+  meaning: {
+    en: "Apache's servers and topologies in a jar need Java, but this machine or the cluster has no suitable Java.",
+    zh: "Apache 自己的服务器和 jar 里的程序需要 Java，而这台机器或集群上没有可用的 Java。",
+  },
+  hint: {
+    en: "Install JDK 17 with the command that the error shows, or set JAVA_HOME.",
+    zh: "用错误里给出的命令安装 JDK 17，或设置 JAVA_HOME。",
+  },
+  exitCode: exitCodes.preflight,
+});
+
 /** `versions`: which Java each node has. `isInContainers`: the nodes have this machine's Java. */
 export function noJavaOnNodesError(versions: string, isInContainers: boolean): StormLabError {
-  return new StormLabError({
-    code: "SL-APACHE-JAVA",
+  return apacheJavaError({
     what: { en: "no node of this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },
     why: { en: `they need Java 17 or later (${versions})`, zh: `需要 Java 17 或更新的版本（${versions}）` },
     hint: isInContainers
@@ -115,7 +149,6 @@ export function noJavaOnNodesError(versions: string, isInContainers: boolean): S
           en: "install Java on a node, such as the package openjdk-17-jre-headless; the cluster notices it within a minute",
           zh: "在节点上安装 Java，例如软件包 openjdk-17-jre-headless；集群一分钟内就会发现",
         },
-    exitCode: exitCodes.preflight,
   });
 }
 
@@ -132,8 +165,7 @@ export function stormTooOldError(
   environment: Readonly<Record<string, string | undefined>>,
 ): StormLabError {
   const unset = formatUnsetCommand("STORM_HOME", environment);
-  return new StormLabError({
-    code: "SL-APACHE-HOME",
+  return apacheHomeError({
     what: {
       en: `Apache Storm ${version} is too old to run a jar here`,
       zh: `Apache Storm ${version} 太旧，无法在这里运行 jar`,
@@ -149,7 +181,6 @@ export function stormTooOldError(
       },
       unset,
     ),
-    exitCode: exitCodes.preflight,
   });
 }
 
@@ -169,3 +200,12 @@ function guessMainClass(classes: ReadonlySet<string>): string | undefined {
 function getSimpleName(name: string): string {
   return name.slice(name.lastIndexOf(".") + 1);
 }
+
+export const jarError = defineError({
+  code: "SL-JAR",
+  meaning: { en: "The file is not a jar, or it is damaged.", zh: "指定的文件不是 jar，或已经损坏。" },
+  hint: {
+    en: "build it again, for example with mvn package, and give the path of the jar",
+    zh: "重新构建它（例如 mvn package），再指定 jar 的路径",
+  },
+});

@@ -1,8 +1,9 @@
 /** Checks the Java of this machine, and reads the options for it. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { describeJdkInstall, type Java, type JavaFacts, javaMin } from "../../tools/index.ts";
+import { apacheJavaError } from "./jar-errors.ts";
 
 /** Splits the options in a variable or a key, as a shell would: blanks within quotes stay, and the quotes go. */
 export function parseJavaOptions(text: unknown): string[] {
@@ -19,8 +20,7 @@ export async function requireJava(
   if (typeof java !== "string" && java.version >= needed) return java;
   const storm = javaNeeded === undefined ? "Apache Storm" : "Apache Storm 3";
   const wanted = javaNeeded ?? javaMin;
-  throw new StormLabError({
-    code: "SL-APACHE-JAVA",
+  throw apacheJavaError({
     ...(typeof java === "string"
       ? {
           what: { en: "there is no Java on this machine", zh: "本机没有 Java" },
@@ -37,20 +37,17 @@ export async function requireJava(
           },
         }),
     hint: await describeJdkInstall(runtime, wanted),
-    exitCode: exitCodes.preflight,
   });
 }
 
 export async function noCompilerError(runtime: Runtime, { home, version }: Java): Promise<StormLabError> {
   const install = await describeJdkInstall(runtime, version);
-  return new StormLabError({
-    code: "SL-APACHE-JAVA",
+  return apacheJavaError({
     what: { en: "this machine's Java cannot compile", zh: "本机的 Java 不能编译" },
     why: { en: `${home} is a JRE, and only a JDK has a compiler`, zh: `${home} 是 JRE，而只有 JDK 才带编译器` },
     hint: {
       en: `set JAVA_HOME to a JDK, or: ${install.en}`,
       zh: `把 JAVA_HOME 设为 JDK 的文件夹，或者：${install.zh}`,
     },
-    exitCode: exitCodes.preflight,
   });
 }

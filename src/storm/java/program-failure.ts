@@ -1,9 +1,9 @@
 /** Explains why the program in a jar has failed, from the exception that Java has printed. This code is pure. */
 
-import { exitCodes, quoteTypedArg, StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
+import { quoteTypedArg, type StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { formatCommand, type JarCommand } from "./jar-errors.ts";
+import { formatCommand, type JarCommand, jarFailedError } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
 import { adviseStorm2Change } from "./storm-2-changes.ts";
 
@@ -64,8 +64,7 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
     .flatMap(({ frames }) => frames)
     .find((each) => isOwnFrame(each, run.mainClass));
   const advice = known?.advice ?? (frame === undefined && isThrownInStorm(chain) ? insideStorm : undefined);
-  return new StormLabError({
-    code: "SL-JAR-FAILED",
+  return jarFailedError({
     what: { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` },
     why:
       advice?.why ??
@@ -73,7 +72,6 @@ export function programFailedError(run: ProgramRun, code: number | null, errors:
         ? { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }
         : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` }),
     hint: advice?.hint ?? { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
-    exitCode: exitCodes.refused,
   });
 }
 
@@ -88,8 +86,7 @@ export function ownClusterError(
     names === ""
       ? { en: "it has submitted nothing", zh: "它没有提交任何 topology" }
       : { en: `it has submitted only ${names}`, zh: `它只提交了 ${names}` };
-  return new StormLabError({
-    code: "SL-JAR-FAILED",
+  return jarFailedError({
     what: {
       en: `${mainClass} started a LocalCluster, so storm-lab has ended it; ${outcome.en}`,
       zh: `${mainClass} 启动了 LocalCluster，所以 storm-lab 结束了它；${outcome.zh}`,
@@ -99,7 +96,6 @@ export function ownClusterError(
       zh: "LocalCluster 在程序内部运行 topology；只有 StormSubmitter 才会提交到集群",
     },
     hint: args.length === 0 ? addName : useSubmitter,
-    exitCode: exitCodes.refused,
   });
 }
 

@@ -1,6 +1,6 @@
 /** A run waits for its components to close, but only for a limited time, like a cluster's supervisor. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
 
@@ -13,9 +13,15 @@ export function closeInTime(runtime: Runtime, closed: Promise<void>, late: () =>
 }
 
 /** `who`: what has not closed within `waitedMs`. */
-export function closeTimeoutError(who: Text, waitedMs = closeMsMax): StormLabError {
-  return new StormLabError({
-    code: "SL-CLOSE-LATE",
+export const closeTimeoutError = defineError({
+  code: "SL-CLOSE-LATE",
+  meaning: {
+    en: "Some components did not close in time after a run, so the run ended without them.",
+    zh: "运行已经结束，但有组件没有及时关闭；程序没有等它们。",
+  },
+  hint: { en: "make close and cleanup return quickly", zh: "让 close 和 cleanup 尽快返回" },
+  exitCode: exitCodes.deadline,
+  describe: (who: Text, waitedMs: number = closeMsMax) => ({
     what: {
       en: `${who.en} did not close within ${waitedMs / 1000} s after the end of the run, so the run ended without it`,
       zh: `运行结束 ${waitedMs / 1000} 秒后，${who.zh}仍未关闭，运行没有再等它`,
@@ -24,7 +30,5 @@ export function closeTimeoutError(who: Text, waitedMs = closeMsMax): StormLabErr
       en: "its close, cleanup or execute does not return; on a cluster, the supervisor kills such a worker",
       zh: "它的 close、cleanup 或 execute 不返回；在集群上，supervisor 会杀掉这样的 worker",
     },
-    hint: { en: "make close and cleanup return quickly", zh: "让 close 和 cleanup 尽快返回" },
-    exitCode: exitCodes.deadline,
-  });
-}
+  }),
+});

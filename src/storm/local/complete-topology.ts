@@ -2,7 +2,7 @@
  * Runs a topology with mocked spouts to its end, and returns what every component has emitted. With it, a bolt's test needs five lines.
  * Source: Storm's `Testing.completeTopology`.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
 import {
   BaseRichSpout,
@@ -169,15 +169,16 @@ function mockSpouts(topology: StormTopology, mockSources: CompleteTopologyOption
   };
 }
 
-function noSuchSpoutError(id: string, spouts: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-MOCK-SOURCE",
+const noSuchSpoutError = defineError({
+  code: "SL-MOCK-SOURCE",
+  meaning: { en: "A mocked source is not a spout of the topology.", zh: "mock 的数据源不是这个 topology 的 spout。" },
+  hint: { en: "correct the id", zh: "改正 id" },
+  exitCode: exitCodes.usage,
+  describe: (id: string, spouts: readonly string[]) => ({
     what: {
       en: `mockSources names "${id}", but the topology has no such spout`,
       zh: `mockSources 里有“${id}”，但 topology 没有这个 spout`,
     },
     why: { en: `its spouts are: ${spouts.join(", ")}`, zh: `它的 spout：${spouts.join(", ")}` },
-    hint: { en: "correct the id", zh: "改正 id" },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

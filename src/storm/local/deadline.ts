@@ -1,5 +1,5 @@
 /** Waits for a topology, for a limited time. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
 
 /** Throws SL-DEADLINE. */
@@ -14,9 +14,15 @@ export function completeWithin(
   });
 }
 
-function deadlineError(name: string, deadlineMs: number): StormLabError {
-  return new StormLabError({
-    code: "SL-DEADLINE",
+const deadlineError = defineError({
+  code: "SL-DEADLINE",
+  meaning: { en: "A wait has timed out.", zh: "等待超时。" },
+  hint: {
+    en: "check that every bolt acks or fails every tuple, or give a larger deadlineMs to waitForCompletion or completeTopology",
+    zh: "检查每个 bolt 是否对每个 tuple 都 ack 或 fail，或给 waitForCompletion 或 completeTopology 更大的 deadlineMs",
+  },
+  exitCode: exitCodes.deadline,
+  describe: (name: string, deadlineMs: number) => ({
     what: {
       en: `topology "${name}" was not complete after ${deadlineMs} ms`,
       zh: `topology“${name}”在 ${deadlineMs} ms 后仍未完成`,
@@ -25,10 +31,5 @@ function deadlineError(name: string, deadlineMs: number): StormLabError {
       en: "a spout has not called exhausted(), or a tracked tuple is neither acked nor failed",
       zh: "有 spout 没有调用 exhausted()，或者有被跟踪的 tuple 既没 ack 也没 fail",
     },
-    hint: {
-      en: "check that every bolt acks or fails every tuple, or give a larger deadlineMs to waitForCompletion or completeTopology",
-      zh: "检查每个 bolt 是否对每个 tuple 都 ack 或 fail，或给 waitForCompletion 或 completeTopology 更大的 deadlineMs",
-    },
-    exitCode: exitCodes.deadline,
-  });
-}
+  }),
+});

@@ -1,6 +1,6 @@
 /** `LocalCluster` runs topologies in this process, for programs and tests. Source: Storm, Local mode. */
 
-import { exitCodes, formatErrorLine, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, formatErrorLine, type StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { detectLanguage } from "../../platform/i18n/language.ts";
 import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
@@ -126,25 +126,16 @@ export class LocalCluster implements AsyncDisposable {
   #getRunning(name: string): InProcessTopology {
     const topology = this.#running.get(name);
     if (topology !== undefined) return topology;
-    throw new StormLabError({
-      code: "SL-TOPOLOGY-UNKNOWN",
-      what: { en: `this local cluster has no topology "${name}"`, zh: `这个本地集群里没有 topology“${name}”` },
-      why:
-        this.#running.size === 0
-          ? { en: "it has no topologies", zh: "它没有任何 topology" }
-          : {
-              en: `running: ${[...this.#running.keys()].join(", ")}`,
-              zh: `正在运行的：${[...this.#running.keys()].join(", ")}`,
-            },
-      hint: { en: "submit it first, or correct the name", zh: "先提交它，或改正名字" },
-      exitCode: exitCodes.noCluster,
-    });
+    throw topologyUnknownError(name, this.#running);
   }
 }
 
-function topologyExistsError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-TOPOLOGY-EXISTS",
+const topologyExistsError = defineError({
+  code: "SL-TOPOLOGY-EXISTS",
+  meaning: { en: "A topology of this name runs already.", zh: "已经有同名的 topology 在运行。" },
+  hint: { en: "Kill it first, or choose another name.", zh: "先终止它，或换一个名字。" },
+  exitCode: exitCodes.conflict,
+  describe: (name: string) => ({
     what: {
       en: `this LocalCluster already runs a topology "${name}"`,
       zh: `这个 LocalCluster 已经在运行 topology“${name}”`,
@@ -154,6 +145,22 @@ function topologyExistsError(name: string): StormLabError {
       en: `await cluster.killTopology("${name}") first, or choose another name`,
       zh: `先 await cluster.killTopology("${name}")，或换一个名字`,
     },
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});
+
+const topologyUnknownError = defineError({
+  code: "SL-TOPOLOGY-UNKNOWN",
+  meaning: { en: "No topology of this name runs.", zh: "没有这个名字的 topology 在运行。" },
+  hint: { en: "submit it first, or correct the name", zh: "先提交它，或改正名字" },
+  exitCode: exitCodes.noCluster,
+  describe: (name: string, running: Map<string, InProcessTopology>) => ({
+    what: { en: `this local cluster has no topology "${name}"`, zh: `这个本地集群里没有 topology“${name}”` },
+    why:
+      running.size === 0
+        ? { en: "it has no topologies", zh: "它没有任何 topology" }
+        : {
+            en: `running: ${[...running.keys()].join(", ")}`,
+            zh: `正在运行的：${[...running.keys()].join(", ")}`,
+          },
+  }),
+});

@@ -1,5 +1,11 @@
 /** Runs a topology in several worker processes on this machine, connected by ZeroMQ: `storm-lab local --workers N`. */
-import { exitCodes, fromErrorData, StormLabError } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  fromErrorData,
+  type StormLabError,
+  workerDiedError,
+} from "../../platform/base/index.ts";
 import type { Child, Runtime, Timer } from "../../runtime/index.ts";
 import {
   heapFullError,
@@ -230,8 +236,7 @@ export class ProcessesTopology {
         ? { en: `with exit code ${code}`, zh: `退出码 ${code}` }
         : { en: `by ${signal}`, zh: `收到 ${signal}` };
     this.#end(
-      new StormLabError({
-        code: "SL-WORKER-DIED",
+      workerDiedError({
         what: {
           en: `worker process ${worker + 1} of ${this.#options.order.workers} ended ${how.en}`,
           zh: `第 ${worker + 1} 个 worker 进程（共 ${this.#options.order.workers} 个）结束了：${how.zh}`,
@@ -244,7 +249,6 @@ export class ProcessesTopology {
           en: "read its output above; on a cluster, the supervisor starts it again",
           zh: "查看上面它的输出；在集群上，supervisor 会重新启动它",
         },
-        exitCode: exitCodes.refused,
       }),
     );
   }
@@ -263,9 +267,18 @@ export class ProcessesTopology {
   }
 }
 
-function workersTimeoutError(workers: readonly number[], afterMs: number): StormLabError {
-  return new StormLabError({
-    code: "SL-WORKER-SILENT",
+const workersTimeoutError = defineError({
+  code: "SL-WORKER-SILENT",
+  meaning: {
+    en: "A worker process of a local run did not report its counters in time: an execute or nextTuple does not return.",
+    zh: "本地运行的 worker 进程没有及时报告计数：某个 execute 或 nextTuple 一直没有返回。",
+  },
+  hint: {
+    en: "split long computations, or await between their parts",
+    zh: "把长时间的计算拆开，或在各部分之间 await",
+  },
+  exitCode: exitCodes.refused,
+  describe: (workers: readonly number[], afterMs: number) => ({
     what: {
       en: `worker process ${workers.join(", ")} has not answered for ${afterMs / 1000} s, so its counts are missing here`,
       zh: `worker 进程 ${workers.join(", ")} 已有 ${afterMs / 1000} 秒没有应答，所以这里缺少它的计数`,
@@ -274,10 +287,5 @@ function workersTimeoutError(workers: readonly number[], afterMs: number): Storm
       en: "an execute or nextTuple does not return, and blocks its whole worker",
       zh: "有一个 execute 或 nextTuple 不返回，阻塞了整个 worker",
     },
-    hint: {
-      en: "split long computations, or await between their parts",
-      zh: "把长时间的计算拆开，或在各部分之间 await",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

@@ -1,11 +1,11 @@
 /** The errors of a component's process. */
 
 import {
+  defineError,
   escapeControls,
   exitCodes,
   getErrorMessage,
   quoteTypedArg,
-  StormLabError,
   suggest,
   truncateText,
 } from "../../platform/base/index.ts";
@@ -31,32 +31,50 @@ function formatProcess(name: ProcessName): string {
   return name.pid === null ? commandLine : `${commandLine} (pid ${name.pid})`;
 }
 
-export function cannotStartError(
-  name: ProcessName,
-  directory: string,
-  hasDirectory: boolean,
-  cause: unknown,
-): StormLabError {
-  const why = hasDirectory
-    ? {
-        en: `${name.command[0]} is not on this machine's PATH, or may not be run: ${getErrorMessage(cause)}`,
-        zh: `本机的 PATH 中没有 ${name.command[0]}，或者不允许运行它：${getErrorMessage(cause)}`,
-      }
-    : { en: `its working directory ${directory} does not exist`, zh: `它的工作目录 ${directory} 不存在` };
-  const hint = hasDirectory
-    ? { en: "install it on every node where workers run", zh: "在每个运行 worker 的节点上安装它" }
-    : {
-        en: "make a folder `resources` beside the topology's file and put the scripts there",
-        zh: "在 topology 文件旁边建一个 `resources` 文件夹，把脚本放进去",
-      };
-  const what = { en: `${formatProcess(name)} cannot be started`, zh: `无法启动 ${formatProcess(name)}` };
-  return new StormLabError({ code: "SL-MULTILANG-START", what, why, hint, exitCode: exitCodes.refused, cause });
-}
+export const cannotStartError = defineError({
+  code: "SL-MULTILANG-START",
+  meaning: {
+    en: "The process of a spout or bolt could not be started: its program or its working directory is not there.",
+    zh: "无法启动 spout 或 bolt 的进程：找不到程序，或找不到它的工作目录。",
+  },
+  hint: {
+    en: "Install the interpreter on every node; put the scripts into the folder `resources` beside the topology's file.",
+    zh: "在每个节点上安装解释器；把脚本放进 topology 文件旁边的 `resources` 文件夹。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: ProcessName, directory: string, hasDirectory: boolean, cause: unknown) => {
+    const why = hasDirectory
+      ? {
+          en: `${name.command[0]} is not on this machine's PATH, or may not be run: ${getErrorMessage(cause)}`,
+          zh: `本机的 PATH 中没有 ${name.command[0]}，或者不允许运行它：${getErrorMessage(cause)}`,
+        }
+      : { en: `its working directory ${directory} does not exist`, zh: `它的工作目录 ${directory} 不存在` };
+    const hint = hasDirectory
+      ? { en: "install it on every node where workers run", zh: "在每个运行 worker 的节点上安装它" }
+      : {
+          en: "make a folder `resources` beside the topology's file and put the scripts there",
+          zh: "在 topology 文件旁边建一个 `resources` 文件夹，把脚本放进去",
+        };
+    const what = { en: `${formatProcess(name)} cannot be started`, zh: `无法启动 ${formatProcess(name)}` };
+    return {
+      what,
+      why,
+      hint,
+      cause,
+    };
+  },
+});
 
 /** `last`: the last message on standard error or by `error`; empty: none. */
-export function processEndedError(name: ProcessName, status: string, last: string): StormLabError {
-  return new StormLabError({
-    code: "SL-MULTILANG-ENDED",
+export const processEndedError = defineError({
+  code: "SL-MULTILANG-ENDED",
+  meaning: {
+    en: "The process of a spout or bolt has ended while the topology needs it. The worker starts again.",
+    zh: "spout 或 bolt 的进程结束了，而 topology 还需要它。worker 会重新启动。",
+  },
+  hint: { en: "Read its last output in the worker's log.", zh: "在 worker 的日志里查看它最后的输出。" },
+  exitCode: exitCodes.refused,
+  describe: (name: ProcessName, status: string, last: string) => ({
     what: { en: `${formatProcess(name)} ended: ${status}`, zh: `${formatProcess(name)} 结束了：${status}` },
     why:
       last === ""
@@ -66,61 +84,81 @@ export function processEndedError(name: ProcessName, status: string, last: strin
       en: `correct ${getScriptPath(name)}; the worker's log has all its messages`,
       zh: `改正 ${getScriptPath(name)}；worker 的日志里有它的全部消息`,
     },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
 /** `topologyName`: null in a local run. */
-export function processTimeoutError(
-  name: ProcessName,
-  seconds: number,
-  awaited: string,
-  topologyName: string | null,
-): StormLabError {
-  const key = "topology.subprocess.timeout.secs";
-  const longer = Math.ceil(4 * seconds);
-  const command =
-    topologyName === null ? null : `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -c ${key}=${longer}`;
-  const entry = `"${key}": ${longer}`;
-  return new StormLabError({
-    code: "SL-MULTILANG-SILENT",
-    what: {
-      en: `subprocess heartbeat timeout: ${formatProcess(name)} has sent nothing for ${seconds} s`,
-      zh: `subprocess heartbeat timeout：${formatProcess(name)} 已有 ${seconds} 秒没有任何消息`,
-    },
-    why: {
-      en: `it hangs, or needs more time for ${awaited}`,
-      zh: "它卡住了，或者需要更长的处理时间",
-    },
-    hint: {
-      en: `make it answer sooner, or give it more time: ${command ?? `put ${entry} into the topology's conf`}`,
-      zh: `让它更快地应答，或给它更多时间：${command ?? `在 topology 的配置里写上 ${entry}`}`,
-      commands: command === null ? [] : [command],
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+export const processTimeoutError = defineError({
+  code: "SL-MULTILANG-SILENT",
+  meaning: {
+    en: "The process of a spout or bolt has sent nothing for longer than `topology.subprocess.timeout.secs`.",
+    zh: "spout 或 bolt 的进程没有应答的时间超过了 `topology.subprocess.timeout.secs`。",
+  },
+  hint: {
+    en: "Let it answer each tuple sooner, or raise the time-out.",
+    zh: "缩短每个 tuple 的处理时间，或调大这个超时。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: ProcessName, seconds: number, awaited: string, topologyName: string | null) => {
+    const key = "topology.subprocess.timeout.secs";
+    const longer = Math.ceil(4 * seconds);
+    const command =
+      topologyName === null ? null : `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -c ${key}=${longer}`;
+    const entry = `"${key}": ${longer}`;
+    return {
+      what: {
+        en: `subprocess heartbeat timeout: ${formatProcess(name)} has sent nothing for ${seconds} s`,
+        zh: `subprocess heartbeat timeout：${formatProcess(name)} 已有 ${seconds} 秒没有任何消息`,
+      },
+      why: {
+        en: `it hangs, or needs more time for ${awaited}`,
+        zh: "它卡住了，或者需要更长的处理时间",
+      },
+      hint: {
+        en: `make it answer sooner, or give it more time: ${command ?? `put ${entry} into the topology's conf`}`,
+        zh: `让它更快地应答，或给它更多时间：${command ?? `在 topology 的配置里写上 ${entry}`}`,
+        commands: command === null ? [] : [command],
+      },
+    };
+  },
+});
 
-export function tooLargeError(name: ProcessName, bytes: number, bytesMax: number): StormLabError {
-  const [mb, mbMax] = [bytes, bytesMax].map((each) => Math.round(each / 1024 / 1024));
-  return new StormLabError({
-    code: "SL-MULTILANG-MEMORY",
-    what: { en: `${formatProcess(name)} holds ${mb} MB of memory`, zh: `${formatProcess(name)} 占用了 ${mb} MB 内存` },
-    why: {
-      en: `it may use at most ${mbMax} MB; it has a memory leak, or really needs more`,
-      zh: `不允许超过 ${mbMax} MB：它有内存泄漏，或者确实需要更多`,
-    },
-    hint: {
-      en: "correct it, or raise storm-lab.subprocess.memory.max.mb in the topology's conf",
-      zh: "修好它，或在 topology 的配置里调大 storm-lab.subprocess.memory.max.mb",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+export const tooLargeError = defineError({
+  code: "SL-MULTILANG-MEMORY",
+  meaning: {
+    en: "The process of a spout or bolt holds more memory than `storm-lab.subprocess.memory.max.mb` allows.",
+    zh: "spout 或 bolt 的进程占用的内存超过了 `storm-lab.subprocess.memory.max.mb`。",
+  },
+  hint: { en: "Look for a memory leak, or raise the limit.", zh: "检查是否有内存泄漏，或调大这个上限。" },
+  exitCode: exitCodes.refused,
+  describe: (name: ProcessName, bytes: number, bytesMax: number) => {
+    const [mb, mbMax] = [bytes, bytesMax].map((each) => Math.round(each / 1024 / 1024));
+    return {
+      what: {
+        en: `${formatProcess(name)} holds ${mb} MB of memory`,
+        zh: `${formatProcess(name)} 占用了 ${mb} MB 内存`,
+      },
+      why: {
+        en: `it may use at most ${mbMax} MB; it has a memory leak, or really needs more`,
+        zh: `不允许超过 ${mbMax} MB：它有内存泄漏，或者确实需要更多`,
+      },
+      hint: {
+        en: "correct it, or raise storm-lab.subprocess.memory.max.mb in the topology's conf",
+        zh: "修好它，或在 topology 的配置里调大 storm-lab.subprocess.memory.max.mb",
+      },
+    };
+  },
+});
 
-export function invalidOutputError(name: ProcessName, text: string, reason: string): StormLabError {
-  return new StormLabError({
-    code: "SL-MULTILANG-NOISE",
+export const invalidOutputError = defineError({
+  code: "SL-MULTILANG-NOISE",
+  meaning: {
+    en: "Something other than a message came from a component's standard output.",
+    zh: "组件的标准输出里有协议消息以外的内容。",
+  },
+  hint: { en: "Print to standard error, or send a multilang log message.", zh: "打印到标准错误，或用协议写日志。" },
+  exitCode: exitCodes.refused,
+  describe: (name: ProcessName, text: string, reason: string) => ({
     what: {
       en: `${formatProcess(name)} printed text that is not a message: ${escapeControls(text)}`,
       zh: `${formatProcess(name)} 输出的不是协议消息：${escapeControls(text)}`,
@@ -136,13 +174,21 @@ export function invalidOutputError(name: ProcessName, text: string, reason: stri
       },
       `storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
     ),
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
-export function noHandshakeError(name: ProcessName, got: string): StormLabError {
-  return new StormLabError({
-    code: "SL-MULTILANG-HANDSHAKE",
+export const noHandshakeError = defineError({
+  code: "SL-MULTILANG-HANDSHAKE",
+  meaning: {
+    en: "The process of a spout or bolt did not send its pid, which must be its first message.",
+    zh: "spout 或 bolt 的进程没有发送自己的 pid；它的第一条消息必须是 pid。",
+  },
+  hint: {
+    en: "`storm-lab doctor multilang FILE` runs the handshake and shows what comes.",
+    zh: "`storm-lab doctor multilang FILE` 会试一次握手，并显示收到的内容。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: ProcessName, got: string) => ({
     what: {
       en: `${formatProcess(name)} did not send its pid: ${got}`,
       zh: `${formatProcess(name)} 没有发送它的 pid：${got}`,
@@ -155,13 +201,21 @@ export function noHandshakeError(name: ProcessName, got: string): StormLabError 
       { en: "in the folder of the topology's file: {0}", zh: "在 topology 文件所在的文件夹里：{0}" },
       `storm-lab doctor multilang ${quoteTypedArg(getScriptPath(name))}`,
     ),
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
-export function wrongMessageError(name: ProcessName, what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-MULTILANG-MESSAGE",
+export const wrongMessageError = defineError({
+  code: "SL-MULTILANG-MESSAGE",
+  meaning: {
+    en: "A component's process sent a message that makes no sense here, such as the ack of a tuple that it does not have.",
+    zh: "组件的进程发来一条无效的消息，例如 ack 了一个它没有收到的 tuple。",
+  },
+  hint: {
+    en: "Ack or fail each tuple once, and anchor only to tuples that are not acked yet.",
+    zh: "每个 tuple 只 ack 或 fail 一次；只锚定到还没有 ack 的 tuple。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: ProcessName, what: Text) => ({
     what: { en: `${formatProcess(name)} ${what.en}`, zh: `${formatProcess(name)} ${what.zh}` },
     why: {
       en: "a component must ack or fail each tuple once, and anchor only to tuples that are not acked or failed yet",
@@ -171,13 +225,21 @@ export function wrongMessageError(name: ProcessName, what: Text): StormLabError 
       en: 'correct the component; the protocol is Storm\'s "Multi-Language Protocol"',
       zh: "改正这个组件；协议见 Storm 的“Multi-Language Protocol”",
     },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
-export function unknownSerializerError(className: string): StormLabError {
-  return new StormLabError({
-    code: "SL-MULTILANG-SERIALIZER",
+export const unknownSerializerError = defineError({
+  code: "SL-MULTILANG-SERIALIZER",
+  meaning: {
+    en: "`topology.multilang.serializer` names a serializer that storm-lab does not have.",
+    zh: "`topology.multilang.serializer` 指定了不支持的序列化方式。",
+  },
+  hint: {
+    en: "remove topology.multilang.serializer from the conf, and let the script speak JSON",
+    zh: "从配置里删掉 topology.multilang.serializer，让脚本使用 JSON",
+  },
+  exitCode: exitCodes.usage,
+  describe: (className: string) => ({
     what: {
       en: `topology.multilang.serializer is ${className}, but storm-lab does not know this class`,
       zh: `topology.multilang.serializer 是 ${className}，但 storm-lab 不认识这个类`,
@@ -186,13 +248,8 @@ export function unknownSerializerError(className: string): StormLabError {
       en: "storm-lab supports JSON, the default, and any class named MessagePackSerializer",
       zh: "storm-lab 支持默认的 JSON，以及任何名为 MessagePackSerializer 的类",
     },
-    hint: {
-      en: "remove topology.multilang.serializer from the conf, and let the script speak JSON",
-      zh: "从配置里删掉 topology.multilang.serializer，让脚本使用 JSON",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 /** Returns the script's path from the topology's folder. The program runs in `resources`, and its options come before the script. */
 function getScriptPath({ command: [program = "", ...args] }: ProcessName): string {

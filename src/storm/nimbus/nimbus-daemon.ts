@@ -4,7 +4,7 @@
  */
 
 import type { MetricFamily } from "../../network/metrics/index.ts";
-import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import {
   formatNimbusInfo,
@@ -221,9 +221,18 @@ export class NimbusDaemon {
   }
 }
 
-function zooKeeperRefusedError(servers: string): StormLabError {
-  return new StormLabError({
-    code: "SL-NIMBUS-LOST-AUTH",
+const zooKeeperRefusedError = defineError({
+  code: "SL-NIMBUS-LOST-AUTH",
+  meaning: {
+    en: "ZooKeeper refuses the credentials of nimbus, which then can neither read nor write anything.",
+    zh: "ZooKeeper 不接受 nimbus 的认证信息，nimbus 因此什么都不能读写。",
+  },
+  hint: {
+    en: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload in nimbus' storm.yaml",
+    zh: "检查 nimbus 的 storm.yaml 里的 storm.zookeeper.auth.scheme 和 storm.zookeeper.auth.payload",
+  },
+  exitCode: exitCodes.access,
+  describe: (servers: string) => ({
     what: {
       en: `ZooKeeper at ${servers} refuses nimbus' credentials`,
       zh: `${servers} 上的 ZooKeeper 拒绝了 nimbus 的凭据`,
@@ -232,10 +241,5 @@ function zooKeeperRefusedError(servers: string): StormLabError {
       en: "the user or password is not the one that ZooKeeper accepts",
       zh: "用户名或密码与 ZooKeeper 接受的不一致",
     },
-    hint: {
-      en: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload in nimbus' storm.yaml",
-      zh: "检查 nimbus 的 storm.yaml 里的 storm.zookeeper.auth.scheme 和 storm.zookeeper.auth.payload",
-    },
-    exitCode: exitCodes.access,
-  });
-}
+  }),
+});

@@ -1,7 +1,7 @@
 /** Holds calls back until nimbus has started: before that, it would answer from data that it has not read yet. */
 
 import type { Handlers } from "../../network/rpc/index.ts";
-import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
 import { type Runtime, withTimeout } from "../../runtime/index.ts";
 
@@ -44,23 +44,27 @@ export class Readiness {
   }
 }
 
-function notReadyError(timeoutMs: number): StormLabError {
-  return new StormLabError({
-    code: "SL-NIMBUS-NOT-READY",
+const notReadyError = defineError({
+  code: "SL-NIMBUS-NOT-READY",
+  meaning: {
+    en: "Nimbus has started, but still waits for ZooKeeper, which keeps all its data.",
+    zh: "nimbus 已经启动，但还在等 ZooKeeper；它的全部状态都保存在那里。",
+  },
+  hint: suggest(
+    {
+      en: "{0}   shows whether a majority of the ZooKeeper servers runs; {1}   shows more",
+      zh: "{0}   显示是否有过半的 ZooKeeper 服务器在运行；{1}   显示更多信息",
+    },
+    "storm-lab status",
+    "storm-lab logs nimbus",
+  ),
+  exitCode: exitCodes.noCluster,
+  retriable: true,
+  describe: (timeoutMs: number) => ({
     what: {
       en: `nimbus has been starting for more than ${timeoutMs} ms and cannot answer yet`,
       zh: `nimbus 已经启动了 ${timeoutMs} ms 以上，还不能应答`,
     },
     why: { en: "it waits for ZooKeeper, which keeps all its data", zh: "它在等 ZooKeeper，它的所有数据都保存在那里" },
-    hint: suggest(
-      {
-        en: "{0}   shows whether a majority of the ZooKeeper servers runs; {1}   shows more",
-        zh: "{0}   显示是否有过半的 ZooKeeper 服务器在运行；{1}   显示更多信息",
-      },
-      "storm-lab status",
-      "storm-lab logs nimbus",
-    ),
-    exitCode: exitCodes.noCluster,
-    retriable: true,
-  });
-}
+  }),
+});

@@ -2,7 +2,7 @@
  * Clients upload, download and list over several calls. A session keeps their state between the calls. A session that is silent too long is
  * dropped, as in Storm's TimeCacheMap, and their number is limited.
  */
-import { exitCodes, getErrorMessage, SerialQueue, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, SerialQueue } from "../../platform/base/index.ts";
 import type { Runtime, Timer } from "../../runtime/index.ts";
 import { createUuid } from "../cluster-state/index.ts";
 
@@ -95,9 +95,19 @@ export class Sessions<T> {
   }
 }
 
-function tooManySessionsError(name: string, max: number, expiryMs: number): StormLabError {
-  return new StormLabError({
-    code: "SL-NIMBUS-SESSIONS",
+const tooManySessionsError = defineError({
+  code: "SL-NIMBUS-SESSIONS",
+  meaning: {
+    en: "Nimbus has reached its limit of open uploads, downloads or listings: clients started them and did not finish them.",
+    zh: "未结束的上传、下载或列表会话数已达到 nimbus 的上限。",
+  },
+  hint: {
+    en: "Finish them, or wait: nimbus drops each one that stays idle.",
+    zh: "结束这些会话；空闲一段时间的会话也会自动关闭。",
+  },
+  exitCode: exitCodes.refused,
+  retriable: true,
+  describe: (name: string, max: number, expiryMs: number) => ({
     what: {
       en: `nimbus has ${max} open ${name}s and accepts no more`,
       zh: `nimbus 已有 ${max} 个未完成的${name === "upload" ? "上传" : "下载"}，不再接受更多`,
@@ -107,7 +117,5 @@ function tooManySessionsError(name: string, max: number, expiryMs: number): Stor
       en: `try again later: nimbus closes an unfinished ${name} after ${expiryMs / 1000} s without data`,
       zh: `稍后再试：未完成的传输 ${expiryMs / 1000} 秒没有数据，nimbus 就会关闭它`,
     },
-    exitCode: exitCodes.refused,
-    retriable: true,
-  });
-}
+  }),
+});

@@ -2,7 +2,7 @@
  * Fetches the results of a running topology. storm-lab's nimbus collects them from the supervisors, so whoever reaches nimbus can see
  * them. Apache Storm's nimbus cannot: then the workers' files are read, if they are on this machine.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { isApplicationError, NotAliveException, type TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause, type Runtime } from "../../runtime/index.ts";
 import { detectEngine, type Engine, type NimbusCalls } from "../client/index.ts";
@@ -125,19 +125,7 @@ function requireListable(name: string, nodes: readonly NodeResults[]): void {
   const entries = countOmittedEntries(mergeOmissions(nodes.flatMap(({ workers }) => workers)));
   if (entries <= listedEntriesMax) return;
   const limit = listedEntriesMax.toLocaleString("en-US");
-  throw new StormLabError({
-    code: "SL-RESULTS-TOO-LARGE",
-    what: { en: `the results of ${name} have more than ${limit} entries`, zh: `${name} 的结果超过了 ${limit} 项` },
-    why: {
-      en: "a listing is a copy of all entries, in each worker and here",
-      zh: "完整的列表要在每个 worker 里和本机上复制所有条目",
-    },
-    hint: {
-      en: "leave out --all to see the largest entries; keep a state of this size in a database, and query it there",
-      zh: "去掉 --all 可以查看最大的条目；这么大的状态请放进数据库，在那里查询",
-    },
-    exitCode: exitCodes.refused,
-  });
+  throw resultsTooLargeError(name, limit);
 }
 
 function assembleResults(
@@ -184,3 +172,23 @@ function nameOutput(output: TaskOutput, executors: Executors): TaskOutput[] {
     ? []
     : [{ ...output, component: owner.component_id }];
 }
+
+const resultsTooLargeError = defineError({
+  code: "SL-RESULTS-TOO-LARGE",
+  meaning: {
+    en: "storm-lab results --all lists at most 5 million entries, since each worker must copy its own for that.",
+    zh: "storm-lab results --all 最多列出 500 万项，因为每个 worker 都要为此复制自己的条目。",
+  },
+  hint: {
+    en: "leave out --all to see the largest entries; keep a state of this size in a database, and query it there",
+    zh: "去掉 --all 可以查看最大的条目；这么大的状态请放进数据库，在那里查询",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: string, limit: string) => ({
+    what: { en: `the results of ${name} have more than ${limit} entries`, zh: `${name} 的结果超过了 ${limit} 项` },
+    why: {
+      en: "a listing is a copy of all entries, in each worker and here",
+      zh: "完整的列表要在每个 worker 里和本机上复制所有条目",
+    },
+  }),
+});

@@ -3,9 +3,10 @@
  * that. Nothing here holds more than one chunk of it.
  */
 import { createHash } from "node:crypto";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import type { FileHandle, FileSystem } from "../../runtime/index.ts";
+import { savepointFileError } from "./errors.ts";
 import type { Section } from "./protocol.ts";
 
 const format = "storm-lab savepoint";
@@ -124,14 +125,12 @@ const reasons = {
 } as const;
 
 function badFileError(path: string, why: (typeof reasons)[keyof typeof reasons]): StormLabError {
-  return new StormLabError({
-    code: "SL-SAVEPOINT-FILE",
+  return savepointFileError({
     what: { en: `${path} cannot be restored`, zh: `无法恢复 ${path}` },
     why,
     hint: {
       en: "nothing has changed; name the file of a savepoint, or copy it again",
       zh: "没有做任何改动；请指定 savepoint 的文件，或者重新复制一次",
     },
-    exitCode: exitCodes.refused,
   });
 }

@@ -1,6 +1,7 @@
 /** Gives a task its sections of the savepoint that its topology was submitted with. */
-import { exitCodes, findMax, StormLabError } from "../../platform/base/index.ts";
+import { findMax, type StormLabError } from "../../platform/base/index.ts";
 import { type RestoredContent, type SavedEntries, type SystemContext, savepointKeys } from "../topology/index.ts";
+import { savepointRestoreError } from "./errors.ts";
 import {
   chooseTaskOfKey,
   getPendingPath,
@@ -99,22 +100,19 @@ const submitAgain = {
 };
 
 function unfinishedRestoreError(): StormLabError {
-  return new StormLabError({
-    code: "SL-SAVEPOINT-RESTORE",
+  return savepointRestoreError({
     what: { en: "the savepoint of this topology is not restored", zh: "这个 topology 的 savepoint 还没有恢复" },
     why: {
       en: "its submit has ended before it wrote the positions of the sources",
       zh: "提交在写入数据源的位置之前就结束了",
     },
     hint: submitAgain,
-    exitCode: exitCodes.refused,
   });
 }
 
 function unclaimedStateError({ component, name }: StoredSection): StormLabError {
   const state = name === undefined ? "" : ` "${name}"`;
-  return new StormLabError({
-    code: "SL-SAVEPOINT-RESTORE",
+  return savepointRestoreError({
     what: {
       en: `the savepoint has a state${state} for "${component}", but this component has no such state`,
       zh: `savepoint 里有 "${component}" 的状态${state}，但这个组件没有这样的状态`,
@@ -124,6 +122,5 @@ function unclaimedStateError({ component, name }: StoredSection): StormLabError 
       en: `give the state its earlier name and kind, and ${submitAgain.en}`,
       zh: `请恢复状态原来的名字和种类，然后${submitAgain.zh}`,
     },
-    exitCode: exitCodes.refused,
   });
 }

@@ -1,5 +1,5 @@
 /** Finds the scheduler that `storm.scheduler` names. */
-import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { buildSchedule } from "./build-schedule.ts";
 import { buildCluster, type Cluster } from "./cluster.ts";
@@ -55,9 +55,18 @@ function readNumber(conf: Conf, key: string, missing: number): number {
   return typeof value === "number" ? value : missing;
 }
 
-function unknownSchedulerError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-SCHEDULER",
+const unknownSchedulerError = defineError({
+  code: "SL-SCHEDULER",
+  meaning: {
+    en: "The key storm.scheduler names a scheduler that storm-lab does not have.",
+    zh: "storm-lab 没有 storm.scheduler 指定的调度器。",
+  },
+  hint: {
+    en: "Leave the key out, or take one of the names in `storm-lab docs storm-yaml`.",
+    zh: "去掉这个配置项，或使用 storm-lab docs storm-yaml 里的一个名字。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (name: string) => ({
     what: { en: `storm.scheduler is ${JSON.stringify(name)}`, zh: `storm.scheduler 是 ${JSON.stringify(name)}` },
     why: { en: "storm-lab has no scheduler with this name", zh: "storm-lab 没有叫这个名字的调度器" },
     hint: suggest(
@@ -67,6 +76,5 @@ function unknownSchedulerError(name: string): StormLabError {
       },
       "storm-lab docs storm-yaml",
     ),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

@@ -1,5 +1,5 @@
 /** Every bolt of a topology with checkpoints gets this collector. Source: AnchoringOutputCollector of Storm 2.8. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { OutputCollector, Tuple } from "../topology/index.ts";
 
 /** Any signature of `emit` and `emitDirect`. */
@@ -26,9 +26,18 @@ export function createAnchoringCollector(collector: OutputCollector, ack: (tuple
   };
 }
 
-function unanchoredEmitError(): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-ANCHOR",
+const unanchoredEmitError = defineError({
+  code: "SL-STATEFUL-ANCHOR",
+  meaning: {
+    en: "A bolt emitted a tuple without an anchor, in a topology with stateful bolts: if it is lost, nobody emits it again.",
+    zh: "topology 里有带状态的 bolt，而某个 bolt 发出了没有锚定的 tuple：这样的 tuple 丢失后不会重发。",
+  },
+  hint: {
+    en: "anchor it to its input tuple: collector.emit(tuple, [word])",
+    zh: "把它锚定到输入的 tuple：collector.emit(tuple, [word])",
+  },
+  exitCode: exitCodes.refused,
+  describe: () => ({
     what: {
       en: "a bolt emitted a tuple without an anchor, in a topology with stateful bolts",
       zh: "topology 里有带状态的 bolt，而某个 bolt 发出了没有锚定的 tuple",
@@ -37,10 +46,5 @@ function unanchoredEmitError(): StormLabError {
       en: "if such a tuple is lost, nobody emits it again, and the state never counts it",
       zh: "这样的 tuple 丢失后没有人会重发，状态里就永远缺少它",
     },
-    hint: {
-      en: "anchor it to its input tuple: collector.emit(tuple, [word])",
-      zh: "把它锚定到输入的 tuple：collector.emit(tuple, [word])",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

@@ -21,7 +21,7 @@
  *
  * Source: CheckpointSpout of Storm 2.8. docs/book/04-exactly-once.md explains it.
  */
-import { assert, exitCodes, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import { assert, defineError, exitCodes, isStormLabError } from "../../platform/base/index.ts";
 import type { Timer } from "../../runtime/index.ts";
 import {
   BaseRichSpout,
@@ -169,18 +169,22 @@ export class CheckpointSpout extends BaseRichSpout {
   }
 }
 
-function noAckersError(): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-ACKERS",
+const noAckersError = defineError({
+  code: "SL-STATEFUL-ACKERS",
+  meaning: {
+    en: "A topology with stateful bolts has no ackers, so nobody would know when a checkpoint is done.",
+    zh: "topology 里有带状态的 bolt，却没有 acker，因此无法判断 checkpoint 何时完成。",
+  },
+  hint: {
+    en: "remove topology.acker.executors from the topology's conf, or set it to 1 or more",
+    zh: "从 topology 的配置里删掉 topology.acker.executors，或把它设为 1 或更大",
+  },
+  exitCode: exitCodes.usage,
+  describe: () => ({
     what: { en: "a topology with stateful bolts has no ackers", zh: "带有状态 bolt 的 topology 没有 acker" },
     why: {
       en: "a checkpoint is done when all bolts have acked it, and only ackers can tell that",
       zh: "所有 bolt 都 ack 之后 checkpoint 才算完成，而只有 acker 能判断这一点",
     },
-    hint: {
-      en: "remove topology.acker.executors from the topology's conf, or set it to 1 or more",
-      zh: "从 topology 的配置里删掉 topology.acker.executors，或把它设为 1 或更大",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

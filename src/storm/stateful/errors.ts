@@ -1,12 +1,11 @@
 /** The errors of impossible windows. */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, windowError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 /** `what`: what is wrong with the window. */
 export function invalidWindowError(what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-WINDOW",
+  return windowError({
     what,
     why: {
       en: "a windowed bolt needs a window; its length and slide are numbers of tuples or durations, and must be whole numbers above 0",
@@ -16,14 +15,22 @@ export function invalidWindowError(what: Text): StormLabError {
       en: "give the bolt a window such as .withWindow(Duration.seconds(10), Duration.seconds(5)), or .withTumblingWindow(Count.of(100))",
       zh: "给 bolt 一个窗口，比如 .withWindow(Duration.seconds(10), Duration.seconds(5)) 或 .withTumblingWindow(Count.of(100))",
     },
-    exitCode: exitCodes.usage,
   });
 }
 
 /** `window`: a length such as `15000 ms`. */
-export function windowLimitError(window: string, key: string, limit: string): StormLabError {
-  return new StormLabError({
-    code: "SL-WINDOW-LIMIT",
+export const windowLimitError = defineError({
+  code: "SL-WINDOW-LIMIT",
+  meaning: {
+    en: "A window keeps its tuples longer than `topology.message.timeout.secs`, or more of them than `topology.max.spout.pending`.",
+    zh: "窗口保留 tuple 的时间超过 `topology.message.timeout.secs`，或者数量超过 `topology.max.spout.pending`。",
+  },
+  hint: {
+    en: "Raise that key in the topology's conf, or make the window smaller.",
+    zh: "在 topology 的配置里调大这个配置项，或把窗口改小。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (window: string, key: string, limit: string) => ({
     what: {
       en: `the window's length and slide are ${window} together, and ${key} is ${limit}`,
       zh: `窗口的长度加滑动间隔是 ${window}，而 ${key} 是 ${limit}`,
@@ -36,13 +43,11 @@ export function windowLimitError(window: string, key: string, limit: string): St
       en: `raise ${key} in the topology's conf, or make the window smaller`,
       zh: `在 topology 的配置里调大 ${key}，或把窗口改小`,
     },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 export function lateWithoutTimeError(): StormLabError {
-  return new StormLabError({
-    code: "SL-WINDOW",
+  return windowError({
     what: {
       en: "a windowed bolt has a stream for late tuples, but its tuples have no time of their own",
       zh: "窗口 bolt 设置了迟到 tuple 的 stream，但它的 tuple 没有自己的时间",
@@ -52,13 +57,21 @@ export function lateWithoutTimeError(): StormLabError {
       en: 'say which field has the tuple\'s time: .withTimestampField("ts")',
       zh: '指明哪个字段是 tuple 的时间：.withTimestampField("ts")',
     },
-    exitCode: exitCodes.usage,
   });
 }
 
-export function invalidTimestampError(component: string, got: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-WINDOW-TIMESTAMP",
+export const invalidTimestampError = defineError({
+  code: "SL-WINDOW-TIMESTAMP",
+  meaning: {
+    en: "A tuple for a window by event time has no time, or its time is not a number.",
+    zh: "事件时间窗口收到的 tuple 没有时间戳，或时间戳不是数字。",
+  },
+  hint: {
+    en: "name the right field in withTimestampField, or let withTimestampExtractor return a number",
+    zh: "在 withTimestampField 里写上正确的字段，或让 withTimestampExtractor 返回数字",
+  },
+  exitCode: exitCodes.refused,
+  describe: (component: string, got: unknown) => ({
     what: {
       en: `the time of a tuple of "${component}" is ${String(got)}`,
       zh: `“${component}”的一个 tuple 的时间是 ${String(got)}`,
@@ -67,10 +80,5 @@ export function invalidTimestampError(component: string, got: unknown): StormLab
       en: "a window by event time needs the time of each tuple in milliseconds, as Date.now() returns it",
       zh: "按事件时间划分的窗口需要每个 tuple 的时间，单位是毫秒，和 Date.now() 的返回值一样",
     },
-    hint: {
-      en: "name the right field in withTimestampField, or let withTimestampExtractor return a number",
-      zh: "在 withTimestampField 里写上正确的字段，或让 withTimestampExtractor 返回数字",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

@@ -2,7 +2,7 @@
  * Keeps a replaced worker from writing. A task that opens its state raises the state's epoch, and each of its writes is done only if the
  * epoch is still its own. So the task that opened the state last is its only writer. Source of the idea: the producer epochs of Kafka.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { StateStore } from "./state-store.ts";
 
 /** Two tasks that open a state at the same time try so often. */
@@ -45,9 +45,18 @@ function createFencedStore(store: StateStore, name: string, fence: ReadonlyMap<s
   };
 }
 
-export function fencedError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-FENCED",
+export const fencedError = defineError({
+  code: "SL-STATEFUL-FENCED",
+  meaning: {
+    en: "Another task has opened the same state, so this one may not write it any more. The worker ends.",
+    zh: "另一个 task 打开了同一个状态，所以这个 task 不能再写它。它的 worker 会结束。",
+  },
+  hint: {
+    en: "if the worker was replaced, nothing is lost; otherwise give each state a name of its own",
+    zh: "如果是 worker 被替换，数据不会丢失；否则请给每个状态起不同的名字",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: string) => ({
     what: {
       en: `another task has opened the state "${name}", so this one stops writing it`,
       zh: `另一个 task 打开了状态 "${name}"，所以这个 task 不再写它`,
@@ -56,10 +65,5 @@ export function fencedError(name: string): StormLabError {
       en: "this worker was replaced, or two streams or topologies write a state of the same name",
       zh: "这个 worker 已被替换，或者有两个 stream 或 topology 在写同名的状态",
     },
-    hint: {
-      en: "if the worker was replaced, nothing is lost; otherwise give each state a name of its own",
-      zh: "如果是 worker 被替换，数据不会丢失；否则请给每个状态起不同的名字",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

@@ -1,5 +1,5 @@
 /** Opens the state of a stateful bolt's task in the form that the conf asks for: a row for each key, or a changelog. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { type Conf, type SystemContext, stateKeys } from "../topology/index.ts";
 import { readHeads } from "./changelog/stored-log.ts";
 import { ChangelogState } from "./changelog-state.ts";
@@ -31,21 +31,31 @@ export async function openState(
 }
 
 /** `isChangelog`: the form of the saved state. */
-function otherFormatError({ thisComponentId }: SystemContext, isChangelog: boolean): StormLabError {
-  const saved = isChangelog
-    ? { en: "a changelog", zh: "changelog" }
-    : { en: "a row for each key", zh: "每个 key 一行" };
-  return new StormLabError({
-    code: "SL-STATEFUL-FORMAT",
-    what: {
-      en: `the state of "${thisComponentId}" was saved as ${saved.en}, but ${changelogKey} is ${!isChangelog}`,
-      zh: `"${thisComponentId}" 的状态是按 ${saved.zh} 保存的，但 ${changelogKey} 是 ${!isChangelog}`,
-    },
-    why: { en: "the bolt would begin with an empty state", zh: "bolt 会从空状态开始" },
-    hint: {
-      en: `set ${changelogKey} to ${isChangelog} to go on with the state; or submit with --fresh to begin anew`,
-      zh: `要继续使用这个状态，请把 ${changelogKey} 设为 ${isChangelog}；要从头开始，请在提交时加上 --fresh`,
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+const otherFormatError = defineError({
+  code: "SL-STATEFUL-FORMAT",
+  meaning: {
+    en: "A bolt's state was saved as rows and the conf asks for a changelog, or the other way round.",
+    zh: "bolt 的状态是按行保存的，而配置要求 changelog；或者正好相反。",
+  },
+  hint: {
+    en: "Set storm-lab.state.changelog as it was. Or submit with --fresh, to begin anew.",
+    zh: "把 storm-lab.state.changelog 改回原来的值。或者提交时加上 --fresh，从头开始。",
+  },
+  exitCode: exitCodes.usage,
+  describe: ({ thisComponentId }: SystemContext, isChangelog: boolean) => {
+    const saved = isChangelog
+      ? { en: "a changelog", zh: "changelog" }
+      : { en: "a row for each key", zh: "每个 key 一行" };
+    return {
+      what: {
+        en: `the state of "${thisComponentId}" was saved as ${saved.en}, but ${changelogKey} is ${!isChangelog}`,
+        zh: `"${thisComponentId}" 的状态是按 ${saved.zh} 保存的，但 ${changelogKey} 是 ${!isChangelog}`,
+      },
+      why: { en: "the bolt would begin with an empty state", zh: "bolt 会从空状态开始" },
+      hint: {
+        en: `set ${changelogKey} to ${isChangelog} to go on with the state; or submit with --fresh to begin anew`,
+        zh: `要继续使用这个状态，请把 ${changelogKey} 设为 ${isChangelog}；要从头开始，请在提交时加上 --fresh`,
+      },
+    };
+  },
+});

@@ -1,5 +1,5 @@
 /** Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or an old one unnoticed. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
 import { getSqliteFilePath, isSameMachine, requireStateHost, type SystemContext } from "../topology/index.ts";
 import { replaceSqliteAddress, resolveHome, toSqliteFileKey } from "./identity/state-address.ts";
@@ -39,18 +39,24 @@ export async function openStateDatabase(context: SystemContext, given: string): 
   return database;
 }
 
-function fileGoneError(path: string, host: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-FILE-GONE",
+const fileGoneError = defineError({
+  code: "SL-STATEFUL-FILE-GONE",
+  meaning: {
+    en:
+      "The SQLite file of a state was removed. A topology that has used the file does not go on. One that was submitted later begins " +
+      "with an empty state.",
+    zh: "保存状态的 SQLite 文件被删除了。用过这个文件的 topology 不会继续运行；之后提交的 topology 从空状态开始。",
+  },
+  hint: {
+    en: "put the file back; or submit the topology with --replace --from FILE, or with --replace --fresh",
+    zh: "把文件放回去；或者用 --replace --from FILE 或 --replace --fresh 重新提交 topology",
+  },
+  exitCode: exitCodes.refused,
+  describe: (path: string, host: string) => ({
     what: { en: `the state's file ${path} is gone from ${host}`, zh: `${host} 上保存状态的文件 ${path} 不见了` },
     why: {
       en: "a topology has used it before; without it, the state begins empty",
       zh: "之前有 topology 用过它；没有它，状态就从空开始",
     },
-    hint: {
-      en: "put the file back; or submit the topology with --replace --from FILE, or with --replace --fresh",
-      zh: "把文件放回去；或者用 --replace --from FILE 或 --replace --fresh 重新提交 topology",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

@@ -1,5 +1,5 @@
 /** Writes a state's values as tagged JSON, which `readTaggedJson` reads. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 
 /** Gets a part that would not be read back as it is, such as an instance of a class. Returns what JSON is to write instead. */
 type OnInvalid = (value: unknown, path: string) => unknown;
@@ -59,8 +59,21 @@ function objectToPlain(value: object, path: string, onInvalid: OnInvalid): unkno
 function refuseValue(value: unknown, path: string): never {
   const type = typeof value === "object" && value !== null ? value.constructor.name : typeof value;
   const kind = value === undefined ? "is undefined" : `is a ${type}`;
-  throw new StormLabError({
-    code: "SL-STATEFUL-VALUE",
+  throw statefulValueError({ path, kind, value, type });
+}
+
+const statefulValueError = defineError({
+  code: "SL-STATEFUL-VALUE",
+  meaning: {
+    en: "A state has a value that cannot be saved: a function, a symbol, an instance of a class.",
+    zh: "状态里有无法保存的值：函数、symbol、类的实例。",
+  },
+  hint: {
+    en: "use plain data: strings, numbers, lists, plain objects, Map, Set, Date or bytes",
+    zh: "使用纯数据：字符串、数字、列表、普通对象、Map、Set、Date 或字节",
+  },
+  exitCode: exitCodes.refused,
+  describe: ({ path, kind, value, type }: { path: string; kind: string; value: unknown; type: string }) => ({
     what:
       path === ""
         ? { en: `a value of a state ${kind}`, zh: `状态里的一个值是 ${value === undefined ? "undefined" : type}` }
@@ -72,10 +85,5 @@ function refuseValue(value: unknown, path: string): never {
       en: "a state is saved as text, which cannot hold functions and instances of classes",
       zh: "状态以文本形式保存，存不了函数和类的实例",
     },
-    hint: {
-      en: "use plain data: strings, numbers, lists, plain objects, Map, Set, Date or bytes",
-      zh: "使用纯数据：字符串、数字、列表、普通对象、Map、Set、Date 或字节",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

@@ -1,5 +1,5 @@
 /** Notices a state that Apache Storm's storm-redis has written. Source of the keys: RedisKeyValueState of storm-redis 2.8.3. */
-import { isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import { defineError, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
 import type { Database } from "../../runtime/index.ts";
 import type { Conf } from "../topology/index.ts";
 import type { StateStore } from "./state-store.ts";
@@ -23,9 +23,17 @@ export async function checkStormRedisState(
   return Number(replies?.[0] ?? 0) > 0 ? createError(componentId) : null;
 }
 
-function createError(componentId: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-FOREIGN",
+const createError = defineError({
+  code: "SL-STATEFUL-FOREIGN",
+  meaning: {
+    en: "A bolt starts with an empty state, although Apache Storm's storm-redis has saved one for a bolt of that name.",
+    zh: "bolt 从空状态开始，但 Apache Storm 的 storm-redis 为同名的 bolt 保存过状态。",
+  },
+  hint: {
+    en: "To continue with that state, submit the Java topology that wrote it. If you want an empty state, nothing is wrong.",
+    zh: "要接着使用那个状态，请提交写入它的 Java topology。如果你本来就想从空状态开始，可以忽略这条消息。",
+  },
+  describe: (componentId: string) => ({
     what: {
       en: `The bolt ${componentId} starts with an empty state, although Redis has a state of storm-redis under the keys ${componentId}-*.`,
       zh: `bolt ${componentId} 从空状态开始，但 Redis 的 ${componentId}-* 这些 key 里有 storm-redis 写入的状态。`,
@@ -34,9 +42,5 @@ function createError(componentId: string): StormLabError {
       en: "storm-redis saves Java objects with Kryo. storm-lab cannot read them, and leaves them as they are.",
       zh: "storm-redis 用 Kryo 保存 Java 对象。storm-lab 无法读取它们，也不会改动它们。",
     },
-    hint: {
-      en: "To continue with that state, submit the Java topology that wrote it. If you want an empty state, nothing is wrong.",
-      zh: "要接着使用那个状态，请提交写入它的 Java topology。如果你本来就想从空状态开始，可以忽略这条消息。",
-    },
-  });
-}
+  }),
+});

@@ -1,5 +1,5 @@
 /** Checks whether a topology's name is free. A killed topology still holds its name for a moment. */
-import { exitCodes, quoteTypedArg, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg } from "../../platform/base/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { computePollMs } from "./assignment.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
@@ -30,9 +30,18 @@ export async function requireFreeName(
   }
 }
 
-function nameTakenError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-TOPOLOGY-NAME-TAKEN",
+const nameTakenError = defineError({
+  code: "SL-TOPOLOGY-NAME-TAKEN",
+  meaning: {
+    en: "A topology of this name runs on the cluster, or the name has characters that Storm does not allow.",
+    zh: "集群上已经有同名的 topology 在运行，或名字里有 Storm 不允许的字符。",
+  },
+  hint: {
+    en: "Submit under another name with --name. If the old one is yours, --replace kills it.",
+    zh: "用 --name 换个名字提交；如果旧的 topology 是你的，也可以用 --replace 终止它。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (name: string) => ({
     what: {
       en: `Topology with name \`${name}\` either has an invalid name or is already running on the cluster`,
       zh: `名为 ${name} 的 topology 已经在集群上运行，或名字不合法`,
@@ -45,6 +54,5 @@ function nameTakenError(name: string): StormLabError {
       en: `add --replace to the same command, which kills the old one; or add --name ${quoteTypedArg(`${name}-2`)} to run both`,
       zh: `在同一条命令后加上 --replace，它会终止旧的；或加上 --name ${quoteTypedArg(`${name}-2`)}，让两个同时运行`,
     },
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});

@@ -1,6 +1,6 @@
 /** Waits until a new topology on Apache Storm shows that it works. Nimbus gives out slots whether the processes can start or not. */
 
-import { exitCodes, quoteTypedArg, StormLabError, suggestCommand, verbatim } from "../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg, suggestCommand, verbatim } from "../../platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
 import { isSystemId } from "../topology/index.ts";
@@ -54,11 +54,34 @@ function checkStarted({ name, errors }: TopologyInfo): void {
   // A process says why it ends. Storm's own error then only says that the pipe is broken.
   const last = all.find((each) => each.id === fatal.id && isReported(each));
   const lines = (last?.error.slice(reportedPrefix.length) ?? fatal.error).split("\n");
-  throw new StormLabError({
-    code: "SL-TOPOLOGY-START",
+  throw topologyStartError({ name, id: fatal.id, host: fatal.host, lines });
+}
+
+const topologyStartError = defineError({
+  code: "SL-TOPOLOGY-START",
+  meaning: {
+    en: "Apache Storm has taken the topology, but one of its processes could not start, or ended at once.",
+    zh: "Apache Storm 已接受这个 topology，但它的某个进程无法启动，或刚启动就结束了。",
+  },
+  hint: {
+    en: "Correct the cause that the message names, and submit again with --replace. Storm restarts the worker until then.",
+    zh: "先解决消息里指出的原因，再用 --replace 重新提交。在此之前 Storm 会不断重启 worker。",
+  },
+  exitCode: exitCodes.refused,
+  describe: ({
+    name,
+    id,
+    host,
+    lines,
+  }: {
+    name: string;
+    id: string;
+    host: string | undefined;
+    lines: readonly string[];
+  }) => ({
     what: {
-      en: `${name} is submitted, but its component "${fatal.id}" has failed on ${fatal.host}`,
-      zh: `${name} 已提交，但它的组件 "${fatal.id}" 在 ${fatal.host} 上失败了`,
+      en: `${name} is submitted, but its component "${id}" has failed on ${host}`,
+      zh: `${name} 已提交，但它的组件 "${id}" 在 ${host} 上失败了`,
     },
     why: verbatim(
       lines
@@ -67,6 +90,5 @@ function checkStarted({ name, errors }: TopologyInfo): void {
         .trim(),
     ),
     hint: suggestCommand(`storm-lab get-errors ${quoteTypedArg(name)}`),
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

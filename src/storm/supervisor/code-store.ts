@@ -3,7 +3,7 @@
  * at all: the folder gets its name when everything in it is on the disk.
  */
 
-import { exitCodes, getErrorMessage, must, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -208,22 +208,26 @@ export class CodeStore {
   }
 }
 
-function damagedError(key: string, why: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-BLOB-DAMAGED",
+const damagedError = defineError({
+  code: "SL-BLOB-DAMAGED",
+  meaning: {
+    en: "A downloaded file of a topology differs from the one on nimbus.",
+    zh: "topology 的某个文件传过来后与 nimbus 上的不一样。",
+  },
+  hint: {
+    en: "the supervisor downloads it again; if that does not help, submit the topology again",
+    zh: "supervisor 会重新下载；如果没有用，重新提交 topology",
+  },
+  exitCode: exitCodes.refused,
+  retriable: true,
+  describe: (key: string, why: Text) => ({
     what: {
       en: `the blob ${key} differs from the one on nimbus: ${why.en}`,
       zh: `blob ${key} 与 nimbus 上的不一致：${why.zh}`,
     },
     why: { en: "the download or the file on nimbus' disk is damaged", zh: "下载的内容或 nimbus 磁盘上的文件损坏了" },
-    hint: {
-      en: "the supervisor downloads it again; if that does not help, submit the topology again",
-      zh: "supervisor 会重新下载；如果没有用，重新提交 topology",
-    },
-    exitCode: exitCodes.refused,
-    retriable: true,
-  });
-}
+  }),
+});
 
 /** Describes the failure for the log of a slot. */
 export function downloadFailure(topologyId: string, error: unknown): string {

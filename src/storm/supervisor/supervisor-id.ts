@@ -1,5 +1,5 @@
 /** A supervisor keeps its id in its local folder, so it gets its slots' work again after a restart. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { LSSupervisorId } from "../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
@@ -29,20 +29,38 @@ export async function requireUniqueId(
 ): Promise<void> {
   const other = await state.getSupervisorInfo(id);
   if (other === null || (other.hostname === host && other.server_port === thriftPort)) return;
-  throw new StormLabError({
-    code: "SL-SUPERVISOR-ID",
+  throw supervisorIdError({ id, hostname: other.hostname, server_port: other.server_port, localDir });
+}
+
+const supervisorIdError = defineError({
+  code: "SL-SUPERVISOR-ID",
+  meaning: {
+    en: "Two supervisors have one id: a local folder was copied, or is shared.",
+    zh: "两个 supervisor 的 id 相同：本地文件夹被复制过，或被共用。",
+  },
+  hint: {
+    en: "set storm.local.dir in this node's storm.yaml to a new, empty folder, and start the supervisor again",
+    zh: "在这个节点的 storm.yaml 里把 storm.local.dir 设为一个新的空文件夹，再重新启动 supervisor",
+  },
+  exitCode: exitCodes.conflict,
+  describe: ({
+    id,
+    hostname,
+    server_port,
+    localDir,
+  }: {
+    id: string;
+    hostname: string;
+    server_port: number | undefined;
+    localDir: string;
+  }) => ({
     what: {
-      en: `this supervisor has the same id, ${id}, as the supervisor at ${other.hostname}:${other.server_port}`,
-      zh: `这个 supervisor 的 id ${id} 与 ${other.hostname}:${other.server_port} 上的 supervisor 相同`,
+      en: `this supervisor has the same id, ${id}, as the supervisor at ${hostname}:${server_port}`,
+      zh: `这个 supervisor 的 id ${id} 与 ${hostname}:${server_port} 上的 supervisor 相同`,
     },
     why: {
       en: `the id is kept in ${localDir}, which was copied from that supervisor or is shared with it`,
       zh: `id 保存在 ${localDir} 里，而这个文件夹是从那个 supervisor 复制来的，或与它共用`,
     },
-    hint: {
-      en: "set storm.local.dir in this node's storm.yaml to a new, empty folder, and start the supervisor again",
-      zh: "在这个节点的 storm.yaml 里把 storm.local.dir 设为一个新的空文件夹，再重新启动 supervisor",
-    },
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});

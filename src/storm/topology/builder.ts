@@ -8,13 +8,8 @@ import { withFrames } from "./frames.ts";
 import type { CustomStreamGrouping, GroupingSpec } from "./groupings.ts";
 import { Constants, defaultStreamId, type StreamFields, type StreamsOf } from "./streams.ts";
 import type { StormTopology } from "./topology.ts";
-import {
-  classNotInstanceError,
-  type DraftComponent,
-  describeStream,
-  describeTopology,
-  fieldsNotListError,
-} from "./validate.ts";
+import { classNotInstanceError, type DraftComponent, describeTopology, fieldsNotListError } from "./validate.ts";
+import { describeStream } from "./validation-errors.ts";
 
 /** `setSpout` and `setBolt` return it. A grouping names its source by it, and its type knows the fields. */
 export interface ComponentHandle<S extends StreamFields> {

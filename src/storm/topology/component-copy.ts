@@ -3,7 +3,7 @@
  * refused, because two tasks that silently share a member would be worse.
  */
 
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 /** Makes a deep copy that keeps prototypes. Throws SL-COMPONENT-COPY for functions, symbols, private members and handles. */
@@ -77,9 +77,18 @@ function refuseHiddenState(value: object, path: string): void {
   }
 }
 
-function createCopyError(path: string, reason: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-COMPONENT-COPY",
+const createCopyError = defineError({
+  code: "SL-COMPONENT-COPY",
+  meaning: {
+    en: "Each task needs its own copy of a component, but one member cannot be copied: a function, a #private field or a handle.",
+    zh: "组件有多个 task，每个都需要自己的副本，但组件的某个成员（函数、#private 成员、句柄）无法复制。",
+  },
+  hint: {
+    en: "Make the member in open or prepare, or give the builder a function that makes the component.",
+    zh: "在 open 或 prepare 里创建这个成员，或给 builder 一个生成组件的函数。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (path: string, reason: Text) => ({
     what: {
       en: `${path} cannot be copied for each task: ${reason.en}`,
       zh: `无法为每个 task 复制 ${path}：${reason.zh}`,
@@ -92,6 +101,5 @@ function createCopyError(path: string, reason: Text): StormLabError {
       en: "make it in open or prepare, or give the builder a function: setBolt(id, () => new MyBolt(), 4)",
       zh: "在 open 或 prepare 里创建它，或给 builder 一个函数：setBolt(id, () => new MyBolt(), 4)",
     },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

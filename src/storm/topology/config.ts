@@ -1,6 +1,6 @@
 /** Storm's conf keys for topologies: their defaults and their permitted values. Source: Storm's defaults.yaml, 2.8. */
 
-import { exitCodes, padLatinStart, StormLabError } from "../../platform/base/index.ts";
+import { confValueError, padLatinStart } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 /** Keys and values, as in storm.yaml. */
@@ -269,15 +269,13 @@ export function validateConf(conf: Conf, where: Text): void {
     const rule = Object.hasOwn(topologyRules, key) ? topologyRules[key] : undefined;
     if (rule === undefined || (value === null && topologyDefaults[key] === null)) continue;
     if (rule.isValid(value)) continue;
-    throw new StormLabError({
-      code: "SL-CONF-VALUE",
+    throw confValueError({
       what: { en: `${key} is ${describe(value)} in ${where.en}`, zh: `${where.zh}里 ${key} 是 ${describe(value)}` },
       why: { en: `${key} must be ${rule.wants.en}`, zh: `${key} 必须是${padLatinStart(rule.wants.zh)}` },
       hint: {
         en: `set it to ${rule.wants.en}; Storm's default is ${describe(topologyDefaults[key])}`,
         zh: `把它设为${padLatinStart(rule.wants.zh)}；Storm 的默认值是 ${describe(topologyDefaults[key])}`,
       },
-      exitCode: exitCodes.usage,
     });
   }
 }

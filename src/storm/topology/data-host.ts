@@ -1,10 +1,11 @@
 /** Keeps a task on the host whose disk has its data: a SQLite file, or the files that it reads (docs/decisions/069). */
 import {
+  defineError,
   type ErrorData,
   exitCodes,
   isStormLabError,
   quoteTypedArg,
-  StormLabError,
+  type StormLabError,
   suggestCommand,
 } from "../../platform/base/index.ts";
 import { isLoopback } from "../../runtime/index.ts";
@@ -37,23 +38,7 @@ export function requireDataHost(task: Task, path: string, dataHost: string): voi
     const command = `storm-lab rebalance ${quoteTypedArg(topologyName)} -w 0 -t ${quoteTypedArg(conf)}`;
     throw dataElsewhereError(host, path, dataHost, suggestCommand(command));
   }
-  reportError(
-    new StormLabError({
-      code: "SL-DATA-LEFT",
-      what: {
-        en: `${path} was last used on ${dataHost}; the task now uses what it finds on ${host}`,
-        zh: `${path} 上次是在 ${dataHost} 上使用的；task 现在改用 ${host} 上现有的内容`,
-      },
-      why: {
-        en: `the topology runs only on ${host}, by your choice or for another of its files (${topologyHostKey})`,
-        zh: `topology 只在 ${host} 上运行：这是你指定的，或因为它的另一个文件在这里（${topologyHostKey}）`,
-      },
-      hint: {
-        en: `if you have not copied the data from ${dataHost}, the results lack it`,
-        zh: `如果你没有从 ${dataHost} 复制数据，结果里就缺少这部分`,
-      },
-    }),
-  );
+  reportError(dataLeftError(path, dataHost, host));
 }
 
 /** Works like `requireDataHost`, but only the user may leave a state behind: a move for another file of the topology does not count. */
@@ -70,9 +55,22 @@ function getCopyHint(host: string | null, dataHost: string): Hint {
   };
 }
 
+export const dataOnOtherHostError = defineError({
+  code: "SL-DATA-ELSEWHERE",
+  meaning: {
+    en:
+      "A task runs on one host, and its SQLite file, or the files that it reads, are on another. The worker asks nimbus to run the " +
+      "whole topology there. You see this error if that fails, and on Apache Storm.",
+    zh: "task 在一台主机上运行，而它的 SQLite 文件或它读取的文件在另一台上。worker 会请 nimbus 把整个 topology 移过去。这一步失败时，或在 Apache Storm 上，你会看到这个错误。",
+  },
+  hint: {
+    en: "Do what the error shows. For states on several hosts, use Redis.",
+    zh: "按错误信息的提示操作。要在多台主机上保存状态，请使用 Redis。",
+  },
+});
+
 function dataElsewhereError(host: string | null, path: string, dataHost: string, hint: Hint): StormLabError {
-  return new StormLabError({
-    code: "SL-DATA-ELSEWHERE",
+  return dataOnOtherHostError({
     what: {
       en: `${path} is on ${dataHost}, but this task runs on ${host}`,
       zh: `${path} 在 ${dataHost} 上，而这个 task 在 ${host} 上`,
@@ -88,3 +86,29 @@ function dataElsewhereError(host: string | null, path: string, dataHost: string,
 export function readDataHost(thrown: unknown): string | null {
   return isStormLabError(thrown, "SL-DATA-ELSEWHERE") ? (thrown.details.dataHost ?? null) : null;
 }
+
+const dataLeftError = defineError({
+  code: "SL-DATA-LEFT",
+  meaning: {
+    en: "storm-lab.topology.host names another host than the one that has a task's files. The task goes on with what it finds there.",
+    zh: "storm-lab.topology.host 指定的主机不是 task 的文件所在的主机。task 会用新主机上现有的内容继续运行。",
+  },
+  hint: {
+    en: "If the results need the old data, copy the files before you name the new host.",
+    zh: "如果结果需要旧数据，请先复制文件，再指定新主机。",
+  },
+  describe: (path: string, dataHost: string, host: string | null) => ({
+    what: {
+      en: `${path} was last used on ${dataHost}; the task now uses what it finds on ${host}`,
+      zh: `${path} 上次是在 ${dataHost} 上使用的；task 现在改用 ${host} 上现有的内容`,
+    },
+    why: {
+      en: `the topology runs only on ${host}, by your choice or for another of its files (${topologyHostKey})`,
+      zh: `topology 只在 ${host} 上运行：这是你指定的，或因为它的另一个文件在这里（${topologyHostKey}）`,
+    },
+    hint: {
+      en: `if you have not copied the data from ${dataHost}, the results lack it`,
+      zh: `如果你没有从 ${dataHost} 复制数据，结果里就缺少这部分`,
+    },
+  }),
+});

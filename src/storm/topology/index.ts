@@ -34,6 +34,7 @@ export type { Counter, Published, PublishedState, TopologyContext, WorkerTopolog
 export { findCycles } from "./cycles.ts";
 export {
   automaticHostKey,
+  dataOnOtherHostError,
   isSameMachine,
   readDataHost,
   requireDataHost,
@@ -123,3 +124,4 @@ export {
 export type { Shape, Tuple } from "./tuple.ts";
 export type { TupleStep } from "./tuple-step.ts";
 export { parallelismMax, validateTopologyName } from "./validate.ts";
+export { fieldUnknownError } from "./validation-errors.ts";

@@ -2,7 +2,7 @@
  * The one rule that says when two keys are equal: by value, as `equals` says for what the values are in Java. Equal keys have the same
  * hash in java-hash.ts, so they reach the same task. Decision 088 has the rule.
  */
-import { exitCodes, readTaggedJson, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, readTaggedJson } from "../../platform/base/index.ts";
 
 /** Stands for a key in a `Map` or a `Set`. */
 export type MapKey = string | number;
@@ -102,18 +102,24 @@ function isSafe(value: bigint): boolean {
   return value >= Number.MIN_SAFE_INTEGER && value <= Number.MAX_SAFE_INTEGER;
 }
 
-function invalidKeyError(part: { readonly en: string; readonly zh: string }): StormLabError {
-  return new StormLabError({
-    code: "SL-KEY-VALUE",
+const invalidKeyError = defineError({
+  code: "SL-KEY-VALUE",
+  meaning: {
+    en:
+      "The key of a state, a group or a join holds a function or an instance of a class, or it contains itself. Keys are compared by " +
+      "value, and only plain data can be compared so.",
+    zh: "状态、分组或 join 的 key 里含有函数或类的实例，或者含有它自己。key 按值比较，而只有普通数据才能这样比较。",
+  },
+  hint: {
+    en: "make the key of strings, numbers, lists, plain objects, Map, Set, Date or bytes",
+    zh: "请用字符串、数字、列表、普通对象、Map、Set、Date 或字节来构成 key",
+  },
+  exitCode: exitCodes.refused,
+  describe: (part: { readonly en: string; readonly zh: string }) => ({
     what: { en: `a key holds ${part.en}`, zh: `key 里含有${part.zh}` },
     why: {
       en: "keys are compared by value, and only plain data can be compared so",
       zh: "key 按值比较，而只有普通数据才能这样比较",
     },
-    hint: {
-      en: "make the key of strings, numbers, lists, plain objects, Map, Set, Date or bytes",
-      zh: "请用字符串、数字、列表、普通对象、Map、Set、Date 或字节来构成 key",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

@@ -1,6 +1,13 @@
 /** Getters for values with names. All kinds of tuples share them. */
 
-import { exitCodes, padLatinStart, StormLabError } from "../../platform/base/index.ts";
+import {
+  defineError,
+  type ErrorOccurrence,
+  exitCodes,
+  padLatinStart,
+  type StormLabError,
+  tupleTypeError,
+} from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Fields } from "./fields.ts";
 
@@ -123,9 +130,8 @@ export abstract class NamedValues {
   }
 
   private noFieldError(expected: Text): StormLabError {
-    if (this.isOfTick()) return tickReadError("SL-TUPLE-FIELD");
-    return new StormLabError({
-      code: "SL-TUPLE-FIELD",
+    if (this.isOfTick()) return tupleFieldError(describeTickRead());
+    return tupleFieldError({
       what: {
         en: `${this.describe().en} has no ${expected.en}`,
         zh: `${this.describe().zh} 没有${padLatinStart(expected.zh)}`,
@@ -134,34 +140,25 @@ export abstract class NamedValues {
         en: `it has these fields: ${this.getFields().names.join(", ") || "none"}`,
         zh: `它的字段：${this.getFields().names.join(", ") || "无"}`,
       },
-      hint: { en: "correct the field's name or index", zh: "改正字段的名字或下标" },
-      exitCode: exitCodes.refused,
     });
   }
 
   private wrongTypeError(where: Text, expected: Text, got: unknown): StormLabError {
-    if (this.isOfTick()) return tickReadError("SL-TUPLE-TYPE");
+    if (this.isOfTick()) return tupleTypeError(describeTickRead());
     const kind = describeType(got);
-    return new StormLabError({
-      code: "SL-TUPLE-TYPE",
+    return tupleTypeError({
       what: {
         en: `${where.en} of ${this.describe().en} is ${kind.en}, not ${expected.en}`,
         zh: `${this.describe().zh} 的${where.zh}是${padLatinStart(kind.zh)}，不是${padLatinStart(expected.zh)}`,
       },
       why: { en: "a typed getter returns only values of its type", zh: "带类型的 getter 只返回该类型的值" },
-      hint: {
-        en: "use getValue, or emit the value in the type that is read",
-        zh: "改用 getValue，或按读取时的类型发出这个值",
-      },
-      exitCode: exitCodes.refused,
     });
   }
 }
 
-function tickReadError(code: "SL-TUPLE-FIELD" | "SL-TUPLE-TYPE"): StormLabError {
+function describeTickRead(): ErrorOccurrence {
   const skip = 'if (tuple.getSourceStreamId() === "__tick") return;';
-  return new StormLabError({
-    code,
+  return {
     what: {
       en: "the bolt has read a tick as if it were a tuple with data",
       zh: "bolt 把 tick 当成带数据的 tuple 来读了",
@@ -175,7 +172,7 @@ function tickReadError(code: "SL-TUPLE-FIELD" | "SL-TUPLE-TYPE"): StormLabError 
       zh: `只给需要 tick 的 bolt 设置这个配置项，或者在 execute 的开头写上：${skip}`,
     },
     exitCode: exitCodes.refused,
-  });
+  };
 }
 
 const typeNames = {
@@ -198,3 +195,13 @@ function describeType(value: unknown): Text {
   if (Array.isArray(value)) return { en: "a list", zh: "列表" };
   return { en: `of type ${typeof value}`, zh: ` ${typeof value} 类型` };
 }
+
+const tupleFieldError = defineError({
+  code: "SL-TUPLE-FIELD",
+  meaning: {
+    en: "A component read a field or index that the tuple's stream does not declare.",
+    zh: "组件读取了 tuple 的 stream 没有声明的字段或下标。",
+  },
+  hint: { en: "correct the field's name or index", zh: "改正字段的名字或下标" },
+  exitCode: exitCodes.refused,
+});

@@ -1,6 +1,6 @@
 /** Checks a topology before anything runs. Source: Storm's topology validation and Concepts. */
 
-import { type ErrorCode, exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { componentUnknownError, exitCodes, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { AnyComponent } from "./components.ts";
 import { type Conf, Config, isComponentKey, mergeConf, toConf, validateConf } from "./config.ts";
@@ -10,6 +10,20 @@ import { StreamCollector, type StreamSpec } from "./streams.ts";
 import { subprocessKeys } from "./subprocess-streams.ts";
 import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
 import { isSystemId } from "./topology-id.ts";
+import {
+  badStreamError,
+  componentIdError,
+  directMismatchError,
+  duplicateIdError,
+  fieldUnknownError,
+  noInputError,
+  noSpoutError,
+  parallelismError,
+  reservedIdError,
+  streamUnknownError,
+  topologyNameError,
+  wrongKindError,
+} from "./validation-errors.ts";
 
 /**
  * The maximum number of executors or tasks of one component. No storm-lab cluster needs so many, and a typing error such as 1e9 is found.
@@ -36,12 +50,7 @@ export function describeTopology(drafts: readonly DraftComponent[]): TopologyDes
     if (component.id === components[index + 1]?.id) throw duplicateIdError(component.id);
   }
   if (!components.some((component) => component.kind === "spout")) {
-    throw usageError(
-      "SL-NO-SPOUT",
-      { en: "the topology has no spout", zh: "topology 没有 spout" },
-      { en: "nothing would ever be emitted", zh: "这样永远不会发出任何 tuple" },
-      { en: "add one with setSpout", zh: "用 setSpout 添加一个" },
-    );
+    throw noSpoutError();
   }
   const byId = new Map(components.map((component) => [component.id, component]));
   for (const { id, namesTicks } of drafts) validateInputs(byId.get(id) as ComponentSpec, byId, namesTicks);
@@ -81,15 +90,7 @@ export function validateTopologyName(name: unknown): asserts name is string {
     en: `the topology's name is ${JSON.stringify(name)}`,
     zh: `topology 的名字是 ${JSON.stringify(name)}`,
   };
-  throw usageError(
-    "SL-TOPOLOGY-NAME",
-    what,
-    {
-      en: `a name has letters, digits, spaces, _ and -, and at most ${nameBytesMax} bytes`,
-      zh: `名字由字母、数字、空格、_ 和 - 组成，最多 ${nameBytesMax} 字节`,
-    },
-    { en: "give it a plain name, such as word-count", zh: "起一个简单的名字，比如 word-count" },
-  );
+  throw topologyNameError(what, nameBytesMax);
 }
 
 function describeComponent(draft: DraftComponent): ComponentSpec {
@@ -118,12 +119,7 @@ function describeComponent(draft: DraftComponent): ComponentSpec {
 
 function validateId(id: unknown): void {
   if (typeof id !== "string" || id === "") {
-    throw usageError(
-      "SL-COMPONENT-ID",
-      { en: `a component's id is ${JSON.stringify(id)}`, zh: `一个组件的 id 是 ${JSON.stringify(id)}` },
-      { en: "an id is a string with at least one character", zh: "id 是至少有一个字符的字符串" },
-      { en: "name it after what it does, such as split", zh: "按它做的事起名，比如 split" },
-    );
+    throw componentIdError(id);
   }
   if (isSystemId(id)) throw reservedIdError({ en: `component id "${id}"`, zh: `组件 id“${id}”` });
 }
@@ -156,40 +152,19 @@ export function classNotInstanceError(call: DraftComponent["call"], id: string, 
 /** Returns SL-FIELD-UNKNOWN for a text where a list of fields belongs. */
 export function fieldsNotListError(id: string, type: "fields" | "partial-key", text = ""): StormLabError {
   const call = type === "fields" ? "fieldsGrouping" : "partialKeyGrouping";
-  return usageError(
-    "SL-FIELD-UNKNOWN",
-    {
+  return fieldUnknownError({
+    what: {
       en: `${call} of bolt "${id}" was given the text "${text}" instead of a list of fields`,
       zh: `bolt“${id}”的 ${call} 收到的是文本“${text}”，而不是字段列表`,
     },
-    { en: "fields are a list, also when there is only one", zh: "字段要写成列表，只有一个时也是" },
-    { en: `write the list: ${call}(…, ["${text}"])`, zh: `写成列表：${call}(…, ["${text}"])` },
-  );
-}
-
-function wrongKindError(call: DraftComponent["call"], id: string, got: Text, hint: Text): StormLabError {
-  return usageError(
-    "SL-COMPONENT-KIND",
-    { en: `${call}("${id}", …) got ${got.en}`, zh: `${call}("${id}", …) 收到的是${got.zh}` },
-    {
-      en: "a spout extends BaseRichSpout; a bolt extends BaseRichBolt or BaseBasicBolt",
-      zh: "spout 继承 BaseRichSpout；bolt 继承 BaseRichBolt 或 BaseBasicBolt",
-    },
-    hint,
-  );
+    why: { en: "fields are a list, also when there is only one", zh: "字段要写成列表，只有一个时也是" },
+    hint: { en: `write the list: ${call}(…, ["${text}"])`, zh: `写成列表：${call}(…, ["${text}"])` },
+  });
 }
 
 function validateParallelism(id: string, what: Text, value: unknown): void {
   if (Number.isInteger(value) && (value as number) >= 1 && (value as number) <= parallelismMax) return;
-  throw usageError(
-    "SL-PARALLELISM",
-    { en: `the ${what.en} of "${id}" is ${String(value)}`, zh: `“${id}”的${what.zh}是 ${String(value)}` },
-    { en: `it must be a whole number from 1 to ${parallelismMax}`, zh: `它必须是 1 到 ${parallelismMax} 的整数` },
-    {
-      en: "start with 1 and raise it when the component's capacity comes near 1.0",
-      zh: "从 1 开始，等组件的 capacity 接近 1.0 时再调大",
-    },
-  );
+  throw parallelismError(what, id, value, parallelismMax);
 }
 
 function collectStreams(componentId: string, collector: StreamCollector): Readonly<Record<string, StreamSpec>> {
@@ -233,15 +208,7 @@ function collectStreams(componentId: string, collector: StreamCollector): Readon
 function validateInputs(component: ComponentSpec, byId: ReadonlyMap<string, ComponentSpec>, namesTicks: boolean): void {
   const isTicking = namesTicks || typeof component.conf[Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS] === "number";
   if (component.kind !== "spout" && component.inputs.length === 0 && !isTicking) {
-    throw usageError(
-      "SL-NO-INPUT",
-      { en: `bolt "${component.id}" subscribes to nothing`, zh: `bolt“${component.id}”没有订阅任何 stream` },
-      { en: "it would never receive a tuple", zh: "它永远收不到 tuple" },
-      {
-        en: `add a grouping, such as .shuffleGrouping(source), or ${Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS} to its conf`,
-        zh: `添加一个 grouping，比如 .shuffleGrouping(source)，或在它的配置里加上 ${Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS}`,
-      },
-    );
+    throw noInputError(component.id);
   }
   for (const input of component.inputs) validateInput(component.id, input, byId);
 }
@@ -250,120 +217,36 @@ function validateInput(id: string, input: InputSpec, byId: ReadonlyMap<string, C
   const source = byId.get(input.componentId);
   if (source === undefined) {
     const known = [...byId.keys()].join(", ");
-    throw usageError(
-      "SL-COMPONENT-UNKNOWN",
-      {
+    throw componentUnknownError({
+      what: {
         en: `bolt "${id}" subscribes to "${input.componentId}", which does not exist`,
         zh: `bolt“${id}”订阅了“${input.componentId}”，但它不存在`,
       },
-      { en: `the topology has: ${known}`, zh: `这个 topology 的组件：${known}` },
-      {
+      why: { en: `the topology has: ${known}`, zh: `这个 topology 的组件：${known}` },
+      hint: {
         en: "correct the id, or pass what setSpout or setBolt returned",
         zh: "改正 id，或传入 setSpout 或 setBolt 的返回值",
       },
-    );
+      exitCode: exitCodes.usage,
+    });
   }
   const stream = Object.hasOwn(source.streams, input.streamId) ? source.streams[input.streamId] : undefined;
   if (stream === undefined) {
     const known = Object.keys(source.streams).join(", ");
-    throw usageError(
-      "SL-STREAM-UNKNOWN",
-      {
-        en: `bolt "${id}" subscribes to stream "${input.streamId}" of "${source.id}", which it does not declare`,
-        zh: `bolt“${id}”订阅了“${source.id}”的 stream“${input.streamId}”，但后者没有声明它`,
-      },
-      {
-        en: `"${source.id}" declares: ${known || "no stream at all"}`,
-        zh: `“${source.id}”声明的 stream：${known || "无"}`,
-      },
-      {
-        en: "declare it in declareOutputFields, or correct the stream's id",
-        zh: "在 declareOutputFields 里声明它，或改正 stream 的 id",
-      },
-    );
+    throw streamUnknownError({ id, streamId: input.streamId, sourceId: source.id, known });
   }
   if ((input.grouping.type === "direct") !== stream.direct) throw directMismatchError(id, input, stream.direct);
   for (const field of listGroupingFields(input.grouping)) {
     if (stream.fields.includes(field)) continue;
-    throw usageError(
-      "SL-FIELD-UNKNOWN",
-      {
+    throw fieldUnknownError({
+      what: {
         en: `bolt "${id}" groups by field "${field}", which stream "${input.streamId}" of "${source.id}" does not have`,
         zh: `bolt“${id}”按字段“${field}”分组，但“${source.id}”的 stream“${input.streamId}”没有这个字段`,
       },
-      {
+      why: {
         en: `its fields are: ${stream.fields.join(", ") || "none"}`,
         zh: `它的字段：${stream.fields.join(", ") || "无"}`,
       },
-      { en: "correct the field's name", zh: "改正字段名" },
-    );
+    });
   }
-}
-
-export function describeStream({ componentId, streamId }: Pick<InputSpec, "componentId" | "streamId">): Text {
-  return { en: `stream "${streamId}" of "${componentId}"`, zh: `“${componentId}”的 stream“${streamId}”` };
-}
-
-function directMismatchError(id: string, input: InputSpec, direct: boolean): StormLabError {
-  const stream = describeStream(input);
-  const what = direct
-    ? {
-        en: `bolt "${id}" subscribes to the direct ${stream.en} by ${input.grouping.type} grouping`,
-        zh: `bolt“${id}”用 ${input.grouping.type} grouping 订阅了${stream.zh}，但它是 direct stream`,
-      }
-    : {
-        en: `bolt "${id}" subscribes to ${stream.en} by direct grouping, but it is not direct`,
-        zh: `bolt“${id}”用 direct grouping 订阅了${stream.zh}，但它不是 direct stream`,
-      };
-  return usageError(
-    "SL-GROUPING-DIRECT",
-    what,
-    {
-      en: "only emitDirect names its task, so a direct stream and a direct grouping need each other",
-      zh: "只有 emitDirect 会指明 task，所以 direct stream 和 direct grouping 必须搭配使用",
-    },
-    direct
-      ? { en: "use directGrouping", zh: "改用 directGrouping" }
-      : {
-          en: "declare the stream direct, or choose another grouping",
-          zh: "把 stream 声明为 direct，或换一种 grouping",
-        },
-  );
-}
-
-function duplicateIdError(id: string): StormLabError {
-  return usageError(
-    "SL-COMPONENT-DUPLICATE",
-    { en: `two components have the id "${id}"`, zh: `两个组件的 id 都是“${id}”` },
-    { en: "ids are unique over spouts and bolts", zh: "所有 spout 和 bolt 的 id 都不能重复" },
-    { en: "rename one of them", zh: "给其中一个改名" },
-  );
-}
-
-function reservedIdError(what: Text): StormLabError {
-  return usageError(
-    "SL-ID-RESERVED",
-    { en: `${what.en} begins with __`, zh: `${what.zh}以 __ 开头` },
-    {
-      en: "such ids belong to the system (__acker, __system, __tick …)",
-      zh: "这样的 id 属于系统（__acker、__system、__tick……）",
-    },
-    { en: "choose an id without the leading underscores", zh: "换一个不以下划线开头的 id" },
-  );
-}
-
-function badStreamError(
-  what: Text,
-  hint: Text = { en: "correct declareOutputFields", zh: "改正 declareOutputFields" },
-): StormLabError {
-  return usageError(
-    "SL-STREAM-DECLARED",
-    what,
-    { en: "a stream is declared once, with distinct field names", zh: "一个 stream 只声明一次，字段名互不相同" },
-    hint,
-  );
-}
-
-function usageError(code: ErrorCode, what: Text, why: Text, hint: Text): StormLabError {
-  return new StormLabError({ code, what, why, hint, exitCode: exitCodes.usage });
 }

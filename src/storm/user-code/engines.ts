@@ -2,7 +2,7 @@
  * Lists which features of a topology work on which engine. storm-lab's workers support all of them. Apache Storm's workers run a component
  * in TypeScript as a process, and know only what Thrift can say about a topology. docs/engines.md is made from this table.
  */
-import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import {
   type ComponentSpec,
@@ -182,21 +182,25 @@ export function findLimitedFeatures(
   });
 }
 
-function unsupportedFeatureError(id: string, sourceId: string, name: Text, why: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-ENGINE-LACKS",
+const unsupportedFeatureError = defineError({
+  code: "SL-ENGINE-LACKS",
+  meaning: {
+    en: "The topology uses something that Apache Storm cannot run.",
+    zh: "这个 topology 用到了 Apache Storm 不支持的功能。",
+  },
+  hint: suggest(
+    {
+      en: "do without this feature, or submit the topology to a cluster of storm-lab's own; {0}   lists what works where",
+      zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；{0}   列出各引擎支持的功能",
+    },
+    "storm-lab docs engines",
+  ),
+  exitCode: exitCodes.unsupported,
+  describe: (id: string, sourceId: string, name: Text, why: Text) => ({
     what: {
       en: `this cluster is Apache Storm, which lacks what bolt "${id}" does with "${sourceId}": ${name.en}`,
       zh: `这个集群是 Apache Storm，不支持 bolt "${id}" 对 "${sourceId}" 的用法：${name.zh}`,
     },
     why,
-    hint: suggest(
-      {
-        en: "do without this feature, or submit the topology to a cluster of storm-lab's own; {0}   lists what works where",
-        zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；{0}   列出各引擎支持的功能",
-      },
-      "storm-lab docs engines",
-    ),
-    exitCode: exitCodes.unsupported,
-  });
-}
+  }),
+});

@@ -1,7 +1,10 @@
 /** Turns what user code threw into the error that the user reads: which component, and which line of the user's file. */
 
 import {
-  type ErrorParts,
+  bugError,
+  defineError,
+  type ErrorFactory,
+  type ErrorOccurrence,
   exitCodes,
   getErrorMessage,
   isStormLabError,
@@ -14,13 +17,18 @@ import { findErrorOrigin, findMistakeHint, listUserFrames } from "../user-code/i
 
 /** Returns the error that ended the run. */
 export function componentError({ componentId, taskId, thrown }: ComponentFailure): StormLabError {
-  return userCodeError({ componentId, taskIds: [taskId] }, thrown, (where, kind, message, trace) => ({
-    ...describeFailure(where, kind, message, trace),
-    hint: findMistakeHint(thrown) ?? {
-      en: "correct the component; to fail only the tuple, throw FailedException in a basic bolt or call collector.fail",
-      zh: "改正这个组件；只想让 tuple 失败时，在 basic bolt 里抛出 FailedException，或调用 collector.fail",
-    },
-  }));
+  return userCodeError(
+    componentFailedError,
+    { componentId, taskIds: [taskId] },
+    thrown,
+    (where, kind, message, trace) => ({
+      ...describeFailure(where, kind, message, trace),
+      hint: findMistakeHint(thrown) ?? {
+        en: "correct the component; to fail only the tuple, throw FailedException in a basic bolt or call collector.fail",
+        zh: "改正这个组件；只想让 tuple 失败时，在 basic bolt 里抛出 FailedException，或调用 collector.fail",
+      },
+    }),
+  );
 }
 
 /**
@@ -31,7 +39,7 @@ export function uncaughtError(thrown: unknown): StormLabError | null {
   const scope = getUserCodeScope();
   const by = findErrorOrigin(thrown) ?? (scope !== null || !(thrown instanceof Error) ? "user-code" : "storm-lab");
   if (by === "storm-lab") return null;
-  return userCodeError(scope ?? "module", thrown, (where, kind, message, trace) => ({
+  return userCodeError(componentFailedError, scope ?? "module", thrown, (where, kind, message, trace) => ({
     ...describeFailure(where, kind, message, trace),
     hint: {
       en: "catch the error where it is thrown: no other code waits for this callback or promise",
@@ -45,8 +53,7 @@ export function toWorkerError(thrown: unknown): StormLabError {
   const known = isStormLabError(thrown) ? thrown : toShortageError(thrown);
   if (known !== null) return known;
   const frames = thrown instanceof Error ? (thrown.stack ?? "").split("\n").slice(1, 6) : [];
-  return new StormLabError({
-    code: "SL-BUG",
+  return bugError({
     what: {
       en: `a worker process failed: ${getErrorMessage(thrown)}`,
       zh: `一个 worker 进程失败了：${getErrorMessage(thrown)}`,
@@ -63,30 +70,28 @@ export function toWorkerError(thrown: unknown): StormLabError {
 
 /** Returns the error that a component gave to `reportError`; the run goes on. */
 export function reportedError({ componentId, taskId, thrown }: ComponentFailure): StormLabError {
-  return userCodeError({ componentId, taskIds: [taskId] }, thrown, (where, kind, message, trace) => ({
-    code: "SL-COMPONENT-REPORTED",
-    what: { en: `${where.en} reported ${kind}: ${message}`, zh: `${where.zh}报告了 ${kind}：${message}` },
-    why: {
-      en: trace.length > 0 ? `it was made ${trace[0]}` : "the component called reportError",
-      zh: trace.length > 0 ? `产生的位置：${trace[0]}` : "组件调用了 reportError",
-    },
-    hint: {
-      en: "the run goes on; look for the cause in the component",
-      zh: "运行会继续；请到组件的代码里找原因",
-    },
-  }));
+  return userCodeError(
+    componentReportedError,
+    { componentId, taskIds: [taskId] },
+    thrown,
+    (where, kind, message, trace) => ({
+      what: { en: `${where.en} reported ${kind}: ${message}`, zh: `${where.zh}报告了 ${kind}：${message}` },
+      why: {
+        en: trace.length > 0 ? `it was made ${trace[0]}` : "the component called reportError",
+        zh: trace.length > 0 ? `产生的位置：${trace[0]}` : "组件调用了 reportError",
+      },
+      hint: {
+        en: "the run goes on; look for the cause in the component",
+        zh: "运行会继续；请到组件的代码里找原因",
+      },
+    }),
+  );
 }
 
-type DescribeError = (where: Text, kind: string, message: string, trace: readonly string[]) => ErrorParts;
+type DescribeError = (where: Text, kind: string, message: string, trace: readonly string[]) => ErrorOccurrence;
 
-function describeFailure(
-  where: Text,
-  kind: string,
-  message: string,
-  trace: readonly string[],
-): Omit<ErrorParts, "hint"> {
+function describeFailure(where: Text, kind: string, message: string, trace: readonly string[]): ErrorOccurrence {
   return {
-    code: "SL-COMPONENT-FAILED",
     what: { en: `${where.en} threw ${kind}: ${message}`, zh: `${where.zh}抛出了 ${kind}：${message}` },
     why: {
       en: trace.length > 0 ? `it was thrown ${trace[0]}` : "its stack trace has no line of your code",
@@ -95,7 +100,12 @@ function describeFailure(
   };
 }
 
-function userCodeError(scope: UserCodeScope, thrown: unknown, describe: DescribeError): StormLabError {
+function userCodeError(
+  create: ErrorFactory,
+  scope: UserCodeScope,
+  thrown: unknown,
+  describe: DescribeError,
+): StormLabError {
   const where = describeScope(scope);
   const trace = listUserFrames(thrown);
   const details = scope !== "module" && scope.taskIds.length === 1 ? { taskId: String(scope.taskIds[0]) } : {};
@@ -107,7 +117,7 @@ function userCodeError(scope: UserCodeScope, thrown: unknown, describe: Describe
   }
   const kind = thrown instanceof Error ? thrown.name : typeof thrown;
   const parts = describe(where, kind, getErrorMessage(thrown), trace);
-  return new StormLabError({ ...parts, exitCode: exitCodes.refused, trace, details, cause: thrown });
+  return create({ ...parts, exitCode: exitCodes.refused, trace, details, cause: thrown });
 }
 
 export function describeScope(scope: UserCodeScope): Text {
@@ -118,3 +128,24 @@ export function describeScope(scope: UserCodeScope): Text {
     zh: `组件“${componentId}”（task ${taskIds.join(", ")}${taskIds.length === 1 ? "" : " 之一"}）`,
   };
 }
+
+const componentFailedError = defineError({
+  code: "SL-COMPONENT-FAILED",
+  meaning: {
+    en: "A spout or bolt threw, or its promise was rejected. On a cluster its worker dies; in local mode the run stops.",
+    zh: "spout 或 bolt 抛出了错误，或它的 promise 被拒绝。在 Storm 里 worker 会因此退出；在本地模式下运行会停止。",
+  },
+  hint: {
+    en: "Correct the component. To fail only the tuple, throw FailedException in a basic bolt or call collector.fail.",
+    zh: "修好这个组件；如果只想让 tuple 失败，在 basic bolt 里抛出 FailedException，或调用 collector.fail。",
+  },
+});
+
+const componentReportedError = defineError({
+  code: "SL-COMPONENT-REPORTED",
+  meaning: {
+    en: "A spout or bolt reported an error with reportError. The run goes on.",
+    zh: "spout 或 bolt 用 reportError 报告了一个错误。运行会继续。",
+  },
+  hint: { en: "Look for the cause in the component's code.", zh: "在组件的代码里查找原因。" },
+});

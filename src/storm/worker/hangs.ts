@@ -1,5 +1,5 @@
 /** Names a user's call that does not return: its component, its task, its method and its line. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import { getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
 import { Constants } from "../topology/index.ts";
 import { listUserFrames } from "../user-code/index.ts";
@@ -51,23 +51,33 @@ export function createHangDetector(
 }
 
 /** Returns the error that ends a worker whose call has lasted too long. */
-export function hangError({ text }: Hang): StormLabError {
-  const [en = "", ...trace] = text.en.split("\n    ");
-  return new StormLabError({
-    code: "SL-EXECUTOR-HANGS",
-    what: { en, zh: text.zh.split("\n")[0] ?? "" },
-    why: {
-      en: "a call may not last longer than storm-lab.executor.hang.secs",
-      zh: "这次调用超过了 storm-lab.executor.hang.secs 的限制",
-    },
-    hint: {
-      en: "look for an endless loop at this line; if the call needs the time, raise the limit in the topology's conf",
-      zh: "在这一行附近找死循环；如果调用确实需要这么久，在 topology 的 conf 里调高这个上限",
-    },
-    exitCode: exitCodes.refused,
-    trace,
-  });
-}
+export const hangError = defineError({
+  code: "SL-EXECUTOR-HANGS",
+  meaning: {
+    en: "A call of a spout or bolt has lasted longer than storm-lab.executor.hang.secs allows. The worker ends.",
+    zh: "spout 或 bolt 的一次调用超过了 storm-lab.executor.hang.secs 允许的时间。它的 worker 会退出。",
+  },
+  hint: {
+    en: "Look for an endless loop at the line that is shown, or raise the limit in the topology's conf.",
+    zh: "在显示的那一行附近找死循环，或在 topology 的 conf 里调高这个上限。",
+  },
+  exitCode: exitCodes.refused,
+  describe: ({ text }: Hang) => {
+    const [en = "", ...trace] = text.en.split("\n    ");
+    return {
+      what: { en, zh: text.zh.split("\n")[0] ?? "" },
+      why: {
+        en: "a call may not last longer than storm-lab.executor.hang.secs",
+        zh: "这次调用超过了 storm-lab.executor.hang.secs 的限制",
+      },
+      hint: {
+        en: "look for an endless loop at this line; if the call needs the time, raise the limit in the topology's conf",
+        zh: "在这一行附近找死循环；如果调用确实需要这么久，在 topology 的 conf 里调高这个上限",
+      },
+      trace,
+    };
+  },
+});
 
 function captureFrames(): string[] {
   const { stackTraceLimit } = Error;

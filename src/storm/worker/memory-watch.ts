@@ -1,6 +1,6 @@
 /** Watches a worker's memory: it warns at 80 % of a limit, and tells when the worker must end. Both name the largest state. */
 
-import { exitCodes, getErrorMessage, StormLabError, verbatim } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, verbatim } from "../../platform/base/index.ts";
 import type { MemoryUsage, Runtime, Timer } from "../../runtime/index.ts";
 import type { LargestState, MemoryProblem } from "../conf/index.ts";
 import type { StateSize } from "../executor/index.ts";
@@ -93,19 +93,7 @@ export function watchMemory(options: MemoryWatchOptions): Timer {
 /** Turns V8's error for a full `Map` or `Set` into one that says what to do. Any other value stays as it is. */
 export function explainFullMap(thrown: unknown): unknown {
   if (!(thrown instanceof RangeError) || !/^(Map|Set) maximum size exceeded$/.test(thrown.message)) return thrown;
-  const error = new StormLabError({
-    code: "SL-MAP-FULL",
-    what: verbatim(`${thrown.name}: ${thrown.message}`),
-    why: {
-      en: "a Map or Set of one task cannot have more than 16,777,216 keys",
-      zh: "一个 task 的 Map 或 Set 最多只能有 16,777,216 个 key",
-    },
-    hint: {
-      en: "spread the keys over more tasks with a fields grouping, or remove keys that are no longer needed",
-      zh: "用 fields grouping 把 key 分散到更多 task，或删除不再需要的 key",
-    },
-    exitCode: exitCodes.refused,
-  });
+  const error = mapFullError(thrown.name, thrown.message);
   return Object.assign(error, { stack: thrown.stack });
 }
 
@@ -187,3 +175,23 @@ function findLargestState(states: readonly StateSize[]): LargestState | null {
   const [largest] = [...sums.values()].filter(({ keys }) => keys > 0).sort((a, b) => b.keys - a.keys);
   return largest ?? null;
 }
+
+const mapFullError = defineError({
+  code: "SL-MAP-FULL",
+  meaning: {
+    en: "A Map, a Set or the state of one task has reached V8's limit of 16,777,216 keys. The worker ends.",
+    zh: "一个 task 的 Map、Set 或状态达到了 V8 的上限 16,777,216 个 key。worker 会退出。",
+  },
+  hint: {
+    en: "spread the keys over more tasks with a fields grouping, or remove keys that are no longer needed",
+    zh: "用 fields grouping 把 key 分散到更多 task，或删除不再需要的 key",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: string, message: string) => ({
+    what: verbatim(`${name}: ${message}`),
+    why: {
+      en: "a Map or Set of one task cannot have more than 16,777,216 keys",
+      zh: "一个 task 的 Map 或 Set 最多只能有 16,777,216 个 key",
+    },
+  }),
+});

@@ -4,7 +4,7 @@
  * outbox is full. The first thread of a worker has two of these, one for the other workers and one for its further threads. Each passes on
  * the tuples and the pressure that concern the other.
  */
-import { StormLabError } from "../../platform/base/index.ts";
+import { defineError, type StormLabError } from "../../platform/base/index.ts";
 import {
   type ExtraAnchor,
   lateEdgeHi,
@@ -152,23 +152,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   }
 
   onFramesLost(peer: number, frames: number): void {
-    this.onProblem(
-      new StormLabError({
-        code: "SL-FRAMES-LOST",
-        what: {
-          en: `${frames} frame(s) of tuples from worker ${peer} were lost`,
-          zh: `来自 worker ${peer} 的 ${frames} 帧 tuple 丢失了`,
-        },
-        why: {
-          en: "the worker, or the network between the workers, failed before they arrived",
-          zh: "它们到达之前，那个 worker 或 worker 之间的网络出了故障",
-        },
-        hint: {
-          en: "you need not do anything: tracked tuples time out, and their spout emits them again",
-          zh: "你什么都不用做：被跟踪的 tuple 会超时，spout 会重发它们",
-        },
-      }),
-    );
+    this.onProblem(framesLostError(frames, peer));
   }
 
   onProblem(error: StormLabError): void {
@@ -255,9 +239,17 @@ function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, str
   });
 }
 
-function strayTuplesError(taskId: number, count: number): StormLabError {
-  return new StormLabError({
-    code: "SL-TUPLES-STRAY",
+const strayTuplesError = defineError({
+  code: "SL-TUPLES-STRAY",
+  meaning: {
+    en: "Tuples came for tasks that this worker does not run: another worker has not yet read a new assignment.",
+    zh: "这个 worker 收到了发给其他 task 的 tuple：发送方 worker 还不知道新的分配。",
+  },
+  hint: {
+    en: "you need not do anything: tracked tuples time out, and their spout emits them again",
+    zh: "你什么都不用做：被跟踪的 tuple 会超时，spout 会重发它们",
+  },
+  describe: (taskId: number, count: number) => ({
     what: {
       en: `${count} tuple(s) so far came for tasks that this worker does not run, the last one for task ${taskId}; they are dropped`,
       zh: `到目前为止有 ${count} 个 tuple 发给了不在这个 worker 上的 task，最后一个是给 task ${taskId} 的；它们被丢弃了`,
@@ -266,12 +258,8 @@ function strayTuplesError(taskId: number, count: number): StormLabError {
       en: "the task has moved, but the sending worker does not know the new assignment yet",
       zh: "task 已经移走，但发送方的 worker 还不知道新的分配",
     },
-    hint: {
-      en: "you need not do anything: tracked tuples time out, and their spout emits them again",
-      zh: "你什么都不用做：被跟踪的 tuple 会超时，spout 会重发它们",
-    },
-  });
-}
+  }),
+});
 
 function flatten(more: readonly ExtraAnchor[]): ExtraAnchors {
   return more.flatMap(({ root, edgeHi, edgeLo }) => [root.hi, root.lo, edgeHi, edgeLo]);
@@ -285,3 +273,25 @@ function unflatten(more: ExtraAnchors): ExtraAnchor[] {
   }
   return anchors;
 }
+
+const framesLostError = defineError({
+  code: "SL-FRAMES-LOST",
+  meaning: {
+    en: "Frames of tuples that another worker sent did not arrive: it died, or the network between the workers failed.",
+    zh: "另一个 worker 发来的一些 tuple 没有到达：它死了，或两个 worker 之间的网络断了。",
+  },
+  hint: {
+    en: "you need not do anything: tracked tuples time out, and their spout emits them again",
+    zh: "你什么都不用做：被跟踪的 tuple 会超时，spout 会重发它们",
+  },
+  describe: (frames: number, peer: number) => ({
+    what: {
+      en: `${frames} frame(s) of tuples from worker ${peer} were lost`,
+      zh: `来自 worker ${peer} 的 ${frames} 帧 tuple 丢失了`,
+    },
+    why: {
+      en: "the worker, or the network between the workers, failed before they arrived",
+      zh: "它们到达之前，那个 worker 或 worker 之间的网络出了故障",
+    },
+  }),
+});

@@ -1,6 +1,6 @@
 /** A lab that a class hands out. It travels in pieces, and its digest shows that they are what the student has agreed to. */
 import { createHash } from "node:crypto";
-import { exitCodes, isRecord, StormLabError, suggestCommand } from "../../platform/base/index.ts";
+import { defineError, exitCodes, isRecord, suggestCommand } from "../../platform/base/index.ts";
 import { parseCount, shortenText } from "./shared-event.ts";
 
 export interface ServedLab {
@@ -25,8 +25,7 @@ const titleLength = 100;
 export function createOffer({ title, zip }: ServedLab): LabOffer {
   if (zip.length <= mbMax * 2 ** 20)
     return { title: shortenText(title, titleLength), size: zip.length, digest: hashZip(zip) };
-  throw new StormLabError({
-    code: "SL-CLASS-LAB",
+  throw classLabError({
     what: { en: `the lab has more than ${mbMax} MB`, zh: `实验超过了 ${mbMax} MB` },
     why: { en: "a class hands out only small labs", zh: "课堂只能分发较小的实验" },
     hint: { en: "make its starter or its inputs smaller", zh: "请缩小它的 starter 或 inputs" },
@@ -59,8 +58,7 @@ export async function downloadOffer(
   for (let offset = 0; offset < offer.size; offset += pieceBytes) pieces.push(await fetchPiece(offset));
   const zip = Buffer.concat(pieces);
   if (hashZip(zip) === offer.digest) return zip;
-  throw new StormLabError({
-    code: "SL-CLASS-LAB",
+  throw classLabError({
     what: { en: "the lab that arrived is not the one that you agreed to", zh: "收到的实验不是你同意接收的那个" },
     why: {
       en: "your teacher has changed it meanwhile, or somebody else has",
@@ -74,3 +72,15 @@ export async function downloadOffer(
 function hashZip(zip: Uint8Array): string {
   return createHash("sha256").update(zip).digest("hex");
 }
+
+export const classLabError = defineError({
+  code: "SL-CLASS-LAB",
+  meaning: {
+    en: "The class hands out no lab, the lab is too large, or it has changed on its way.",
+    zh: "课堂没有分发实验、实验太大，或实验在传输中变了。",
+  },
+  hint: {
+    en: "The teacher runs `storm-lab class serve --lab DIR`. Then the student runs `storm-lab class fetch` again.",
+    zh: "老师运行 storm-lab class serve --lab DIR，然后学生再运行一次 storm-lab class fetch。",
+  },
+});

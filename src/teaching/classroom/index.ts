@@ -10,7 +10,7 @@ export {
 } from "./board.ts";
 export { ClassStore, type NewNote } from "./class-store.ts";
 export { formatResultsCsv, formatStepsCsv } from "./csv.ts";
-export { createOffer, formatFingerprint, type LabOffer } from "./handout.ts";
+export { classLabError, createOffer, formatFingerprint, type LabOffer } from "./handout.ts";
 export { parseClassAddress, toJoinCode } from "./join-code.ts";
 export { ClassMember, type MemberContext } from "./member.ts";
 export { type ClassFault, classFaults, type Note, noteLength, type SentNote } from "./note.ts";

@@ -5,7 +5,7 @@
  * In bits: which network (2), whether a port follows (1), the part of the address that the network leaves open, the port, a check sum
  * (10). A home or school network and the usual port make six letters.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 
 export interface ClassAddress {
   readonly host: string;
@@ -98,18 +98,22 @@ function toBits(value: number, width: number): string {
   return value.toString(2).padStart(width, "0");
 }
 
-function invalidJoinCodeError(typed: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CLASS-WORD",
+const invalidJoinCodeError = defineError({
+  code: "SL-CLASS-WORD",
+  meaning: {
+    en: "You typed a wrong join code: a letter is wrong, missing or out of order.",
+    zh: "输入的不是课堂口令：有字母写错、漏掉或换了位置。",
+  },
+  hint: {
+    en: "look at the teacher's screen again; a join code has 6 to 13 letters and digits, such as 00H-8YY",
+    zh: "再看一遍老师的屏幕；口令由 6 到 13 个字母和数字组成，例如 00H-8YY",
+  },
+  exitCode: exitCodes.usage,
+  describe: (typed: string) => ({
     what: { en: `"${typed}" is not the join code of a class`, zh: `“${typed}”不是课堂口令` },
     why: {
       en: "a letter is wrong, missing or out of order",
       zh: "有字母写错、漏掉或换了位置",
     },
-    hint: {
-      en: "look at the teacher's screen again; a join code has 6 to 13 letters and digits, such as 00H-8YY",
-      zh: "再看一遍老师的屏幕；口令由 6 到 13 个字母和数字组成，例如 00H-8YY",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

@@ -3,7 +3,15 @@
  * student's own file, so nothing is lost when nobody answers.
  */
 import { createHash } from "node:crypto";
-import { exitCodes, isRecord, pushAll, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  isRecord,
+  pushAll,
+  quoteTypedArg,
+  type StormLabError,
+  suggest,
+} from "../../platform/base/index.ts";
 import { FsError, type RequestLink, type Runtime } from "../../runtime/index.ts";
 import { LineFile } from "../lab-engine/index.ts";
 import { generateId } from "./class-store.ts";
@@ -309,26 +317,36 @@ async function readMembership({ runtime, folder }: MemberContext, file = members
   return { meeting: { host, port }, name, takesFaults: value.takesFaults === true, id, key, note };
 }
 
-function unreachableError({ host, port }: ClassAddress): StormLabError {
-  return new StormLabError({
-    code: "SL-CLASS-AWAY",
+const unreachableError = defineError({
+  code: "SL-CLASS-AWAY",
+  meaning: {
+    en: "The teacher's machine does not answer. What you do in the labs is kept, and sent once it does.",
+    zh: "老师的电脑没有应答。你的实验进度已保存，等它应答后会补发。",
+  },
+  hint: {
+    en: "ask your teacher whether class serve runs and shows the same join code; you can do your labs without it",
+    zh: "问问老师 class serve 是否在运行、口令是否相同；没有它实验也照常进行",
+  },
+  exitCode: exitCodes.noCluster,
+  retriable: true,
+  describe: ({ host, port }: ClassAddress) => ({
     what: { en: `no class answers at ${host}:${port}`, zh: `${host}:${port} 没有课堂应答` },
     why: {
       en: "storm-lab class serve does not run there, this machine is in another network, or a firewall blocks the connection",
       zh: "那里没有运行 storm-lab class serve，或本机在另一个网络，或被防火墙挡住",
     },
-    hint: {
-      en: "ask your teacher whether class serve runs and shows the same join code; you can do your labs without it",
-      zh: "问问老师 class serve 是否在运行、口令是否相同；没有它实验也照常进行",
-    },
-    exitCode: exitCodes.noCluster,
-    retriable: true,
-  });
-}
+  }),
+});
 
-function refusedError(why: RefusalReason, name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CLASS-REFUSED",
+const refusedError = defineError({
+  code: "SL-CLASS-REFUSED",
+  meaning: {
+    en: "The class refused the request: the name is taken, the class is full, or it does not know you.",
+    zh: "课堂拒绝了请求：名字已被占用、人数已满，或课堂里没有你的记录。",
+  },
+  hint: { en: "storm-lab class join CODE --name ANOTHER", zh: "storm-lab class join CODE --name ANOTHER" },
+  exitCode: exitCodes.refused,
+  describe: (why: RefusalReason, name: string) => ({
     what: {
       name: { en: `the name "${name}" is taken, or empty`, zh: `名字“${name}”已被占用，或为空` },
       full: { en: "the class is full", zh: "课堂人数已满" },
@@ -359,6 +377,5 @@ function refusedError(why: RefusalReason, name: string): StormLabError {
       ),
       unreadable: { en: "install the version that your teacher has", zh: "安装和老师相同的版本" },
     }[why],
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

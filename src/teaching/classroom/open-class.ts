@@ -1,5 +1,5 @@
 /** Opens the class that this machine serves or has joined, and reads the labs for its board. */
-import { exitCodes, StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggest, suggestCommand } from "../../platform/base/index.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { type Lab, readLabTexts } from "../lab-engine/index.ts";
@@ -50,10 +50,26 @@ export function readBoardLabs(
   );
 }
 
-function noClassError(what: Text, hint: Text): StormLabError {
-  const why = {
-    en: "the teacher's machine serves a class, the students' machines join it",
-    zh: "老师的电脑开放课堂，学生的电脑加入课堂",
-  };
-  return new StormLabError({ code: "SL-CLASS-NONE", what, why, hint, exitCode: exitCodes.noCluster });
-}
+const noClassError = defineError({
+  code: "SL-CLASS-NONE",
+  meaning: {
+    en: "The command needs a class, but this machine neither serves one nor has joined one.",
+    zh: "这条命令需要一个课堂，但本机既没有开放课堂，也没有加入课堂。",
+  },
+  hint: {
+    en: "Teachers: storm-lab class serve. Students: storm-lab class join CODE.",
+    zh: "老师：storm-lab class serve。学生：storm-lab class join CODE。",
+  },
+  exitCode: exitCodes.noCluster,
+  describe: (what: Text, hint: Text) => {
+    const why = {
+      en: "the teacher's machine serves a class, the students' machines join it",
+      zh: "老师的电脑开放课堂，学生的电脑加入课堂",
+    };
+    return {
+      what,
+      why,
+      hint,
+    };
+  },
+});

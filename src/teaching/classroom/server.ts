@@ -1,6 +1,6 @@
 /** Serves a class to its students. What they have sent is kept, even after a crash. */
 import type { NetworkInterfaceInfo } from "node:os";
-import { exitCodes, StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
 import { basename, dirname, join } from "../../platform/base/paths.ts";
 import { isLoopback, listFolderIfExists, NetError, pause, type ReplyLink, type Runtime } from "../../runtime/index.ts";
 import { listReachableAddresses } from "./addresses.ts";
@@ -139,8 +139,7 @@ async function archiveFormerClass({ fs, clock }: Runtime, folder: string): Promi
 
 function isServed({ facts: { port, server } }: ClassStore): StormLabError {
   const [pid = ""] = server.split(" ");
-  return new StormLabError({
-    code: "SL-CLASS-PORT",
+  return classPortError({
     what: {
       en: `class serve runs already: process ${pid}, port ${port}`,
       zh: `class serve 已经在运行：进程 ${pid}，端口 ${port}`,
@@ -153,14 +152,12 @@ function isServed({ facts: { port, server } }: ClassStore): StormLabError {
       },
       "storm-lab class board",
     ),
-    exitCode: exitCodes.conflict,
   });
 }
 
 function listenError(host: string, port: number, cause: NetError): StormLabError {
   const isBusy = cause.code === "EADDRINUSE";
-  return new StormLabError({
-    code: "SL-CLASS-PORT",
+  return classPortError({
     what: isBusy
       ? { en: `port ${port} is taken`, zh: `端口 ${port} 已被占用` }
       : {
@@ -179,7 +176,19 @@ function listenError(host: string, port: number, cause: NetError): StormLabError
           { en: "{0}   finds an address and a port itself", zh: "{0}   会自己找地址和端口" },
           "storm-lab class serve",
         ),
-    exitCode: exitCodes.conflict,
     cause,
   });
 }
+
+const classPortError = defineError({
+  code: "SL-CLASS-PORT",
+  meaning: {
+    en: "class serve cannot listen on the port that the students connect to.",
+    zh: "class serve 无法在学生连接的端口上监听。",
+  },
+  hint: {
+    en: "End the other class serve or program, or give --port; students then join again with the new join code.",
+    zh: "结束另一个 class serve 或占用端口的程序，或用 --port 换一个端口，学生再用新口令加入。",
+  },
+  exitCode: exitCodes.conflict,
+});

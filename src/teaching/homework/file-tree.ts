@@ -1,7 +1,7 @@
 /** Reads other people's files into memory, from a folder or a zip, within limits. No path and no link leads out of them. */
 
 import { createHash } from "node:crypto";
-import { escapeControls, exitCodes, must, StormLabError } from "../../platform/base/index.ts";
+import { defineError, escapeControls, exitCodes, must, StormLabError } from "../../platform/base/index.ts";
 import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
 import { listZipEntries, readZipEntry } from "../../platform/base/zip-archive.ts";
 import type { Text } from "../../platform/i18n/index.ts";
@@ -91,15 +91,19 @@ export function hashFiles(files: FileTree): string {
   return hash.digest("hex");
 }
 
-export function filesError(name: string, why: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-LAB-FILES",
+export const filesError = defineError({
+  code: "SL-LAB-FILES",
+  meaning: {
+    en: "The files of a lab or a submission cannot be read: they are too many or too large, or their zip is damaged.",
+    zh: "无法读取实验或作业的文件：文件太多、太大，或 zip 已损坏。",
+  },
+  hint: { en: "pack only the files that are needed into a new zip", zh: "只把需要的文件打包成新的 zip" },
+  exitCode: exitCodes.refused,
+  describe: (name: string, why: Text) => ({
     what: { en: `${name} cannot be used`, zh: `无法使用 ${name}` },
     why,
-    hint: { en: "pack only the files that are needed into a new zip", zh: "只把需要的文件打包成新的 zip" },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
 function createCounter(name: string): (size: number) => void {
   let entries = 0;

@@ -1,6 +1,6 @@
 /** Reads a lab that needs no code: its `lab.yaml`, its inputs and its `mistakes.yaml`. docs/class.md describes them. */
 import * as z from "zod";
-import { exitCodes, findNearest, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, findNearest, suggest } from "../../platform/base/index.ts";
 import { join } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
@@ -121,9 +121,18 @@ export async function readSolution(fs: FileSystem, { folder }: Homework): Promis
   });
 }
 
-export function definitionError(path: string, why: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-LAB-DEFINITION",
+export const definitionError = defineError({
+  code: "SL-LAB-DEFINITION",
+  meaning: {
+    en: "A lab's folder lacks a file, or one of its files has a mistake.",
+    zh: "实验的文件夹缺少文件，或某个文件有错。",
+  },
+  hint: {
+    en: "Correct the file that the error names. `storm-lab new lab example` writes a lab to compare with.",
+    zh: "改正错误里提到的文件。storm-lab new lab example 会生成一个可以对照的实验。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (path: string, why: Text) => ({
     what: { en: `the lab cannot be used because of ${path}`, zh: `无法使用这个实验，问题在 ${path}` },
     why,
     hint: suggest(
@@ -133,9 +142,8 @@ export function definitionError(path: string, why: Text): StormLabError {
       },
       "storm-lab new lab example",
     ),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 async function readYaml(fs: FileSystem, path: string) {
   const text = await readTextIfExists(fs, path);

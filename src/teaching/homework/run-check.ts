@@ -1,5 +1,5 @@
 /** Runs `storm-lab check` on a copy of a student's files, and gets the right results from the lab's solution. */
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg, suggest } from "../../platform/base/index.ts";
 import { join, toSlashes } from "../../platform/base/paths.ts";
 import type { Language, Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime, type SpawnOptions } from "../../runtime/index.ts";
@@ -120,18 +120,26 @@ export async function runSolution(
   return { expected, checkInput: async (input) => reports.get(input) ?? checkInput(input) };
 }
 
-export function solutionError({ folder }: Homework, input: string, why: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-GRADE-SOLUTION",
+export const solutionError = defineError({
+  code: "SL-GRADE-SOLUTION",
+  meaning: {
+    en: "The lab's own solution fails, so storm-lab does not know the right result.",
+    zh: "实验自己的答案没有通过，所以无法得知正确结果。",
+  },
+  hint: {
+    en: "`storm-lab lab verify DIR` shows what is wrong with it.",
+    zh: "storm-lab lab verify DIR 会显示问题所在。",
+  },
+  exitCode: exitCodes.labNotMet,
+  describe: ({ folder }: Homework, input: string, why: Text) => ({
     what: { en: `the lab's own solution fails on ${input}`, zh: `实验自己的答案在 ${input} 上没有通过` },
     why,
     hint: suggest(
       { en: "correct the solution, the input or lab.yaml; then: {0}", zh: "改正答案、输入或 lab.yaml，然后运行：{0}" },
       `storm-lab lab verify ${quoteTypedArg(folder)}`,
     ),
-    exitCode: exitCodes.labNotMet,
-  });
-}
+  }),
+});
 
 function describeMissingProgram({ topology, mainClass }: Homework): Text {
   const list = (sources: string, jar: string) => [

@@ -8,13 +8,7 @@ import {
   type ProvisionContext,
   readWorkerResults,
 } from "../../../provision/index.ts";
-import {
-  exitCodes,
-  getErrorHeadline,
-  isStormLabError,
-  StormLabError,
-  suggestCommand,
-} from "../../platform/base/index.ts";
+import { getErrorHeadline, isStormLabError, type StormLabError, suggestCommand } from "../../platform/base/index.ts";
 import {
   DRPCClient,
   type DRPCCounts,
@@ -25,6 +19,7 @@ import {
   type UiTopology,
 } from "../../storm/client/index.ts";
 import { parseStormYaml, StormConf } from "../../storm/conf/index.ts";
+import { labNeedsError } from "./errors.ts";
 
 /** What the tasks of one worker have published. */
 export interface WorkerCounts {
@@ -188,14 +183,12 @@ function mergeCounts(reports: readonly WorkerCounts[]): WorkerCounts {
 }
 
 function noUiError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-LAB-NEEDS",
+  return labNeedsError({
     what: { en: `the cluster ${name} has no UI`, zh: `集群 ${name} 没有 UI` },
     why: {
       en: "the lab's checks need the UI to see what happens on the cluster",
       zh: "实验的检查要通过 UI 来了解集群上发生了什么",
     },
     hint: suggestCommand(`storm-lab scale ui=1 --cluster ${name}`),
-    exitCode: exitCodes.preflight,
   });
 }

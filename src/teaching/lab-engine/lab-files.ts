@@ -2,10 +2,10 @@
 
 import { createHash } from "node:crypto";
 import {
+  defineError,
   exitCodes,
   findMax,
   quoteTypedArg,
-  StormLabError,
   shellKind,
   suggestCommand,
 } from "../../platform/base/index.ts";
@@ -159,18 +159,7 @@ async function keep(fs: Runtime["fs"], folder: string, name: string): Promise<st
 export async function requireEmpty({ fs }: Runtime, folder: string, { number, in: language }: Lab): Promise<void> {
   const stat = await fs.stat(folder);
   if (stat === null || (stat.kind === "directory" && (await fs.list(folder)).length === 0)) return;
-  throw new StormLabError({
-    code: "SL-LAB-FOLDER",
-    what: { en: `${folder} exists already, and is not empty`, zh: `${folder} 已经存在，而且不是空的` },
-    why: {
-      en: "a new or finished lab begins at its first step, and needs an empty folder for its files",
-      zh: "新的实验和已完成的实验都从第一步开始，需要一个空文件夹来放文件",
-    },
-    hint: suggestCommand(
-      `storm-lab lab start ${number}${language === undefined ? "" : ` --in ${language}`} --folder ${quoteTypedArg(`${folder}-again`)}`,
-    ),
-    exitCode: exitCodes.conflict,
-  });
+  throw labFolderError(folder, number, language);
 }
 
 /** Returns when a file in the folder last changed; 0: there is none. */
@@ -182,3 +171,23 @@ export async function findLastChangeMs({ fs }: Runtime, folder: string): Promise
     0,
   );
 }
+
+const labFolderError = defineError({
+  code: "SL-LAB-FOLDER",
+  meaning: { en: "The folder for a lab's files is not empty.", zh: "存放实验文件的文件夹不是空的。" },
+  hint: {
+    en: "Name another folder with --folder, or move what is there.",
+    zh: "用 --folder 换一个文件夹，或移走那里的东西。",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (folder: string, number: number, language: string | undefined) => ({
+    what: { en: `${folder} exists already, and is not empty`, zh: `${folder} 已经存在，而且不是空的` },
+    why: {
+      en: "a new or finished lab begins at its first step, and needs an empty folder for its files",
+      zh: "新的实验和已完成的实验都从第一步开始，需要一个空文件夹来放文件",
+    },
+    hint: suggestCommand(
+      `storm-lab lab start ${number}${language === undefined ? "" : ` --in ${language}`} --folder ${quoteTypedArg(`${folder}-again`)}`,
+    ),
+  }),
+});

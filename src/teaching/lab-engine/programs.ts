@@ -1,17 +1,17 @@
 /** Checks that this machine has the tools that a lab needs. */
 
 import {
-  exitCodes,
   formatSetCommand,
   pythonProgram,
   quoteTypedArg,
-  StormLabError,
+  type StormLabError,
   shellKind,
   suggest,
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isOnPath, platform, type Runtime, systemFeatures } from "../../runtime/index.ts";
 import { describeJdkInstall, javaMin, readLocalJavaFacts, runTool } from "../../tools/index.ts";
+import { labNeedsError } from "./errors.ts";
 import type { Lab } from "./lab.ts";
 
 /** False: the lab needs another system than this one. */
@@ -41,27 +41,23 @@ export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void>
   const absent = await findMissingPrograms(runtime, lab);
   if (absent.length === 0) return;
   const packages = lab.programs?.includes("mvn") ? `openjdk-${javaMin}-jdk-headless maven` : absent.join(" ");
-  throw new StormLabError({
-    code: "SL-LAB-NEEDS",
+  throw labNeedsError({
     what: { en: `lab ${lab.number} needs ${absent.join(", ")}`, zh: `实验 ${lab.number} 需要 ${absent.join("、")}` },
     why: { en: "it is not on the PATH of this machine", zh: "本机的 PATH 里没有它" },
     hint:
       (lab.in === "java" && !absent.includes("mvn") ? await adviseJdk(runtime) : null) ??
       describeInstall(absent, packages),
-    exitCode: exitCodes.preflight,
   });
 }
 
 function posixOnlyError(number: number, why: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-LAB-NEEDS",
+  return labNeedsError({
     what: { en: `lab ${number} does not work on Windows`, zh: `实验 ${number} 不能在 Windows 上做` },
     why,
     hint: suggest(
       { en: "do this lab in WSL 2, or choose another one: {0}", zh: "在 WSL 2 里做这个实验，或者换一个实验：{0}" },
       "storm-lab lab list",
     ),
-    exitCode: exitCodes.preflight,
   });
 }
 

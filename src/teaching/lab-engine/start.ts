@@ -1,10 +1,11 @@
 /** Starts a lab, or resumes it: it checks the machine, has the cluster prepared, and writes the starter files. */
 
 import type { ProvisionContext } from "../../../provision/index.ts";
-import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { type StormLabError, suggest } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { requireProgram } from "../../tools/index.ts";
+import { labNeedsError } from "./errors.ts";
 import type { ClusterLab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import { hashLabContent, installFiles, installTypes, readLabFiles, requireEmpty } from "./lab-files.ts";
@@ -74,8 +75,7 @@ function clusterTooSmallError(
   supervisors: number,
   slots: number,
 ): StormLabError {
-  return new StormLabError({
-    code: "SL-LAB-NEEDS",
+  return labNeedsError({
     what: {
       en:
         `lab ${number} needs ${needs.supervisors} supervisors and ${needs.freeSlots} free slots, ` +
@@ -91,6 +91,5 @@ function clusterTooSmallError(
       `storm-lab scale supervisor=+1 --cluster ${name}`,
       `storm-lab lab start ${number} --cluster another`,
     ),
-    exitCode: exitCodes.preflight,
   });
 }

@@ -1,32 +1,47 @@
 /** The errors of a check. */
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg, suggest } from "../../platform/base/index.ts";
 import type { Child } from "../../runtime/index.ts";
 
 /** `status`: null if the process still runs, but does not answer. */
-export function workerEndedError(status: Awaited<Child["exited"]> | null, lastLine = ""): StormLabError {
-  const how = status?.signal ?? `exit code ${status?.code}`;
-  const said = lastLine === "" ? "" : `: ${lastLine}`;
-  return new StormLabError({
-    code: "SL-CHECK-STOPPED",
-    what:
-      status === null
-        ? { en: "the process that runs the topology does not answer", zh: "运行 topology 的进程没有应答" }
-        : {
-            en: `the process that runs the topology has ended (${how})${said}`,
-            zh: `运行 topology 的进程结束了（${how}）${said}`,
-          },
-    why: {
-      en: "the topology's code waits for ever, calls process.exit, or takes too much memory",
-      zh: "topology 的代码一直在等待、调用了 process.exit，或者占用了太多内存",
-    },
-    hint: suggest({ en: "see its output with: {0}", zh: "查看它的输出：{0}" }, "storm-lab local FILE"),
-    exitCode: exitCodes.refused,
-  });
-}
+export const workerEndedError = defineError({
+  code: "SL-CHECK-STOPPED",
+  meaning: {
+    en: "The process in which check runs the topology has ended, or does not answer.",
+    zh: "check 用来运行 topology 的进程结束了，或者没有应答。",
+  },
+  hint: suggest({ en: "see its output with: {0}", zh: "查看它的输出：{0}" }, "storm-lab local FILE"),
+  exitCode: exitCodes.refused,
+  describe: (status: Awaited<Child["exited"]> | null, lastLine: string = "") => {
+    const how = status?.signal ?? `exit code ${status?.code}`;
+    const said = lastLine === "" ? "" : `: ${lastLine}`;
+    return {
+      what:
+        status === null
+          ? { en: "the process that runs the topology does not answer", zh: "运行 topology 的进程没有应答" }
+          : {
+              en: `the process that runs the topology has ended (${how})${said}`,
+              zh: `运行 topology 的进程结束了（${how}）${said}`,
+            },
+      why: {
+        en: "the topology's code waits for ever, calls process.exit, or takes too much memory",
+        zh: "topology 的代码一直在等待、调用了 process.exit，或者占用了太多内存",
+      },
+    };
+  },
+});
 
-export function outsideRefusedError(outside: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-CHECK-OUTSIDE",
+export const outsideRefusedError = defineError({
+  code: "SL-CHECK-OUTSIDE",
+  meaning: {
+    en: "The topology uses a socket, a database or a program, or writes a file. check would repeat that in each run, so it asks first.",
+    zh: "这个 topology 会用到 socket、数据库或其他程序，或者会写文件。check 每次运行都会重复这些操作，所以先询问你。",
+  },
+  hint: {
+    en: "let it use a test database or file, and add --yes to the same command",
+    zh: "让它使用测试用的数据库或文件，再在同一条命令后加上 --yes",
+  },
+  exitCode: exitCodes.usage,
+  describe: (outside: readonly string[]) => ({
     what: {
       en: `the topology was not checked, because its code reaches outside: ${outside.join(", ")}`,
       zh: `没有检查这个 topology，因为它的代码会访问外部：${outside.join("、")}`,
@@ -35,32 +50,40 @@ export function outsideRefusedError(outside: readonly string[]): StormLabError {
       en: "check runs it many times, and would repeat all that it writes there",
       zh: "check 会运行它很多次，它对外部的每次写入都会重复",
     },
-    hint: {
-      en: "let it use a test database or file, and add --yes to the same command",
-      zh: "让它使用测试用的数据库或文件，再在同一条命令后加上 --yes",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 /** `functions`: those of the topology. `stranger`: the function of a call that is none of them. */
-export function noCallsError(functions: readonly string[], stranger: string | undefined): StormLabError {
-  const [example] = functions;
-  const option = `--call ${quoteTypedArg(`${example} hello`)}`;
-  return new StormLabError({
-    code: "SL-CHECK-CALLS",
-    what:
-      stranger === undefined
-        ? { en: `the DRPC function ${example} has no calls`, zh: `DRPC 函数 ${example} 没有调用` }
-        : { en: `the topology has no DRPC function ${stranger}`, zh: `这个 topology 没有 DRPC 函数 ${stranger}` },
-    why: {
-      en: "check calls the functions of a topology by itself, and needs their names and arguments",
-      zh: "check 自己调用 topology 的函数，所以需要函数名和参数",
-    },
-    hint:
-      example === undefined
-        ? { en: "leave out --call and --calls", zh: "去掉 --call 和 --calls" }
-        : { en: `add a call to the same command, such as ${option}`, zh: `在同一条命令里加上一个调用，比如 ${option}` },
-    exitCode: exitCodes.usage,
-  });
-}
+export const noCallsError = defineError({
+  code: "SL-CHECK-CALLS",
+  meaning: {
+    en: "A DRPC topology gets no calls, or a call names a function that the topology does not have.",
+    zh: "DRPC topology 没有得到调用，或者某个调用的函数不在这个 topology 里。",
+  },
+  hint: {
+    en: 'Give each call as --call "FUNCTION ARGUMENT", or as a line of the file behind --calls.',
+    zh: '用 --call "函数 参数" 给出每个调用，或者把它们逐行写进 --calls 后面的文件。',
+  },
+  exitCode: exitCodes.usage,
+  describe: (functions: readonly string[], stranger: string | undefined) => {
+    const [example] = functions;
+    const option = `--call ${quoteTypedArg(`${example} hello`)}`;
+    return {
+      what:
+        stranger === undefined
+          ? { en: `the DRPC function ${example} has no calls`, zh: `DRPC 函数 ${example} 没有调用` }
+          : { en: `the topology has no DRPC function ${stranger}`, zh: `这个 topology 没有 DRPC 函数 ${stranger}` },
+      why: {
+        en: "check calls the functions of a topology by itself, and needs their names and arguments",
+        zh: "check 自己调用 topology 的函数，所以需要函数名和参数",
+      },
+      hint:
+        example === undefined
+          ? { en: "leave out --call and --calls", zh: "去掉 --call 和 --calls" }
+          : {
+              en: `add a call to the same command, such as ${option}`,
+              zh: `在同一条命令里加上一个调用，比如 ${option}`,
+            },
+    };
+  },
+});

@@ -3,7 +3,7 @@
  * release" of the Apache Software Foundation: a file `.sha512`, a signature `.asc`, and the project's keys in `KEYS`.
  */
 
-import { exitCodes, StormLabError, verbatim } from "../../platform/base/index.ts";
+import { defineError, exitCodes, verbatim } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
@@ -117,16 +117,26 @@ async function checkSignature(
     });
 }
 
-function archiveError(software: ApacheSoftware, why: Text, hint?: Text): StormLabError {
-  const title = formatSoftwareTitle(software);
-  return new StormLabError({
-    code: "SL-APACHE-ARCHIVE",
-    what: { en: `${title} cannot be unpacked`, zh: `无法解压 ${title}` },
-    why,
-    hint: hint ?? {
-      en: "check its path or URL, or download the archive again from Apache, and put its .sha512, its .asc and KEYS beside it",
-      zh: "检查它的路径或 URL，或从 Apache 的下载页重新获取压缩包，并把它的 .sha512、.asc 和 KEYS 放在旁边",
-    },
-    exitCode: exitCodes.preflight,
-  });
-}
+const archiveError = defineError({
+  code: "SL-APACHE-ARCHIVE",
+  meaning: {
+    en: "The Apache archive that cluster.yaml names is missing, is incomplete, or does not match its checksum or signature.",
+    zh: "cluster.yaml 里写的 Apache 压缩包不存在、不完整，或校验和、签名不对。",
+  },
+  hint: {
+    en: "Get it again from Apache's download page, with its .sha512 and .asc.",
+    zh: "从 Apache 的下载页重新下载压缩包，以及它的 .sha512 和 .asc。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (software: ApacheSoftware, why: Text, hint?: Text) => {
+    const title = formatSoftwareTitle(software);
+    return {
+      what: { en: `${title} cannot be unpacked`, zh: `无法解压 ${title}` },
+      why,
+      hint: hint ?? {
+        en: "check its path or URL, or download the archive again from Apache, and put its .sha512, its .asc and KEYS beside it",
+        zh: "检查它的路径或 URL，或从 Apache 的下载页重新获取压缩包，并把它的 .sha512、.asc 和 KEYS 放在旁边",
+      },
+    };
+  },
+});

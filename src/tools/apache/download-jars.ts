@@ -1,6 +1,6 @@
 /** Gets jars whose checksums are known, without Maven: from Maven's own folder, or with curl from the repository that Maven would ask. */
 import { createHash } from "node:crypto";
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { apacheMavenError, type StormLabError } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { createTemporaryFolder, type Runtime } from "../../runtime/index.ts";
@@ -100,11 +100,9 @@ const nameMirror = {
 
 function downloadError({ url }: MavenSettings, { path }: PinnedJar, why: Text, hint: Text): StormLabError {
   const from = url.replace(/\/\/[^/]*@/, "//");
-  return new StormLabError({
-    code: "SL-APACHE-MAVEN",
+  return apacheMavenError({
     what: { en: `${basename(path)} could not be downloaded from ${from}`, zh: `无法从 ${from} 下载 ${basename(path)}` },
     why,
     hint,
-    exitCode: exitCodes.preflight,
   });
 }

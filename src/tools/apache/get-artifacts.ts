@@ -2,7 +2,7 @@
  * Gets a Java program's Maven artifacts as files on this machine. `storm jar` uses a resolver of its own that Maven Central does not have.
  * `mvn` resolves the same, and knows this machine's mirrors, proxies and passwords.
  */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { ToolRun } from "../tool.ts";
 import { type Artifact, type ArtifactRepository, buildPom, describeMavenFailure, runMaven } from "./maven.ts";
@@ -52,9 +52,18 @@ export function parseArtifactList(list: string): ArtifactFiles {
   );
 }
 
-export function artifactDownloadError(run: ToolRun | null): StormLabError {
-  return new StormLabError({
-    code: "SL-JAR-ARTIFACTS",
+export const artifactDownloadError = defineError({
+  code: "SL-JAR-ARTIFACTS",
+  meaning: {
+    en: "Maven could not get the artifacts that a jar needs beside its own classes.",
+    zh: "Maven 无法下载这个 jar 依赖的 artifact。",
+  },
+  hint: {
+    en: "Check the names in --artifacts, and the network. Set mirrors, proxies and passwords in ~/.m2/settings.xml.",
+    zh: "改正 --artifacts 的内容，并检查网络；镜像、代理和密码写在 ~/.m2/settings.xml。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (run: ToolRun | null) => ({
     what: {
       en: "the libraries of --artifacts or of pom.xml could not be downloaded",
       zh: "无法获取 --artifacts 或 pom.xml 写明的库",
@@ -70,6 +79,5 @@ export function artifactDownloadError(run: ToolRun | null): StormLabError {
             en: "correct the name or version; --artifactRepositories adds repositories; set mirrors and proxies in ~/.m2/settings.xml",
             zh: "改正名称或版本；--artifactRepositories 可以指定其他仓库；镜像和代理写在 ~/.m2/settings.xml",
           },
-    exitCode: exitCodes.preflight,
-  });
-}
+  }),
+});

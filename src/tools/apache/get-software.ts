@@ -1,5 +1,5 @@
 /** Installs one of Apache's programs on this machine, whole or not at all. It stays for later clusters. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { apacheHomeError, type StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { unpackArchive } from "./archive.ts";
 import { downloadJars, type PinnedJar } from "./download-jars.ts";
@@ -114,14 +114,12 @@ export async function install(
 export function softwareMissingError(software: ApacheSoftware, nodes: readonly string[] = []): StormLabError {
   const title = formatSoftwareTitle(software);
   const [on, onInChinese] = nodes.length === 0 ? ["", ""] : [` on ${nodes.join(", ")}`, `${nodes.join("、")} 上`];
-  return new StormLabError({
-    code: "SL-APACHE-HOME",
+  return apacheHomeError({
     what: { en: `${title} is missing${on}`, zh: `${onInChinese}没有 ${title}` },
     why: { en: `${software.home}/lib is not a folder`, zh: `${software.home}/lib 不是文件夹` },
     hint: {
       en: "name a version, or Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home",
       zh: "指定版本号、Apache 压缩包或解压后的文件夹：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home",
     },
-    exitCode: exitCodes.preflight,
   });
 }

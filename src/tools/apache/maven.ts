@@ -4,7 +4,7 @@
  * and checks what it gets. The folder looks like that of Apache's own archive, without the parts that Maven Central lacks: the command
  * `storm`, the UI and the DRPC server.
  */
-import { escapeMarkup, exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { apacheMavenError, escapeMarkup, type StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { runTool, type ToolRun } from "../tool.ts";
 import { readLocalJavaFacts } from "./java.ts";
@@ -150,15 +150,13 @@ function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormL
   const title = formatSoftwareTitle(software);
   const [first, firstZh] =
     run === null ? ["install Maven", "安装 Maven"] : ["check the version and the network", "检查版本和网络"];
-  return new StormLabError({
-    code: "SL-APACHE-MAVEN",
+  return apacheMavenError({
     what: { en: `${title} could not be downloaded from Maven Central`, zh: `无法从 Maven Central 获取 ${title}` },
     why: describeMavenFailure(run),
     hint: {
       en: `${first}, or name Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home`,
       zh: `${firstZh}；或写出 Apache 压缩包或其文件夹的路径：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home`,
     },
-    exitCode: exitCodes.preflight,
   });
 }
 

@@ -1,5 +1,5 @@
 /** Packs one of Apache's programs into one file, for machines that get it from this one: hosts of a cluster, or readers of a bundle. */
-import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { hostFileError, type StormLabError } from "../../platform/base/index.ts";
 import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { listFiles, type Runtime, systemFeatures } from "../../runtime/index.ts";
@@ -70,14 +70,12 @@ export function unpackError(home: string, output: string, on?: string): StormLab
 }
 
 function tarFailedError(what: Text, output: string): StormLabError {
-  return new StormLabError({
-    code: "SL-HOST-FILE",
+  return hostFileError({
     what,
     why: { en: `tar says: ${output}`, zh: `tar 报错：${output}` },
     hint: {
       en: "free some space on that disk, or install tar; then run the command again",
       zh: "腾出磁盘空间，或安装 tar，然后再运行一次",
     },
-    exitCode: exitCodes.preflight,
   });
 }

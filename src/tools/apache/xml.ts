@@ -1,6 +1,6 @@
 /** Reads Maven's XML files: elements and their text. Attributes and document types are skipped. Only this file knows the parser. */
 import type { XmlElement as ParsedElement } from "@rgrove/parse-xml";
-import { exitCodes, getErrorMessage, must, StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, must } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 export interface XmlElement {
@@ -72,18 +72,26 @@ function createLineCounter(source: string): (offset: number) => number {
   };
 }
 
-export function mavenFileError(path: string, { line, why }: XmlProblem): StormLabError {
-  return new StormLabError({
-    code: "SL-MAVEN-FILE",
+export const mavenFileError = defineError({
+  code: "SL-MAVEN-FILE",
+  meaning: {
+    en: "A settings.xml or a pom.xml has a mistake, for which Maven refuses it, too.",
+    zh: "settings.xml 或 pom.xml 有错误，Maven 也会因此拒绝它。",
+  },
+  hint: {
+    en: "Correct the line that the error names. Each tag needs its end tag, and & is written as &amp;.",
+    zh: "改正错误信息指出的那一行。每个标签都要有结束标签，& 要写成 &amp;。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (path: string, { line, why }: XmlProblem) => ({
     what: { en: `${path} has a mistake in line ${line}`, zh: `${path} 的第 ${line} 行有错误` },
     why,
     hint: {
       en: "correct the file; Maven refuses it, too. A tag that is not closed may stand in an earlier line",
       zh: "改正这个文件；Maven 也会拒绝它。没有闭合的标签可能在更前面的行",
     },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 /** Returns the elements at this path of names below `element`. */
 export function findXml(element: XmlElement, ...path: readonly string[]): XmlElement[] {

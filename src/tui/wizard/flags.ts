@@ -1,7 +1,7 @@
 /** Reads the wizard's answers from flags. */
 
 import { allowSourceRule, findFreePortBlock } from "../../../provision/index.ts";
-import { exitCodes, padLatinStart, StormLabError } from "../../platform/base/index.ts";
+import { commandValueError, padLatinStart, type StormLabError, wrongUsageError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { Answers } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
@@ -47,8 +47,7 @@ async function parsePorts(runtime: Runtime, text: string): Promise<Answers["port
 function parseHostsFlag(text: string): string {
   const hosts = parseHosts(text);
   if (hosts !== null) return formatHosts(hosts);
-  throw new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  throw commandValueError({
     what: { en: `--hosts cannot be ${text}`, zh: `--hosts 不能是 ${text}` },
     why: {
       en: "it must be a list of names or addresses with commas, such as node1,student@node2,192.168.1.13:2222",
@@ -58,27 +57,23 @@ function parseHostsFlag(text: string): string {
       en: "run the command again with such a list after --hosts",
       zh: "在 --hosts 后面写上这样的列表，再运行一次",
     },
-    exitCode: exitCodes.usage,
   });
 }
 
 function parseAllowFlag(text: string): string {
   const viewers = parseViewers(text);
   if (viewers !== null) return viewers;
-  throw new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  throw commandValueError({
     what: { en: `--allow cannot be ${text}`, zh: `--allow 不能是 ${text}` },
     why: { en: `each part must be ${allowSourceRule.en}`, zh: `每一项都必须是${padLatinStart(allowSourceRule.zh)}` },
     hint: { en: "run the command again with a value such as --allow all", zh: "换一个值再运行，例如 --allow all" },
-    exitCode: exitCodes.usage,
   });
 }
 
 function parseInteger(flag: string, value: unknown): number {
   if (/^\d{1,6}$/.test(String(value))) return Number(value);
   const example = `${flag} ${flag === "--ports" ? "free" : 3}`;
-  throw new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  throw commandValueError({
     what: { en: `${flag} cannot be ${String(value)}`, zh: `${flag} 不能是 ${String(value)}` },
     why:
       flag === "--ports"
@@ -88,16 +83,13 @@ function parseInteger(flag: string, value: unknown): number {
           }
         : { en: "it must be a whole number", zh: "它必须是整数" },
     hint: { en: `run the command again with a value such as ${example}`, zh: `换一个值再运行，例如 ${example}` },
-    exitCode: exitCodes.usage,
   });
 }
 
 function conflictingFlagsError(one: string, two: string): StormLabError {
-  return new StormLabError({
-    code: "SL-USAGE",
+  return wrongUsageError({
     what: { en: `you cannot use ${one} and ${two} together`, zh: `${one} 和 ${two} 不能同时使用` },
     why: { en: "both decide the same thing, so only one can apply", zh: "它们决定的是同一件事，只能有一个生效" },
     hint: { en: "remove one of them", zh: "去掉其中一个" },
-    exitCode: exitCodes.usage,
   });
 }

@@ -7,7 +7,7 @@ import {
   type HttpServer,
   serveHttp,
 } from "../../network/http/index.ts";
-import { exitCodes, getErrorMessage, StormLabError, suggestCommand } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, suggestCommand } from "../../platform/base/index.ts";
 import { extname } from "../../platform/base/paths.ts";
 import { type Language, languages } from "../../platform/i18n/index.ts";
 import { loopbackAddress, type Runtime } from "../../runtime/index.ts";
@@ -155,15 +155,20 @@ function createBytesResponse(bytes: Uint8Array, contentType: string): HttpBytes 
   return { status: 200, contentType, length: bytes.length, read, close: () => {} };
 }
 
-function unknownPageError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-DOCS-PAGE",
+const unknownPageError = defineError({
+  code: "SL-DOCS-PAGE",
+  meaning: { en: "The documents have no page with the name that you gave.", zh: "文档里没有你给出的这一页。" },
+  hint: {
+    en: "`storm-lab docs` opens the front page, which has the contents and a search.",
+    zh: "storm-lab docs 会打开首页，那里有目录和搜索。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (name: string) => ({
     what: { en: `there is no page ${JSON.stringify(name)}`, zh: `没有 ${JSON.stringify(name)} 这一页` },
     why: {
       en: "a page has the name of its file in docs/, such as install or book/03-acking",
       zh: "页面的名字就是它在 docs/ 里的文件名，例如 install 或 book/03-acking",
     },
     hint: suggestCommand("storm-lab docs"),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

@@ -1,5 +1,5 @@
 /** Fetches the curves of a topology from the ui daemon, and renders them. */
-import { exitCodes, StormLabError, suggestCommand } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggestCommand } from "../../platform/base/index.ts";
 import type { Language } from "../../platform/i18n/index.ts";
 import type { UiClient, UiCurves } from "../../storm/client/index.ts";
 import { buildFigure, renderSvg } from "./figure.ts";
@@ -35,15 +35,23 @@ function sliceRecent(curves: UiCurves, spanMs: number): UiCurves {
   return { ...curves, timesMs: sliceValues(curves.timesMs), components, marks };
 }
 
-function noCurvesError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-PLOT-NOTHING",
+const noCurvesError = defineError({
+  code: "SL-PLOT-NOTHING",
+  meaning: {
+    en: "The ui daemon has no curves of this topology. It keeps them for an hour, in its memory.",
+    zh: "UI 守护进程没有这个 topology 的曲线。它只在内存里保留一小时。",
+  },
+  hint: {
+    en: "Check the name with `storm-lab list`. A new topology needs some seconds until its workers report numbers.",
+    zh: "用 storm-lab list 核对名字。新的 topology 要过几秒，worker 才会报告数字。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: string) => ({
     what: { en: `there are no curves of the topology "${name}"`, zh: `没有 topology “${name}” 的曲线` },
     why: {
       en: "no topology of that name has reported numbers in the last hour, or since the ui daemon started",
       zh: "最近一小时内（或 UI 守护进程启动以来）没有这个名字的 topology 报告过数字",
     },
     hint: suggestCommand("storm-lab list"),
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

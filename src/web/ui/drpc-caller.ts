@@ -1,5 +1,5 @@
 /** Calls functions for people who try them out. The first call opens the connections. */
-import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { DRPCClient, listDrpcServers } from "../../storm/client/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
@@ -27,9 +27,18 @@ export function createDrpcCaller(runtime: Runtime, conf: StormConf) {
   };
 }
 
-function busyError(): StormLabError {
-  return new StormLabError({
-    code: "SL-UI-BUSY",
+const busyError = defineError({
+  code: "SL-UI-BUSY",
+  meaning: {
+    en: "The UI has too many DRPC calls waiting, and refuses another.",
+    zh: "UI 正在进行的函数调用太多，不再接受新的。",
+  },
+  hint: suggest(
+    { en: "wait until they end, or call the DRPC server itself: {0}", zh: "等它们结束，或直接调用 DRPC 服务器：{0}" },
+    "storm-lab drpc call FUNCTION ARGUMENT",
+  ),
+  exitCode: exitCodes.conflict,
+  describe: () => ({
     what: {
       en: `${waitingMax} DRPC calls from the UI are still waiting for their answers`,
       zh: `来自 UI 的 ${waitingMax} 个 DRPC 调用还在等待回答`,
@@ -38,10 +47,5 @@ function busyError(): StormLabError {
       en: "the UI is there to try functions out, not to call them by the thousand",
       zh: "UI 是用来试用函数的，不是用来成千上万次地调用的",
     },
-    hint: suggest(
-      { en: "wait until they end, or call the DRPC server itself: {0}", zh: "等它们结束，或直接调用 DRPC 服务器：{0}" },
-      "storm-lab drpc call FUNCTION ARGUMENT",
-    ),
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});

@@ -5,8 +5,9 @@
  * `ZooKeeperSession`). Watches that are set through the client outlive the session: they are set again in the next one, which also reports
  * changes made meanwhile. No wait is endless: every request ends with a result or one error.
  */
+
+import type { ErrorCode } from "../../platform/base/index.ts";
 import type { Acl, Id, MultiReadOperation, MultiResult, Stat } from "../../platform/wire/zookeeper/index.ts";
-import type { ClientErrorCode } from "./client-errors.ts";
 import type { AuthInfo } from "./session-adapter.ts";
 
 export type CreateMode =
@@ -76,7 +77,7 @@ export type MultiPart =
 export type MultiOutcome =
   | { readonly done: true; readonly results: readonly MultiResult[] }
   /** Nothing was done. `failed` is the index of the part that did not hold. */
-  | { readonly done: false; readonly failed: number; readonly error: ClientErrorCode };
+  | { readonly done: false; readonly failed: number; readonly error: ErrorCode };
 
 /** Where a call may return `null` or `false`, a missing node is an answer, not an error. */
 export interface ZooKeeperOperations {

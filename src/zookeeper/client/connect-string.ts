@@ -3,7 +3,7 @@
 import { pushAll } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { formatAddress, type Random } from "../../runtime/index.ts";
-import { clientError } from "./client-errors.ts";
+import { zkConnectStringError } from "./client-errors.ts";
 
 export interface Host {
   /** An IPv6 address has no brackets here. */
@@ -86,8 +86,10 @@ function shuffle(hosts: readonly Host[], random: Random): Host[] {
 }
 
 function connectStringError(text: string, why: Text): Error {
-  return clientError("SL-ZK-CONNECT-STRING", {
-    en: `"${text}" does not say where ZooKeeper is: ${why.en}`,
-    zh: `“${text}”没有说明 ZooKeeper 在哪里：${why.zh}`,
+  return zkConnectStringError({
+    what: {
+      en: `"${text}" does not say where ZooKeeper is: ${why.en}`,
+      zh: `“${text}”没有说明 ZooKeeper 在哪里：${why.zh}`,
+    },
   });
 }

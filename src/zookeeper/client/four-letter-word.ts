@@ -3,7 +3,7 @@
 import { getErrorMessage, verbatim } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { type NetError, notAllowedError, parseRefusal, type Runtime, type Timer } from "../../runtime/index.ts";
-import { clientError } from "./client-errors.ts";
+import { zkUnreachableError } from "./client-errors.ts";
 import { formatHost, type Host } from "./connect-string.ts";
 
 /** No answer is longer, even `dump` and `wchc` of a busy server. */
@@ -20,14 +20,13 @@ export async function sendFourLetterWord(
   deadlineMs: number,
 ): Promise<string> {
   const unreachableError = (why: Text, cause?: unknown) =>
-    clientError(
-      "SL-ZK-UNREACHABLE",
-      {
+    zkUnreachableError({
+      what: {
         en: `ZooKeeper at ${formatHost(host)} did not answer "${word}": ${why.en}`,
         zh: `${formatHost(host)} 上的 ZooKeeper 没有回答“${word}”：${why.zh}`,
       },
       cause,
-    );
+    });
   const socket = await runtime.net
     .connect({ host: host.host, port: host.port, timeoutMs: deadlineMs })
     .catch((error: unknown) => Promise.reject(unreachableError(verbatim(getErrorMessage(error)), error)));

@@ -1,15 +1,17 @@
 /** Checks paths by ZooKeeper's rules before a request is sent, like Apache's client. */
 import type { Text } from "../../platform/i18n/index.ts";
-import { clientError } from "./client-errors.ts";
+import { zkBadArgumentsError } from "./client-errors.ts";
 
 /** Throws SL-ZK-BAD-ARGUMENTS. The path of a sequential node may end with `/`, since a number follows. */
 export function checkPath(path: string, sequential = false): void {
   const fullPath = sequential ? `${path}1` : path;
   const why = findPathProblem(fullPath);
   if (why !== null)
-    throw clientError("SL-ZK-BAD-ARGUMENTS", {
-      en: `"${path}" is not a ZooKeeper path: ${why.en}`,
-      zh: `“${path}”不是 ZooKeeper 路径：${why.zh}`,
+    throw zkBadArgumentsError({
+      what: {
+        en: `"${path}" is not a ZooKeeper path: ${why.en}`,
+        zh: `“${path}”不是 ZooKeeper 路径：${why.zh}`,
+      },
     });
 }
 

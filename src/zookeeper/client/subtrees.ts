@@ -1,6 +1,7 @@
 /** Operations on several znodes, like `ls -R` and `deleteall` of ZooKeeper's own command line. They are not atomic. */
-import { exitCodes, StormLabError, suggest } from "../../platform/base/index.ts";
+import { type StormLabError, suggest } from "../../platform/base/index.ts";
 import type { ZooKeeperClient } from "./client.ts";
+import { zkNoNodeError } from "./client-errors.ts";
 
 /** The maximum number of nodes that `ls -R` and `delete -r` visit. */
 const treeNodesMax = 1_000_000;
@@ -51,11 +52,9 @@ export async function deleteNodes(
 }
 
 export function noNodeError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-ZK-NO-NODE",
+  return zkNoNodeError({
     what: { en: `there is no node ${path}`, zh: `节点 ${path} 不存在` },
     why: { en: "nobody has created it, or it was deleted", zh: "没有人创建过它，或者它已被删除" },
     hint: suggest({ en: "{0}   lists all nodes", zh: "{0}   列出所有节点" }, "storm-lab zk ls / -R"),
-    exitCode: exitCodes.refused,
   });
 }

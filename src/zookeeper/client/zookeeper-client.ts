@@ -16,7 +16,16 @@ import type {
   ZooKeeperOperations,
   ZooKeeperSession,
 } from "./client.ts";
-import { clientError } from "./client-errors.ts";
+import {
+  zkAbortedError,
+  zkAuthFailedError,
+  zkClosedError,
+  zkConnectionLossError,
+  zkQueueFullError,
+  zkSessionExpiredError,
+  zkTooLargeError,
+  zkUnreachableError,
+} from "./client-errors.ts";
 import { type Host, parseConnectString } from "./connect-string.ts";
 import { Delivery } from "./delivery.ts";
 import { LiveSession } from "./live-session.ts";
@@ -126,7 +135,9 @@ class SessionLoop {
     const session = this.#session;
     if (
       !this.#end("closed", () =>
-        clientError("SL-ZK-CLOSED", { en: "the ZooKeeper client is closed", zh: "ZooKeeper 客户端已关闭" }),
+        zkClosedError({
+          what: { en: "the ZooKeeper client is closed", zh: "ZooKeeper 客户端已关闭" },
+        }),
       )
     )
       return;
@@ -223,9 +234,11 @@ class SessionLoop {
     session.end();
     const schemes = this.#auth.map(({ scheme }) => scheme).join(", ");
     this.#end("failed", () =>
-      clientError("SL-ZK-AUTH-FAILED", {
-        en: `ZooKeeper refuses the credentials (${schemes})`,
-        zh: `ZooKeeper 拒绝了凭据（${schemes}）`,
+      zkAuthFailedError({
+        what: {
+          en: `ZooKeeper refuses the credentials (${schemes})`,
+          zh: `ZooKeeper 拒绝了凭据（${schemes}）`,
+        },
       }),
     );
   }
@@ -256,9 +269,11 @@ class SessionLoop {
       if (!this.#queue.push(pending)) {
         settle(
           pending,
-          clientError("SL-ZK-QUEUE-FULL", {
-            en: `${this.#queue.size} ZooKeeper requests wait already`,
-            zh: `已经有 ${this.#queue.size} 个 ZooKeeper 请求在等待`,
+          zkQueueFullError({
+            what: {
+              en: `${this.#queue.size} ZooKeeper requests wait already`,
+              zh: `已经有 ${this.#queue.size} 个 ZooKeeper 请求在等待`,
+            },
           }),
         );
       } else this.#pump();
@@ -271,9 +286,11 @@ class SessionLoop {
     if (options.signal?.aborted === true) return abortedError(request.op);
     const bytes = countRequestBytes(request);
     return bytes > requestBytesMax
-      ? clientError("SL-ZK-TOO-LARGE", {
-          en: `a ${request.op} request of ${bytes} bytes is too large for ZooKeeper`,
-          zh: `${bytes} 字节的 ${request.op} 请求对 ZooKeeper 来说太大了`,
+      ? zkTooLargeError({
+          what: {
+            en: `a ${request.op} request of ${bytes} bytes is too large for ZooKeeper`,
+            zh: `${bytes} 字节的 ${request.op} 请求对 ZooKeeper 来说太大了`,
+          },
         })
       : null;
   }
@@ -303,9 +320,11 @@ class SessionLoop {
 
   #lossError(session: LiveSession, { request }: QueuedRequest): Error {
     if (this.#ended !== null) return this.#ended.error();
-    return clientError("SL-ZK-CONNECTION-LOSS", {
-      en: `the connection to ZooKeeper broke before ${request.op} was answered (session 0x${session.id.toString(16)})`,
-      zh: `${request.op} 还没有得到回答，到 ZooKeeper 的连接就断了（会话 0x${session.id.toString(16)}）`,
+    return zkConnectionLossError({
+      what: {
+        en: `the connection to ZooKeeper broke before ${request.op} was answered (session 0x${session.id.toString(16)})`,
+        zh: `${request.op} 还没有得到回答，到 ZooKeeper 的连接就断了（会话 0x${session.id.toString(16)}）`,
+      },
     });
   }
 
@@ -346,9 +365,11 @@ class SessionLoop {
   }
 
   #unreachableError(): Error {
-    return clientError("SL-ZK-UNREACHABLE", {
-      en: `no ZooKeeper server at ${this.#options.servers} served within ${this.#connectionTimeoutMs} ms (${this.#lastTrouble})`,
-      zh: `${this.#options.servers} 上没有 ZooKeeper 服务器在 ${this.#connectionTimeoutMs} ms 内提供服务（${this.#lastTrouble}）`,
+    return zkUnreachableError({
+      what: {
+        en: `no ZooKeeper server at ${this.#options.servers} served within ${this.#connectionTimeoutMs} ms (${this.#lastTrouble})`,
+        zh: `${this.#options.servers} 上没有 ZooKeeper 服务器在 ${this.#connectionTimeoutMs} ms 内提供服务（${this.#lastTrouble}）`,
+      },
     });
   }
 }
@@ -368,15 +389,19 @@ function listenForAbort(pending: QueuedRequest, signal: AbortSignal): void {
 }
 
 function abortedError(what: string): Error {
-  return clientError("SL-ZK-ABORTED", {
-    en: `a call to ZooKeeper was cancelled: ${what}`,
-    zh: `对 ZooKeeper 的一次调用被取消了：${what}`,
+  return zkAbortedError({
+    what: {
+      en: `a call to ZooKeeper was cancelled: ${what}`,
+      zh: `对 ZooKeeper 的一次调用被取消了：${what}`,
+    },
   });
 }
 
 function expiredError(request: ClientRequest): Error {
-  return clientError("SL-ZK-SESSION-EXPIRED", {
-    en: `${request.op} belongs to a ZooKeeper session that has ended`,
-    zh: `${request.op} 属于一个已经结束的 ZooKeeper 会话`,
+  return zkSessionExpiredError({
+    what: {
+      en: `${request.op} belongs to a ZooKeeper session that has ended`,
+      zh: `${request.op} 属于一个已经结束的 ZooKeeper 会话`,
+    },
   });
 }

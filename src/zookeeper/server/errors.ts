@@ -1,20 +1,16 @@
 /** The errors of a server that cannot go on: at its start, in its configuration, or on its disk. */
 
 import {
-  type ErrorCode,
+  defineError,
   type ExitCode,
   exitCodes,
   getErrorMessage,
   listPortsCommand,
-  StormLabError,
+  type StormLabError,
   verbatim,
 } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { FsError, NetError, toShortageError } from "../../runtime/index.ts";
-
-export function configError(code: ErrorCode, what: Text, why: Text, hint: Text): StormLabError {
-  return new StormLabError({ code, what, why, hint, exitCode: exitCodes.preflight });
-}
 
 /** A standalone server has no other copy of its data, so the hint must not suggest to empty anything. */
 function restoreOr(files: Text): Text {
@@ -28,9 +24,25 @@ function restoreOr(files: Text): Text {
   };
 }
 
+const zkLogDamagedError = defineError({
+  code: "SL-ZK-LOG-DAMAGED",
+  meaning: {
+    en:
+      "A transaction log is damaged in its middle, or transactions are missing between files. A torn last write is repaired " +
+      "by itself, but this damage is not. Nothing on disk was changed.",
+    zh: "事务日志的中间损坏了，或两个文件之间缺少事务。只有末尾没写完的记录才能自动修复。磁盘上的数据没有改动。",
+  },
+  hint: {
+    en:
+      "Restore the file from a backup. Or, if a majority of the ensemble works without this server, move its version-2 folders " +
+      "aside: it then copies all data from the others.",
+    zh: "从备份恢复这个文件。如果除这一台外仍有过半数的服务器正常工作，也可以移走它的 version-2 文件夹，让它从其他服务器同步。",
+  },
+  exitCode: exitCodes.refused,
+});
+
 export function damagedLogError(path: string, offset: number, reason: string): StormLabError {
-  return new StormLabError({
-    code: "SL-ZK-LOG-DAMAGED",
+  return zkLogDamagedError({
     what: {
       en: `transaction log ${path} is damaged at byte ${offset}: ${reason}`,
       zh: `事务日志 ${path} 在第 ${offset} 字节处损坏：${reason}`,
@@ -40,13 +52,11 @@ export function damagedLogError(path: string, offset: number, reason: string): S
       zh: "损坏处之后还有有效的事务，如果服务器启动，就会丢失已确认的写入",
     },
     hint: restoreOr({ en: "the file", zh: "这个文件" }),
-    exitCode: exitCodes.refused,
   });
 }
 
 export function missingTransactionsError(path: string, after: string, next: string): StormLabError {
-  return new StormLabError({
-    code: "SL-ZK-LOG-DAMAGED",
+  return zkLogDamagedError({
     what: {
       en: `the transactions between ${after} and ${next} are missing; the log goes on in ${path}`,
       zh: `缺少 ${after} 和 ${next} 之间的事务；日志在 ${path} 里继续`,
@@ -56,13 +66,23 @@ export function missingTransactionsError(path: string, after: string, next: stri
       zh: "有人删除或截断了日志文件，或删除了涵盖它的快照",
     },
     hint: restoreOr({ en: "the log.* and snapshot.* files", zh: "所有 log.* 和 snapshot.* 文件" }),
-    exitCode: exitCodes.refused,
   });
 }
 
-export function misplacedFileError(path: string, message: string, key: string): StormLabError {
-  return new StormLabError({
-    code: "SL-ZK-FOLDERS",
+export const misplacedFileError = defineError({
+  code: "SL-ZK-FOLDERS",
+  meaning: {
+    en:
+      "There are logs in the folder of snapshots, or snapshots in that of logs: dataDir or dataLogDir was changed after the " +
+      "server had run, and it would start without part of its data.",
+    zh: "快照的文件夹里有事务日志，或日志的文件夹里有快照：服务器运行过之后 dataDir 或 dataLogDir 被改过，这样启动会缺少一部分数据。",
+  },
+  hint: {
+    en: "Set the keys as they were, or move the files to where the keys point.",
+    zh: "把这两个配置项改回原来的值，或把文件移到它们现在指定的文件夹。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (path: string, message: string, key: string) => ({
     what: verbatim(`${message}: ${path}`),
     why: {
       en: "dataLogDir or dataDir was changed after the server had run; without the files in the old folder, data would be lost",
@@ -72,12 +92,24 @@ export function misplacedFileError(path: string, message: string, key: string): 
       en: `set ${key} to where the files are, or move all files of this kind into ${key}/version-2`,
       zh: `把 ${key} 设为这些文件所在的位置，或把这类文件全部移到 ${key}/version-2`,
     },
-    exitCode: exitCodes.preflight,
-  });
-}
+  }),
+});
 
 /** Where the oldest log begins: at the very first transaction, at the first one of a later epoch, or anywhere else. */
 export type LogStart = "first" | "epoch" | "later";
+
+const zkNoSnapshotError = defineError({
+  code: "SL-ZK-NO-SNAPSHOT",
+  meaning: {
+    en: "The data folder has transaction logs, but no readable snapshot. ZooKeeper 3.4 often leaves a folder so.",
+    zh: "有事务日志，却没有可读的快照；ZooKeeper 3.4 留下的文件夹常常是这样。",
+  },
+  hint: {
+    en: "If ZooKeeper 3.4 wrote it, set snapshot.trust.empty=true for one start. Else put the snapshot.* files back, or data is lost.",
+    zh: "如果是 ZooKeeper 3.4 写的，设置 snapshot.trust.empty=true 启动一次；否则把 snapshot.* 文件放回原处，不然会丢失数据。",
+  },
+  exitCode: exitCodes.refused,
+});
 
 /** ZooKeeper 3.4 writes no snapshot at its start, so its folders are often like this. Source: ZOOKEEPER-3056, and a run of 3.4.14. */
 export function noSnapshotError(dataDir: string, start: LogStart): StormLabError {
@@ -119,20 +151,17 @@ export function noSnapshotError(dataDir: string, start: LogStart): StormLabError
       hint: { en: `nothing was changed: ${restore.en}`, zh: `没有做任何改动：${restore.zh}` },
     },
   };
-  return new StormLabError({
-    code: "SL-ZK-NO-SNAPSHOT",
+  return zkNoSnapshotError({
     what: {
       en: `No snapshot found in ${dataDir}, but there are log entries. Something is broken!`,
       zh: `${dataDir} 里有日志，却没有快照（No snapshot found）`,
     },
     ...texts[start],
-    exitCode: exitCodes.refused,
   });
 }
 
 export function unreadableSnapshotsError(dataDir: string, names: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-ZK-NO-SNAPSHOT",
+  return zkNoSnapshotError({
     what: {
       en: `no snapshot in ${dataDir} can be read: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
       zh: `${dataDir} 里没有能读取的快照：${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
@@ -147,13 +176,23 @@ export function unreadableSnapshotsError(dataDir: string, names: readonly string
         "or start the ZooKeeper version that wrote them",
       zh: `没有做任何改动。日志里写了每个文件的问题。把完好的副本放进 ${dataDir}，或启动写下它们的那个 ZooKeeper 版本`,
     },
-    exitCode: exitCodes.refused,
   });
 }
 
-export function epochError(accepted: number, current: number): StormLabError {
-  return new StormLabError({
-    code: "SL-ZK-EPOCH",
+export const epochError = defineError({
+  code: "SL-ZK-EPOCH",
+  meaning: {
+    en: "The number in the file acceptedEpoch is less than the one in currentEpoch. No server writes them that way.",
+    zh: "acceptedEpoch 文件里的值小于 currentEpoch，正常运行的服务器不会这样写。",
+  },
+  hint: {
+    en:
+      "Restore both from one backup. Or, if a majority of the ensemble works without this server, move its version-2 folders " +
+      "aside.",
+    zh: "从同一个备份恢复这两个文件。如果除这一台外仍有过半数的服务器正常工作，也可以移走它的 version-2 文件夹。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (accepted: number, current: number) => ({
     what: {
       en: `The accepted epoch, ${accepted} is less than the current epoch, ${current}`,
       zh: `已接受的 epoch ${accepted} 小于当前的 epoch ${current}`,
@@ -163,73 +202,50 @@ export function epochError(accepted: number, current: number): StormLabError {
       zh: "文件 acceptedEpoch 和 currentEpoch 来自不同的服务器，或者被人编辑过",
     },
     hint: restoreOr({ en: "both", zh: "这两个文件" }),
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
 /** Explains an error of the disk, and returns every other error unchanged. */
 export function diskError(error: unknown, operation: Text): unknown {
   if (!(error instanceof FsError)) return error;
   const { code, path } = error;
   if (code === "ENOSPC") {
-    return new StormLabError({
-      code: "SL-ZK-DISK-FULL",
-      what: {
-        en: `no space left on the disk of ${path} while ${operation.en}`,
-        zh: `${operation.zh}时，${path} 所在的磁盘没有空间了`,
-      },
-      why: {
-        en: "logs and snapshots are kept until they are purged, and something filled the disk",
-        zh: "日志和快照在被清理之前会一直保留，而有东西占满了磁盘",
-      },
-      hint: {
-        en: "free some space, set autopurge.purgeInterval=1, and start the server again; acknowledged writes are safe",
-        zh: "腾出一些空间，设置 autopurge.purgeInterval=1，再重新启动服务器；已确认的写入是安全的",
-      },
-      exitCode: exitCodes.refused,
-      cause: error,
-    });
+    return zkDiskFullError(path, operation, error);
   }
   if (code === "EACCES" || code === "EPERM" || code === "EROFS") {
-    return new StormLabError({
-      code: "SL-ZK-DISK-ACCESS",
-      what: {
-        en: `cannot write ${path} while ${operation.en} (${code})`,
-        zh: `${operation.zh}时无法写入 ${path}（${code}）`,
-      },
-      why: { en: "the folder belongs to another user or is read-only", zh: "这个文件夹属于另一个用户，或者是只读的" },
-      hint: {
-        en: "start the server as the owner of dataDir and dataLogDir, or change their owner",
-        zh: "以 dataDir 和 dataLogDir 的所有者身份启动服务器，或修改它们的所有者",
-      },
-      exitCode: exitCodes.preflight,
-      cause: error,
-    });
+    return zkDiskAccessError({ path, operation, code, error });
   }
   const shortage = toShortageError(error);
   if (shortage !== null) return shortage;
-  return new StormLabError({
-    code: "SL-ZK-DISK",
-    what: {
-      en: `the disk failed at ${path} while ${operation.en}: ${getErrorMessage(error)}`,
-      zh: `${operation.zh}时，磁盘在 ${path} 处出错：${getErrorMessage(error)}`,
-    },
-    why: { en: "the operating system refused the operation", zh: "操作系统拒绝了这个操作" },
-    hint: {
-      en: "check the disk and its file system; acknowledged writes are on it",
-      zh: "检查磁盘和它的文件系统；已确认的写入都在上面",
-    },
-    exitCode: exitCodes.refused,
-    cause: error,
-  });
+  return zkDiskError(path, operation, error);
 }
+
+const zkPortError = defineError({
+  code: "SL-ZK-PORT",
+  meaning: {
+    en: "The server may not listen on a port: it needs privileges, or the address is not this machine's.",
+    zh: "服务器不能在这个端口上监听：需要特权，或这不是本机的地址。",
+  },
+  hint: { en: "Choose a port from 1024 up and an address of this machine.", zh: "用 1024 以上的端口和本机的地址。" },
+});
+
+export const zkPortBusyError = defineError({
+  code: "SL-ZK-PORT-BUSY",
+  meaning: {
+    en: "A port that the server must listen on is in use, often by an earlier server.",
+    zh: "服务器要监听的端口已被占用，常常是先前的服务器还在运行。",
+  },
+  hint: {
+    en: "Stop the other process, or choose another port in zoo.cfg.",
+    zh: "结束那个进程，或在 zoo.cfg 里换一个端口。",
+  },
+});
 
 export function portError(error: unknown, port: number, use: string, exitCode: ExitCode = exitCodes.conflict): unknown {
   if (!(error instanceof NetError)) return error;
   const { code } = error;
   if (code === "EADDRINUSE") {
-    return new StormLabError({
-      code: "SL-ZK-PORT-BUSY",
+    return zkPortBusyError({
       what: {
         en: `port ${port} (${use}) is in use: Address already in use`,
         zh: `端口 ${port}（${use}）已被占用：Address already in use`,
@@ -246,8 +262,7 @@ export function portError(error: unknown, port: number, use: string, exitCode: E
       cause: error,
     });
   }
-  return new StormLabError({
-    code: "SL-ZK-PORT",
+  return zkPortError({
     what: {
       en: `cannot listen on port ${port} (${use}): ${getErrorMessage(error)}`,
       zh: `无法监听端口 ${port}（${use}）：${getErrorMessage(error)}`,
@@ -278,8 +293,8 @@ const addressKeys: Readonly<Record<string, string>> = {
 export function electionPortError(error: unknown, host: string, port: number, serverId: number): unknown {
   if (!(error instanceof NetError)) return error;
   const busy = error.code === "EADDRINUSE";
-  return new StormLabError({
-    code: busy ? "SL-ZK-PORT-BUSY" : "SL-ZK-PORT",
+  const create = busy ? zkPortBusyError : zkPortError;
+  return create({
     what: busy
       ? {
           en: `port ${port} (election port of server.${serverId}) is in use: Address already in use`,
@@ -311,3 +326,66 @@ export function electionPortError(error: unknown, host: string, port: number, se
     cause: error,
   });
 }
+
+const zkDiskFullError = defineError({
+  code: "SL-ZK-DISK-FULL",
+  meaning: {
+    en: "The disk of dataDir or dataLogDir is full. The server stopped; what it acknowledged is on disk.",
+    zh: "dataDir 或 dataLogDir 所在的磁盘满了。服务器已停止；它确认过的数据都在磁盘上。",
+  },
+  hint: {
+    en: "free some space, set autopurge.purgeInterval=1, and start the server again; acknowledged writes are safe",
+    zh: "腾出一些空间，设置 autopurge.purgeInterval=1，再重新启动服务器；已确认的写入是安全的",
+  },
+  exitCode: exitCodes.refused,
+  describe: (path: string, operation: Text, error: FsError) => ({
+    what: {
+      en: `no space left on the disk of ${path} while ${operation.en}`,
+      zh: `${operation.zh}时，${path} 所在的磁盘没有空间了`,
+    },
+    why: {
+      en: "logs and snapshots are kept until they are purged, and something filled the disk",
+      zh: "日志和快照在被清理之前会一直保留，而有东西占满了磁盘",
+    },
+    cause: error,
+  }),
+});
+
+const zkDiskAccessError = defineError({
+  code: "SL-ZK-DISK-ACCESS",
+  meaning: { en: "The server may not write its data folders.", zh: "服务器没有权限写它的数据文件夹。" },
+  hint: {
+    en: "start the server as the owner of dataDir and dataLogDir, or change their owner",
+    zh: "以 dataDir 和 dataLogDir 的所有者身份启动服务器，或修改它们的所有者",
+  },
+  exitCode: exitCodes.preflight,
+  describe: ({ path, operation, code, error }: { path: string; operation: Text; code: string; error: FsError }) => ({
+    what: {
+      en: `cannot write ${path} while ${operation.en} (${code})`,
+      zh: `${operation.zh}时无法写入 ${path}（${code}）`,
+    },
+    why: { en: "the folder belongs to another user or is read-only", zh: "这个文件夹属于另一个用户，或者是只读的" },
+    cause: error,
+  }),
+});
+
+const zkDiskError = defineError({
+  code: "SL-ZK-DISK",
+  meaning: {
+    en: "The operating system refused to read or write the data folders; the message says why.",
+    zh: "操作系统拒绝读写数据文件夹；原因写在错误信息里。",
+  },
+  hint: {
+    en: "check the disk and its file system; acknowledged writes are on it",
+    zh: "检查磁盘和它的文件系统；已确认的写入都在上面",
+  },
+  exitCode: exitCodes.refused,
+  describe: (path: string, operation: Text, error: FsError) => ({
+    what: {
+      en: `the disk failed at ${path} while ${operation.en}: ${getErrorMessage(error)}`,
+      zh: `${operation.zh}时，磁盘在 ${path} 处出错：${getErrorMessage(error)}`,
+    },
+    why: { en: "the operating system refused the operation", zh: "操作系统拒绝了这个操作" },
+    cause: error,
+  }),
+});

@@ -6,6 +6,8 @@
 import { servePages } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import {
+  defineError,
+  exitCodes,
   formatCopyCommand,
   getErrorMessage,
   isStormLabError,
@@ -22,7 +24,7 @@ import { readMyId } from "./config/my-id.ts";
 import type { ServerSpec } from "./config/server-spec.ts";
 import { FileDatabase, versionFolder } from "./disk/file-database.ts";
 import { schedulePurge } from "./disk/purge.ts";
-import { configError, electionPortError } from "./errors.ts";
+import { electionPortError } from "./errors.ts";
 import type { ElectionStatus } from "./quorum/index.ts";
 import { Preparer } from "./requests/preparer.ts";
 import { SessionTracker } from "./requests/session-tracker.ts";
@@ -57,29 +59,43 @@ export async function readZooConfig(runtime: Runtime, path: string): Promise<Zoo
   }
 }
 
+const zkConfigReadError = defineError({
+  code: "SL-ZK-CONFIG-READ",
+  meaning: {
+    en: "The server's configuration file is not there or cannot be read. ZooKeeper ships zoo_sample.cfg and reads zoo.cfg.",
+    zh: "服务器的配置文件不存在或读不了。ZooKeeper 自带的是 zoo_sample.cfg，读取的是 zoo.cfg。",
+  },
+  hint: {
+    en: "Copy zoo_sample.cfg to zoo.cfg, or name another file with --config.",
+    zh: "把 zoo_sample.cfg 复制为 zoo.cfg，或用 --config 指定别的文件。",
+  },
+  exitCode: exitCodes.preflight,
+});
+
 /** Every tutorial's first problem gets its own error: the sample was not renamed. */
 async function unreadableConfigError(runtime: Runtime, path: string, error: unknown): Promise<unknown> {
   const slash = path.lastIndexOf("/");
   const sample = `${slash < 0 ? "" : path.slice(0, slash + 1)}zoo_sample.cfg`;
   if ((await runtime.fs.stat(path)) !== null) {
-    return configError(
-      "SL-ZK-CONFIG-READ",
-      { en: `${path} cannot be read: ${getErrorMessage(error)}`, zh: `无法读取 ${path}：${getErrorMessage(error)}` },
-      { en: "it is not a readable file", zh: "它不是可读的文件" },
-      { en: "check that it is a file, and that you may read it", zh: "检查它是不是文件，以及你是否有权读它" },
-    );
+    return zkConfigReadError({
+      what: {
+        en: `${path} cannot be read: ${getErrorMessage(error)}`,
+        zh: `无法读取 ${path}：${getErrorMessage(error)}`,
+      },
+      why: { en: "it is not a readable file", zh: "它不是可读的文件" },
+      hint: { en: "check that it is a file, and that you may read it", zh: "检查它是不是文件，以及你是否有权读它" },
+    });
   }
   const hasSample = (await runtime.fs.stat(sample)) !== null;
-  return configError(
-    "SL-ZK-CONFIG-READ",
-    { en: `${path} does not exist`, zh: `${path} 不存在` },
-    hasSample
+  return zkConfigReadError({
+    what: { en: `${path} does not exist`, zh: `${path} 不存在` },
+    why: hasSample
       ? {
           en: "the folder has only zoo_sample.cfg, but ZooKeeper reads zoo.cfg. So no server starts, and clients are refused",
           zh: "文件夹里只有 zoo_sample.cfg，而 ZooKeeper 读的是 zoo.cfg。所以服务器不会启动，客户端的连接会被拒绝",
         }
       : { en: "the server needs a configuration file", zh: "服务器需要一个配置文件" },
-    hasSample
+    hint: hasSample
       ? suggestCommand(formatCopyCommand(sample, path))
       : suggest(
           {
@@ -88,7 +104,7 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
           },
           "storm-lab zookeeper ensemble --servers 1",
         ),
-  );
+  });
 }
 
 /**

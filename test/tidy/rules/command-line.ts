@@ -20,7 +20,7 @@ export const commandLineRules: readonly Rule[] = [
     bad: [
       ["provision/migrate/a.ts", 'import type { CommandContext } from "../../src/cli/command.ts";'],
       ["src/teaching/lab-engine/a.ts", 'const { x } = await import("../../cli/index.ts");'],
-      ["provision/doctor/a.ts", 'export { x } from "../../src/cli/error-codes.ts";'],
+      ["provision/doctor/a.ts", 'export { x } from "../../src/cli/usage-error.ts";'],
     ],
     good: [
       ["src/cli/commands/a.ts", 'import type { CommandContext } from "../command.ts";'],

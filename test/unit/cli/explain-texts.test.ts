@@ -1,7 +1,7 @@
 /** Each error code is explained in both languages. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { getErrorExplanations } from "../../../src/cli/error-registry.ts";
+import { getErrorExplanations } from "../../../src/cli/error-explanations.ts";
 
 it("explains every error code in Chinese and in English", () => {
   const english = getErrorExplanations("en");

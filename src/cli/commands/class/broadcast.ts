@@ -1,6 +1,6 @@
 /** `storm-lab class broadcast` sends the teacher's messages without the board. */
 
-import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
+import { type StormLabError, suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
 import { type BoardLab, findBusiestLab, type NewNote } from "../../../teaching/classroom/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
@@ -49,11 +49,9 @@ function findStep(
 }
 
 function emptyBroadcastError(): StormLabError {
-  return new StormLabError({
-    code: "SL-USAGE",
+  return wrongUsageError({
     what: { en: "class broadcast has nothing to send", zh: "没有要发送的内容" },
     why: { en: "a note, --unlock or --fault is needed", zh: "需要一条消息，或 --unlock，或 --fault" },
     hint: suggestCommand('storm-lab class broadcast "Break until ten"'),
-    exitCode: exitCodes.usage,
   });
 }

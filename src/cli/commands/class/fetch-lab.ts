@@ -1,8 +1,13 @@
 /** `storm-lab class fetch` gets the lab that the teacher hands out, if the student agrees. `class join` asks the same. */
 
-import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
+import { exitCodes, type StormLabError, suggestCommand } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import { type ClassMember, formatFingerprint, type LabOffer } from "../../../teaching/classroom/index.ts";
+import {
+  type ClassMember,
+  classLabError,
+  formatFingerprint,
+  type LabOffer,
+} from "../../../teaching/classroom/index.ts";
 import { unpackHandout } from "../../../teaching/homework/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { SubcommandInput } from "../../define-command.ts";
@@ -51,8 +56,7 @@ export async function fetchIfAgreed(
 }
 
 function noLabError(): StormLabError {
-  return new StormLabError({
-    code: "SL-CLASS-LAB",
+  return classLabError({
     what: { en: "the class hands out no lab", zh: "课堂没有分发实验" },
     why: { en: "your teacher runs class serve without --lab", zh: "老师运行 class serve 时没有加 --lab" },
     hint: suggestCommand("storm-lab lab list"),

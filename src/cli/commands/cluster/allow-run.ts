@@ -10,13 +10,14 @@ import {
   describeUncheckedPorts,
   getFirewallScriptPath,
   getTraits,
+  hostLeftError,
   isAllowSource,
   listUncheckedDaemons,
   type ProvisionContext,
   readAllowList,
   toInternalLayout,
 } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
+import { type StormLabError, suggest, suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import { parseSubnet } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -118,8 +119,7 @@ function hostsLeftOpenError(
   hosts: readonly string[],
 ): StormLabError {
   const args = [...sources, ...services.map((service) => `--service ${service}`), "--remove"].join(" ");
-  return new StormLabError({
-    code: "SL-HOST-LEFT",
+  return hostLeftError({
     what: {
       en: `${hosts.join(", ")} cannot be reached, and will still accept ${sources.join(", ")}`,
       zh: `连不上 ${hosts.join("、")}，它仍会接受 ${sources.join("、")}`,
@@ -132,29 +132,24 @@ function hostsLeftOpenError(
       { en: "when it is back: {0}", zh: "等它恢复后再运行：{0}" },
       `storm-lab allow ${args} --cluster ${cluster}`,
     ),
-    exitCode: exitCodes.partlyDone,
   });
 }
 
 function noSourceError(): StormLabError {
-  return new StormLabError({
-    code: "SL-USAGE",
+  return wrongUsageError({
     what: { en: "the command does not say whom you mean", zh: "命令没有说明针对谁" },
     why: {
       en: "--service and --remove need a host name, an address or a range",
       zh: "--service 和 --remove 需要主机名、地址或网段",
     },
     hint: suggestCommand("storm-lab allow --help"),
-    exitCode: exitCodes.usage,
   });
 }
 
 function noApacheError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-USAGE",
+  return wrongUsageError({
     what: { en: `the cluster ${name} needs no firewall`, zh: `集群 ${name} 不需要防火墙` },
     why: { en: "others can reach none of Apache's daemons there", zh: "别人连不到它的任何 Apache 守护进程" },
     hint: { en: "leave --firewall out", zh: "去掉 --firewall" },
-    exitCode: exitCodes.usage,
   });
 }

@@ -1,5 +1,5 @@
 /** Builds the single executable of a clone, as `npm run build:binary` does. Hosts and containers need it. */
-import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { hostExecutableError, suggest } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
 import { localize } from "../../../platform/i18n/index.ts";
 import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
@@ -28,8 +28,7 @@ export async function buildExecutable(context: CommandContext, { fs, processes }
     .filter((line) => line !== "")
     .slice(-linesShown)
     .join(" · ");
-  throw new StormLabError({
-    code: "SL-HOST-EXECUTABLE",
+  throw hostExecutableError({
     what: { en: `${path} could not be built: ${output}`, zh: `无法构建 ${path}：${output}` },
     why: {
       en: "the first build fetches a package from npm, and needs 500 MB on the disk",
@@ -39,6 +38,5 @@ export async function buildExecutable(context: CommandContext, { fs, processes }
       { en: `{0}   in ${root} shows all its output`, zh: `在 ${root} 里运行   {0}   可以看到全部输出` },
       "npm run build:binary",
     ),
-    exitCode: exitCodes.preflight,
   });
 }

@@ -2,10 +2,11 @@
 
 import { createInterface } from "node:readline/promises";
 import { Writable } from "node:stream";
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { raiseSignal } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { confirmError } from "../errors.ts";
 
 /** True: a person reads the output on a terminal. */
 export function canPrompt({ globals, stdout }: CommandContext): boolean {
@@ -57,25 +58,21 @@ export function notConfirmedError(
     zh: "再运行一次并回答 y，或加上 --yes",
   },
 ): StormLabError {
-  return new StormLabError({
-    code: "SL-CONFIRM",
+  return confirmError({
     what: { en: "nothing was changed", zh: "没有做任何改动" },
     why: { en: "the question was not answered with yes", zh: "你没有回答 y" },
     hint,
-    exitCode: exitCodes.usage,
   });
 }
 
 /** The error when nobody can be asked. `actions` are the things that would be stopped or deleted. */
 export function needsYesError(actions: readonly Text[]): StormLabError {
-  return new StormLabError({
-    code: "SL-CONFIRM",
+  return confirmError({
     what: {
       en: `nothing was changed: without a terminal, storm-lab cannot ask whether to ${actions.map(({ en }) => en).join(", ")}`,
       zh: `没有做任何改动：这里没有终端可以询问是否${actions.map(({ zh }) => zh).join("，")}`,
     },
     why: { en: "storm-lab does this only when you agree", zh: "只有你同意，storm-lab 才会这样做" },
     hint: { en: "add --yes to the same command", zh: "在同一条命令后加上 --yes" },
-    exitCode: exitCodes.usage,
   });
 }

@@ -1,7 +1,7 @@
 /** `storm-lab dashboard` shows the cluster in this terminal. Without a terminal it prints the status line by line. */
 
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
-import { buildShellArgv, exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { buildShellArgv, type StormLabError, suggest, wrongUsageError } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
 import { pause } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
@@ -121,8 +121,7 @@ async function runPlainDashboard(
 }
 
 function unsupportedFormatError(format: string): StormLabError {
-  return new StormLabError({
-    code: "SL-USAGE",
+  return wrongUsageError({
     what: { en: `the dashboard has no ${format} form`, zh: `仪表盘没有 ${format} 形式的输出` },
     why: { en: "it is a full-screen view for a person at a terminal", zh: "它是给人在终端上看的全屏视图" },
     hint: suggest(
@@ -133,6 +132,5 @@ function unsupportedFormatError(format: string): StormLabError {
       "storm-lab status -o json",
       'storm-lab docs "ui#events"',
     ),
-    exitCode: exitCodes.usage,
   });
 }

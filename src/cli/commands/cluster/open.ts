@@ -1,7 +1,12 @@
 /** `storm-lab open` shows the cluster's page in a browser, or prints its address where there is no browser. */
 
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
-import { exitCodes, getErrorMessage, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
+import {
+  clusterTargetError,
+  getErrorMessage,
+  type StormLabError,
+  suggestCommand,
+} from "../../../platform/base/index.ts";
 import { loopbackAddress, waitForAbort } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
@@ -66,11 +71,9 @@ export async function findUiUrl(context: ProvisionContext, layout: ClusterLayout
 }
 
 function noUiError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CLUSTER-TARGET",
+  return clusterTargetError({
     what: { en: `the cluster ${name} has no UI`, zh: `集群 ${name} 没有 UI` },
     why: { en: "its cluster.yaml says ui: {count: 0}", zh: "它的 cluster.yaml 里写着 ui: {count: 0}" },
     hint: suggestCommand("storm-lab scale ui=1"),
-    exitCode: exitCodes.usage,
   });
 }

@@ -18,7 +18,7 @@ import {
   readWorkerResults,
   withClusterLock,
 } from "../../../../provision/index.ts";
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg, type StormLabError, suggest } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import { getPackageFolder } from "../../../runtime/index.ts";
@@ -259,9 +259,20 @@ async function nextCommands(
   return `\n${[t("staysUp", { name }), ...first, "", t("lookAround"), ...suggestions].join("\n")}\n`;
 }
 
+const quickstartError = defineError({
+  code: "SL-QUICKSTART",
+  meaning: {
+    en: "The file of quickstart has no topology, or its topology did not finish.",
+    zh: "quickstart 使用的文件里没有 topology，或这个 topology 没有运行结束。",
+  },
+  hint: {
+    en: "Bring a cluster up with storm-lab up, submit the topology, and read the logs of its workers.",
+    zh: "用 storm-lab up 启动集群，提交这个 topology，再看 worker 的日志。",
+  },
+});
+
 function notWatchableError(file: string): StormLabError {
-  return new StormLabError({
-    code: "SL-QUICKSTART",
+  return quickstartError({
     what: { en: `${file} submitted no topology that can be watched`, zh: `${file} 没有提交可以观察的 topology` },
     why: {
       en: "quickstart shows the results of one topology until its spouts are exhausted",
@@ -277,8 +288,7 @@ function notWatchableError(file: string): StormLabError {
 }
 
 function noSlotsError(topology: string, cluster: string): StormLabError {
-  return new StormLabError({
-    code: "SL-QUICKSTART",
+  return quickstartError({
     what: {
       en: `${topology} gets no workers on the cluster ${cluster}`,
       zh: `${topology} 在集群 ${cluster} 上得不到 worker`,
@@ -297,8 +307,7 @@ function noSlotsError(topology: string, cluster: string): StormLabError {
 }
 
 function timeoutError(topology: string, { folder }: ClusterLayout): StormLabError {
-  return new StormLabError({
-    code: "SL-QUICKSTART",
+  return quickstartError({
     what: {
       en: `${topology} did not finish within ${timeoutMs / 1000} s`,
       zh: `${topology} 在 ${timeoutMs / 1000} 秒内没有运行结束`,

@@ -1,7 +1,7 @@
 /** `storm-lab ssh NODE` opens a shell on a node of a cluster, wherever the node is. */
 
 import type { UserTerminal } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { exitCodes, type StormLabError, suggest, wrongUsageError } from "../../../platform/base/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
@@ -63,14 +63,12 @@ function getLocalTerminal(): UserTerminal {
 }
 
 function noTerminalError(node: string): StormLabError {
-  return new StormLabError({
-    code: "SL-USAGE",
+  return wrongUsageError({
     what: { en: "a shell needs a terminal", zh: "shell 需要一个终端" },
     why: { en: "standard input or output is a pipe or a file", zh: "输入或输出不是终端" },
     hint: suggest(
       { en: "name one command to run there, such as: {0}", zh: "指定要在那里运行的命令，例如：{0}" },
       `storm-lab ssh ${node} hostname`,
     ),
-    exitCode: exitCodes.usage,
   });
 }

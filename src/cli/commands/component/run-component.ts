@@ -5,7 +5,7 @@ import {
   getErrorMessage,
   isStormLabError,
   quoteTypedArg,
-  StormLabError,
+  type StormLabError,
   suggest,
 } from "../../../platform/base/index.ts";
 import type { Handshake } from "../../../platform/wire/multilang/index.ts";
@@ -20,6 +20,7 @@ import { componentError, publishComponentResults, reportedError } from "../../..
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
 import { captureOutput } from "../../user-code-output.ts";
+import { componentAloneError } from "../errors.ts";
 import { UserCodeGuard } from "../local/user-code-guard.ts";
 
 export interface ComponentArgs {
@@ -127,8 +128,7 @@ function describeThrown(thrown: unknown): string {
 }
 
 function noParentProcessError(file: string): StormLabError {
-  return new StormLabError({
-    code: "SL-COMPONENT-ALONE",
+  return componentAloneError({
     what: {
       en: "standard input ended before a worker had sent anything",
       zh: "还没有收到 worker 的消息，标准输入就结束了",
@@ -141,6 +141,5 @@ function noParentProcessError(file: string): StormLabError {
       { en: "to run the whole topology: {0}", zh: "运行整个 topology：{0}" },
       `storm-lab local ${quoteTypedArg(file)}`,
     ),
-    exitCode: exitCodes.usage,
   });
 }

@@ -1,5 +1,5 @@
 /** What `dev` and the processes of its runs both read from their command line and environment. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { wrongUsageError } from "../../../platform/base/index.ts";
 import type { CommandInput } from "../../define-command.ts";
 import type { devCommand } from "../dev.ts";
 import type { ConfSource } from "../storm-conf.ts";
@@ -16,11 +16,9 @@ export function parseCluster({ options: { cluster, config, conf, replace } }: De
   if (cluster !== undefined || config !== undefined)
     return { file: config, cluster: cluster === "" ? undefined : cluster, overrides: conf };
   if (!replace) return null;
-  throw new StormLabError({
-    code: "SL-USAGE",
+  throw wrongUsageError({
     what: { en: "--replace works only on a cluster", zh: "--replace 只用于集群" },
     why: { en: "dev runs the topology without a cluster by default", zh: "dev 默认不使用集群" },
     hint: { en: "add --cluster, or leave --replace out", zh: "加上 --cluster，或去掉 --replace" },
-    exitCode: exitCodes.usage,
   });
 }

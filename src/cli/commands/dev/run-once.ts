@@ -1,5 +1,5 @@
 /** One run of `storm-lab dev`. It loads its code before the user saves, and reads the user's files only afterwards. */
-import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
+import { type StormLabError, suggestCommand, wrongUsageError } from "../../../platform/base/index.ts";
 import { waitForAbort } from "../../../runtime/index.ts";
 import { connectToDev } from "../../../storm/dev/index.ts";
 import type { LocalStandby } from "../../../storm/java/local/index.ts";
@@ -54,11 +54,9 @@ async function loadRun(input: DevInput, file: string, isJava: boolean, sessionId
 }
 
 function startedManuallyError(): StormLabError {
-  return new StormLabError({
-    code: "SL-USAGE",
+  return wrongUsageError({
     what: { en: "dev-run was started by hand", zh: "dev-run 是手工启动的" },
     why: { en: "only storm-lab dev can start and control it", zh: "只有 storm-lab dev 能启动和控制它" },
     hint: suggestCommand("storm-lab dev TOPOLOGY.ts"),
-    exitCode: exitCodes.usage,
   });
 }

@@ -2,9 +2,10 @@
 
 import { applyFix, type Finding, type SafeFix } from "../../../../provision/doctor/index.ts";
 import type { ProvisionContext } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { StormLabError } from "../../../platform/base/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { confirm } from "../cluster/confirm.ts";
+import { confirmError } from "../errors.ts";
 import { printText } from "../texts.ts";
 import type { DoctorTranslator } from "./doctor-texts.ts";
 
@@ -31,11 +32,9 @@ export async function applyFixes(
 }
 
 function needsYesError(): StormLabError {
-  return new StormLabError({
-    code: "SL-CONFIRM",
+  return confirmError({
     what: { en: "doctor --fix needs a terminal for its questions", zh: "doctor --fix 需要一个终端来提问" },
     why: { en: "storm-lab changes things only when you agree", zh: "只有你同意，storm-lab 才会做改动" },
     hint: { en: "add --yes to the same command", zh: "在同一条命令后面加上 --yes" },
-    exitCode: exitCodes.usage,
   });
 }

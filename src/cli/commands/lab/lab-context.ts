@@ -2,10 +2,10 @@
 
 import { listClusterNames, loadCluster, type ProvisionContext } from "../../../../provision/index.ts";
 import {
+  defineError,
   exitCodes,
   formatCdCommand,
   formatSetCommand,
-  StormLabError,
   suggestCommand,
 } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
@@ -81,12 +81,10 @@ export function parseLabLanguage(value: string): LabLanguage {
 export function getCurrentSession(labContext: LabContext): LabSession {
   const current = findLabAt(labContext.file.progress, resolve());
   if (current !== null) return createSession(labContext, labContext.catalog.require(current));
-  throw new StormLabError({
-    code: "SL-LAB-NONE",
+  throw labNoneError({
     what: { en: "no lab is under way", zh: "没有正在进行的实验" },
     why: { en: "none was started here yet", zh: "这里还没有开始过实验" },
     hint: suggestCommand("storm-lab lab start 1"),
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -152,3 +150,13 @@ export function createMutedContext({ context }: LabContext): CommandContext {
   const silence = { write: { value: () => {} }, interactive: { value: false } };
   return { ...context, stdout: Object.create(context.stdout, silence) };
 }
+
+export const labNoneError = defineError({
+  code: "SL-LAB-NONE",
+  meaning: {
+    en: "The command needs a lab that is under way, and you have not started one.",
+    zh: "这条命令需要一个正在进行的实验，但你还没有开始任何实验。",
+  },
+  hint: { en: "storm-lab lab start 1", zh: "storm-lab lab start 1" },
+  exitCode: exitCodes.usage,
+});

@@ -1,6 +1,6 @@
 /** `storm-lab lab list|reset|undo|solution|report` shows where a student is, and offers ways back. */
 
-import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import {
   buildLabReport,
@@ -20,6 +20,7 @@ import {
   findNextUnfinishedLab,
   getCurrentSession,
   type LabContext,
+  labNoneError,
   loadLabTexts,
   loadPage,
   openCluster,
@@ -180,19 +181,29 @@ function createClusterOpener(context: LabContext, { lab }: LabSession): () => Pr
   return () => openCluster(context, lab);
 }
 
+const labSolutionError = defineError({
+  code: "SL-LAB-SOLUTION",
+  meaning: {
+    en: "You asked for the solution, but the step is not done yet, or your teacher has kept the solution.",
+    zh: "这一步还没有完成，或者答案在老师那里，所以不显示答案。",
+  },
+  hint: {
+    en: "Try `storm-lab lab hint` first. `storm-lab lab solution --anyway` shows the solution now.",
+    zh: "先试试 storm-lab lab hint；storm-lab lab solution --anyway 可以直接看答案。",
+  },
+  exitCode: exitCodes.usage,
+});
+
 function noSolutionError(): StormLabError {
-  return new StormLabError({
-    code: "SL-LAB-SOLUTION",
+  return labSolutionError({
     what: { en: "this lab comes without a solution", zh: "这个实验不附带答案" },
     why: { en: "your teacher has kept it", zh: "答案在老师那里" },
     hint: suggestCommand("storm-lab lab hint"),
-    exitCode: exitCodes.usage,
   });
 }
 
 function tooEarlyError(): StormLabError {
-  return new StormLabError({
-    code: "SL-LAB-SOLUTION",
+  return labSolutionError({
     what: { en: "this step is not done yet", zh: "这一步还没有完成" },
     why: {
       en: "you learn more if you try first; each step has three hints",
@@ -203,16 +214,13 @@ function tooEarlyError(): StormLabError {
       "storm-lab lab hint",
       "storm-lab lab solution --anyway",
     ),
-    exitCode: exitCodes.usage,
   });
 }
 
 function notStartedError(number: number): StormLabError {
-  return new StormLabError({
-    code: "SL-LAB-NONE",
+  return labNoneError({
     what: { en: `lab ${number} was not started here`, zh: `这里没有开始过实验 ${number}` },
     why: { en: "a report shows your work in a lab", zh: "实验报告记录的是你做过的实验" },
     hint: suggestCommand(`storm-lab lab start ${number}`),
-    exitCode: exitCodes.usage,
   });
 }

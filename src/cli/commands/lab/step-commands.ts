@@ -1,7 +1,7 @@
 /** `storm-lab lab show|check|next|predict|hint` leads through a lab, one command at a time. */
 
 import { labReadings } from "../../../../labs/lab-table.ts";
-import { exitCodes, StormLabError, suggest, suggestCommand } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, suggest, suggestCommand } from "../../../platform/base/index.ts";
 import { basename, join } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Evidence, getLabFolderName, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
@@ -145,28 +145,38 @@ function printEvidence(labContext: LabContext, page: Page, session: LabSession, 
   return met ? exitCodes.done : exitCodes.labNotMet;
 }
 
-function invalidAnswerError(answer: string, { step }: LabSession): StormLabError {
-  const choices = (step.choices ?? []).join(", ");
-  return new StormLabError({
-    code: "SL-LAB-ANSWER",
-    what: describeInvalidAnswer(answer, choices),
-    why:
-      choices === ""
-        ? { en: "only some steps of a lab ask for one", zh: "实验里只有部分步骤需要预测" }
-        : {
-            en: "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
-            zh: "你先说出预期，实验再展示结果；猜错了也没关系",
-          },
-    hint:
-      choices === ""
-        ? suggestCommand("storm-lab lab show")
-        : suggest(
-            { en: `{0}   or another of ${choices}`, zh: `{0}   或 ${choices} 中的另一个` },
-            `storm-lab lab predict ${step.choices?.[0]}`,
-          ),
-    exitCode: exitCodes.usage,
-  });
-}
+const invalidAnswerError = defineError({
+  code: "SL-LAB-ANSWER",
+  meaning: {
+    en: "Your prediction is not one of the choices, or this step asks for none.",
+    zh: "给出的预测不是可选项之一，或这一步不需要预测。",
+  },
+  hint: {
+    en: "`storm-lab lab show` prints the step and its choices.",
+    zh: "storm-lab lab show 显示这一步和它的选项。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (answer: string, { step }: LabSession) => {
+    const choices = (step.choices ?? []).join(", ");
+    return {
+      what: describeInvalidAnswer(answer, choices),
+      why:
+        choices === ""
+          ? { en: "only some steps of a lab ask for one", zh: "实验里只有部分步骤需要预测" }
+          : {
+              en: "you first say what you expect, then the lab shows what happens; a wrong guess costs nothing",
+              zh: "你先说出预期，实验再展示结果；猜错了也没关系",
+            },
+      hint:
+        choices === ""
+          ? suggestCommand("storm-lab lab show")
+          : suggest(
+              { en: `{0}   or another of ${choices}`, zh: `{0}   或 ${choices} 中的另一个` },
+              `storm-lab lab predict ${step.choices?.[0]}`,
+            ),
+    };
+  },
+});
 
 function describeInvalidAnswer(answer: string, choices: string): Text {
   if (choices === "") return { en: "this step asks for no prediction", zh: "这一步不需要预测" };

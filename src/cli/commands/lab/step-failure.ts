@@ -1,6 +1,6 @@
 /** `storm-lab simulate --step failure` goes through the failing run of the student's lab, and shows what the processes hold. */
 
-import { exitCodes, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
+import { type StormLabError, stepRecordError, suggestCommand } from "../../../platform/base/index.ts";
 import { localize, type Text, wrapText } from "../../../platform/i18n/index.ts";
 import { readTextIfExists, waitForAbort } from "../../../runtime/index.ts";
 import { diagramColumns, type Run, renderDiagram, runFile, toAsciiDiagram } from "../../../teaching/checker/index.ts";
@@ -58,8 +58,7 @@ export async function stepFailure(context: CommandContext): Promise<undefined> {
 }
 
 function noSavedRunError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STEP-RECORD",
+  return stepRecordError({
     what: {
       en: `there is no failed run to step through: ${path} is missing`,
       zh: `没有可以单步查看的失败运行：缺少 ${path}`,
@@ -69,6 +68,5 @@ function noSavedRunError(path: string): StormLabError {
       zh: "你的代码没有通过某项检查时，实验才会写出这个文件",
     },
     hint: suggestCommand("storm-lab lab check"),
-    exitCode: exitCodes.usage,
   });
 }

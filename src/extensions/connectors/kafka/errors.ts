@@ -1,53 +1,75 @@
 /** What a KafkaSpout throws or reports. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { findRootCause } from "./kafka-reader.ts";
 
-export function kafkaUnreachableError(bootstrapServers: string, cause: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-KAFKA-AWAY",
+export const kafkaUnreachableError = defineError({
+  code: "SL-KAFKA-AWAY",
+  meaning: {
+    en: "A KafkaSpout could not start: Kafka does not run, or cannot be reached.",
+    zh: "KafkaSpout 无法启动：Kafka 没有运行，或无法连接。",
+  },
+  hint: {
+    en: "Check that Kafka runs. Check its advertised.listeners, too: clients connect to these addresses.",
+    zh: "检查 Kafka 是否在运行，以及它的 advertised.listeners：客户端连接的就是这些地址。",
+  },
+  retriable: true,
+  describe: (bootstrapServers: string, cause: unknown) => ({
     what: {
       en: `Kafka at ${bootstrapServers} did not list its topics and offsets: ${findRootCause(cause)}`,
       zh: `位于 ${bootstrapServers} 的 Kafka 没有返回 topic 和 offset：${findRootCause(cause)}`,
     },
     why: { en: "Kafka does not run, or cannot be reached.", zh: "Kafka 没有运行，或无法连接。" },
-    hint: {
-      en: "Check that Kafka runs. Check its advertised.listeners, too: clients connect to these addresses.",
-      zh: "检查 Kafka 是否在运行，以及它的 advertised.listeners：客户端连接的就是这些地址。",
-    },
-    retriable: true,
     cause,
-  });
-}
+  }),
+});
 
-export function invalidOptionError(name: string, value: unknown, allowed: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-KAFKA-CONFIG",
+export const invalidOptionError = defineError({
+  code: "SL-KAFKA-CONFIG",
+  meaning: {
+    en: "An option of a KafkaSpout has a value that the spout does not know.",
+    zh: "KafkaSpout 的某个选项的值无效。",
+  },
+  hint: { en: "Write one of the values that the error names.", zh: "请使用错误信息里列出的值。" },
+  exitCode: exitCodes.usage,
+  describe: (name: string, value: unknown, allowed: readonly string[]) => ({
     what: { en: `The ${name} of a KafkaSpout is ${String(value)}.`, zh: `KafkaSpout 的 ${name} 是 ${String(value)}。` },
     why: { en: "The spout does not know this value.", zh: "spout 不认识这个值。" },
     hint: { en: `Write ${allowed.join(" or ")}.`, zh: `请写 ${allowed.join(" 或 ")}。` },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
-export function missingTopicsError(topics: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-KAFKA-TOPIC",
+export const missingTopicsError = defineError({
+  code: "SL-KAFKA-TOPIC",
+  meaning: {
+    en: "A topic of a KafkaSpout does not exist. The spout reads its other topics; without any, it does not start.",
+    zh: "KafkaSpout 的某个 topic 不存在。spout 会读取其余的 topic；一个都没有时，它不会启动。",
+  },
+  hint: {
+    en: "Correct the name, or create the topic. A spout that runs finds it within seconds.",
+    zh: "改正名字，或者创建这个 topic。正在运行的 spout 几秒内就会发现它。",
+  },
+  retriable: true,
+  describe: (topics: readonly string[]) => ({
     what: { en: `Kafka has no topic ${topics.join(", ")}.`, zh: `Kafka 里没有 topic ${topics.join("、")}。` },
     why: {
       en: "The name is misspelt, or nobody has created the topic yet. The spout needs at least one of its topics.",
       zh: "名字拼错了，或者还没有人创建这个 topic。spout 至少需要它的一个 topic 存在。",
     },
-    hint: {
-      en: "Correct the name, or create the topic. A spout that runs finds it within seconds.",
-      zh: "改正名字，或者创建这个 topic。正在运行的 spout 几秒内就会发现它。",
-    },
-    retriable: true,
-  });
-}
+  }),
+});
 
-export function groupInUse(groupId: string): StormLabError {
-  return new StormLabError({
-    code: "SL-KAFKA-GROUP",
+export const groupInUse = defineError({
+  code: "SL-KAFKA-GROUP",
+  meaning: {
+    en: "Other consumers use the group of a KafkaSpout, so Kafka does not save the spout's progress.",
+    zh: "其他消费者正在使用 KafkaSpout 的消费者组，所以 Kafka 不保存这个 spout 的进度。",
+  },
+  hint: {
+    en: "Give the spout a groupId of its own, or stop the other consumers.",
+    zh: "给 spout 一个单独的 groupId，或者停止其他消费者。",
+  },
+  retriable: true,
+  describe: (groupId: string) => ({
     what: {
       en: `Kafka refuses the spout's offsets, because other consumers use the group ${groupId}.`,
       zh: `Kafka 拒绝了 spout 提交的 offset，因为其他消费者正在使用消费者组 ${groupId}。`,
@@ -56,46 +78,49 @@ export function groupInUse(groupId: string): StormLabError {
       en: "While a group has members, only they can commit. The spout never joins, because it would take their partitions.",
       zh: "消费者组有成员时，只有成员才能提交。spout 从不加入，否则会抢走它们的分区。",
     },
-    hint: {
-      en: "Give the spout a groupId of its own, or stop the other consumers.",
-      zh: "给 spout 一个单独的 groupId，或者停止其他消费者。",
-    },
-    retriable: true,
-  });
-}
+  }),
+});
 
 /** `partition`: its name. The spout wanted to read at `offset`, and continues at `earliest`. */
-export function offsetOutOfRangeError(partition: string, offset: number, earliest: number): StormLabError {
-  const code = "SL-KAFKA-OFFSET";
-  if (earliest > offset)
-    return new StormLabError({
-      code,
+export const offsetOutOfRangeError = defineError({
+  code: "SL-KAFKA-OFFSET",
+  meaning: {
+    en: "Kafka no longer has the offset that a KafkaSpout wanted to read. The spout continues at the earliest record.",
+    zh: "Kafka 里已经没有 KafkaSpout 要读取的 offset。spout 会从最早的记录继续。",
+  },
+  hint: {
+    en: "If Kafka has deleted unread records, raise the topic's retention.ms and retention.bytes.",
+    zh: "如果 Kafka 删除了还没读取的记录，请调大 topic 的 retention.ms 和 retention.bytes。",
+  },
+  describe: (partition: string, offset: number, earliest: number) => {
+    if (earliest > offset)
+      return {
+        what: {
+          en: `Kafka has deleted the offsets ${offset} to ${earliest - 1} of ${partition} before the spout read them.`,
+          zh: `${partition} 的 offset ${offset} 到 ${earliest - 1} 还没有被 spout 读取，就被 Kafka 删除了。`,
+        },
+        why: {
+          en: "The topic's retention has run out, or somebody has deleted records. The spout continues after them.",
+          zh: "超过了 topic 的保留期限，或者有人删除了记录。spout 会从它们之后继续。",
+        },
+        hint: {
+          en: "Raise the topic's retention.ms and retention.bytes, or make the topology faster.",
+          zh: "调大 topic 的 retention.ms 和 retention.bytes，或者让 topology 处理得更快。",
+        },
+      };
+    return {
       what: {
-        en: `Kafka has deleted the offsets ${offset} to ${earliest - 1} of ${partition} before the spout read them.`,
-        zh: `${partition} 的 offset ${offset} 到 ${earliest - 1} 还没有被 spout 读取，就被 Kafka 删除了。`,
+        en: `The partition ${partition} ends before offset ${offset}, so the spout starts again at ${earliest}.`,
+        zh: `分区 ${partition} 在 offset ${offset} 之前就结束了，所以 spout 从 ${earliest} 重新开始。`,
       },
       why: {
-        en: "The topic's retention has run out, or somebody has deleted records. The spout continues after them.",
-        zh: "超过了 topic 的保留期限，或者有人删除了记录。spout 会从它们之后继续。",
+        en: "The topic was created anew, or Kafka has lost its last records.",
+        zh: "这个 topic 被重新创建了，或者 Kafka 丢失了最后的记录。",
       },
       hint: {
-        en: "Raise the topic's retention.ms and retention.bytes, or make the topology faster.",
-        zh: "调大 topic 的 retention.ms 和 retention.bytes，或者让 topology 处理得更快。",
+        en: "Check your results: the spout may emit records a second time.",
+        zh: "请检查结果：spout 可能会再次发出一些记录。",
       },
-    });
-  return new StormLabError({
-    code,
-    what: {
-      en: `The partition ${partition} ends before offset ${offset}, so the spout starts again at ${earliest}.`,
-      zh: `分区 ${partition} 在 offset ${offset} 之前就结束了，所以 spout 从 ${earliest} 重新开始。`,
-    },
-    why: {
-      en: "The topic was created anew, or Kafka has lost its last records.",
-      zh: "这个 topic 被重新创建了，或者 Kafka 丢失了最后的记录。",
-    },
-    hint: {
-      en: "Check your results: the spout may emit records a second time.",
-      zh: "请检查结果：spout 可能会再次发出一些记录。",
-    },
-  });
-}
+    };
+  },
+});

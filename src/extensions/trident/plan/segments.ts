@@ -2,7 +2,7 @@
  * Cuts the operations of a Trident topology into components. These are Storm's bolts, except that a bolt that only reads one spout, without
  * a repartitioning, runs in the spout's own tasks. This code is pure.
  */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { findCycles } from "../../../storm/topology/index.ts";
 import { DisjointSets } from "./disjoint-sets.ts";
 import type { Node } from "./node.ts";
@@ -61,22 +61,28 @@ function refuseCycles(segments: readonly Segment[]): void {
   if (first !== undefined) throw cycleError(segments[Number(first[0])] as Segment);
 }
 
-function cycleError({ nodes }: Segment): StormLabError {
-  const names = nodes.flatMap(({ name }) => name ?? []).join(", ");
-  return new StormLabError({
-    code: "SL-TRIDENT-CYCLE",
-    what: {
-      en: `a stream comes back to a state that it has used${names === "" ? "" : ` (${names})`}`,
-      zh: `一个 stream 回到了它用过的状态${names === "" ? "" : `（${names}）`}`,
-    },
-    why: {
-      en: "all operations on a state run in the same tasks, so a batch would wait for itself",
-      zh: "对同一个状态的所有操作都在同一组 task 里运行，所以批次会等待自己",
-    },
-    hint: {
-      en: "repartition only before the first use of the state, or use a second state, such as one more newStaticState",
-      zh: "只在第一次使用状态之前重新分区，或使用第二个状态，例如再调用一次 newStaticState",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+const cycleError = defineError({
+  code: "SL-TRIDENT-CYCLE",
+  meaning: {
+    en: "A Trident stream comes back to a state that it has written or queried.",
+    zh: "Trident stream 又回到了它写过或查询过的 state。",
+  },
+  hint: {
+    en: "repartition only before the first use of the state, or use a second state, such as one more newStaticState",
+    zh: "只在第一次使用状态之前重新分区，或使用第二个状态，例如再调用一次 newStaticState",
+  },
+  exitCode: exitCodes.usage,
+  describe: ({ nodes }: Segment) => {
+    const names = nodes.flatMap(({ name }) => name ?? []).join(", ");
+    return {
+      what: {
+        en: `a stream comes back to a state that it has used${names === "" ? "" : ` (${names})`}`,
+        zh: `一个 stream 回到了它用过的状态${names === "" ? "" : `（${names}）`}`,
+      },
+      why: {
+        en: "all operations on a state run in the same tasks, so a batch would wait for itself",
+        zh: "对同一个状态的所有操作都在同一组 task 里运行，所以批次会等待自己",
+      },
+    };
+  },
+});

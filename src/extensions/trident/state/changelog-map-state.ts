@@ -1,5 +1,5 @@
 /** Keeps a state in the worker's memory, and its changes in a database. Decision 091 has the reasons. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { openStateDatabase } from "../../../storm/stateful/index.ts";
 import { type Conf, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
 import { openPartition } from "./changelog-partitions.ts";
@@ -61,9 +61,18 @@ export class ChangelogMapStateFactory<T> implements StateFactory<MapState<T>> {
   }
 }
 
-function staticChangelogError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-TRIDENT-STATIC",
+const staticChangelogError = defineError({
+  code: "SL-TRIDENT-STATIC",
+  meaning: {
+    en: "newStaticState got a ChangelogMapStateFactory. Only the tasks that write a changelog have its values.",
+    zh: "newStaticState 得到的是 ChangelogMapStateFactory。只有写 changelog 的 task 才有它的值。",
+  },
+  hint: {
+    en: "query the state that persistentAggregate returns; or write and read it with DatabaseMapStateFactory",
+    zh: "请查询 persistentAggregate 返回的状态；或者读写都使用 DatabaseMapStateFactory",
+  },
+  exitCode: exitCodes.usage,
+  describe: (name: string) => ({
     what: {
       en: `newStaticState cannot read the changelog "${name}"`,
       zh: `newStaticState 不能读取 changelog "${name}"`,
@@ -72,10 +81,5 @@ function staticChangelogError(name: string): StormLabError {
       en: "only the tasks that write a changelog have its values",
       zh: "只有写 changelog 的 task 才有它的值",
     },
-    hint: {
-      en: "query the state that persistentAggregate returns; or write and read it with DatabaseMapStateFactory",
-      zh: "请查询 persistentAggregate 返回的状态；或者读写都使用 DatabaseMapStateFactory",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

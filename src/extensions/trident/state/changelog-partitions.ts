@@ -9,7 +9,7 @@
  * An import is complete when its log has an open transaction. No batch is committed before all tasks have opened, so a layout with an
  * incomplete import has nothing of its own, and the next one imports from the layout before it.
  */
-import { exitCodes, findMax, StormLabError } from "../../../platform/base/index.ts";
+import { findMax, type StormLabError } from "../../../platform/base/index.ts";
 import type { Timers } from "../../../runtime/index.ts";
 import {
   Changelog,
@@ -27,6 +27,7 @@ import {
   ValueTable,
 } from "../../../storm/stateful/index.ts";
 import type { Values } from "../../../storm/topology/index.ts";
+import { tridentPartitionsError } from "./errors.ts";
 import { choosePartition, fromTableKey } from "./state-key.ts";
 
 /** An import writes so many keys at a time, and a removal takes so many records. */
@@ -226,8 +227,7 @@ function toLayoutPrefix(name: string, number: number): string {
 
 function notGroupedError(name: string, before: number, now: number): StormLabError {
   const tasks = before === 1 ? "1 task" : `${before} tasks`;
-  return new StormLabError({
-    code: "SL-TRIDENT-PARTITIONS",
+  return tridentPartitionsError({
     what: {
       en: `the state "${name}" was written by ${tasks}, and cannot be divided among ${now}`,
       zh: `状态 "${name}" 是由 ${before} 个 task 写的，不能分给 ${now} 个 task`,
@@ -240,6 +240,5 @@ function notGroupedError(name: string, before: number, now: number): StormLabErr
       en: `run the state with ${tasks} again; nothing is lost`,
       zh: `请重新用 ${before} 个 task 运行这个状态；数据没有丢失`,
     },
-    exitCode: exitCodes.refused,
   });
 }

@@ -1,5 +1,5 @@
 /** The errors of a commit that all of storm-lab's own states share. */
-import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
 import { ReportedFailedException, type SystemContext } from "../../../storm/topology/index.ts";
 
 /** A write that failed fails its batch, whose replay replaces it. A fenced task can never write again, so its worker must end. */
@@ -22,9 +22,18 @@ export function isLocalRun({ host, defersTaskIds }: SystemContext): boolean {
 }
 
 /** No replay can cure this, so the run ends. */
-export function earlierRunError(name: string, newest: number): StormLabError {
-  return new StormLabError({
-    code: "SL-TRIDENT-EARLIER-RUN",
+export const earlierRunError = defineError({
+  code: "SL-TRIDENT-EARLIER-RUN",
+  meaning: {
+    en: "A state in a database has the batches of an earlier run. A local run always begins with the first batch.",
+    zh: "数据库里的状态有之前一次运行的批次。本地运行总是从第一个批次开始。",
+  },
+  hint: {
+    en: "give the state a new name or an empty database; only a cluster goes on where a stream has stopped",
+    zh: "请给状态换个名字，或使用空的数据库；只有集群才会从 stream 停下的位置继续",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: string, newest: number) => ({
     what: {
       en: `the state "${name}" has ${newest} batches of an earlier run`,
       zh: `状态 "${name}" 里有之前一次运行的 ${newest} 个批次`,
@@ -33,17 +42,20 @@ export function earlierRunError(name: string, newest: number): StormLabError {
       en: "a local run always begins with the first batch, so it would count them twice",
       zh: "本地运行总是从第一个批次开始，所以会把它们重复统计",
     },
-    hint: {
-      en: "give the state a new name or an empty database; only a cluster goes on where a stream has stopped",
-      zh: "请给状态换个名字，或使用空的数据库；只有集群才会从 stream 停下的位置继续",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
-export function missingBatchesError(name: string, first: number, last: number): StormLabError {
-  return new StormLabError({
-    code: "SL-TRIDENT-GAP",
+export const missingBatchesError = defineError({
+  code: "SL-TRIDENT-GAP",
+  meaning: {
+    en: "A state in a database lacks earlier batches of its stream. The topology goes on, and its results lack these tuples.",
+    zh: "数据库里的状态缺少它的 stream 之前的 batch。topology 会继续运行，但结果里没有这些 tuple。",
+  },
+  hint: {
+    en: "use the database that has counted them; to count from the beginning, give the stream and the state new names",
+    zh: "请使用统计过这些事务的数据库；要从头统计，请给 stream 和状态都换个名字",
+  },
+  describe: (name: string, first: number, last: number) => ({
     what: {
       en: `the state "${name}" lacks the transactions ${first} to ${last} of its stream`,
       zh: `状态 "${name}" 缺少它的 stream 的第 ${first} 到 ${last} 个事务`,
@@ -52,9 +64,5 @@ export function missingBatchesError(name: string, first: number, last: number): 
       en: "the stream goes on where it was, but this database is new or an older one",
       zh: "stream 从上次的位置继续，但这个数据库是新的，或是较早的版本",
     },
-    hint: {
-      en: "use the database that has counted them; to count from the beginning, give the stream and the state new names",
-      zh: "请使用统计过这些事务的数据库；要从头统计，请给 stream 和状态都换个名字",
-    },
-  });
-}
+  }),
+});

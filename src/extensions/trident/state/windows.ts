@@ -2,7 +2,7 @@
  * Windows over a stream of batches. Their tuples are kept in a state, so they survive a worker and count once. A window ends with the batch
  * that completes it. Source: WindowTridentProcessor of Storm 2.8.
  */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { windowError } from "../../../platform/base/index.ts";
 import type { Duration } from "../../../storm/stateful/index.ts";
 import type { Values } from "../../../storm/topology/index.ts";
 
@@ -44,8 +44,7 @@ export function checkWindow({ length, slide }: TridentWindow): void {
   const areWhole = Number.isSafeInteger(lengthValue) && Number.isSafeInteger(slideValue);
   if (typeof length === typeof slide && areWhole && slideValue > 0 && slideValue <= lengthValue) return;
   const format = (size: number | Duration) => (typeof size === "number" ? String(size) : `${size.value} ms`);
-  throw new StormLabError({
-    code: "SL-WINDOW",
+  throw windowError({
     what: {
       en: `a Trident window cannot have the length ${format(length)} and the slide ${format(slide)}`,
       zh: `Trident 窗口的长度不能是 ${format(length)} 而滑动间隔是 ${format(slide)}`,
@@ -58,7 +57,6 @@ export function checkWindow({ length, slide }: TridentWindow): void {
       en: "give the window a length and a slide such as { length: 10, slide: 5 }",
       zh: "给窗口一个长度和滑动间隔，例如 { length: 10, slide: 5 }",
     },
-    exitCode: exitCodes.usage,
   });
 }
 

@@ -1,5 +1,5 @@
 /** Runs functions and filters, and every operation that takes one tuple at a time. */
-import { exitCodes, type MaybeAsync, StormLabError, writeJson } from "../../../platform/base/index.ts";
+import { emitValuesError, type MaybeAsync, type StormLabError, writeJson } from "../../../platform/base/index.ts";
 import type { Values } from "../../../storm/topology/index.ts";
 import type { TridentCollector, TridentFunction } from "../operations.ts";
 import type { Selection } from "../trident-tuple.ts";
@@ -83,8 +83,7 @@ function concatValues(values: Values, more: Values): Values {
 }
 
 export function wrongValuesError(fields: readonly string[], values: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-EMIT-VALUES",
+  return emitValuesError({
     what: {
       en: `an operation of a Trident stream emitted ${writeJson(values)}`,
       zh: `Trident stream 的一个操作发出了 ${writeJson(values)}`,
@@ -97,6 +96,5 @@ export function wrongValuesError(fields: readonly string[], values: unknown): St
       en: "correct the emit, or the list of output fields that follows the function, as in each(…)",
       zh: "改正 emit，或改正函数后面的输出字段列表，比如 each(…) 里的那个",
     },
-    exitCode: exitCodes.refused,
   });
 }

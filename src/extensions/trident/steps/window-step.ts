@@ -1,5 +1,5 @@
 /** Keeps a task's windows in a state, and aggregates each window that a batch completes. */
-import { StormLabError } from "../../../platform/base/index.ts";
+import { defineError } from "../../../platform/base/index.ts";
 import type { Clock } from "../../../runtime/index.ts";
 import { toSystemContext, type Values } from "../../../storm/topology/index.ts";
 import type { MapState } from "../state/state.ts";
@@ -63,9 +63,17 @@ export class WindowStep extends StateStep<object, MapState<WindowContents>> {
   }
 }
 
-function openWindowsError(componentId: string, tasks: number, earlierTasks: number): StormLabError {
-  return new StormLabError({
-    code: "SL-TRIDENT-OPEN-WINDOWS",
+const openWindowsError = defineError({
+  code: "SL-TRIDENT-OPEN-WINDOWS",
+  meaning: {
+    en: "A window has fewer tasks than before. The topology goes on, and its results lack the open windows of the removed tasks.",
+    zh: "窗口的 task 比以前少了。topology 会继续运行，但结果里没有被去掉的 task 的未关闭窗口。",
+  },
+  hint: {
+    en: "give it the earlier number of tasks again; the state still has these tuples",
+    zh: "请恢复原来的 task 数量；状态里仍然有这些 tuple",
+  },
+  describe: (componentId: string, tasks: number, earlierTasks: number) => ({
     what: {
       en: `"${componentId}" has open windows that no task completes`,
       zh: `"${componentId}" 有未关闭的窗口，没有 task 会完成它们`,
@@ -74,9 +82,5 @@ function openWindowsError(componentId: string, tasks: number, earlierTasks: numb
       en: `a window stays with its task, and the number of tasks has fallen from at least ${earlierTasks} to ${tasks}`,
       zh: `窗口属于它的 task，而 task 的数量从至少 ${earlierTasks} 个减少到了 ${tasks} 个`,
     },
-    hint: {
-      en: "give it the earlier number of tasks again; the state still has these tuples",
-      zh: "请恢复原来的 task 数量；状态里仍然有这些 tuple",
-    },
-  });
-}
+  }),
+});

@@ -1,6 +1,6 @@
 /** A server answers with TApplicationException when it could not, or would not, run a call. */
 
-import { exitCodes, isStormLabError, StormLabError } from "../../base/index.ts";
+import { defineError, exitCodes } from "../../base/index.ts";
 import type { Text } from "../../i18n/index.ts";
 import type { ThriftReader } from "./reader.ts";
 import { optional, struct } from "./struct.ts";
@@ -26,24 +26,12 @@ export type ApplicationExceptionKind = keyof typeof numbers;
 export type ApplicationError = ReturnType<typeof applicationError>;
 
 export function applicationError(kind: ApplicationExceptionKind, message: string) {
-  const error = new StormLabError({
-    code,
-    what: {
-      en: `The server answers ${kind}: ${message === "" ? "without a message" : message}.`,
-      zh: `服务器返回了 ${kind}：${message === "" ? "没有说明" : message}`,
-    },
-    why: causes[kind] ?? { en: "The server failed with an unexpected error.", zh: "服务器遇到了意外的错误" },
-    hint:
-      kind === "UNKNOWN_METHOD"
-        ? otherVersion
-        : { en: "Read the server's log at this time.", zh: "查看服务器在这个时刻的日志" },
-    exitCode: exitCodes.refused,
-  });
+  const error = thriftApplicationError(kind, message);
   return Object.assign(error, { kind, serverMessage: message });
 }
 
 export function isApplicationError(error: unknown, kind?: ApplicationExceptionKind): error is ApplicationError {
-  return isStormLabError(error, code) && "kind" in error && (kind === undefined || error.kind === kind);
+  return thriftApplicationError.is(error) && "kind" in error && (kind === undefined || error.kind === kind);
 }
 
 export function writeApplicationException(writer: ThriftWriter, kind: ApplicationExceptionKind, message: string): void {
@@ -55,7 +43,6 @@ export function readApplicationException(reader: ThriftReader): ApplicationError
   return applicationError(kinds.find((kind) => numbers[kind] === type) ?? "UNKNOWN", message);
 }
 
-const code = "SL-THRIFT-APPLICATION";
 const kinds = Object.keys(numbers) as ApplicationExceptionKind[];
 const body = struct("TApplicationException", { message: optional(1, string), type: optional(2, i32) });
 
@@ -74,3 +61,24 @@ const otherVersion = {
   en: "Check the version of the server. Apache Storm must be 2.3 or later.",
   zh: "检查服务器的版本。Apache Storm 必须是 2.3 或更新的版本",
 };
+
+const thriftApplicationError = defineError({
+  code: "SL-THRIFT-APPLICATION",
+  meaning: {
+    en: "A Thrift server could not run a call (TApplicationException).",
+    zh: "服务器无法执行调用，返回了 Thrift 异常（TApplicationException）。",
+  },
+  hint: { en: "Look into the server's log at this time.", zh: "查看服务器在那段时间的日志。" },
+  exitCode: exitCodes.refused,
+  describe: (kind: ApplicationExceptionKind, message: string) => ({
+    what: {
+      en: `The server answers ${kind}: ${message === "" ? "without a message" : message}.`,
+      zh: `服务器返回了 ${kind}：${message === "" ? "没有说明" : message}`,
+    },
+    why: causes[kind] ?? { en: "The server failed with an unexpected error.", zh: "服务器遇到了意外的错误" },
+    hint:
+      kind === "UNKNOWN_METHOD"
+        ? otherVersion
+        : { en: "Read the server's log at this time.", zh: "查看服务器在这个时刻的日志" },
+  }),
+});

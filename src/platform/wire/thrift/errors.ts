@@ -1,10 +1,18 @@
 /** The Thrift codec has two errors: bytes that are no valid Thrift, and values that do not fit. */
-import { StormLabError, truncateText } from "../../base/index.ts";
+import { defineError, truncateText } from "../../base/index.ts";
 
 /** `where` is the struct and field, such as `StormBase.status`; "" where no struct has begun. */
-export function thriftBytesError(where: string, detail: string): StormLabError {
-  return new StormLabError({
-    code: "SL-THRIFT-BYTES",
+export const thriftBytesError = defineError({
+  code: "SL-THRIFT-BYTES",
+  meaning: {
+    en: "Bytes that should be Thrift, in a znode, a file or on a connection, are something else, or were cut.",
+    zh: "znode、文件或连接里的数据不是合法的 Thrift，或被截断了。",
+  },
+  hint: {
+    en: "Check which program wrote it. It must be compatible with Storm 2.8.",
+    zh: "检查是哪个程序写的。它必须与 Storm 2.8 兼容",
+  },
+  describe: (where: string, detail: string) => ({
     what: {
       en: `Bytes cannot be read as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
       zh: `无法把这些字节读成 Thrift：${where === "" ? "" : `${where}: `}${detail}`,
@@ -13,16 +21,20 @@ export function thriftBytesError(where: string, detail: string): StormLabError {
       en: "The data is not in Thrift's binary protocol, or is incomplete.",
       zh: "数据不是 Thrift 的二进制协议，或者不完整",
     },
-    hint: {
-      en: "Check which program wrote it. It must be compatible with Storm 2.8.",
-      zh: "检查是哪个程序写的。它必须与 Storm 2.8 兼容",
-    },
-  });
-}
+  }),
+});
 
-export function thriftValueError(where: string, detail: string): StormLabError {
-  return new StormLabError({
-    code: "SL-THRIFT-VALUE",
+export const thriftValueError = defineError({
+  code: "SL-THRIFT-VALUE",
+  meaning: {
+    en: "A value does not fit its Thrift field: it is missing, of another type, or out of range.",
+    zh: "要写成 Thrift 的值与字段不符：缺少、类型不对，或超出范围。",
+  },
+  hint: {
+    en: "This is a mistake in storm-lab. Report it with the command that led to it.",
+    zh: "这是 storm-lab 的 bug。请连同引发它的命令一起报告给我们",
+  },
+  describe: (where: string, detail: string) => ({
     what: {
       en: `A value cannot be written as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
       zh: `无法把一个值写成 Thrift：${where === "" ? "" : `${where}: `}${detail}`,
@@ -31,12 +43,8 @@ export function thriftValueError(where: string, detail: string): StormLabError {
       en: "The program made a value that its own description of Storm's structs does not allow.",
       zh: "程序生成的值不符合它自己对 Storm 结构体的描述",
     },
-    hint: {
-      en: "This is a mistake in storm-lab. Report it with the command that led to it.",
-      zh: "这是 storm-lab 的 bug。请连同引发它的命令一起报告给我们",
-    },
-  });
-}
+  }),
+});
 
 /** Shows any value in an error, shortened. */
 export function describeValue(value: unknown): string {

@@ -6,11 +6,18 @@
  *   if (NotAliveException.is(error)) …error.value.msg
  */
 
-import { type ErrorCode, type ErrorParts, isStormLabError, StormLabError, verbatim } from "../../base/index.ts";
+import {
+  type ErrorCode,
+  type ErrorFactory,
+  type ErrorParts,
+  isStormLabError,
+  type StormLabError,
+  verbatim,
+} from "../../base/index.ts";
 import { type Fields, StructType, type StructValue } from "./struct.ts";
 
-/** What the error says besides the exception's own message. */
-export type ExceptionMessages = Pick<ErrorParts, "code" | "why" | "hint" | "exitCode">;
+/** The error of an exception, with the value that the wire carries. */
+export type ThriftException<V> = StormLabError & { readonly value: V };
 
 export interface Message {
   readonly msg: string;
@@ -19,26 +26,26 @@ export interface Message {
 export function exception<const F extends Fields>(
   name: string,
   fields: F,
-  messages: ExceptionMessages,
+  createError: ErrorFactory,
 ): ExceptionType<StructValue<F> & Message> {
-  return new ExceptionType(name, fields, messages);
+  return new ExceptionType(name, fields, createError);
 }
 
 export class ExceptionType<V extends Message> extends StructType<V> {
   readonly code: ErrorCode;
-  readonly #messages: ExceptionMessages;
+  readonly #createError: ErrorFactory;
 
-  constructor(name: string, fields: Fields, messages: ExceptionMessages) {
+  constructor(name: string, fields: Fields, createError: ErrorFactory) {
     super(name, fields);
-    this.code = messages.code;
-    this.#messages = messages;
+    this.code = createError.code;
+    this.#createError = createError;
   }
 
   /**
    * Makes the error to throw. `overrides` replaces the usual texts. Only this process sees them: the wire carries only the value.
    */
   error(value: V, overrides: Partial<Pick<ErrorParts, "what" | "why" | "hint" | "cause">> = {}): ThriftException<V> {
-    return new ThriftException({ ...this.#messages, what: verbatim(value.msg), ...overrides }, value);
+    return Object.assign(this.#createError({ what: verbatim(value.msg), ...overrides }), { value });
   }
 
   is(error: unknown): error is ThriftException<V> {
@@ -48,14 +55,5 @@ export class ExceptionType<V extends Message> extends StructType<V> {
   /** Returns the value to send for an error with this exception's code, even if another process sent the error as data. */
   toValue(error: StormLabError): V {
     return this.is(error) ? error.value : ({ msg: error.message } as V);
-  }
-}
-
-export class ThriftException<V> extends StormLabError {
-  readonly value: V;
-
-  constructor(parts: ErrorParts, value: V) {
-    super(parts);
-    this.value = value;
   }
 }

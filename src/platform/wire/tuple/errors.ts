@@ -1,12 +1,20 @@
 /** The tuple codec has two errors: a value that cannot travel, and bytes that are no frame. */
 
-import { StormLabError } from "../../base/index.ts";
+import { defineError } from "../../base/index.ts";
 import type { Text } from "../../i18n/index.ts";
 
 /** The bytes are damaged or come from another program. No tuple after the fault is delivered. */
-export function tupleFrameError(detail: string): StormLabError {
-  return new StormLabError({
-    code: "SL-TUPLE-FRAME",
+export const tupleFrameError = defineError({
+  code: "SL-TUPLE-FRAME",
+  meaning: {
+    en: "A worker's port received bytes that are not tuples in the format of this version.",
+    zh: "worker 的端口收到的数据不是当前版本的 tuple 格式。",
+  },
+  hint: {
+    en: "Run the same version of storm-lab on every node, and let only workers reach the worker ports.",
+    zh: "在每个节点上运行相同版本的 storm-lab，并且只让 worker 访问 worker 端口",
+  },
+  describe: (detail: string) => ({
     what: {
       en: `This worker refused a message on its port: ${detail}.`,
       zh: `这个 worker 拒绝了它端口上的一条消息：${detail}`,
@@ -15,17 +23,21 @@ export function tupleFrameError(detail: string): StormLabError {
       en: "Another program, or a worker of another version, sends to this worker's port.",
       zh: "另一个程序或另一个版本的 worker 在向这个 worker 的端口发送数据",
     },
-    hint: {
-      en: "Run the same version of storm-lab on every node, and let only workers reach the worker ports.",
-      zh: "在每个节点上运行相同版本的 storm-lab，并且只让 worker 访问 worker 端口",
-    },
-  });
-}
+  }),
+});
 
 /** `where` is the path to the refused value, such as `value 1 at .items[3]`. */
-export function tupleValueError(where: Text, kind: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-TUPLE-VALUE",
+export const tupleValueError = defineError({
+  code: "SL-TUPLE-VALUE",
+  meaning: {
+    en: "A tuple for another worker has a value that cannot be serialized: a function, a symbol, an instance of a class.",
+    zh: "发给另一个 worker 的 tuple 里有无法传输的值：函数、symbol、类的实例。",
+  },
+  hint: {
+    en: "Emit plain data: copy the fields that the next bolt needs into an object or into separate values.",
+    zh: "发出纯数据：把下一个 bolt 需要的字段复制到一个对象里，或作为单独的值发出",
+  },
+  describe: (where: Text, kind: Text) => ({
     what: {
       en: `A tuple cannot be sent to another worker: ${where.en} is ${kind.en}.`,
       zh: `无法把一个 tuple 发给另一个 worker：${where.zh}是${kind.zh}`,
@@ -34,9 +46,5 @@ export function tupleValueError(where: Text, kind: Text): StormLabError {
       en: "Tuples can have strings, numbers, bigints, booleans, null, undefined, Uint8Array, Date, Map, Set, arrays and plain objects.",
       zh: "tuple 里可以有字符串、数字、bigint、布尔值、null、undefined、Uint8Array、Date、Map、Set、数组和普通对象",
     },
-    hint: {
-      en: "Emit plain data: copy the fields that the next bolt needs into an object or into separate values.",
-      zh: "发出纯数据：把下一个 bolt 需要的字段复制到一个对象里，或作为单独的值发出",
-    },
-  });
-}
+  }),
+});

@@ -1,6 +1,6 @@
 /** Calls Windows about processes, through koffi. Source: Microsoft's reference of processthreadsapi.h, psapi.h and winternl.h. */
 import { createRequire } from "node:module";
-import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage } from "../../../platform/base/index.ts";
 
 export interface WindowsProcess {
   /** The time of its creation, in units of 100 ns since 1601. No later process with the same id has it, even after a restart. */
@@ -125,18 +125,26 @@ function loadKoffi(): typeof import("koffi") {
     return createRequire(import.meta.url)("koffi") as typeof import("koffi");
   } catch (error) {
     const [reason] = getErrorMessage(error).split("\n");
-    throw new StormLabError({
-      code: "SL-INSTALL-FAILED",
-      what: { en: `the package koffi cannot be loaded: ${reason}`, zh: `无法加载 koffi 包：${reason}` },
-      why: {
-        en: "on Windows, storm-lab needs it to tell its processes from others",
-        zh: "在 Windows 上，storm-lab 靠它区分自己的进程和其他进程",
-      },
-      hint: {
-        en: "in the folder of storm-lab: npm ci --ignore-scripts --include=optional",
-        zh: "在 storm-lab 的文件夹里运行：npm ci --ignore-scripts --include=optional",
-      },
-      exitCode: exitCodes.preflight,
-    });
+    throw installFailedError(reason);
   }
 }
+
+const installFailedError = defineError({
+  code: "SL-INSTALL-FAILED",
+  meaning: {
+    en: "npm could not install the packages; npm's own message comes first. Without a network it needs a filled cache.",
+    zh: "npm 安装依赖失败，原因见上面 npm 的输出。离线安装需要事先准备好 npm 缓存。",
+  },
+  hint: {
+    en: "in the folder of storm-lab: npm ci --ignore-scripts --include=optional",
+    zh: "在 storm-lab 的文件夹里运行：npm ci --ignore-scripts --include=optional",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (reason: string | undefined) => ({
+    what: { en: `the package koffi cannot be loaded: ${reason}`, zh: `无法加载 koffi 包：${reason}` },
+    why: {
+      en: "on Windows, storm-lab needs it to tell its processes from others",
+      zh: "在 Windows 上，storm-lab 靠它区分自己的进程和其他进程",
+    },
+  }),
+});

@@ -1,5 +1,5 @@
 /** The last bolt of a DRPC function must declare one stream of two fields: the request id and the result. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import {
   type DeclaredStream,
   type IRichBolt,
@@ -24,42 +24,58 @@ export function getResultStream(functionName: string, lastBolt: IRichBolt | unde
   return { streamId: stream.id, requestField };
 }
 
-function noBoltError(functionName: string): StormLabError {
-  return new StormLabError({
-    code: "SL-DRPC-TOPOLOGY-EMPTY",
+const noBoltError = defineError({
+  code: "SL-DRPC-TOPOLOGY-EMPTY",
+  meaning: { en: "A LinearDRPCTopologyBuilder has no bolt.", zh: "LinearDRPCTopologyBuilder 里没有 bolt。" },
+  hint: {
+    en: "add your bolt before you create the topology: builder.addBolt(new MyBolt())",
+    zh: "创建 topology 之前先添加你的 bolt：builder.addBolt(new MyBolt())",
+  },
+  exitCode: exitCodes.usage,
+  describe: (functionName: string) => ({
     what: { en: `the DRPC function "${functionName}" has no bolt`, zh: `DRPC 函数“${functionName}”没有 bolt` },
     why: { en: "without a bolt nobody answers its calls", zh: "没有 bolt 就没人回答它的调用" },
-    hint: {
-      en: "add your bolt before you create the topology: builder.addBolt(new MyBolt())",
-      zh: "创建 topology 之前先添加你的 bolt：builder.addBolt(new MyBolt())",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
-function noResultError(functionName: string, declared: readonly DeclaredStream[]): StormLabError {
-  const found = declared.map(({ id, fields }) => `${id} (${fields.join(", ")})`).join(", ");
-  return new StormLabError({
-    code: "SL-DRPC-TOPOLOGY-RESULT",
-    what: {
-      en: `the last bolt of the DRPC function "${functionName}" declares ${found === "" ? "no stream" : found}`,
-      zh: `DRPC 函数“${functionName}”的最后一个 bolt ${found === "" ? "没有声明 stream" : `声明的是 ${found}`}`,
-    },
-    why: {
-      en: "it must declare exactly one stream with two fields: the request id, then the result",
-      zh: "它必须恰好声明一个 stream，有两个字段：先是请求 id，然后是结果",
-    },
-    hint: {
-      en: 'write in its declareOutputFields: declarer.declare(["id", "result"])',
-      zh: '在它的 declareOutputFields 里写：declarer.declare(["id", "result"])',
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+const noResultError = defineError({
+  code: "SL-DRPC-TOPOLOGY-RESULT",
+  meaning: {
+    en: "The last bolt of a DRPC function does not declare exactly one stream with two fields, the request id and the result.",
+    zh: "DRPC 函数的最后一个 bolt 必须只声明一个 stream，并有两个字段：请求 id 和结果。",
+  },
+  hint: {
+    en: 'write in its declareOutputFields: declarer.declare(["id", "result"])',
+    zh: '在它的 declareOutputFields 里写：declarer.declare(["id", "result"])',
+  },
+  exitCode: exitCodes.usage,
+  describe: (functionName: string, declared: readonly DeclaredStream[]) => {
+    const found = declared.map(({ id, fields }) => `${id} (${fields.join(", ")})`).join(", ");
+    return {
+      what: {
+        en: `the last bolt of the DRPC function "${functionName}" declares ${found === "" ? "no stream" : found}`,
+        zh: `DRPC 函数“${functionName}”的最后一个 bolt ${found === "" ? "没有声明 stream" : `声明的是 ${found}`}`,
+      },
+      why: {
+        en: "it must declare exactly one stream with two fields: the request id, then the result",
+        zh: "它必须恰好声明一个 stream，有两个字段：先是请求 id，然后是结果",
+      },
+    };
+  },
+});
 
-export function notABoltError(functionName: string, given: string): StormLabError {
-  return new StormLabError({
-    code: "SL-DRPC-TOPOLOGY-BOLT",
+export const notABoltError = defineError({
+  code: "SL-DRPC-TOPOLOGY-BOLT",
+  meaning: {
+    en: "`addBolt` of a LinearDRPCTopologyBuilder got something that is not a bolt.",
+    zh: "LinearDRPCTopologyBuilder 的 addBolt 的参数不是 bolt。",
+  },
+  hint: {
+    en: "pass an object, new MyBolt(), or a function that makes one",
+    zh: "传入一个对象 new MyBolt()，或一个创建它的函数",
+  },
+  exitCode: exitCodes.usage,
+  describe: (functionName: string, given: string) => ({
     what: {
       en: `addBolt of the DRPC function "${functionName}" got ${given}`,
       zh: `DRPC 函数“${functionName}”的 addBolt 收到的是 ${given}`,
@@ -68,10 +84,5 @@ export function notABoltError(functionName: string, given: string): StormLabErro
       en: "a bolt must extend BaseBasicBolt, BaseRichBolt or BaseBatchBolt",
       zh: "bolt 必须继承 BaseBasicBolt、BaseRichBolt 或 BaseBatchBolt",
     },
-    hint: {
-      en: "pass an object, new MyBolt(), or a function that makes one",
-      zh: "传入一个对象 new MyBolt()，或一个创建它的函数",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

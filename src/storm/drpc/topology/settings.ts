@@ -1,5 +1,5 @@
 /** The components of a DRPC topology read these settings from their conf. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Conf } from "../../topology/index.ts";
 
 export function readSettings(conf: Conf) {
@@ -11,9 +11,15 @@ export function readSettings(conf: Conf) {
   };
 }
 
-export function noServersError(functionName: string): StormLabError {
-  return new StormLabError({
-    code: "SL-DRPC-TOPOLOGY-SERVERS",
+export const noServersError = defineError({
+  code: "SL-DRPC-TOPOLOGY-SERVERS",
+  meaning: { en: "A DRPCSpout has no server to fetch calls from.", zh: "DRPCSpout 不知道从哪台服务器取调用。" },
+  hint: {
+    en: "Set `drpc.servers` in storm.yaml or in the topology's conf, or give it a LocalDRPC.",
+    zh: "在 storm.yaml 或 topology 的配置里设置 drpc.servers，或给它一个 LocalDRPC。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (functionName: string) => ({
     what: {
       en: `the spout of the DRPC function "${functionName}" has no server to fetch calls from`,
       zh: `DRPC 函数“${functionName}”的 spout 没有可以取调用的服务器`,
@@ -26,9 +32,8 @@ export function noServersError(functionName: string): StormLabError {
       en: 'list them in storm.yaml, or in the conf: conf.put("drpc.servers", ["127.0.0.1"]); without a cluster, use a LocalDRPC',
       zh: '在 storm.yaml 或配置里列出它们：conf.put("drpc.servers", ["127.0.0.1"])；没有集群时用 LocalDRPC',
     },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 function toNumberOr(value: unknown, otherwise: number): number {
   return typeof value === "number" ? value : otherwise;

@@ -1,6 +1,6 @@
 /** Says what of a jar does not link, which Storm the jar was built for, and what to write. This code is pure. */
 
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { Reference } from "./class-file.ts";
@@ -25,29 +25,39 @@ const primitives: Readonly<Record<string, string>> = {
 };
 
 /** Returns SL-JAR-LINK. */
-export function linkError(facts: LinkFacts, problems: readonly LinkProblem[]): StormLabError {
-  const { stormVersion } = facts;
-  const file = basename(facts.jar);
-  const built = formatBuiltFor(facts, problems);
-  const list = formatProblems(problems);
-  const steps = join(
-    [
-      ...pickExamples(problems).map(advise),
-      { en: `name Storm ${stormVersion} in pom.xml`, zh: `在 pom.xml 里改用 Storm ${stormVersion}` },
-      { en: "then: mvn clean package", zh: "再运行：mvn clean package" },
-    ].filter((step) => step !== null),
-  );
-  return new StormLabError({
-    code: "SL-JAR-LINK",
-    what: {
-      en: `${file} was built for ${built.en}, and does not work with Storm ${stormVersion}`,
-      zh: `${file} 是为 ${built.zh} 构建的，无法在 Storm ${stormVersion} 上运行`,
-    },
-    why: list,
-    hint: steps,
-    exitCode: exitCodes.preflight,
-  });
-}
+export const linkError = defineError({
+  code: "SL-JAR-LINK",
+  meaning: {
+    en: "A jar was built for another Storm, and uses something that the running Storm no longer has or calls.",
+    zh: "jar 是为另一个版本的 Storm 构建的，用到了当前 Storm 已删除或不再调用的东西。",
+  },
+  hint: {
+    en: "Write what the error says, and build the jar for the running Storm. If that code never runs, set STORM_LAB_LINK_CHECK=warn.",
+    zh: "按错误信息修改代码，再用当前的 Storm 重新构建 jar。如果那段代码不会运行，可设置 STORM_LAB_LINK_CHECK=warn。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (facts: LinkFacts, problems: readonly LinkProblem[]) => {
+    const { stormVersion } = facts;
+    const file = basename(facts.jar);
+    const built = formatBuiltFor(facts, problems);
+    const list = formatProblems(problems);
+    const steps = join(
+      [
+        ...pickExamples(problems).map(advise),
+        { en: `name Storm ${stormVersion} in pom.xml`, zh: `在 pom.xml 里改用 Storm ${stormVersion}` },
+        { en: "then: mvn clean package", zh: "再运行：mvn clean package" },
+      ].filter((step) => step !== null),
+    );
+    return {
+      what: {
+        en: `${file} was built for ${built.en}, and does not work with Storm ${stormVersion}`,
+        zh: `${file} 是为 ${built.zh} 构建的，无法在 Storm ${stormVersion} 上运行`,
+      },
+      why: list,
+      hint: steps,
+    };
+  },
+});
 
 /** For problems in code that may never run. */
 export function formatLinkWarning({ jar, stormVersion }: LinkFacts, problems: readonly LinkProblem[]): Text {

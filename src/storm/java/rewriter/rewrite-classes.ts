@@ -3,10 +3,11 @@
  * libraries. Decision 075 says why.
  */
 
-import { exitCodes, StormLabError, verbatim } from "../../../platform/base/index.ts";
+import { exitCodes, type StormLabError, verbatim } from "../../../platform/base/index.ts";
 import { basename, delimiter } from "../../../platform/base/paths.ts";
 import { createTemporaryFolder, type FileSystem, type Runtime } from "../../../runtime/index.ts";
 import { runTool } from "../../../tools/index.ts";
+import { jarError } from "../jar-errors.ts";
 import { ClassFile, type Reference } from "../link/class-file.ts";
 import { findStormJars } from "../storm-home.ts";
 import { rewriterClassesBase64 } from "./rewriter-classes.ts";
@@ -113,8 +114,7 @@ function encodeCount(count: number): Buffer {
 
 function rewriteFailedError(output: string): StormLabError {
   const lines = output.split("\n").filter((line) => !line.startsWith("Picked up "));
-  return new StormLabError({
-    code: "SL-JAR",
+  return jarError({
     what: { en: "storm-lab could not adapt the classes of a jar", zh: "storm-lab 无法改写 jar 里的类" },
     why: verbatim(lines.find((line) => line.startsWith("Exception in thread")) ?? lines.join("\n")),
     hint: {

@@ -1,15 +1,23 @@
 /** The errors of a build from Java sources. This code is pure. */
 
-import { exitCodes, quoteTypedArg, StormLabError, suggest, verbatim } from "../../../platform/base/index.ts";
+import {
+  defineError,
+  exitCodes,
+  fileMissingError,
+  quoteTypedArg,
+  type StormLabError,
+  suggest,
+  verbatim,
+} from "../../../platform/base/index.ts";
 import { basename, relative } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { describeMavenFailure, type ToolRun } from "../../../tools/index.ts";
+import { jarClassError } from "../jar-errors.ts";
 import type { CompileError } from "./javac.ts";
 import type { ProgramName } from "./program.ts";
 
 export function noSourceError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-FILE-MISSING",
+  return fileMissingError({
     what: path.endsWith(".java")
       ? { en: `there is no file ${path}`, zh: `没有文件 ${path}` }
       : { en: `${path} has no Java source`, zh: `${path} 里没有 Java 源文件` },
@@ -18,7 +26,6 @@ export function noSourceError(path: string): StormLabError {
       en: "give the path of a .java file, or of a folder with such files",
       zh: "指定一个 .java 文件，或含有这类文件的文件夹",
     },
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -27,8 +34,7 @@ export const commandsInHintMax = 3;
 
 /** `commands`: one for each class with a `main` that could be meant. */
 export function mainClassError(path: string, isAmbiguous: boolean, commands: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-JAR-CLASS",
+  return jarClassError({
     what: isAmbiguous
       ? {
           en: `${path} has ${commands.length} programs`,
@@ -40,7 +46,6 @@ export function mainClassError(path: string, isAmbiguous: boolean, commands: rea
       zh: "storm-lab 只运行一个类，由它的 main 提交 topology",
     },
     hint: adviseCommands(commands),
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -58,8 +63,7 @@ function adviseCommands(commands: readonly string[]): Text {
 export function otherLanguageError({ command, path }: ProgramName, language: "Scala" | "Clojure"): StormLabError {
   const build = language === "Scala" ? "sbt assembly" : "lein uberjar";
   const run = `storm-lab ${command} JAR CLASS`;
-  return new StormLabError({
-    code: "SL-JAR-CLASS",
+  return jarClassError({
     what: { en: `${path} is a project in ${language}`, zh: `${path} 是一个 ${language} 项目` },
     why: {
       en: `storm-lab compiles only Java, but it runs a jar in any language`,
@@ -73,7 +77,6 @@ export function otherLanguageError({ command, path }: ProgramName, language: "Sc
       build,
       run,
     ),
-    exitCode: exitCodes.usage,
   });
 }
 
@@ -87,6 +90,18 @@ export function formatCompileError(folder: string, { source, line, message, deta
   return [`${source === null ? "" : `${relative(folder, source.path)}:${line}: `}error: ${message}`, ...details];
 }
 
+const javaCompileError = defineError({
+  code: "SL-JAVA-COMPILE",
+  meaning: {
+    en: "Java sources do not compile. The error shows the first message of javac or Maven.",
+    zh: "Java 源文件无法编译。错误里有 javac 或 Maven 的第一条消息。",
+  },
+  hint: {
+    en: "Correct the line that the message names, and run the command again.",
+    zh: "改正消息指出的那一行，再运行一次。",
+  },
+});
+
 /** `errors` has at least one. Paths are shown from `folder` on. */
 export function compileFailedError(folder: string, errors: readonly CompileError[]): StormLabError {
   const [first = { source: null, line: 0, message: "", details: [] }] = errors;
@@ -97,8 +112,7 @@ export function compileFailedError(folder: string, errors: readonly CompileError
     .filter((line) => line !== "^");
   const count =
     errors.length === 1 ? { en: "", zh: "" } : { en: ` (${errors.length} errors)`, zh: `（${errors.length} 个错误）` };
-  return new StormLabError({
-    code: "SL-JAVA-COMPILE",
+  return javaCompileError({
     what: { en: `${file} does not compile${count.en}`, zh: `${file} 无法编译${count.zh}` },
     why: verbatim(said.join("\n")),
     hint: advise(errors),
@@ -125,8 +139,7 @@ function advise(errors: readonly CompileError[]): Text {
 /** `firstError`: Maven's first line with `[ERROR]` that names a cause. */
 export function mavenBuildError(folder: string, run: ToolRun | null, firstError: string | undefined): StormLabError {
   const command = `mvn -f ${quoteTypedArg(folder)} package`;
-  return new StormLabError({
-    code: "SL-JAVA-COMPILE",
+  return javaCompileError({
     what: { en: `Maven has built no jar in ${folder}`, zh: `Maven 没有在 ${folder} 里构建出 jar` },
     why:
       run?.code === 0

@@ -3,7 +3,7 @@
  * everything else.
  */
 
-import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { HandshakeContext } from "../../../platform/wire/multilang/index.ts";
 import { TaskContext, type TaskSystem, type TopologyPlan, type WorkerIdentity } from "../../executor/index.ts";
@@ -91,21 +91,25 @@ export class ChildContext extends TaskContext {
 }
 
 /** `what`: who asked for what. */
-export function notInHandshakeError(what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-CHILD-UNTOLD",
+export const notInHandshakeError = defineError({
+  code: "SL-CHILD-UNTOLD",
+  meaning: {
+    en: "A component runs as a multilang subprocess, and asked for information that Storm does not give to subprocesses.",
+    zh: "组件通过 multilang 协议在单独的进程里运行，它读取了 Storm 不向这种进程提供的信息。",
+  },
+  hint: suggest(
+    {
+      en: "do without it here, or run the topology on storm-lab, where the component gets it: {0}",
+      zh: "在这里不要用它，或在 storm-lab 上运行 topology，那里组件可以得到它：{0}",
+    },
+    "storm-lab submit FILE",
+  ),
+  exitCode: exitCodes.refused,
+  describe: (what: Text) => ({
     what,
     why: {
       en: "it runs as a separate process, and Storm's multilang protocol does not give such processes this information",
       zh: "它作为单独的进程运行，而 Storm 的 multilang 协议不向这种进程提供这项信息",
     },
-    hint: suggest(
-      {
-        en: "do without it here, or run the topology on storm-lab, where the component gets it: {0}",
-        zh: "在这里不要用它，或在 storm-lab 上运行 topology，那里组件可以得到它：{0}",
-      },
-      "storm-lab submit FILE",
-    ),
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

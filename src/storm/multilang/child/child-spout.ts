@@ -3,7 +3,7 @@
  * `nextTuple` that waits is answered earlier, since Storm's executor reads no acks until then (docs/decisions/112).
  */
 import type { AsyncResource } from "node:async_hooks";
-import { BoundedQueue, exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { BoundedQueue, type StormLabError } from "../../../platform/base/index.ts";
 import type { SpoutCommand } from "../../../platform/wire/multilang/index.ts";
 import {
   ackAck,
@@ -19,6 +19,7 @@ import {
 import { type IRichSpout, subprocessKeys } from "../../topology/index.ts";
 import { type ChildOutputs, RootNumbers, toRootId } from "./child-outputs.ts";
 import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
+import { childTalkError } from "./errors.ts";
 import { hasAckers } from "./handshake-plan.ts";
 
 /** When more commands wait here, the worker is told to wait; it may send them in advance. */
@@ -156,8 +157,7 @@ export class ChildSpout implements ChildTask {
 }
 
 function unknownCommandError(command: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-CHILD-TALK",
+  return childTalkError({
     what: {
       en: `a spout received the command ${JSON.stringify(command)}`,
       zh: `spout 收到了命令 ${JSON.stringify(command)}`,
@@ -170,6 +170,5 @@ function unknownCommandError(command: unknown): StormLabError {
       en: "start a spout by ShellSpout, and a bolt by ShellBolt",
       zh: "用 ShellSpout 启动 spout，用 ShellBolt 启动 bolt",
     },
-    exitCode: exitCodes.usage,
   });
 }

@@ -1,6 +1,6 @@
 /** Talks to the worker that has started this process, in messages over standard input and output. */
 
-import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { type StormLabError, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import {
   type ChildMessage,
@@ -12,6 +12,7 @@ import {
   type MessageWriter,
 } from "../../../platform/wire/multilang/index.ts";
 import type { Pipe, Runtime } from "../../../runtime/index.ts";
+import { childTalkError } from "./errors.ts";
 
 export interface ParentHandlers {
   onMessage(message: unknown): void;
@@ -176,8 +177,7 @@ function notAMessageError({ message, text }: MalformedMessageError): StormLabErr
 }
 
 function protocolError(what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-CHILD-TALK",
+  return childTalkError({
     what,
     why: {
       en: "standard input must have messages of Storm's multilang protocol: JSON, then a line with the word end",
@@ -190,6 +190,5 @@ function protocolError(what: Text): StormLabError {
       },
       "storm-lab local FILE",
     ),
-    exitCode: exitCodes.usage,
   });
 }

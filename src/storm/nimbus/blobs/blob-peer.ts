@@ -1,7 +1,7 @@
 /** Copies blobs from another nimbus, with the calls that every client makes. */
 
 import { connectThrift } from "../../../network/rpc/index.ts";
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { Nimbus, type SettableBlobMeta } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
@@ -60,16 +60,20 @@ export async function withPeerBlob<T>(
   return await use({ meta: settable, checksum: version, chunks: readChunks() });
 }
 
-function damagedError(what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-NIMBUS-BLOB-DAMAGED",
+const damagedError = defineError({
+  code: "SL-NIMBUS-BLOB-DAMAGED",
+  meaning: {
+    en: "A blob that was copied from another nimbus does not match its checksum.",
+    zh: "从另一个 nimbus 复制来的 blob 与校验和不符。",
+  },
+  hint: { en: "Nothing needs to be done: it is copied again.", zh: "什么都不用做：它会被重新复制" },
+  exitCode: exitCodes.refused,
+  retriable: true,
+  describe: (what: Text) => ({
     what,
     why: {
       en: "The bytes changed on the way, or the blob was replaced while it was copied.",
       zh: "字节在传输中变了，或者 blob 在复制期间被替换了",
     },
-    hint: { en: "Nothing needs to be done: it is copied again.", zh: "什么都不用做：它会被重新复制" },
-    exitCode: exitCodes.refused,
-    retriable: true,
-  });
-}
+  }),
+});

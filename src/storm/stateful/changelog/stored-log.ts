@@ -2,7 +2,7 @@
  * A changelog as it lies in a store. The key `PREFIX/head` says which records there are, and `PREFIX/0`, `PREFIX/1` and so on are the
  * records. A later record wins over an earlier one. A reader needs no scan, and holds only a few records at a time.
  */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { pause, type Timers } from "../../../runtime/index.ts";
 import type { StateStore } from "../state-store.ts";
 import { type ParsedRecord, parseRecord } from "./record.ts";
@@ -72,9 +72,18 @@ export function listRecordKeys(prefix: string, from: number, to: number): string
   return Array.from({ length: Math.max(0, to - from) }, (_, index) => `${prefix}/${from + index}`);
 }
 
-function missingRecordError(key: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-CHANGELOG",
+const missingRecordError = defineError({
+  code: "SL-STATEFUL-CHANGELOG",
+  meaning: {
+    en: "A record of a state's changelog is not in the database, so the state cannot be loaded.",
+    zh: "状态的 changelog 里有一条记录不在数据库中，所以无法加载状态。",
+  },
+  hint: {
+    en: "Put back a copy of the database. Or give the state a new name, to begin anew.",
+    zh: "恢复数据库的副本。或者给状态换个名字，从头开始。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (key: string) => ({
     what: { en: `the record ${key} of a state's changelog is missing`, zh: `状态的 changelog 缺少记录 ${key}` },
     why: {
       en: "another program has removed it from the database, or a newer worker has taken the state over",
@@ -84,6 +93,5 @@ function missingRecordError(key: string): StormLabError {
       en: "if the error comes again, put back a copy of the database, or give the state a new name",
       zh: "如果错误再次出现，请恢复数据库的副本，或给状态换个名字",
     },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

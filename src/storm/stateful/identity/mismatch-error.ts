@@ -1,5 +1,5 @@
 /** The errors of a state that does not fit the positions of its sources. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, incompatibleStateError, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { hidePassword } from "../../topology/index.ts";
 import type { StateMismatch } from "./compare.ts";
@@ -35,8 +35,7 @@ export function stateMismatchError(
         zh: "要保留状态，请撤销这个改动，或者先给旧的 topology 做 savepoint；",
       }
     : { en: "", zh: "" };
-  return new StormLabError({
-    code: "SL-STATE-MISMATCH",
+  return incompatibleStateError({
     // `status` shows only this line of a task's error.
     what: {
       en: `${topologyName} cannot go on with its state "${name}": ${why.en}`,
@@ -112,8 +111,7 @@ export function clusterStateError({
   database,
 }: Pick<StateSpec, "kind" | "name" | "database">): StormLabError {
   const place = formatDatabase(database);
-  return new StormLabError({
-    code: "SL-STATE-MISMATCH",
+  return incompatibleStateError({
     what: {
       en: `the state "${name}" in ${place.en} belongs to a topology on a cluster`,
       zh: `${place.zh} 里的状态 "${name}" 属于集群上的一个 topology`,
@@ -129,8 +127,7 @@ export function clusterStateError({
 
 export function countedAgainError({ name, database }: StateSpec): StormLabError {
   const place = formatDatabase(database);
-  return new StormLabError({
-    code: "SL-STATE-MISMATCH",
+  return incompatibleStateError({
     what: {
       en: `"${name}" goes on with the state of an earlier local run in ${place.en}, so lines that both runs read count twice`,
       zh: `"${name}" 接着使用以前的本地运行留在 ${place.zh} 里的状态，所以两次都读到的行会被重复统计`,

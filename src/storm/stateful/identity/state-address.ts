@@ -1,5 +1,5 @@
 /** The topology's conf says where its states are kept. Source of the keys: StateFactory and RedisKeyValueStateProvider of Storm 2.8. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { parseDatabaseAddress, type Runtime } from "../../../runtime/index.ts";
 import { type Conf, hidePassword, stateKeys } from "../../topology/index.ts";
@@ -85,8 +85,7 @@ function parseConfig(config: string): unknown {
     return JSON.parse(config.replace(/(?<="\s*:\s*)\*+/g, '"$&"'));
   } catch {
     // The text may hold a password, and the parser's own error quotes it.
-    throw new StormLabError({
-      code: "SL-STATEFUL-PROVIDER",
+    throw statefulProviderError({
       what: { en: `${configKey} is not valid JSON`, zh: `${configKey} 不是合法的 JSON` },
       why: {
         en: "it begins with {, so it is read as the JSON of Storm's provider for Redis",
@@ -96,14 +95,12 @@ function parseConfig(config: string): unknown {
         en: "correct the JSON, or write an address instead, such as redis://localhost:6379/0",
         zh: "改正这段 JSON，或改写成地址，比如 redis://localhost:6379/0",
       },
-      exitCode: exitCodes.usage,
     });
   }
 }
 
 function oneServerOnlyError(key: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-PROVIDER",
+  return statefulProviderError({
     what: {
       en: `${configKey} has ${key}, which storm-lab does not support`,
       zh: `${configKey} 里有 ${key}，storm-lab 不支持它`,
@@ -116,13 +113,11 @@ function oneServerOnlyError(key: string): StormLabError {
       en: "name one server with jedisPoolConfig, or write an address such as redis://localhost:6379/0",
       zh: "用 jedisPoolConfig 指定一台服务器，或写一个地址，比如 redis://localhost:6379/0",
     },
-    exitCode: exitCodes.usage,
   });
 }
 
 function unknownProviderError(named: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATEFUL-PROVIDER",
+  return statefulProviderError({
     what: {
       en: `${providerKey} is ${named}, but storm-lab does not know this provider`,
       zh: `${providerKey} 是 ${named}，但 storm-lab 不认识这个 provider`,
@@ -132,6 +127,15 @@ function unknownProviderError(named: string): StormLabError {
       zh: "storm-lab 可以把状态保存在内存、SQLite 或 Redis 里",
     },
     hint: { en: `set ${providerKey} to memory, sqlite or redis`, zh: `把 ${providerKey} 设为 memory、sqlite 或 redis` },
-    exitCode: exitCodes.usage,
   });
 }
+
+const statefulProviderError = defineError({
+  code: "SL-STATEFUL-PROVIDER",
+  meaning: {
+    en: "`topology.state.provider` or its config does not name a valid state store.",
+    zh: "`topology.state.provider` 或它的配置没有指定有效的状态存储。",
+  },
+  hint: { en: "Set it to memory, sqlite or redis.", zh: "设为 memory、sqlite 或 redis。" },
+  exitCode: exitCodes.usage,
+});

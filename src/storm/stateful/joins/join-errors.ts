@@ -1,6 +1,13 @@
 /** The errors of joins that cannot work. */
 
-import { type ErrorParts, exitCodes, padLatinStart, StormLabError, verbatim } from "../../../platform/base/index.ts";
+import {
+  defineError,
+  type ErrorParts,
+  exitCodes,
+  padLatinStart,
+  type StormLabError,
+  verbatim,
+} from "../../../platform/base/index.ts";
 
 export function invalidFieldError(got: unknown): StormLabError {
   const shown = typeof got === "string" ? `"${got}"` : String(got);
@@ -90,9 +97,20 @@ export function unjoinedInputError(name: string, joined: readonly string[]): Sto
   );
 }
 
+const joinFieldError = defineError({
+  code: "SL-JOIN-FIELD",
+  meaning: {
+    en: "A JoinBolt names a field that its inputs do not have, or a nested key in a value that has no keys.",
+    zh: "JoinBolt 用到了输入里没有的字段，或者在没有键的值里查找嵌套的键。",
+  },
+  hint: {
+    en: "Correct the name. Write input:field for the field of one input, and outer.inner for a value in an object or a Map.",
+    zh: "改正名字。某个输入的字段写成 input:field，对象或 Map 里的值写成 outer.inner。",
+  },
+});
+
 export function unknownFieldError(name: string, known: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-JOIN-FIELD",
+  return joinFieldError({
     what: { en: `the inputs of the join have no field "${name}"`, zh: `join 的输入里没有字段 "${name}"` },
     why: { en: `their fields are: ${known.join(", ")}`, zh: `它们的字段是：${known.join("、")}` },
     hint: {
@@ -105,8 +123,7 @@ export function unknownFieldError(name: string, known: readonly string[]): Storm
 
 export function notNestedError(name: string, key: string, value: unknown): StormLabError {
   const type = Array.isArray(value) ? "list" : typeof value;
-  return new StormLabError({
-    code: "SL-JOIN-FIELD",
+  return joinFieldError({
     what: { en: `"${name}" looks for "${key}" in a ${type}`, zh: `"${name}" 要在一个 ${type} 里查找 "${key}"` },
     why: {
       en: "a dot in a join's field leads into an object or a Map",
@@ -120,6 +137,20 @@ export function notNestedError(name: string, key: string, value: unknown): Storm
   });
 }
 
-function createJoinError(what: ErrorParts["what"], why: ErrorParts["why"], hint: ErrorParts["hint"]): StormLabError {
-  return new StormLabError({ code: "SL-JOIN", what, why, hint, exitCode: exitCodes.usage });
-}
+const createJoinError = defineError({
+  code: "SL-JOIN",
+  meaning: {
+    en: "A JoinBolt is incomplete, or its join names other inputs than its groupings.",
+    zh: "JoinBolt 不完整，或者 join 里的输入与它的 grouping 不一致。",
+  },
+  hint: {
+    en: 'Join and subscribe to each input: new JoinBolt("orders", "userId").join("users", "id", "orders").select("item, name").',
+    zh: '每个输入写一次，并订阅每个输入：new JoinBolt("orders", "userId").join("users", "id", "orders").select("item, name")。',
+  },
+  exitCode: exitCodes.usage,
+  describe: (what: ErrorParts["what"], why: ErrorParts["why"], hint: ErrorParts["hint"]) => ({
+    what,
+    why,
+    hint,
+  }),
+});

@@ -1,7 +1,7 @@
 /** The errors of a `submit --from` that is refused before it changes anything. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, incompatibleStateError, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import type { Section } from "../../savepoint/index.ts";
+import { type Section, savepointRestoreError } from "../../savepoint/index.ts";
 
 /** An error shows so many characters of a key. */
 const keyLengthMax = 80;
@@ -52,8 +52,7 @@ export function ungroupedKeyError({ component: id, tasks }: Section, key: string
 }
 
 export function sharedStreamError(stream: string, other: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATE-MISMATCH",
+  return incompatibleStateError({
     what: {
       en: `nothing was changed, because the topology ${other} runs with a stream "${stream}", too`,
       zh: `没有做任何改动，因为正在运行的 topology ${other} 也有名为 "${stream}" 的 stream`,
@@ -71,14 +70,12 @@ export function sharedStreamError(stream: string, other: string): StormLabError 
 }
 
 function misfitError(why: Text, hint: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-SAVEPOINT-RESTORE",
+  return savepointRestoreError({
     what: {
       en: "the savepoint does not fit this topology, so nothing was submitted",
       zh: "savepoint 与这个 topology 不匹配，所以没有提交",
     },
     why,
     hint,
-    exitCode: exitCodes.refused,
   });
 }

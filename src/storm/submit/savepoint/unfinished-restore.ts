@@ -2,8 +2,8 @@
  * A restore that has failed may have written the sources' positions, but not the states. A later submit would go on from there with wrong
  * totals. So a node marks the topology's name from before the submit until all is loaded.
  */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
-import { getRestorePath, getUnfinishedPath, toBlobPrefix } from "../../savepoint/index.ts";
+import type { StormLabError } from "../../../platform/base/index.ts";
+import { getRestorePath, getUnfinishedPath, savepointRestoreError, toBlobPrefix } from "../../savepoint/index.ts";
 import type { SavepointContext } from "./context.ts";
 import { discardLeftoverBlobs } from "./leftover-blobs.ts";
 
@@ -27,8 +27,7 @@ export function unfinishedRestoreError(name: string, carriedPath: string | null)
           en: `; an earlier --replace has left the savepoint ${carriedPath}`,
           zh: `；以前的一次 --replace 留下了 savepoint ${carriedPath}`,
         };
-  return new StormLabError({
-    code: "SL-SAVEPOINT-RESTORE",
+  return savepointRestoreError({
     what: {
       en: `${name} cannot go on where it stopped, so nothing was submitted`,
       zh: `${name} 无法从停下的地方继续，所以没有提交`,
@@ -41,6 +40,5 @@ export function unfinishedRestoreError(name: string, carriedPath: string | null)
       en: `submit it with --replace --from FILE again, or with --replace --fresh to start anew${left.en}`,
       zh: `请再用 --replace --from FILE 提交一次，或者用 --replace --fresh 从头开始${left.zh}`,
     },
-    exitCode: exitCodes.refused,
   });
 }

@@ -1,15 +1,14 @@
 /** Carries the states of a running topology into the one that replaces it, by a savepoint. The file stays if anything fails on the way. */
 import {
-  exitCodes,
   getErrorMessage,
   isStormLabError,
   quoteTypedArg,
-  StormLabError,
+  type StormLabError,
   verbatim,
 } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { listFolderIfExists } from "../../../runtime/index.ts";
-import { openSavepointFile, type SavepointFile } from "../../savepoint/index.ts";
+import { openSavepointFile, type SavepointFile, savepointRestoreError } from "../../savepoint/index.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
 import type { Restore } from "../savepoint/restore.ts";
 import { takeSavepoint } from "../savepoint/take-savepoint.ts";
@@ -71,14 +70,12 @@ export async function findCarryOverFile(
 
 function notCarriedError(name: string, path: string, cause: unknown): StormLabError {
   const options = `--replace --from ${quoteTypedArg(path)}`;
-  return new StormLabError({
-    code: "SL-SAVEPOINT-RESTORE",
+  return savepointRestoreError({
     what: {
       en: `the new ${name} has not started; the state of the old one is safe in a savepoint`,
       zh: `新的 ${name} 没有启动；旧的状态已安全地保存在 savepoint 里`,
     },
     why: isStormLabError(cause, "SL-SAVEPOINT-RESTORE") ? cause.messages.why : verbatim(getErrorMessage(cause)),
     hint: { en: `mend the cause, and submit with ${options}`, zh: `请排除原因，再加上 ${options} 提交` },
-    exitCode: exitCodes.refused,
   });
 }

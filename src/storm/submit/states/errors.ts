@@ -1,8 +1,17 @@
 /** The errors of commands that are refused for the sake of a state, before they change anything. */
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
+import {
+  commandValueError,
+  exitCodes,
+  incompatibleStateError,
+  quoteTypedArg,
+  StormLabError,
+  suggest,
+  wouldLoseStateError,
+} from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
+import { savepointRestoreError } from "../../savepoint/index.ts";
 import { formatDatabase, type StateSpec } from "../../stateful/identity/index.ts";
-import { topologyHostKey } from "../../topology/index.ts";
+import { dataOnOtherHostError, topologyHostKey } from "../../topology/index.ts";
 import type { Placement } from "./probe-hosts.ts";
 
 export interface StateLoss {
@@ -52,18 +61,15 @@ export function stateLossError(topologyName: string, losses: readonly StateLoss[
     en: `to begin anew, add --fresh; to restore a savepoint, add --from FILE; ${accept.en}`,
     zh: `要从头开始，请加上 --fresh；要恢复 savepoint，请加上 --from FILE；${accept.zh}`,
   };
-  return new StormLabError({
-    code: "SL-STATE-LOSS",
+  return wouldLoseStateError({
     what: describeRefusal(topologyName, losses),
     why,
     hint: losses.some(({ kind }) => kind === "emptied" || kind === "untried") ? accept : others,
-    exitCode: exitCodes.usage,
   });
 }
 
 export function inactiveLossError(topologyName: string, losses: readonly StateLoss[]): StormLabError {
-  return new StormLabError({
-    code: "SL-STATE-LOSS",
+  return wouldLoseStateError({
     what: describeRefusal(topologyName, losses),
     why: {
       en: "a savepoint carries a state in memory over, but an inactive topology cannot load one",
@@ -78,21 +84,18 @@ export function inactiveLossError(topologyName: string, losses: readonly StateLo
 }
 
 export function rebalanceLossError(topologyName: string, losses: readonly StateLoss[]): StormLabError {
-  return new StormLabError({
-    code: "SL-STATE-LOSS",
+  return wouldLoseStateError({
     what: describeRefusal(topologyName, losses),
     why: { en: "a rebalance may start the workers again", zh: "rebalance 可能会重启 worker" },
     hint: {
       en: "to keep the state, submit the changed topology with --replace; to accept the loss, add --accept-state-loss",
       zh: "要保留状态，请用 --replace 提交修改后的 topology；要接受这个损失，请加上 --accept-state-loss",
     },
-    exitCode: exitCodes.usage,
   });
 }
 
 export function rebalanceMoveError(topologyName: string, { name }: StateSpec): StormLabError {
-  return new StormLabError({
-    code: "SL-STATE-MISMATCH",
+  return incompatibleStateError({
     what: {
       en: `nothing was changed, because the conf gives the state "${name}" another place or form`,
       zh: `没有做任何改动，因为这个配置改变了状态 "${name}" 的位置或形式`,
@@ -119,8 +122,7 @@ function describeRefusal(topologyName: string, losses: readonly StateLoss[]): Te
 
 /** `address` has a hidden password. */
 export function passwordNeededError({ name }: StateSpec, key: string, address: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STATE-MISMATCH",
+  return incompatibleStateError({
     what: {
       en: `nothing was changed, because the state "${name}" lies in ${address}, which needs a password`,
       zh: `没有做任何改动，因为状态 "${name}" 在 ${address} 里，而它需要密码`,
@@ -163,8 +165,7 @@ export function filesElsewhereError(
     en: "put the files into a folder that all hosts share, since Apache Storm does not keep a topology on one host",
     zh: "请把文件放到所有主机共享的文件夹里，因为 Apache Storm 不会把 topology 固定在一台主机上",
   };
-  return new StormLabError({
-    code: "SL-DATA-ELSEWHERE",
+  return dataOnOtherHostError({
     what: {
       en: `nothing was changed, because ${topologyName} reads ${pattern}, which is on ${dataHost} but not on ${lacking.join(", ")}`,
       zh: `没有做任何改动，因为 ${topologyName} 读取的 ${pattern} 在 ${dataHost} 上，而 ${lacking.join("、")} 上没有`,
@@ -183,8 +184,7 @@ export function noSupervisorError({ topologyName, hosts }: Placement, host: stri
     en: `${start.en}; or choose another host with ${option}`,
     zh: `${start.zh}；或者用 ${option} 换一台主机`,
   };
-  return new StormLabError({
-    code: "SL-SAVEPOINT-RESTORE",
+  return savepointRestoreError({
     what: {
       en: `nothing was changed, because no task of ${topologyName} could load its state`,
       zh: `没有做任何改动，因为 ${topologyName} 的 task 无法加载状态`,
@@ -197,13 +197,11 @@ export function noSupervisorError({ topologyName, hosts }: Placement, host: stri
             zh: `它必须在 ${host} 上运行，而那里没有 supervisor`,
           },
     hint: suggest(hosts.length === 0 ? start : choose, "storm-lab start"),
-    exitCode: exitCodes.refused,
   });
 }
 
 export function inactiveResetError(): StormLabError {
-  return new StormLabError({
-    code: "SL-COMMAND-VALUE",
+  return commandValueError({
     what: {
       en: "with --inactive, --fresh cannot begin a Trident state in a database anew",
       zh: "加了 --inactive 时，--fresh 无法让数据库里的 Trident 状态从头开始",
@@ -216,6 +214,5 @@ export function inactiveResetError(): StormLabError {
       en: "leave out --inactive, and deactivate the topology afterwards",
       zh: "去掉 --inactive，之后再停用 topology",
     },
-    exitCode: exitCodes.usage,
   });
 }

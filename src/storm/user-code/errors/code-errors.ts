@@ -1,6 +1,6 @@
 /** The errors of this module, in words. */
 
-import { exitCodes, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { codeBytesMax, codeFilesMax } from "../archive/code-limits.ts";
 
@@ -15,97 +15,130 @@ export function foreignGroupingError(componentId: string, whatItIs: Text): Storm
   });
 }
 
-function foreignTopologyError(what: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-TOPOLOGY-FOREIGN",
+const foreignTopologyError = defineError({
+  code: "SL-TOPOLOGY-FOREIGN",
+  meaning: {
+    en: "A topology without Java components uses a grouping written in Java, or a command that cannot read Java topologies got one.",
+    zh: "没有 Java 组件的 topology 使用了 Java 对象作为 grouping；或者把 Java topology 交给了需要读取组件的命令。",
+  },
+  hint: suggest(
+    {
+      en: "write this part in TypeScript, or submit the whole topology as a jar: {0}",
+      zh: "用 TypeScript 写这一部分，或把整个 topology 作为 jar 提交：{0}",
+    },
+    "storm-lab submit APP.jar CLASS",
+  ),
+  exitCode: exitCodes.refused,
+  describe: (what: Text) => ({
     what,
     why: {
       en: "only a Java worker can read it, and this topology runs without Java workers",
       zh: "只有 Java worker 能读取它，而这个 topology 不用 Java worker 运行",
     },
-    hint: suggest(
-      {
-        en: "write this part in TypeScript, or submit the whole topology as a jar: {0}",
-        zh: "用 TypeScript 写这一部分，或把整个 topology 作为 jar 提交：{0}",
-      },
-      "storm-lab submit APP.jar CLASS",
-    ),
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
 const mebibyte = 1024 * 1024;
 const largestShown = 3;
 
 /** `files`: the files that were collected until the limit was reached. */
-export function codeTooLargeError(entry: string, files: ReadonlyMap<string, Uint8Array>): StormLabError {
-  const largest = [...files].sort(([, a], [, b]) => b.length - a.length).slice(0, largestShown);
-  const sizes = largest.map(([path, { length }]) => `${path} (${(length / mebibyte).toFixed(1)} MiB)`);
-  return new StormLabError({
-    code: "SL-CODE-TOO-LARGE",
-    what: {
-      en: `${entry} and what it imports are more than ${codeBytesMax / mebibyte} MiB or ${codeFilesMax} files`,
-      zh: `${entry} 和它导入的内容超过了 ${codeBytesMax / mebibyte} MiB 或 ${codeFilesMax} 个文件`,
-    },
-    why: {
-      en: `all of it goes to every node that runs the topology; the largest are ${sizes.join(", ")}`,
-      zh: `这些内容都要发到每个运行 topology 的节点；最大的是 ${sizes.join(", ")}`,
-    },
-    hint: {
-      en: "import less of a large package, or keep data on the nodes and read it by its path",
-      zh: "少导入一些大的包，或把数据放在节点上，按路径读取",
-    },
-    exitCode: exitCodes.usage,
-  });
-}
+export const codeTooLargeError = defineError({
+  code: "SL-CODE-TOO-LARGE",
+  meaning: {
+    en: "A topology's module and what it imports are larger than an archive may be.",
+    zh: "topology 模块连同它 import 的文件超过了代码包的大小上限。",
+  },
+  hint: {
+    en: "import less of a large package, or keep data on the nodes and read it by its path",
+    zh: "少导入一些大的包，或把数据放在节点上，按路径读取",
+  },
+  exitCode: exitCodes.usage,
+  describe: (entry: string, files: ReadonlyMap<string, Uint8Array>) => {
+    const largest = [...files].sort(([, a], [, b]) => b.length - a.length).slice(0, largestShown);
+    const sizes = largest.map(([path, { length }]) => `${path} (${(length / mebibyte).toFixed(1)} MiB)`);
+    return {
+      what: {
+        en: `${entry} and what it imports are more than ${codeBytesMax / mebibyte} MiB or ${codeFilesMax} files`,
+        zh: `${entry} 和它导入的内容超过了 ${codeBytesMax / mebibyte} MiB 或 ${codeFilesMax} 个文件`,
+      },
+      why: {
+        en: `all of it goes to every node that runs the topology; the largest are ${sizes.join(", ")}`,
+        zh: `这些内容都要发到每个运行 topology 的节点；最大的是 ${sizes.join(", ")}`,
+      },
+    };
+  },
+});
 
 /** One of the user's files has a name that the archive itself needs. */
-export function reservedFileError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-CODE-RESERVED",
+export const reservedFileError = defineError({
+  code: "SL-CODE-RESERVED",
+  meaning: {
+    en: "A file of the topology has a name that is reserved in its archive.",
+    zh: "topology 的某个文件使用了代码包保留的文件名。",
+  },
+  hint: { en: "rename it", zh: "给它改个名字" },
+  exitCode: exitCodes.usage,
+  describe: (path: string) => ({
     what: { en: `${path} cannot be packed`, zh: `无法打包 ${path}` },
     why: {
       en: "storm-lab needs this name for a file of its own in the archive",
       zh: "storm-lab 在压缩包里要用这个名字存放自己的文件",
     },
-    hint: { en: "rename it", zh: "给它改个名字" },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
-export function invalidArchiveError(reason: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-CODE-ARCHIVE",
+export const invalidArchiveError = defineError({
+  code: "SL-CODE-ARCHIVE",
+  meaning: {
+    en: "A topology's archive is damaged, is too large, or has paths that lead out of it.",
+    zh: "topology 的代码包已损坏、太大，或含有指向包外的路径。",
+  },
+  hint: { en: "submit the topology again", zh: "重新提交 topology" },
+  exitCode: exitCodes.refused,
+  describe: (reason: Text) => ({
     what: { en: `the topology's archive is not used: ${reason.en}`, zh: `无法使用 topology 的压缩包：${reason.zh}` },
     why: {
       en: "it was damaged on its way, or another program made it",
       zh: "它在传输中损坏了，或者它是别的程序生成的",
     },
-    hint: { en: "submit the topology again", zh: "重新提交 topology" },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
 
-export function manifestVersionError(version: unknown, packedBy: unknown): StormLabError {
-  return new StormLabError({
-    code: "SL-CODE-VERSION",
+export const manifestVersionError = defineError({
+  code: "SL-CODE-VERSION",
+  meaning: {
+    en: "A topology's archive was packed by another version of storm-lab, in a form that this one does not know.",
+    zh: "topology 的代码包由另一个版本的 storm-lab 生成，当前版本不支持它的格式。",
+  },
+  hint: {
+    en: "run the same version on all nodes, and submit the topology again",
+    zh: "在所有节点上运行相同的版本，再重新提交 topology",
+  },
+  exitCode: exitCodes.unsupported,
+  describe: (version: unknown, packedBy: unknown) => ({
     what: {
       en: `the topology's archive has the form ${JSON.stringify(version)}, packed by ${JSON.stringify(packedBy)}`,
       zh: `topology 的压缩包的格式是 ${JSON.stringify(version)}，由 ${JSON.stringify(packedBy)} 打包`,
     },
     why: { en: "another version of storm-lab submitted it", zh: "它是用另一个版本的 storm-lab 提交的" },
-    hint: {
-      en: "run the same version on all nodes, and submit the topology again",
-      zh: "在所有节点上运行相同的版本，再重新提交 topology",
-    },
-    exitCode: exitCodes.unsupported,
-  });
-}
+  }),
+});
 
 /** On the worker, the module makes another topology than it made at the submission. */
-export function codeDiffersError(path: string, difference: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-CODE-DIFFERS",
+export const codeDiffersError = defineError({
+  code: "SL-CODE-DIFFERS",
+  meaning: {
+    en:
+      "A module made a different topology when it was loaded again. Each worker rebuilds the submitted topology " +
+      "from the same code and arguments.",
+    zh: "同一个模块重新加载后生成的 topology 与提交的不同。worker 会用同样的代码和参数重新生成它。",
+  },
+  hint: {
+    en: "make it depend only on its arguments: not on the time, random numbers, the environment or files that may change",
+    zh: "让它只取决于参数：不要依赖时间、随机数、环境或可能变化的文件",
+  },
+  exitCode: exitCodes.refused,
+  describe: (path: string, difference: Text) => ({
     what: {
       en: `${path} does not make the topology that was submitted: ${difference.en}`,
       zh: `${path} 生成的 topology 与提交的不同：${difference.zh}`,
@@ -114,10 +147,15 @@ export function codeDiffersError(path: string, difference: Text): StormLabError 
       en: "each worker makes the topology again, from the same code and arguments",
       zh: "每个 worker 都会用同样的代码和参数重新生成 topology",
     },
-    hint: {
-      en: "make it depend only on its arguments: not on the time, random numbers, the environment or files that may change",
-      zh: "让它只取决于参数：不要依赖时间、随机数、环境或可能变化的文件",
-    },
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});
+
+export const topologyLoadError = defineError({
+  code: "SL-TOPOLOGY-LOAD",
+  meaning: {
+    en: "The topology's file threw while it was loaded or while its function made the topology, or an import is missing.",
+    zh: "加载 topology 文件或由它生成 topology 时抛出了错误，或缺少某个 import。",
+  },
+  hint: { en: "Correct the file, or what it imports.", zh: "改正这个文件，或它 import 的文件。" },
+  exitCode: exitCodes.usage,
+});

@@ -1,5 +1,6 @@
 /** Explains an import of a name that its module does not export. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { StormLabError } from "../../../platform/base/index.ts";
+import { topologyLoadError } from "./code-errors.ts";
 
 export interface MissingExport {
   /** The importing file and line. */
@@ -13,8 +14,7 @@ export interface MissingExport {
 export function missingExportError({ location, from, name, stripped }: MissingExport, cause: Error): StormLabError {
   // The import of a type helps only if no code that runs needs the name.
   const mayBeType = stripped !== null && !isUsedAsValue(stripped, name);
-  return new StormLabError({
-    code: "SL-TOPOLOGY-LOAD",
+  return topologyLoadError({
     what: {
       en: `${location} imports ${name}, but "${from}" has no ${name}`,
       zh: `${location} import 了 ${name}，但 "${from}" 里没有 ${name}`,
@@ -29,7 +29,6 @@ export function missingExportError({ location, from, name, stripped }: MissingEx
           zh: `改正这个名字；类型要写成   import { type ${name} } from "${from}"`,
         }
       : { en: "correct the name, or leave it out", zh: "改正或去掉这个名字" },
-    exitCode: exitCodes.usage,
     cause,
   });
 }

@@ -1,12 +1,11 @@
 /** Makes the error for a user who has called `process.exit`. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { type StormLabError, workerDiedError } from "../../../platform/base/index.ts";
 import { listUserFrames } from "./user-frames.ts";
 
 /** Call it while `process.exit` runs, since its stack shows the caller. */
 export function userCodeExitError(exitCode: number): StormLabError {
   const trace = listUserFrames(new Error("process.exit"));
-  return new StormLabError({
-    code: "SL-WORKER-DIED",
+  return workerDiedError({
     what: {
       en: `the topology's code ended the process with exit code ${exitCode}, so the run is over`,
       zh: `topology 的代码以退出码 ${exitCode} 结束了进程，运行也随之结束`,
@@ -19,7 +18,6 @@ export function userCodeExitError(exitCode: number): StormLabError {
       en: "throw an error instead; a spout that has nothing left calls collector.exhausted()",
       zh: "改为抛出错误；spout 数据发完时应调用 collector.exhausted()",
     },
-    exitCode: exitCodes.refused,
     trace,
   });
 }

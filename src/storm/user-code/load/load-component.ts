@@ -1,6 +1,13 @@
 /** Loads one component of a topology, for a process of its own. */
 
-import { exitCodes, findNearest, quoteTypedArg, StormLabError, suggestCommand } from "../../../platform/base/index.ts";
+import {
+  componentUnknownError,
+  exitCodes,
+  findNearest,
+  quoteTypedArg,
+  type StormLabError,
+  suggestCommand,
+} from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { AnyComponent, ComponentSpec } from "../../topology/index.ts";
@@ -54,8 +61,7 @@ async function restoreExecutables(
 function unknownComponentError(file: string, id: string, components: readonly ComponentSpec[]): StormLabError {
   const ids = components.map((each) => each.id);
   const near = findNearest(id, ids, Math.max(2, Math.floor(id.length / 3))) ?? ids[0] ?? "";
-  return new StormLabError({
-    code: "SL-COMPONENT-UNKNOWN",
+  return componentUnknownError({
     what: {
       en: `the topology of ${file} has no component "${id}"`,
       zh: `${file} 的 topology 里没有组件 "${id}"`,

@@ -3,19 +3,21 @@
 import { stripTypeScriptTypes } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
-  type ErrorCode,
-  type ErrorParts,
+  defineError,
   exitCodes,
+  fileDirectoryError,
+  fileMissingError,
   formatPermissionsCommand,
   getErrorMessage,
   isStormLabError,
   quoteTypedArg,
-  StormLabError,
+  type StormLabError,
   suggest,
   verbatim,
 } from "../../../platform/base/index.ts";
 import { extname } from "../../../platform/base/paths.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
+import { topologyLoadError } from "../errors/code-errors.ts";
 import { missingExportError } from "../errors/missing-export.ts";
 import { findMistakeHint } from "../errors/mistake-hints.ts";
 import { listUserFrames } from "../errors/user-frames.ts";
@@ -41,25 +43,35 @@ export async function checkModuleFile(runtime: Runtime, path: string): Promise<v
     zh: "指定一个 .ts 或 .js 文件的路径",
   };
   if (stat === null)
-    throw usageError(
-      "SL-FILE-MISSING",
-      { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
-      { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
-      (await suggestExtension(runtime, path)) ?? hint,
-    );
+    throw fileMissingError({
+      what: { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
+      why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+      hint: (await suggestExtension(runtime, path)) ?? hint,
+    });
   if (stat.kind === "directory")
-    throw usageError(
-      "SL-FILE-DIRECTORY",
-      { en: `${path} is a folder`, zh: `${path} 是文件夹` },
-      { en: "a program is one file", zh: "程序必须是一个文件" },
+    throw fileDirectoryError({
+      what: { en: `${path} is a folder`, zh: `${path} 是文件夹` },
+      why: { en: "a program is one file", zh: "程序必须是一个文件" },
       hint,
-    );
+    });
   await runtime.fs.readFile(path).catch((error: unknown) => {
     throw unreadableModuleError(path, error);
   });
   const language = { ".java": "Java", ".py": "Python" }[extname(path)];
   if (language !== undefined) throw otherLanguageError(path, language);
 }
+
+const topologyParseError = defineError({
+  code: "SL-TOPOLOGY-PARSE",
+  meaning: {
+    en:
+      "The topology's file, or one that it imports, is not valid TypeScript or JavaScript. Types are only removed: " +
+      "enums, parameter properties, namespaces and decorators cannot be used.",
+    zh: "topology 的文件，或它 import 的文件，不是合法的 TypeScript 或 JavaScript。运行时只擦除类型、不做编译，所以不能使用 enum、参数属性、namespace 和装饰器。",
+  },
+  hint: { en: "Correct the line that the error names, or the one before it.", zh: "改正出错的那一行，或它的上一行。" },
+  exitCode: exitCodes.usage,
+});
 
 function otherLanguageError(path: string, language: string): StormLabError {
   const hint =
@@ -76,12 +88,14 @@ function otherLanguageError(path: string, language: string): StormLabError {
           },
           "storm-lab docs multilang",
         );
-  return usageError(
-    "SL-TOPOLOGY-PARSE",
-    { en: `${path} is written in ${language}`, zh: `${path} 是用 ${language} 写的` },
-    { en: "a topology file is TypeScript, JavaScript or YAML", zh: "topology 文件是 TypeScript、JavaScript 或 YAML" },
+  return topologyParseError({
+    what: { en: `${path} is written in ${language}`, zh: `${path} 是用 ${language} 写的` },
+    why: {
+      en: "a topology file is TypeScript, JavaScript or YAML",
+      zh: "topology 文件是 TypeScript、JavaScript 或 YAML",
+    },
     hint,
-  );
+  });
 }
 
 /**
@@ -104,8 +118,7 @@ export async function importModule(runtime: Runtime, path: string, imported: Ite
 
 export function loadError(path: string, thrown: unknown, what: string): StormLabError {
   const trace = listUserFrames(thrown);
-  return new StormLabError({
-    code: "SL-TOPOLOGY-LOAD",
+  return topologyLoadError({
     what: {
       en: `${path} ${what}: ${getErrorMessage(thrown).split("\n")[0]}`,
       zh: `${path} 加载或运行时出错：${getErrorMessage(thrown).split("\n")[0]}`,
@@ -121,22 +134,34 @@ export function loadError(path: string, thrown: unknown, what: string): StormLab
       en: "correct the file, or what it imports",
       zh: "改正这个文件，或它 import 的文件",
     },
-    exitCode: exitCodes.usage,
     trace,
     cause: thrown,
   });
 }
 
-function unreadableModuleError(path: string, error: unknown): StormLabError {
-  const why =
-    error instanceof FsError
-      ? { en: `the system says ${error.code}`, zh: `系统报告 ${error.code}` }
-      : verbatim(getErrorMessage(error));
-  return usageError("SL-FILE-UNREADABLE", { en: `${path} cannot be read`, zh: `无法读取 ${path}` }, why, {
-    en: `check its permissions: ${formatPermissionsCommand(path)}`,
-    zh: `检查它的权限：${formatPermissionsCommand(path)}`,
-  });
-}
+const unreadableModuleError = defineError({
+  code: "SL-FILE-UNREADABLE",
+  meaning: { en: "The file is there but cannot be read.", zh: "文件存在，但读不了。" },
+  hint: {
+    en: "Check its permissions with ls -l, or with icacls on Windows.",
+    zh: "用 ls -l 检查它的权限；Windows 上用 icacls。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (path: string, error: unknown) => {
+    const why =
+      error instanceof FsError
+        ? { en: `the system says ${error.code}`, zh: `系统报告 ${error.code}` }
+        : verbatim(getErrorMessage(error));
+    return {
+      what: { en: `${path} cannot be read`, zh: `无法读取 ${path}` },
+      why,
+      hint: {
+        en: `check its permissions: ${formatPermissionsCommand(path)}`,
+        zh: `检查它的权限：${formatPermissionsCommand(path)}`,
+      },
+    };
+  },
+});
 
 function isSyntaxError(thrown: unknown): thrown is Error {
   if (!(thrown instanceof Error)) return false;
@@ -205,8 +230,7 @@ function stripTypes(text: string): string {
 }
 
 function streamsApiError(location: string, cause: Error): StormLabError {
-  return new StormLabError({
-    code: "SL-TOPOLOGY-LOAD",
+  return topologyLoadError({
     what: {
       en: `${location} imports StreamBuilder, but storm-lab has no StreamBuilder`,
       zh: `${location} import 了 StreamBuilder，但 storm-lab 里没有 StreamBuilder`,
@@ -219,15 +243,13 @@ function streamsApiError(location: string, cause: Error): StormLabError {
       en: 'use Trident, which has map, filter, groupBy, joins and windows:   import { TridentTopology } from "storm-lab/trident"',
       zh: '请使用 Trident，它有 map、filter、groupBy、join 和窗口：   import { TridentTopology } from "storm-lab/trident"',
     },
-    exitCode: exitCodes.usage,
     cause,
   });
 }
 
 function parseError(location: string, error: Error): StormLabError {
   const unsupported = "code" in error && String(error.code).includes("UNSUPPORTED");
-  return new StormLabError({
-    code: "SL-TOPOLOGY-PARSE",
+  return topologyParseError({
     what: {
       en: `${location} does not parse: ${error.message.split("\n")[0]}`,
       zh: `${location} 有语法错误：${error.message.split("\n")[0]}`,
@@ -239,13 +261,6 @@ function parseError(location: string, error: Error): StormLabError {
         }
       : { en: "this line is not valid TypeScript or JavaScript", zh: "这一行不是合法的 TypeScript 或 JavaScript" },
     hint: { en: "correct this line, or the one before it", zh: "改正这一行，或它的上一行" },
-    exitCode: exitCodes.usage,
     cause: error,
   });
-}
-
-type Message = ErrorParts["what"];
-
-function usageError(code: ErrorCode, what: Message, why: Message, hint: Message): StormLabError {
-  return new StormLabError({ code, what, why, hint, exitCode: exitCodes.usage });
 }

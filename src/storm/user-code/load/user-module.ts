@@ -3,7 +3,7 @@
  * drivers. A YAML file counts as a function.
  */
 
-import { exitCodes, isStormLabError, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, isStormLabError, quoteTypedArg, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Runtime, withTimeout } from "../../../runtime/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
@@ -130,9 +130,20 @@ async function mentionsSubmitter(runtime: Runtime, imports: ImportRecord): Promi
   return false;
 }
 
-function nothingSubmittedError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-PROGRAM-SILENT",
+const nothingSubmittedError = defineError({
+  code: "SL-PROGRAM-SILENT",
+  meaning: {
+    en:
+      "A program names StormSubmitter but submitted nothing when it was loaded. A worker loads it again, and takes the " +
+      "topology that it gives to StormSubmitter.submitTopology.",
+    zh: "程序用到了 StormSubmitter，但加载时没有提交任何东西。worker 会重新加载它，使用它交给 StormSubmitter.submitTopology 的 topology。",
+  },
+  hint: {
+    en: "call submitTopology whenever the file is loaded, not only under import.meta.main; do not wait for input first",
+    zh: "每次运行文件都要调用它，不要只在 import.meta.main 时调用，也不要等人输入",
+  },
+  exitCode: exitCodes.deadline,
+  describe: (path: string) => ({
     what: {
       en: `${path} submitted no topology within ${submissionMs / 1000} s`,
       zh: `${path} 在 ${submissionMs / 1000} 秒内没有提交 topology`,
@@ -141,17 +152,21 @@ function nothingSubmittedError(path: string): StormLabError {
       en: "a worker loads the program again and takes the topology that it gives to StormSubmitter.submitTopology",
       zh: "worker 会重新加载这个程序，使用它交给 StormSubmitter.submitTopology 的 topology",
     },
-    hint: {
-      en: "call submitTopology whenever the file is loaded, not only under import.meta.main; do not wait for input first",
-      zh: "每次运行文件都要调用它，不要只在 import.meta.main 时调用，也不要等人输入",
-    },
-    exitCode: exitCodes.deadline,
-  });
-}
+  }),
+});
 
-function ranItselfError(path: string): StormLabError {
-  return new StormLabError({
-    code: "SL-PROGRAM-RAN-ITSELF",
+const ranItselfError = defineError({
+  code: "SL-PROGRAM-RAN-ITSELF",
+  meaning: {
+    en: "A program ran its topologies in a LocalCluster of its own and submitted none to the cluster.",
+    zh: "程序在自己的 LocalCluster 里运行了 topology，没有向集群提交。",
+  },
+  hint: {
+    en: "Give it the arguments that make it submit, or run it with `storm-lab local FILE`.",
+    zh: "加上让它提交的参数，或用 storm-lab local FILE 运行它。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (path: string) => ({
     what: {
       en: `${path} ran its topologies in a LocalCluster of its own, and submitted none`,
       zh: `${path} 在自己的 LocalCluster 里运行了 topology，没有提交`,
@@ -167,18 +182,33 @@ function ranItselfError(path: string): StormLabError {
       },
       `storm-lab local ${quoteTypedArg(path)}`,
     ),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
-function noTopologyError(what: Text, why: Text): StormLabError {
-  const example = 'export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
-  const hint = {
-    en: `give the file one default export, such as: ${example}`,
-    zh: `给文件一个默认导出，比如：${example}`,
-  };
-  return new StormLabError({ code: "SL-TOPOLOGY-EXPORT", what, why, hint, exitCode: exitCodes.usage });
-}
+const noTopologyError = defineError({
+  code: "SL-TOPOLOGY-EXPORT",
+  meaning: {
+    en: "The file has no default export that returns { name, conf, topology }.",
+    zh: "文件的默认导出必须是返回 { name, conf, topology } 的函数。",
+  },
+  hint: {
+    en: "export default (args) => ({ name, conf, topology: builder.createTopology() })",
+    zh: "export default (args) => ({ name, conf, topology: builder.createTopology() })",
+  },
+  exitCode: exitCodes.usage,
+  describe: (what: Text, why: Text) => {
+    const example = 'export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
+    const hint = {
+      en: `give the file one default export, such as: ${example}`,
+      zh: `给文件一个默认导出，比如：${example}`,
+    };
+    return {
+      what,
+      why,
+      hint,
+    };
+  },
+});
 
 function isObject(value: unknown): value is object {
   return typeof value === "object" && value !== null;

@@ -2,7 +2,7 @@
  * A program that was started by itself, with `node driver.ts`, submits through `storm-lab submit`. That command runs the program once more,
  * packs the code that it loads, and stops it at the same submission.
  */
-import { exitCodes, quoteTypedArg, StormLabError, suggest } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, quoteTypedArg, suggest } from "../../../platform/base/index.ts";
 import { createRealRuntime, getSelfCommand } from "../../../runtime/index.ts";
 
 /** Tells `storm-lab submit` which of the program's submissions to make; the earlier ones are done. */
@@ -25,25 +25,38 @@ export async function submitAlone(name: string): Promise<void> {
   if (code !== exitCodes.done) throw submitFailedError(name, file, code);
 }
 
-function notInFileError(name: string): StormLabError {
-  return new StormLabError({
-    code: "SL-PROGRAM-ALONE",
+const notInFileError = defineError({
+  code: "SL-PROGRAM-ALONE",
+  meaning: {
+    en: "The code that calls StormSubmitter is not in a file, as with `node -e`, so workers cannot load it again.",
+    zh: "调用 StormSubmitter 的代码不在文件里（例如来自 node -e），worker 无法重新加载它。",
+  },
+  hint: suggest(
+    { en: "write it into a file: node driver.ts, or {0}", zh: "把它写进文件：node driver.ts，或 {0}" },
+    "storm-lab submit driver.ts",
+  ),
+  exitCode: exitCodes.usage,
+  describe: (name: string) => ({
     what: { en: `"${name}" is not submitted: the program is not in a file`, zh: `没有提交“${name}”：程序不在文件里` },
     why: {
       en: "its code must be packed for the workers, which load it again",
       zh: "它的代码必须打包发给 worker，由 worker 重新加载",
     },
-    hint: suggest(
-      { en: "write it into a file: node driver.ts, or {0}", zh: "把它写进文件：node driver.ts，或 {0}" },
-      "storm-lab submit driver.ts",
-    ),
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
-function submitFailedError(name: string, file: string, code: number | null): StormLabError {
-  return new StormLabError({
-    code: "SL-PROGRAM-SUBMIT",
+const submitFailedError = defineError({
+  code: "SL-PROGRAM-SUBMIT",
+  meaning: {
+    en: "A program that you started directly called `storm-lab submit`, which failed and printed the reason.",
+    zh: "直接运行的程序调用了 storm-lab submit，但提交失败，原因见它的输出。",
+  },
+  hint: {
+    en: "Correct what the message names. To run without a cluster: `storm-lab local FILE`.",
+    zh: "解决它指出的问题；没有集群时：storm-lab local FILE。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (name: string, file: string, code: number | null) => ({
     what: { en: `"${name}" is not submitted`, zh: `没有提交“${name}”` },
     why:
       code === null
@@ -59,6 +72,5 @@ function submitFailedError(name: string, file: string, code: number | null): Sto
       },
       `storm-lab local ${quoteTypedArg(file)}`,
     ),
-    exitCode: exitCodes.refused,
-  });
-}
+  }),
+});

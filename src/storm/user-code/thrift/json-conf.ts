@@ -3,10 +3,10 @@
  */
 
 import {
+  defineError,
   exitCodes,
   getErrorMessage,
   readJson,
-  StormLabError,
   verbatim,
   writeJson,
 } from "../../../platform/base/index.ts";
@@ -57,9 +57,18 @@ function check(value: unknown, path: string, where: Text, above: readonly unknow
   for (const [key, item] of Object.entries(value)) check(item, `${path}.${key}`, where, [...above, value]);
 }
 
-function confJsonError(where: Text, reason: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-CONF-JSON",
+const confJsonError = defineError({
+  code: "SL-CONF-JSON",
+  meaning: {
+    en: "A conf has a value that JSON cannot carry: a function, a number that is not finite, an object of a class.",
+    zh: "配置里有 JSON 无法表示的值：函数、NaN 或 Infinity、类的实例。",
+  },
+  hint: {
+    en: "Use strings, finite numbers, true, false, null, lists and plain objects; make the rest in open or prepare.",
+    zh: "只用字符串、有限的数字、true、false、null、列表和普通对象；其余的在 open 或 prepare 里创建。",
+  },
+  exitCode: exitCodes.usage,
+  describe: (where: Text, reason: Text) => ({
     what: { en: `${where.en} cannot be written as JSON: ${reason.en}`, zh: `${where.zh}无法写成 JSON：${reason.zh}` },
     why: {
       en: "a conf reaches the workers as JSON: strings, finite numbers, true, false, null, lists and plain objects",
@@ -69,6 +78,5 @@ function confJsonError(where: Text, reason: Text): StormLabError {
       en: "give a value of these kinds, or make the object in open or prepare",
       zh: "改用这些类型的值，或在 open 或 prepare 里创建这个对象",
     },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});

@@ -3,7 +3,7 @@
  * to the other workers, and runs its executors until it is stopped, loses its assignment, or a component throws. The order and the log
  * lines are those of Storm's Worker.
  */
-import { getErrorMessage, isStormLabError, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import type { Assignment, DebugOptions, LogConfig } from "../../../platform/wire/thrift/index.ts";
 import { listenHost, NetError, type Runtime, type Timer, withTimeout } from "../../../runtime/index.ts";
 import {
@@ -362,30 +362,7 @@ export class ClusterWorker {
     const { port } = this.#slot;
     const holder = await this.#portHolder(listenHost(getLocalHostname(this.#conf) ?? "") ?? "0.0.0.0", port);
     const isTaken = error.code === "EADDRINUSE";
-    return new StormLabError({
-      code: "SL-WORKER-PORT",
-      what: isTaken
-        ? {
-            en: `port ${port} is taken by ${holder ?? "another program"}`,
-            zh: `端口 ${port} 被${holder === null ? "另一个程序" : ` ${holder} `}占用了`,
-          }
-        : {
-            en: `the worker cannot listen on port ${port}: ${error.code}`,
-            zh: `worker 无法监听端口 ${port}：${error.code}`,
-          },
-      why: { en: "a worker listens on the port of its slot", zh: "worker 监听它的 slot 的端口" },
-      hint: isTaken
-        ? {
-            en: "end that program; the supervisor then starts the worker again",
-            zh: "结束那个程序；之后 supervisor 会重新启动 worker",
-          }
-        : {
-            en: "in storm.yaml, storm.local.hostname must name this machine, and supervisor.slots.ports must be above 1023",
-            zh: "storm.yaml 里的 storm.local.hostname 必须是本机，supervisor.slots.ports 必须大于 1023",
-          },
-      retriable: true,
-      cause: error,
-    });
+    return workerPortError({ isTaken, port, holder, error });
   }
 
   /** Closes in limited time: a user's `close` may never return, and the supervisor does not wait longer either. */
@@ -412,3 +389,48 @@ export class ClusterWorker {
     }
   }
 }
+
+const workerPortError = defineError({
+  code: "SL-WORKER-PORT",
+  meaning: {
+    en: "A worker cannot listen on the port of its slot: another program has it.",
+    zh: "worker 无法在它的 slot 端口上监听：端口被别的程序占用了。",
+  },
+  hint: {
+    en: "End that program; the supervisor then starts the worker again.",
+    zh: "结束那个程序；supervisor 会重新启动这个 worker。",
+  },
+  retriable: true,
+  describe: ({
+    isTaken,
+    port,
+    holder,
+    error,
+  }: {
+    isTaken: boolean;
+    port: number;
+    holder: string | null;
+    error: NetError;
+  }) => ({
+    what: isTaken
+      ? {
+          en: `port ${port} is taken by ${holder ?? "another program"}`,
+          zh: `端口 ${port} 被${holder === null ? "另一个程序" : ` ${holder} `}占用了`,
+        }
+      : {
+          en: `the worker cannot listen on port ${port}: ${error.code}`,
+          zh: `worker 无法监听端口 ${port}：${error.code}`,
+        },
+    why: { en: "a worker listens on the port of its slot", zh: "worker 监听它的 slot 的端口" },
+    hint: isTaken
+      ? {
+          en: "end that program; the supervisor then starts the worker again",
+          zh: "结束那个程序；之后 supervisor 会重新启动 worker",
+        }
+      : {
+          en: "in storm.yaml, storm.local.hostname must name this machine, and supervisor.slots.ports must be above 1023",
+          zh: "storm.yaml 里的 storm.local.hostname 必须是本机，supervisor.slots.ports 必须大于 1023",
+        },
+    cause: error,
+  }),
+});

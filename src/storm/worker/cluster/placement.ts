@@ -1,7 +1,7 @@
 /**
  * Reads from an assignment what one worker needs: its executors, and the other workers with their addresses and tasks. This code is pure.
  */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import type { Assignment } from "../../../platform/wire/thrift/index.ts";
 import { formatAddress } from "../../../runtime/index.ts";
 import type { ExecutorRange } from "../../executor/index.ts";
@@ -71,9 +71,18 @@ export function toTcpAddress(host: string, port: number): string {
   return `tcp://${formatAddress(host, port)}`;
 }
 
-function peerNumberClashError(slot: string, other: string): StormLabError {
-  return new StormLabError({
-    code: "SL-PEER-NUMBER",
+const peerNumberClashError = defineError({
+  code: "SL-PEER-NUMBER",
+  meaning: {
+    en: "Two workers of a topology have the same number, which is a hash of their node and port.",
+    zh: "topology 的两个 worker 编号相同；编号由节点和端口算出。",
+  },
+  hint: {
+    en: "change a slot port of one of the two supervisors, or rebalance the topology",
+    zh: "改掉其中一个 supervisor 的一个 slot 端口，或对 topology 做 rebalance",
+  },
+  exitCode: exitCodes.conflict,
+  describe: (slot: string, other: string) => ({
     what: {
       en: `the workers at ${slot} and ${other} have the same number`,
       zh: `${slot} 和 ${other} 上的 worker 编号相同`,
@@ -82,10 +91,5 @@ function peerNumberClashError(slot: string, other: string): StormLabError {
       en: "the number of a worker is a hash of its node and port, and these two hashes are equal",
       zh: "worker 的编号是它的节点和端口的哈希值，而这两个哈希值相等",
     },
-    hint: {
-      en: "change a slot port of one of the two supervisors, or rebalance the topology",
-      zh: "改掉其中一个 supervisor 的一个 slot 端口，或对 topology 做 rebalance",
-    },
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});

@@ -2,7 +2,7 @@
  * Registers a worker on its node's disk. The supervisor makes the worker's folder before it starts the process, and removes it when it
  * gives the worker up. So a worker without its folder ends itself, even if it was started just before its supervisor died.
  */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
 import type { NodePaths } from "../../cluster-state/index.ts";
 import type { StormConf } from "../../conf/index.ts";
@@ -53,9 +53,18 @@ function formatWorkerYaml({ topologyId, node, port, workerId }: WorkerSlot): str
     .join("");
 }
 
-export function unwantedWorkerError({ workerId, topologyId, port }: WorkerSlot): StormLabError {
-  return new StormLabError({
-    code: "SL-WORKER-UNWANTED",
+export const unwantedWorkerError = defineError({
+  code: "SL-WORKER-UNWANTED",
+  meaning: {
+    en: "A worker's folder under storm.local.dir is gone: its supervisor no longer wants this worker.",
+    zh: "worker 在 storm.local.dir 下的文件夹已被删除：supervisor 不再需要这个 worker。",
+  },
+  hint: {
+    en: "you need not do anything: the supervisor starts all assigned workers",
+    zh: "你什么都不用做：supervisor 会启动所有已分配的 worker",
+  },
+  exitCode: exitCodes.conflict,
+  describe: ({ workerId, topologyId, port }: WorkerSlot) => ({
     what: {
       en: `worker ${workerId} of ${topologyId} on port ${port} has no folder below storm.local.dir`,
       zh: `${topologyId} 在端口 ${port} 上的 worker ${workerId} 在 storm.local.dir 下没有文件夹`,
@@ -64,10 +73,5 @@ export function unwantedWorkerError({ workerId, topologyId, port }: WorkerSlot):
       en: "its supervisor has removed it, or somebody started it by hand",
       zh: "它的 supervisor 删除了这个文件夹，或者它是被人手动启动的",
     },
-    hint: {
-      en: "you need not do anything: the supervisor starts all assigned workers",
-      zh: "你什么都不用做：supervisor 会启动所有已分配的 worker",
-    },
-    exitCode: exitCodes.conflict,
-  });
-}
+  }),
+});

@@ -1,6 +1,6 @@
 /** Reads a topology's structure and conf from the files that the supervisor has downloaded. */
 import { gunzipSync } from "node:zlib";
-import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage } from "../../../platform/base/index.ts";
 import { gzipThrift, StormTopology } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { stormDistFiles } from "../../cluster-state/index.ts";
@@ -29,22 +29,34 @@ export async function readTopologyFiles(runtime: Runtime, directory: string): Pr
       conf: confFromJson(text, { en: stormDistFiles.conf, zh: `${stormDistFiles.conf} ` }),
     };
   } catch (error) {
-    throw new StormLabError({
-      code: "SL-WORKER-CODE",
-      what: {
-        en: `the topology's files in ${directory} cannot be read: ${getErrorMessage(error)}`,
-        zh: `无法读取 ${directory} 里的 topology 文件：${getErrorMessage(error)}`,
-      },
-      why: {
-        en: "the supervisor has not downloaded them, or somebody has changed them",
-        zh: "supervisor 还没有下载它们，或者有人改动了它们",
-      },
-      hint: {
-        en: `stop the supervisor, remove the folder ${directory}, and start the supervisor: it downloads the files again`,
-        zh: `停止 supervisor，删除文件夹 ${directory}，再启动 supervisor：它会重新下载这些文件`,
-      },
-      exitCode: exitCodes.refused,
-      cause: error,
-    });
+    throw workerCodeError(directory, error);
   }
 }
+
+const workerCodeError = defineError({
+  code: "SL-WORKER-CODE",
+  meaning: {
+    en: "A worker cannot read the topology's files that its supervisor has downloaded.",
+    zh: "worker 读不了 supervisor 下载的 topology 文件。",
+  },
+  hint: {
+    en: "End the supervisor, remove supervisor/stormdist below storm.local.dir, and start it again.",
+    zh: "停止 supervisor，删除 storm.local.dir 下的 supervisor/stormdist，再启动它。",
+  },
+  exitCode: exitCodes.refused,
+  describe: (directory: string, error: unknown) => ({
+    what: {
+      en: `the topology's files in ${directory} cannot be read: ${getErrorMessage(error)}`,
+      zh: `无法读取 ${directory} 里的 topology 文件：${getErrorMessage(error)}`,
+    },
+    why: {
+      en: "the supervisor has not downloaded them, or somebody has changed them",
+      zh: "supervisor 还没有下载它们，或者有人改动了它们",
+    },
+    hint: {
+      en: `stop the supervisor, remove the folder ${directory}, and start the supervisor: it downloads the files again`,
+      zh: `停止 supervisor，删除文件夹 ${directory}，再启动 supervisor：它会重新下载这些文件`,
+    },
+    cause: error,
+  }),
+});

@@ -1,10 +1,11 @@
 /** The folder of the grades. It keeps each judgement as soon as it is known, so that an interrupted run goes on from there. */
 import { createHash } from "node:crypto";
-import { exitCodes, quoteTypedArg, StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, quoteTypedArg, type StormLabError } from "../../../platform/base/index.ts";
 import { join } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type FileSystem, listFolderIfExists, readTextIfExists, replaceFile } from "../../../runtime/index.ts";
 import type { Judgement } from "../judge.ts";
+import { gradeFolderError } from "./errors.ts";
 import type { Grade } from "./grade.ts";
 import { type PageContext, renderCsv, renderStudentPage, renderTablePage } from "./grade-pages.ts";
 
@@ -80,8 +81,7 @@ export class GradeFolder {
 
 function usedFolderError(path: string, labId: string): StormLabError {
   const option = `--to ${quoteTypedArg(`${path}-${labId}`)}`;
-  return new StormLabError({
-    code: "SL-GRADE-FOLDER",
+  return gradeFolderError({
     what: { en: `${path} has other files than the grades of ${labId}`, zh: `${path} 里有 ${labId} 的成绩以外的文件` },
     why: { en: "storm-lab overwrites no file of yours", zh: "storm-lab 不会覆盖你的文件" },
     hint: { en: `add to the same command: ${option}`, zh: `在同一条命令后加上：${option}` },

@@ -1,5 +1,5 @@
 /** Grades all submissions of a folder. Whatever one of them does, it costs only its own row. */
-import { escapeControls, exitCodes, isStormLabError, StormLabError, settleAll } from "../../../platform/base/index.ts";
+import { escapeControls, exitCodes, isStormLabError, settleAll } from "../../../platform/base/index.ts";
 import type { Language, Text } from "../../../platform/i18n/index.ts";
 import { FsError, type Runtime, toShortageError } from "../../../runtime/index.ts";
 import type { ResultValue } from "../../../storm/results/values.ts";
@@ -10,6 +10,7 @@ import { definitionError, type Homework, readHomework, readInputs, readSolution 
 import { type Judgement, judgeTopology, toFailedJudgement } from "../judge.ts";
 import type { Limits } from "../limited-run.ts";
 import { type CheckOptions, createInputChecker, runSolution, solutionError } from "../run-check.ts";
+import { gradeFolderError } from "./errors.ts";
 import type { Grade } from "./grade.ts";
 import { GradeFolder } from "./grade-folder.ts";
 import { createPlainLauncher, describeIsolation, openSandbox } from "./sandbox.ts";
@@ -190,8 +191,7 @@ async function requireSubmissions(
   const isFolder = (await fs.stat(submissions))?.kind === "directory";
   const found = isFolder ? await listSubmissions(fs, submissions, [output, homework.folder]) : [];
   if (found.length > 0) return found;
-  throw new StormLabError({
-    code: "SL-GRADE-FOLDER",
+  throw gradeFolderError({
     what: { en: `there are no submissions in ${submissions}`, zh: `${submissions} 里没有作业` },
     why: isFolder
       ? { en: "the folder is empty", zh: "这个文件夹是空的" }

@@ -4,7 +4,7 @@
  * pivot_root(2), and util-linux 2.38.
  */
 
-import { exitCodes, getErrorMessage, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, quoteShellArg } from "../../../platform/base/index.ts";
 import { dirname, join } from "../../../platform/base/paths.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import {
@@ -225,18 +225,22 @@ async function probe(runtime: Runtime, launcher: Launcher, signal: AbortSignal):
   });
 }
 
-function noSandboxError(why: Text): StormLabError {
-  return new StormLabError({
-    code: "SL-GRADE-SANDBOX",
+const noSandboxError = defineError({
+  code: "SL-GRADE-SANDBOX",
+  meaning: {
+    en: "This machine cannot keep submissions away from your files and from the network.",
+    zh: "本机无法把学生的作业同你的文件和网络隔开。",
+  },
+  hint: {
+    en: "grade on a Linux with user namespaces, such as WSL 2; or use an account without private files, and add --no-sandbox",
+    zh: "换一个允许沙箱的 Linux（比如 WSL 2）来评分；或者使用没有私人文件的账户，并加上 --no-sandbox",
+  },
+  exitCode: exitCodes.preflight,
+  describe: (why: Text) => ({
     what: {
       en: "this machine cannot keep submissions away from your files and the network",
       zh: "本机无法把学生的作业同你的文件和网络隔开",
     },
     why,
-    hint: {
-      en: "grade on a Linux with user namespaces, such as WSL 2; or use an account without private files, and add --no-sandbox",
-      zh: "换一个允许沙箱的 Linux（比如 WSL 2）来评分；或者使用没有私人文件的账户，并加上 --no-sandbox",
-    },
-    exitCode: exitCodes.preflight,
-  });
-}
+  }),
+});

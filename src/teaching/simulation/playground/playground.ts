@@ -1,5 +1,5 @@
 /** The playground's world takes orders from a page. It runs a simulation only as far as it is told, and answers with pictures. */
-import { must, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, must } from "../../../platform/base/index.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import { type Action, formatActions, parseActions } from "../actions.ts";
 import { checkLine, formatEventLine, type TimelineMessages } from "../english-messages.ts";
@@ -148,10 +148,18 @@ class PausedRun {
 function requireActions(text: string, nodes: number): Action[] {
   const acts = parseActions(text, nodes);
   if (typeof acts !== "string") return acts;
-  throw new StormLabError({
-    code: "SL-SIM-ACT",
+  throw simActError(acts);
+}
+
+const simActError = defineError({
+  code: "SL-SIM-ACT",
+  meaning: {
+    en: "The playground's address names an action that is not possible in this cluster.",
+    zh: "playground 的网址里有一个这个集群做不了的操作。",
+  },
+  hint: { en: "ask for the link again, or begin a new run", zh: "重新索取链接，或者开始新的一次运行" },
+  describe: (acts: string) => ({
     what: { en: `"${acts}" cannot be done in this cluster`, zh: `在这个集群里做不了 “${acts}”` },
     why: { en: "the link was changed, or was cut off", zh: "链接被改动过，或者不完整" },
-    hint: { en: "ask for the link again, or begin a new run", zh: "重新索取链接，或者开始新的一次运行" },
-  });
-}
+  }),
+});

@@ -2,7 +2,7 @@
  * A walk is one way through a stepped world. The same seed and the same choices lead to the same end, so a file keeps only these. The
  * file's first line is the command that begins the walk.
  */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError, stepRecordError } from "../../../platform/base/index.ts";
 import { AckScene } from "./ack.ts";
 import { formatChoice } from "./choice.ts";
 import { ElectionScene } from "./election.ts";
@@ -71,22 +71,26 @@ export function readRecord(text: string, from: string, scene: SceneName): WalkRe
 
 const command = "storm-lab simulate --step";
 
-function impossibleChoiceError(requested: string, possible: readonly string[]): StormLabError {
-  return new StormLabError({
-    code: "SL-STEP-CHOICE",
+const impossibleChoiceError = defineError({
+  code: "SL-STEP-CHOICE",
+  meaning: {
+    en: "You chose a step that is not possible in the simulated world now.",
+    zh: "模拟世界当前无法执行你选的这一步。",
+  },
+  hint: { en: "Choose one of the steps that the message names.", zh: "从错误信息列出的步骤中选一个。" },
+  exitCode: exitCodes.usage,
+  describe: (requested: string, possible: readonly string[]) => ({
     what: { en: `"${requested}" is not possible now`, zh: `现在做不了 “${requested}”` },
     why: { en: `possible steps: ${possible.join(", ")}`, zh: `现在能做的有：${possible.join("、")}` },
     hint: {
       en: "choose one of these, or next for the step that would happen by itself",
       zh: "从中选一个，或用 next：执行本来会发生的那一步",
     },
-    exitCode: exitCodes.usage,
-  });
-}
+  }),
+});
 
 function invalidRecordError(from: string, scene: SceneName, head: string): StormLabError {
-  return new StormLabError({
-    code: "SL-STEP-RECORD",
+  return stepRecordError({
     what: {
       en: `${from} does not have steps of this kind: it begins with "${head.slice(0, headShownMax)}"`,
       zh: `${from} 里不是这种步骤：它以 “${head.slice(0, headShownMax)}” 开头`,
@@ -99,7 +103,6 @@ function invalidRecordError(from: string, scene: SceneName, head: string): Storm
       en: "name a file that this command has written, or a new one",
       zh: "换成这个命令写出的文件，或一个还不存在的文件名",
     },
-    exitCode: exitCodes.usage,
   });
 }
 

@@ -1,5 +1,5 @@
 /** The errors of a check that only a Java program meets. */
-import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 
 /** `limitMs`: the time for which `main` has run. Null: it has returned. */
@@ -46,6 +46,20 @@ const runLocally: Text = {
   zh: "要在没有故障的情况下运行它，请把 check 换成 local",
 };
 
-function createError(what: Text, why: Text, hint: Text): StormLabError {
-  return new StormLabError({ code: "SL-CHECK-JAVA", what, why, hint, exitCode: exitCodes.refused });
-}
+const createError = defineError({
+  code: "SL-CHECK-JAVA",
+  meaning: {
+    en: "The Java program submits no topology, or one that check cannot judge (Trident), or its workers do not start.",
+    zh: "Java 程序没有提交 topology，或提交的是 check 无法判断的（Trident），或者它的 worker 没有启动。",
+  },
+  hint: {
+    en: "Name the class that submits the topology. To run it without faults: storm-lab local APP.jar CLASS",
+    zh: "请写出提交 topology 的那个类。要在没有故障的情况下运行它：storm-lab local APP.jar CLASS",
+  },
+  exitCode: exitCodes.refused,
+  describe: (what: Text, why: Text, hint: Text) => ({
+    what,
+    why,
+    hint,
+  }),
+});

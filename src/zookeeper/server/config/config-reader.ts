@@ -1,8 +1,8 @@
 /** Reads the values of zoo.cfg by their keys without the prefix, and throws for wrong ones. */
 import { type Property, padLatinStart } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { configError } from "../errors.ts";
 import { stripPrefix } from "./config-keys.ts";
+import { zkConfigValueError } from "./errors.ts";
 
 export class ConfigReader {
   readonly source: string;
@@ -37,19 +37,18 @@ export class ConfigReader {
   badValueError(key: string, expected: Text): Error {
     const property = this.#byKey.get(key);
     const hasComment = property?.value.includes("#") === true;
-    return configError(
-      "SL-ZK-CONFIG-VALUE",
-      {
+    return zkConfigValueError({
+      what: {
         en: `${this.source}, line ${property?.line ?? 0}: ${key}=${property?.value ?? ""} is not ${expected.en}`,
         zh: `${this.source} 第 ${property?.line ?? 0} 行：${key}=${property?.value ?? ""} 不是${padLatinStart(expected.zh)}`,
       },
-      hasComment
+      why: hasComment
         ? { en: "a comment behind a value is a part of the value", zh: "值后面的注释会成为值的一部分" }
         : { en: "this key needs another kind of value", zh: "这个配置项需要另一种值" },
-      hasComment
+      hint: hasComment
         ? { en: "put the comment on a line of its own", zh: "把注释单独写成一行" }
         : { en: `write ${key}= followed by ${expected.en}`, zh: `在 ${key}= 后面写上${padLatinStart(expected.zh)}` },
-    );
+    });
   }
 
   integer(key: string, fallback: number, min: number, max = 2 ** 31 - 1): number {

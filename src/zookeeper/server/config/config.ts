@@ -3,11 +3,10 @@
  * of ZooKeeper 3.8, which also gives the defaults.
  */
 
-import { type Property, parseProperties } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, type Property, parseProperties } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { defaultMaxBufferBytes } from "../../../platform/wire/zookeeper/index.ts";
 import { databaseDefaults } from "../disk/file-database.ts";
-import { configError } from "../errors.ts";
 import { defaultDigestAlgorithm } from "../requests/auth.ts";
 import {
   findNearestKey,
@@ -20,6 +19,7 @@ import {
   stripPrefix,
 } from "./config-keys.ts";
 import { ConfigReader } from "./config-reader.ts";
+import { zkConfigValueError } from "./errors.ts";
 import { parseServer, requireDistinctServers, type ServerSpec } from "./server-spec.ts";
 
 export interface ZooConfig {
@@ -97,21 +97,20 @@ export function parseZooConfig(text: string, source: string, windows = false): Z
   const minSessionTimeoutMs = resolveSessionTimeout(values.integer("minSessionTimeout", -1, -1), 2 * tickTimeMs);
   const maxSessionTimeoutMs = resolveSessionTimeout(values.integer("maxSessionTimeout", -1, -1), 20 * tickTimeMs);
   if (minSessionTimeoutMs > maxSessionTimeoutMs) {
-    throw configError(
-      "SL-ZK-CONFIG-VALUE",
-      {
+    throw zkConfigValueError({
+      what: {
         en: `${source}: minSessionTimeout ${minSessionTimeoutMs} is above maxSessionTimeout ${maxSessionTimeoutMs}`,
         zh: `${source}：minSessionTimeout ${minSessionTimeoutMs} 大于 maxSessionTimeout ${maxSessionTimeoutMs}`,
       },
-      {
+      why: {
         en: "no session timeout fits between them (defaults: 2 and 20 times tickTime)",
         zh: "没有会话超时能落在两者之间（默认分别是 tickTime 的 2 倍和 20 倍）",
       },
-      {
+      hint: {
         en: "raise maxSessionTimeout or lower minSessionTimeout",
         zh: "调大 maxSessionTimeout，或调小 minSessionTimeout",
       },
-    );
+    });
   }
   const dataDir = readFolder(values, "dataDir", windows);
   if (dataDir === null)
@@ -255,17 +254,14 @@ function checkKeys(values: ConfigReader): string[] {
     const refusal = refusedKeys[key] ?? (reason === null ? null : { unless: null, reason });
     if (refusal === null) throw unknownKeyError(values.source, property);
     if (property.value.trim().toLowerCase() === refusal.unless) continue;
-    throw configError(
-      "SL-ZK-CONFIG-REFUSED",
-      {
-        en: `${values.source}, line ${property.line}: ${key}=${property.value} is not supported`,
-        zh: `${values.source} 第 ${property.line} 行：不支持 ${key}=${property.value}`,
-      },
-      refusal.reason,
-      refusal.unless === null
-        ? { en: `remove the line, or use Apache ZooKeeper for it`, zh: "删掉这一行，或改用 Apache ZooKeeper" }
-        : { en: `set ${key}=${refusal.unless} or remove the line`, zh: `设置 ${key}=${refusal.unless}，或删掉这一行` },
-    );
+    throw zkConfigRefusedError({
+      source: values.source,
+      line: property.line,
+      key,
+      value: property.value,
+      reason: refusal.reason,
+      unless: refusal.unless,
+    });
   }
   return warnings;
 }
@@ -277,29 +273,44 @@ function findReasonByPrefix<Reason>(
   return reasons.find(([prefix]) => key.startsWith(prefix))?.[1] ?? null;
 }
 
-function unknownKeyError(source: string, property: Property): Error {
-  const near = findNearestKey(stripPrefix(property.key));
-  return configError(
-    "SL-ZK-CONFIG-UNKNOWN",
-    {
-      en: `${source}, line ${property.line}: "${property.key}" is not a key of ZooKeeper`,
-      zh: `${source} 第 ${property.line} 行：“${property.key}”不是 ZooKeeper 的配置项`,
-    },
-    { en: "ZooKeeper would ignore it without a warning", zh: "ZooKeeper 会忽略它，而且不给任何警告" },
-    near === null
-      ? { en: "remove the line", zh: "删掉这一行" }
-      : { en: `did you mean ${near}? correct or remove the line`, zh: `你是想写 ${near} 吗？改正或删掉这一行` },
-  );
-}
+const unknownKeyError = defineError({
+  code: "SL-ZK-CONFIG-UNKNOWN",
+  meaning: {
+    en: "A key of zoo.cfg is not one of ZooKeeper's; ZooKeeper would silently do nothing with it.",
+    zh: "zoo.cfg 里有未知的配置项；ZooKeeper 会直接忽略它，不给任何提示。",
+  },
+  hint: { en: "Correct its spelling or remove the line.", zh: "改正拼写，或去掉这一行。" },
+  exitCode: exitCodes.preflight,
+  describe: (source: string, property: Property) => {
+    const near = findNearestKey(stripPrefix(property.key));
+    return {
+      what: {
+        en: `${source}, line ${property.line}: "${property.key}" is not a key of ZooKeeper`,
+        zh: `${source} 第 ${property.line} 行：“${property.key}”不是 ZooKeeper 的配置项`,
+      },
+      why: { en: "ZooKeeper would ignore it without a warning", zh: "ZooKeeper 会忽略它，而且不给任何警告" },
+      hint:
+        near === null
+          ? { en: "remove the line", zh: "删掉这一行" }
+          : { en: `did you mean ${near}? correct or remove the line`, zh: `你是想写 ${near} 吗？改正或删掉这一行` },
+    };
+  },
+});
 
-function missingKeyError(values: ConfigReader, key: string, what: Text, example: string): Error {
-  return configError(
-    "SL-ZK-CONFIG-MISSING",
-    { en: `${values.source}: ${key} is not set`, zh: `${values.source}：没有设置 ${key}` },
-    { en: `it names ${what.en}`, zh: `它指定${what.zh}` },
-    { en: `add a line such as ${example}`, zh: `添加一行，比如 ${example}` },
-  );
-}
+const missingKeyError = defineError({
+  code: "SL-ZK-CONFIG-MISSING",
+  meaning: {
+    en: "A key that the server cannot do without is not in zoo.cfg.",
+    zh: "zoo.cfg 里缺少服务器必需的配置项。",
+  },
+  hint: { en: "Add the line that the message shows.", zh: "加上错误信息里显示的那一行。" },
+  exitCode: exitCodes.preflight,
+  describe: (values: ConfigReader, key: string, what: Text, example: string) => ({
+    what: { en: `${values.source}: ${key} is not set`, zh: `${values.source}：没有设置 ${key}` },
+    why: { en: `it names ${what.en}`, zh: `它指定${what.zh}` },
+    hint: { en: `add a line such as ${example}`, zh: `添加一行，比如 ${example}` },
+  }),
+});
 
 /**
  * Returns a folder. Windows paths on other systems are refused elsewhere, with a text; the tutorial's spellings with single and doubled
@@ -309,21 +320,7 @@ function readFolder(values: ConfigReader, key: string, windows: boolean): string
   const path = values.string(key);
   if (path === null) return null;
   if (!windows && (/^[A-Za-z]:/.test(path) || path.includes("\\"))) {
-    throw configError(
-      "SL-ZK-CONFIG-WINDOWS-PATH",
-      {
-        en: `${values.source}: ${key}=${path} is a Windows path, and this machine is not Windows`,
-        zh: `${values.source}：${key}=${path} 是 Windows 路径，而本机不是 Windows`,
-      },
-      {
-        en: "the file was written for Windows, as in many tutorials; on this machine it would become a strange folder name",
-        zh: "这个文件是为 Windows 写的，很多教程都这样；在本机上它会变成一个奇怪的文件夹名",
-      },
-      {
-        en: `write a path for this machine, such as ${key}=./zk-data`,
-        zh: `写一个适合本机的路径，比如 ${key}=./zk-data`,
-      },
-    );
+    throw zkConfigWindowsPathError(values.source, key, path);
   }
   return path.length > 1 ? path.replace(/\/+$/, "") : path;
 }
@@ -374,14 +371,78 @@ function checkEnsemble(values: ConfigReader, config: ZooConfig): void {
     );
   const voters = [...config.servers.values()].filter((server) => server.type === "participant");
   if (voters.length === 0) {
-    throw configError(
-      "SL-ZK-CONFIG-VALUE",
-      {
+    throw zkConfigValueError({
+      what: {
         en: `${values.source}: every server line ends in :observer`,
         zh: `${values.source}：每个 server 行都以 :observer 结尾`,
       },
-      { en: "observers do not vote, so no leader could ever be elected", zh: "observer 不投票，所以永远选不出 leader" },
-      { en: "remove :observer from at least one of them", zh: "至少从其中一行去掉 :observer" },
-    );
+      why: {
+        en: "observers do not vote, so no leader could ever be elected",
+        zh: "observer 不投票，所以永远选不出 leader",
+      },
+      hint: { en: "remove :observer from at least one of them", zh: "至少从其中一行去掉 :observer" },
+    });
   }
 }
+
+const zkConfigRefusedError = defineError({
+  code: "SL-ZK-CONFIG-REFUSED",
+  meaning: {
+    en: "A key of zoo.cfg asks for something that this server does not do, such as encryption.",
+    zh: "zoo.cfg 的某个配置项启用了这个服务器不支持的功能，例如加密。",
+  },
+  hint: {
+    en: "Remove the line, or run Apache ZooKeeper where it is needed.",
+    zh: "去掉这一行；确实需要这个功能就改用 Apache ZooKeeper。",
+  },
+  exitCode: exitCodes.preflight,
+  describe: ({
+    source,
+    line,
+    key,
+    value,
+    reason,
+    unless,
+  }: {
+    source: string;
+    line: number;
+    key: string;
+    value: string;
+    reason: Text;
+    unless: string | null;
+  }) => ({
+    what: {
+      en: `${source}, line ${line}: ${key}=${value} is not supported`,
+      zh: `${source} 第 ${line} 行：不支持 ${key}=${value}`,
+    },
+    why: reason,
+    hint:
+      unless === null
+        ? { en: `remove the line, or use Apache ZooKeeper for it`, zh: "删掉这一行，或改用 Apache ZooKeeper" }
+        : { en: `set ${key}=${unless} or remove the line`, zh: `设置 ${key}=${unless}，或删掉这一行` },
+  }),
+});
+
+const zkConfigWindowsPathError = defineError({
+  code: "SL-ZK-CONFIG-WINDOWS-PATH",
+  meaning: {
+    en: "A folder in zoo.cfg is a Windows path, and the server does not run on Windows.",
+    zh: "zoo.cfg 里的文件夹是 Windows 路径，而服务器不在 Windows 上运行。",
+  },
+  hint: { en: "Write a path of this machine.", zh: "写成本机的路径。" },
+  exitCode: exitCodes.preflight,
+  describe: (source: string, key: string, path: string) => ({
+    what: {
+      en: `${source}: ${key}=${path} is a Windows path, and this machine is not Windows`,
+      zh: `${source}：${key}=${path} 是 Windows 路径，而本机不是 Windows`,
+    },
+    why: {
+      en: "the file was written for Windows, as in many tutorials; on this machine it would become a strange folder name",
+      zh: "这个文件是为 Windows 写的，很多教程都这样；在本机上它会变成一个奇怪的文件夹名",
+    },
+    hint: {
+      en: `write a path for this machine, such as ${key}=./zk-data`,
+      zh: `写一个适合本机的路径，比如 ${key}=./zk-data`,
+    },
+  }),
+});

@@ -1,8 +1,7 @@
 /** Reads `server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort]` of zoo.cfg. */
 
-import type { Property } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, type Property } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { configError } from "../errors.ts";
 
 export interface ServerSpec {
   readonly id: number;
@@ -20,21 +19,20 @@ const serverIdMax = 254;
 
 export function parseServer(source: string, property: Property, id: number): ServerSpec {
   const badSpecError = (why: Text): Error =>
-    configError(
-      "SL-ZK-CONFIG-SERVER",
-      {
+    zkConfigServerError({
+      what: {
         en: `${source}, line ${property.line}: ${property.key}=${property.value} is not an address of a server: ${why.en}`,
         zh: `${source} 第 ${property.line} 行：${property.key}=${property.value} 不是服务器的地址：${why.zh}`,
       },
-      {
+      why: {
         en: "the form is server.N=host:quorumPort:electionPort, as in server.1=127.0.0.1:8001:9001",
         zh: "格式是 server.N=host:quorumPort:electionPort，比如 server.1=127.0.0.1:8001:9001",
       },
-      {
+      hint: {
         en: "write the host, the port for followers, and the port for elections, in this order",
         zh: "依次写上主机、供 follower 连接的端口和选举端口",
       },
-    );
+    });
   if (id < 0 || id > serverIdMax)
     throw badSpecError({ en: `N must be 0 to ${serverIdMax}`, zh: `N 必须在 0 到 ${serverIdMax} 之间` });
   const [servers, clientText] = property.value.trim().split(";");
@@ -93,23 +91,35 @@ export function requireDistinctServers(source: string, servers: readonly ServerS
       const address = `${server.host}:${port}`;
       const other = users.get(address);
       if (other !== undefined) {
-        throw configError(
-          "SL-ZK-CONFIG-SERVER",
-          {
+        throw zkConfigServerError({
+          what: {
             en: `${source}: ${address} is both ${other.en} and ${name.en}`,
             zh: `${source}：${address} 既是 ${other.zh}，又是 ${name.zh}`,
           },
-          {
+          why: {
             en: "each server needs its own ports when several run on one machine",
             zh: "多个服务器在同一台机器上运行时，每个都需要自己的端口",
           },
-          {
+          hint: {
             en: "give every server line different ports; all zoo.cfg need the same list",
             zh: "给每个 server 行不同的端口；所有 zoo.cfg 里的列表必须相同",
           },
-        );
+        });
       }
       users.set(address, name);
     }
   }
 }
+
+const zkConfigServerError = defineError({
+  code: "SL-ZK-CONFIG-SERVER",
+  meaning: {
+    en: "A server.N line is malformed, or two of them claim the same address and port.",
+    zh: "server.N 那一行写得不对，或有两行用了同一个地址和端口。",
+  },
+  hint: {
+    en: "Write server.N=host:quorumPort:electionPort, with ports of its own for every server on one machine.",
+    zh: "写成 server.N=主机:quorum端口:选举端口；同一台机器上的每台服务器都要有自己的端口。",
+  },
+  exitCode: exitCodes.preflight,
+});

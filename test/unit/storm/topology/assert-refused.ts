@@ -1,7 +1,6 @@
 /** Checks the four parts of an error: its code, what, why and hint, as people read them. */
 import assert from "node:assert/strict";
 import { exitCodes, StormLabError } from "../../../../src/platform/base/index.ts";
-import { topologyErrorCodes } from "../../../../src/storm/topology/error-codes.ts";
 
 export interface Refusal {
   readonly code: string;
@@ -23,7 +22,6 @@ export function assertRefused(action: () => unknown, expected: Refusal): void {
   assertText(thrown.why, expected.why);
   assertText(thrown.hint, expected.hint);
   assert.equal(thrown.exitCode, exitCodes.usage);
-  assert.ok(topologyErrorCodes[expected.code] !== undefined, `${expected.code} is not in the register`);
 }
 
 function assertText(actual: string, expected: string | RegExp): void {

@@ -7,7 +7,6 @@ import { isStormLabError, parseProperties, type StormLabError } from "../../../.
 import { isEnsemble, parseZooConfig } from "../../../../src/zookeeper/server/config/config.ts";
 import { findClientHost } from "../../../../src/zookeeper/server/config/config-hosts.ts";
 import { honouredKeys, keysWithoutEffect, refusedKeys } from "../../../../src/zookeeper/server/config/config-keys.ts";
-import { zooKeeperServerErrorCodes } from "../../../../src/zookeeper/server/error-codes.ts";
 
 const minimal = "dataDir=/data\nclientPort=2181\n";
 const ensemble = `${minimal}initLimit=10\nsyncLimit=5\n`;
@@ -17,7 +16,6 @@ function catchError(text: string): StormLabError {
     parseZooConfig(text, "zoo.cfg");
   } catch (error) {
     assert.ok(isStormLabError(error), String(error));
-    assert.ok(error.code in zooKeeperServerErrorCodes, `${error.code} is not registered`);
     assert.ok(error.why.length > 0 && error.hint.length > 0);
     return error;
   }

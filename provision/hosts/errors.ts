@@ -1,0 +1,36 @@
+/** The errors that several files of this folder throw. */
+import { defineError, exitCodes } from "../../src/platform/base/index.ts";
+
+export const hostConnectionError = defineError({
+  code: "SL-HOST-LOST",
+  meaning: { en: "The connection to a host broke during a command.", zh: "在主机上执行操作时，连接断开了。" },
+  hint: { en: "Run the same command again when the host answers.", zh: "等主机应答后再运行同一条命令。" },
+  exitCode: exitCodes.access,
+  retriable: true,
+});
+
+export const hostLeftError = defineError({
+  code: "SL-HOST-LEFT",
+  meaning: {
+    en: "A command could not reach a host. It has done its work on the others, and that host is as it was.",
+    zh: "命令连不上某台主机。其他主机上的工作已经完成，那台主机保持原样。",
+  },
+  hint: {
+    en: "Run the command again when the host is back. If it never comes back, run `storm-lab down --forget`.",
+    zh: "主机恢复后再运行同一条命令；如果它不会再回来，运行 storm-lab down --forget。",
+  },
+  exitCode: exitCodes.partlyDone,
+});
+
+export const hostProgramError = defineError({
+  code: "SL-HOST-PROGRAM",
+  meaning: {
+    en: "storm-lab on a host of the cluster ended without an answer, or could not read its logs.",
+    zh: "集群某台主机上的 storm-lab 没有应答就结束了，或者读不了那里的日志。",
+  },
+  hint: {
+    en: "Run `storm-lab up`: it installs the right version there. If the error comes again, read the program's output.",
+    zh: "运行 storm-lab up，它会在主机上安装正确的版本；如果仍然失败，请查看程序的输出。",
+  },
+  exitCode: exitCodes.preflight,
+});

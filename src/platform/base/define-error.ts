@@ -1,0 +1,45 @@
+/** Defines an error in one place: its code, its texts, and the types of its values. */
+import type { Text } from "../i18n/index.ts";
+import type { ErrorCode } from "./error-code.ts";
+import { type ErrorParts, isStormLabError, StormLabError } from "./errors.ts";
+import type { Hint } from "./hint.ts";
+
+/** `npm run docs` reads `code`, `meaning` and `hint` from the source for `explain` and docs/errors.md, so they must be literals. */
+interface ErrorDefinition extends Pick<ErrorParts, "exitCode" | "retriable"> {
+  readonly code: `SL-${Uppercase<string>}`;
+  /** What the code means, without the values of one occurrence. */
+  readonly meaning: Text;
+  /** The usual cause. Default: the meaning. */
+  readonly why?: Text;
+  /** What to try. */
+  readonly hint: Text | Hint;
+}
+
+/** What happened this time. The definition gives each part that is left out. */
+export type ErrorOccurrence = Pick<ErrorParts, "what"> & Partial<Omit<ErrorParts, "code" | "what">>;
+
+/** Makes the errors of one code. */
+export interface ErrorFactory<Values extends readonly unknown[] = [occurrence: ErrorOccurrence]> {
+  (...values: Values): StormLabError;
+  readonly code: ErrorCode;
+  /** Returns whether an error has this code. It may come from another process. */
+  is(error: unknown): error is StormLabError;
+}
+
+/**
+ * Returns the function that makes this error. It takes the parameters of `describe`. A code that several places throw in different words
+ * has no `describe`, and its function takes an `ErrorOccurrence`.
+ */
+export function defineError<Values extends readonly unknown[] = [occurrence: ErrorOccurrence]>(
+  definition: ErrorDefinition & { readonly describe?: (...values: Values) => ErrorOccurrence },
+): ErrorFactory<Values> {
+  // The published union gets a new code from `npm run docs`, and the definition must compile before that.
+  const code = definition.code as ErrorCode;
+  const create = (...values: Values) => {
+    const occurrence = definition.describe?.(...values) ?? (values[0] as ErrorOccurrence);
+    return new StormLabError({ why: definition.meaning, ...definition, ...occurrence, code });
+  };
+  create.code = code;
+  create.is = (error: unknown) => isStormLabError(error, code);
+  return create;
+}

@@ -1,0 +1,28 @@
+/** The errors of reading and restoring a savepoint. */
+import { defineError, exitCodes } from "../../platform/base/index.ts";
+
+export const savepointFileError = defineError({
+  code: "SL-SAVEPOINT-FILE",
+  meaning: {
+    en: "The file of a savepoint cannot be read or written. It may be cut off or damaged, or a file of that name exists already.",
+    zh: "无法读取或写入 savepoint 的文件。它可能不完整或已损坏，或者已经有同名的文件。",
+  },
+  hint: {
+    en: "Copy the file again. For a new savepoint, name a new file in a folder that you can write.",
+    zh: "重新复制文件。要写新的 savepoint，请在可写的文件夹里指定一个新文件。",
+  },
+  exitCode: exitCodes.refused,
+});
+
+export const savepointRestoreError = defineError({
+  code: "SL-SAVEPOINT-RESTORE",
+  meaning: {
+    en: "A savepoint does not fit the topology, or its tasks have not loaded it.",
+    zh: "savepoint 与 topology 不匹配，或者 task 没有加载它。",
+  },
+  hint: {
+    en: "Keep the ids of the components and the names of the states. Mend the cause that the error names, and submit again.",
+    zh: "保持组件的 id 和状态的名字不变。排除错误里指出的原因，然后重新提交。",
+  },
+  exitCode: exitCodes.refused,
+});
