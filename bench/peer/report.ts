@@ -92,10 +92,11 @@ export function formatGuarantees(
 }
 
 /**
- * Returns `results` with `text` in the fenced block after the one that contains `command`. Without such a block, a new section is added at
- * the end.
+ * Returns `results` with `output` in the fenced block after the one that contains `command`. Without such a block, a new section is added at
+ * the end. The goals are left out, since they mean nothing to a user.
  */
-export function withOutput(results: string, title: string, command: string, text: string): string {
+export function withOutput(results: string, title: string, command: string, output: string): string {
+  const text = output.replaceAll(/ {2}(?:goal|[≤≥] \S+ [✓✗])$/gm, "");
   const fence = "```";
   const heading = `${fence}\n${command}\n${fence}\n\n${fence}\n`;
   const start = results.indexOf(heading);
