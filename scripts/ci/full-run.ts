@@ -67,15 +67,13 @@ export interface FullRunResult extends FullRunState {
   readonly failed: number;
 }
 
-/** Returns docs/soak.md with `result` in the fenced block of its section `ci:full`. Throws if there is no such block. */
+/** Returns docs/soak.md with `result` in the last two cells of the row of `ci:full`. Throws if there is no such row. */
 export function recordResult(page: string, result: FullRunResult): string {
   const { date, commits, machine, passed, failed, elapsedMs, repeated } = result;
-  const lines = [
-    `${date}, commit ${commits.join(", then ")}, ${machine}`,
-    `${passed} passed, ${failed} failed, ${(elapsedMs / 60_000).toFixed(1)} minutes`,
-    ...repeated.map((name) => `failed at first, and ran again: ${name}`),
-  ];
-  const block = /(^## ci:full\n[\s\S]*?^```\n)[\s\S]*?(^```$)/m;
-  if (!block.test(page)) throw new Error("docs/soak.md has no fenced block below the heading ci:full");
-  return page.replace(block, (_, before: string, after: string) => `${before}${lines.join("\n")}\n${after}`);
+  const tried = `${date}, commit ${commits.join(", then ")}, ${machine}`;
+  const counts = `${passed} passed, ${failed} failed, ${(elapsedMs / 60_000).toFixed(1)} minutes`;
+  const again = repeated.length === 0 ? "" : `; ran again after a failure: ${repeated.join(", ")}`;
+  const row = /^(\| `npm run ci:full` \|[^|]+\|).*$/m;
+  if (!row.test(page)) throw new Error("docs/soak.md has no row for npm run ci:full");
+  return page.replace(row, (_, start: string) => `${start} ${tried} | ${counts}${again} |`);
 }

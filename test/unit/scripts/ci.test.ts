@@ -4,6 +4,7 @@ import { appendFileSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import { FullRun, recordResult } from "../../../scripts/ci/full-run.ts";
 import { runStep } from "../../../scripts/ci/steps.ts";
+import { soaks } from "../../../scripts/soak-table.ts";
 import { appendResults, formatDurations, readResults } from "../../../scripts/test-results.ts";
 import { join } from "../../../src/platform/base/paths.ts";
 import { createTemporaryDirectory, posixOnly, repositoryRoot } from "../../kit/index.ts";
@@ -79,17 +80,19 @@ describe("a stopped run of ci:full", () => {
   });
 });
 
-it("the result of ci:full replaces its own block in docs/soak.md, and nothing else", () => {
+it("the result of ci:full replaces its own row in docs/soak.md, and nothing else", () => {
   const page = readFileSync(join(repositoryRoot, "docs", "soak.md"), "utf8");
   const state = { commits: ["a1", "b2"], elapsedMs: 90_000, repeated: ["b.test.ts"] };
   const recorded = recordResult(page, { ...state, date: "2026-01-02", machine: "2 × CPU", passed: 7, failed: 0 });
-  const block = [
-    "2026-01-02, commit a1, then b2, 2 × CPU",
-    "7 passed, 0 failed, 1.5 minutes",
-    "failed at first, and ran again: b.test.ts",
-  ];
-  const parts = page.split("```");
-  assert.deepEqual(recorded.split("```"), parts.with(1, `\n${block.join("\n")}\n`));
+  const row =
+    "| `npm run ci:full` | Every test and check passes. | 2026-01-02, commit a1, then b2, 2 × CPU | " +
+    "7 passed, 0 failed, 1.5 minutes; ran again after a failure: b.test.ts |";
+  assert.equal(recorded, page.replace(/^.*`npm run ci:full`.*$/m, row));
+});
+
+it("docs/soak.md has a row for each soak", () => {
+  const rows = readFileSync(join(repositoryRoot, "docs", "soak.md"), "utf8").matchAll(/^\| `([\w-]+)` /gm);
+  assert.deepEqual([...rows].map(([, name]) => name).sort(), Object.keys(soaks).sort());
 });
 
 it("the summary of durations adds up each kind, and names the slowest files", () => {
