@@ -5,6 +5,7 @@
  *   .ci/run, npm run ok            the gate: npm test, lint, and one short real run of each other kind
  *   npm run ci:full                the gate, every other test, and the check for lost speed; writes its result into docs/soak.md
  *   npm run ci:full -- --resume    goes on with a stopped or failed run although the sources have changed
+ *   npm run ci:platforms           the repetitions under Wine and with the executable, which ci:full leaves out
  *
  * On the same commit, ci:full goes on by itself: it keeps what has passed.
  */
@@ -26,7 +27,11 @@ const slowestFiles = 15;
 const root = join(import.meta.dirname, "..");
 const write = (text: string) => void process.stdout.write(text);
 const { values } = parseArgs({
-  options: { full: { type: "boolean", default: false }, resume: { type: "boolean", default: false } },
+  options: {
+    full: { type: "boolean", default: false },
+    platforms: { type: "boolean", default: false },
+    resume: { type: "boolean", default: false },
+  },
 });
 
 const gate: readonly Step[] = [
@@ -39,9 +44,10 @@ const full: readonly Step[] = [
   createTestStep("all other tests", "--all"),
   { title: "npm run bench -- --check", command: ["npm", "run", "bench", "--", "--check"], runsTestFiles: false },
 ];
+const platforms: readonly Step[] = [createTestStep("the repetitions on other platforms", "--platforms")];
 
 installMissing();
-const total = values.full ? await runFull() : await runGate();
+const total = values.full ? await runFull() : await runOnce(values.platforms ? platforms : gate);
 write(`\n${total.passed} passed, ${total.failed} failed\n`);
 process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
 
@@ -50,10 +56,10 @@ interface Counts {
   readonly failed: number;
 }
 
-async function runGate(): Promise<Counts> {
+async function runOnce(steps: readonly Step[]): Promise<Counts> {
   const folder = mkdtempSync(join(tmpdir(), "storm-lab-ci-"));
   try {
-    return await runSteps(gate, join(folder, "results.jsonl"));
+    return await runSteps(steps, join(folder, "results.jsonl"));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

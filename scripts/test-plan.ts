@@ -95,12 +95,15 @@ const gateFiles: Readonly<Record<string, string>> = {
   terminal: "test/tui/dashboard.test.ts",
 };
 
+/** These kinds repeat on another platform what the others have shown. Only their files of the gate belong to `ci:full`. */
+const platformKinds = ["binary", "windows"];
+
 /** These tests start runs of Node's test runner, which cannot run in one process with them. */
 const aloneFiles = ["test/unit/scripts/tally.test.ts"];
 
 export interface Selection {
-  /** `quick` is what `npm test` runs. `kinds` and `filters` also reach the long files. */
-  readonly set: "quick" | "long" | "gate" | "all";
+  /** `quick` is what `npm test` runs, and `all` is all but `platforms`. `kinds` and `filters` also reach the long files. */
+  readonly set: "quick" | "long" | "gate" | "all" | "platforms";
   /** Kinds, separated by commas. Default: those of the set. */
   readonly kinds?: string | undefined;
   /** A file's path must contain one of these. One that begins with `test/` reaches every kind. */
@@ -121,7 +124,7 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   const missing = [...longFiles, ...Object.values(gateFiles)].filter((file) => !allFiles.includes(file));
   if (missing.length > 0) throw new Error(`scripts/test-plan.ts names files that are missing: ${missing.join(", ")}`);
   const known = [...nodeKinds, ...furtherKinds];
-  const requested = kinds?.split(",") ?? (set === "gate" || set === "all" ? known : nodeKinds);
+  const requested = kinds?.split(",") ?? (set === "quick" || set === "long" ? nodeKinds : known);
   const unknown = requested.filter((kind) => !known.includes(kind));
   if (unknown.length > 0) throw new Error(`no such kind: ${unknown.join(", ")}; there are ${known.join(", ")}`);
 
@@ -132,7 +135,8 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
     quick: isNamed ? byKind : byKind.filter((file) => !longFiles.includes(file)),
     long: longFiles,
     gate: Object.values(gateFiles),
-    all: [...new Set([...longFiles, ...byKind])],
+    all: [...new Set([...longFiles, ...byKind])].filter((file) => !isRepetition(file)),
+    platforms: byKind.filter(isRepetition),
   };
   const files = sets[set]
     .filter((file) => reached.includes(getKind(file)))
@@ -157,6 +161,10 @@ export function startsJavaClusters(file: string): boolean {
   return /^test\/(interop\/(differential|engines|kafka|labs|multilang|nimbus)\/|windows\/(word-count|npm-test))/.test(
     file,
   );
+}
+
+function isRepetition(file: string): boolean {
+  return platformKinds.includes(getKind(file)) && !Object.values(gateFiles).includes(file);
 }
 
 function getKind(file: string): string {

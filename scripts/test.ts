@@ -5,7 +5,8 @@
  *   npm test                                   the quick files that need nothing but Node
  *   npm test -- --long                         the other files that need nothing but Node
  *   npm test -- --gate                         one short real run of each other kind, as in .ci/run
- *   npm test -- --all                          every file
+ *   npm test -- --all                          every file but those of --platforms
+ *   npm test -- --platforms                    the repetitions under Wine and with the executable
  *   npm test -- zookeeper/client               the files whose path contains these words
  *   npm test -- --kinds unit,sim               some kinds only
  *   npm test -- --kinds sim --seed 7           one seed of the simulations
@@ -44,6 +45,7 @@ const { values, positionals } = parseArgs({
     long: { type: "boolean", default: false },
     gate: { type: "boolean", default: false },
     all: { type: "boolean", default: false },
+    platforms: { type: "boolean", default: false },
     "forbid-skips": { type: "boolean", default: false },
     notes: { type: "boolean", default: false },
   },
@@ -70,7 +72,7 @@ write(
   `Time limits are multiplied by ${timeoutFactor}. On a slow or busy machine, set STORM_LAB_TIMEOUT_FACTOR higher.\n`,
 );
 
-const set = (["all", "gate", "long"] as const).find((name) => values[name]) ?? "quick";
+const set = (["all", "platforms", "gate", "long"] as const).find((name) => values[name]) ?? "quick";
 const plan = planTests(globSync("test/**/*.test.ts", { cwd: root }).map(toSlashes), {
   set,
   kinds: values.kinds,

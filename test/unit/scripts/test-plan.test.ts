@@ -12,9 +12,11 @@ const plan = (selection: Partial<Selection>) => planTests(allFiles, { set: "quic
 const listKinds = (files: readonly string[]) => [...new Set(files.map((file) => file.split("/")[1]))].sort();
 
 describe("the plan of a test run", () => {
-  it("has every test file once in ci:full, with every kind enabled", () => {
+  it("has every test file once in ci:full or in ci:platforms, with every kind enabled", () => {
     const { files, enabledKinds } = plan({ set: "all" });
-    assert.deepEqual(files.toSorted(), allFiles);
+    const repeated = plan({ set: "platforms" }).files;
+    assert.deepEqual([...files, ...repeated].sort(), allFiles);
+    assert.deepEqual(listKinds(repeated), ["binary", "windows"]);
     assert.deepEqual(enabledKinds, ["binary", "interop", "hosts", "windows", "web", "tui"]);
   });
 
