@@ -90,7 +90,8 @@ function drawFaults(module: string): Omit<Fault, "number">[] {
 /** The scenarios run topologies in one process, so they test the executor. */
 function isModuleTest(file: string, module: string): boolean {
   return (
-    `src/${findModuleFolder(file)}` === folders[module] || (module === "executor" && file.startsWith("test/scenarios/"))
+    findModuleFolder(file) === folders[module]?.replace(/^src\//, "") ||
+    (module === "executor" && file.startsWith("test/scenarios/"))
   );
 }
 
