@@ -8,6 +8,13 @@ import { once } from "node:events";
 import { normalize } from "node:path";
 import type { TestEvent } from "node:test/reporters";
 
+/** Node's options for each process that runs test files. */
+export const testExecArgv: readonly string[] = [
+  "--conditions=storm-lab-source",
+  `--import=${import.meta.resolve("../test/kit/untracked-promises.ts")}`,
+  `--import=${import.meta.resolve("../test/kit/leaks.ts")}`,
+];
+
 export interface GroupOptions {
   readonly files: readonly string[];
   readonly cwd: string;

@@ -26,9 +26,10 @@ import { parseArgs } from "node:util";
 import { toSlashes } from "../src/platform/base/paths.ts";
 import { detectLanguage } from "../src/platform/i18n/index.ts";
 import { measureTimeoutFactor } from "./machine-speed.ts";
+import { startReaper } from "./reaper.ts";
 import { runInParallel } from "./run-in-parallel.ts";
 import { Tally } from "./tally.ts";
-import { runGroup } from "./test-group.ts";
+import { runGroup, testExecArgv } from "./test-group.ts";
 import { groupFiles, planTests, startsJavaClusters } from "./test-plan.ts";
 import { appendResults, readResults } from "./test-results.ts";
 
@@ -89,9 +90,9 @@ for (const kind of plan.enabledKinds) process.env[`STORM_LAB_${kind.toUpperCase(
 if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop"].includes(kind)))
   execFileSync(process.execPath, [join(root, "scripts", "binary.ts")], { stdio: "inherit" });
 
+startReaper();
 const tally = new Tally({ write, root, files: files.length, forbidSkips: values["forbid-skips"], notes: values.notes });
 const timeoutMs = timeouts.test + (Number(values.minutes ?? 0) + Number(values.patience ?? 0)) * 60_000;
-const execArgv = ["--conditions=storm-lab-source", "--import", import.meta.resolve("../test/kit/leaks.ts")];
 await runInParallel(groupFiles(files), runFiles, ([file = ""]) => startsJavaClusters(file));
 if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm run long\n`);
 process.exitCode = tally.finish() ? 0 : 1;
@@ -99,7 +100,7 @@ process.exitCode = tally.finish() ? 0 : 1;
 async function runFiles(group: readonly string[]): Promise<void> {
   const startMs = performance.now();
   for (const file of group) tally.begin(file);
-  const options = { files: group.map((file) => join(root, file)), cwd: root, execArgv };
+  const options = { files: group.map((file) => join(root, file)), cwd: root, execArgv: testExecArgv };
   if (group.length > 1) await runGroup({ ...options, timeoutMs }, (event) => tally.add(event));
   else for await (const event of run({ ...options, timeout: timeoutMs })) tally.add(event);
   const durationMs = Math.round((performance.now() - startMs) / group.length);

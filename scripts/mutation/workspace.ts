@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { testExecArgv } from "../test-group.ts";
 
 export type Outcome = "passed" | "failed" | "timeout";
 
@@ -22,11 +23,7 @@ export class Workspace implements Disposable {
 
   /** Runs the test files in one process, and kills it with its children at the first failure or after `timeoutMs`. */
   async runTests(files: readonly string[], timeoutMs: number): Promise<Outcome> {
-    const flags = [
-      "--conditions=storm-lab-source",
-      `--max-old-space-size=${heapMbMax}`,
-      "--import=./test/kit/leaks.ts",
-    ];
+    const flags = [...testExecArgv, `--max-old-space-size=${heapMbMax}`];
     const runner = ["--test", "--test-isolation=none", "--test-reporter=./scripts/event-reporter.ts"];
     const home = join(this.folder, "tmp");
     const child = spawn(process.execPath, [...flags, ...runner, ...files], {

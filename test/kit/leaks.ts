@@ -1,6 +1,7 @@
 /**
  * Checks for leaks after the tests of a file. scripts/test.ts loads it before every test file. No timer, socket, child process, file watch
  * or worker thread may be left. A process with a leak is ended, so that the leak is a failure and never a hang.
+ * An error that nobody has handled is a failure, too. Node only notes one that it cannot assign to a running test.
  */
 
 import { AsyncResource } from "node:async_hooks";
@@ -14,6 +15,8 @@ const graceTurns = 20;
 const reportMs = 500;
 
 const file = new AsyncResource("leak check");
+const unhandled: unknown[] = [];
+for (const event of ["uncaughtException", "unhandledRejection"]) process.on(event, (error) => unhandled.push(error));
 
 after(() => {
   endUnlessEnded(timeouts.command, "its own hooks did not end");
@@ -28,6 +31,7 @@ async function checkLeaks(): Promise<void> {
   const leaks = findCurrentLeaks();
   if (leaks.length === 0) {
     endUnlessEnded(timeouts.reaction, "something that Node does not list is left alive after the last test");
+    if (unhandled.length > 0) throw unhandled[0];
     return;
   }
   setTimeout(() => process.exit(1), reportMs).unref();

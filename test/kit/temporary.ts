@@ -1,5 +1,5 @@
 /** Provides folders that belong to one test. */
-import { mkdtemp, rm } from "node:fs/promises";
+import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, toSlashes } from "../../src/platform/base/paths.ts";
 
@@ -12,6 +12,8 @@ export interface TemporaryDirectory extends AsyncDisposable {
 /** Use it as `await using dir = await temporaryDirectory()`. The folder is removed with its contents when the test ends. */
 export async function createTemporaryDirectory(): Promise<TemporaryDirectory> {
   const path = toSlashes(await mkdtemp(join(tmpdir(), "storm-lab-test-")));
+  // scripts/reaper.ts removes the folders of an interrupted run.
+  if (process.env.STORM_LAB_TEST_RUN !== undefined) await appendFile(process.env.STORM_LAB_TEST_RUN, `${path}\n`);
   return {
     path,
     join: (...parts) => join(path, ...parts),

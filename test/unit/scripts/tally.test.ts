@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { describe, it, run } from "node:test";
 import type { TestEvent } from "node:test/reporters";
 import { Tally } from "../../../scripts/tally.ts";
-import { runGroup } from "../../../scripts/test-group.ts";
+import { testExecArgv as execArgv, runGroup } from "../../../scripts/test-group.ts";
 import { join } from "../../../src/platform/base/paths.ts";
 import {
   createTemporaryDirectory,
@@ -72,6 +72,11 @@ describe("the summary of a run", () => {
     ],
     ["an unfinished test", 'test("x", { todo: true }, () => {});', /unfinished tests are not accepted/],
     ["a file that throws", 'throw new Error("at load");', /did not run to its end[\s\S]*at load/],
+    [
+      "a rejection that nobody handles",
+      'test("x", () => void Promise.reject(new Error("dropped"))); test("y", () => new Promise(setImmediate));',
+      /Error: dropped/,
+    ],
     ["a file without a test", "", /the file holds no test/],
     [
       "a failing hook of a suite",
@@ -137,7 +142,6 @@ async function runTally(
 ): Promise<{ text: string; ok: boolean }> {
   await using dir = await createTemporaryDirectory();
   const paths = writeAll(dir, files);
-  const execArgv = ["--import", import.meta.resolve("../../kit/leaks.ts")];
   const tallyEvents = async (play: (add: (event: TestEvent) => void) => Promise<void>) => {
     let text = "";
     const write = (more: string) => (text += more);

@@ -57,8 +57,10 @@ function tryOne({ name, read }: Decoder, message: Buffer): void {
   assert.ok(clock.monotonicMs() - startMs < longestMs, `${name} took too long for ${shown}`);
 }
 
-describe("a decoder of untrusted bytes", async () => {
-  for (const decoder of await loadAllDecoders())
+const decoders = await loadAllDecoders();
+
+describe("a decoder of untrusted bytes", () => {
+  for (const decoder of decoders)
     it(`either decodes or cleanly rejects every mutated input: ${decoder.name}`, () => {
       assert.ok(decoder.examples.length > 0);
       for (const hex of kept[decoder.name] ?? []) tryOne(decoder, Buffer.from(hex, "hex"));

@@ -1,0 +1,29 @@
+/** A run of the tests leaves nothing behind, however it ends. */
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { it } from "node:test";
+import { eventually, linuxOnly, readTextOrEmpty, startProcess, timeouts } from "../kit/index.ts";
+
+const runner = `
+  import { spawn } from "node:child_process";
+  import { startReaper } from "${import.meta.resolve("../../scripts/reaper.ts")}";
+  import { createTemporaryDirectory } from "${import.meta.resolve("../kit/temporary.ts")}";
+  startReaper();
+  const daemon = spawn("sleep", ["600"], { detached: true, stdio: "ignore" });
+  console.log(daemon.pid + " " + (await createTemporaryDirectory()).path);
+`;
+
+it("ends the daemons of a killed run, removes its folders, and spares other runs", {
+  skip: linuxOnly("/proc"),
+}, async () => {
+  await using other = startProcess("sleep", ["600"]);
+  await using run = startProcess(process.execPath, ["--input-type=module", "--eval", runner], {
+    env: { STORM_LAB_TEST_RUN: undefined },
+  });
+  const [, daemon = "", folder = ""] = await run.waitForLine(/^(\d+) (.+)$/, timeouts.process);
+  const isRunning = async (pid: string | number) => (await readTextOrEmpty(`/proc/${pid}/cmdline`)) !== "";
+  assert.deepEqual([await isRunning(daemon), existsSync(folder)], [true, true]);
+  run.signal("SIGKILL");
+  await eventually(async () => (existsSync(folder) ? undefined : true), timeouts.process, "the folder to be removed");
+  assert.deepEqual([await isRunning(daemon), await isRunning(other.pid)], [false, true]);
+});
