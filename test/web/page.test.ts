@@ -142,7 +142,6 @@ describe("the page", { skip: webSkipped }, () => {
       .getByRole("region", { name: "Bolts" })
       .evaluate((table) => table.scrollWidth - table.clientWidth);
     assert.equal(cutOff, 0, "the table of bolts fits into 1280 pixels");
-    await takeScreenshot(page, "topology", "seen");
     await assertAccessible(page);
     await page.getByRole("link", { name: /^bolt split, 3 executors, 3 tasks, capacity/ }).press("Enter");
     await page.getByRole("heading", { name: "recorded-word-count › split bolt" }).waitFor();

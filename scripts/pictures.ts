@@ -1,6 +1,6 @@
 /**
- * Takes the pictures of the dashboard for the READMEs. A word count runs on a real cluster, and loses its workers. Chromium then draws the
- * cells of the pseudo-terminal. This takes about four minutes.
+ * Takes the pictures of the web page and of the dashboard. A word count runs on a real cluster. For the dashboard it loses its workers, and
+ * Chromium draws the cells of the pseudo-terminal. This takes about four minutes.
  */
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -36,6 +36,20 @@ function renderScreen({ cells }: TestTerminal): string {
   return `<style>${style}</style><main>${cells.map((row) => `<div>${row.map(renderCell).join("")}</div>`).join("")}</main>`;
 }
 
+async function takePagePictures(url: string): Promise<void> {
+  await using browser = await TestBrowser.launch();
+  for (const [name, locale] of Object.entries({ topology: "en-US", "topology-zh": "zh-CN" })) {
+    const page = await browser.open(url, { locale, reducedMotion: "reduce", viewport: { width: 1280, height: 860 } });
+    await page.locator("td a", { hasText: "word-count" }).click();
+    await page.locator(".edge.moving").first().waitFor();
+    await page.screenshot({ path: toPicturePath(name) });
+  }
+}
+
+function toPicturePath(name: string): string {
+  return join(repositoryRoot, "docs", "screenshots", `${name}.png`);
+}
+
 async function recordScreens(): Promise<Record<string, string>> {
   await using lab = await createClusterHome();
   await lab.up();
@@ -49,6 +63,7 @@ async function recordScreens(): Promise<Record<string, string>> {
   await using chinese = openDashboard(lab, [], { size, env: { STORM_LAB_LANG: "zh" } });
   await english.waitFor(/in all/);
   await sleep(beforeFaultMs);
+  await takePagePictures((await lab.run(["open", "--print"])).trim());
   await lab.run(["fault", "kill", "worker"]);
   await sleep(afterFaultMs);
   return { dashboard: renderScreen(english), "dashboard-zh": renderScreen(chinese) };
@@ -59,5 +74,5 @@ await using browser = await TestBrowser.launch();
 const page = await browser.open("about:blank");
 for (const [name, html] of Object.entries(screens)) {
   await page.setContent(html);
-  await page.locator("main").screenshot({ path: join(repositoryRoot, "docs", "screenshots", `${name}.png`) });
+  await page.locator("main").screenshot({ path: toPicturePath(name) });
 }
