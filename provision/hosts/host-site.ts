@@ -119,7 +119,9 @@ export class HostSite implements Site {
   }
 
   async probeData(address: string, request: ProbeRequest): Promise<ProbeResponse> {
-    const part = listClusterParts(this.#layout)[this.#layout.nodes.findIndex((node) => node.address === address)];
+    // Nimbus knows a host by the name that it has within the cluster.
+    const index = toInternalLayout(this.#layout).nodes.findIndex((node) => node.address === address);
+    const part = listClusterParts(this.#layout)[index];
     // Somebody may have started a further supervisor by hand.
     if (part === undefined)
       return (await import("../processes/probe-data.ts")).probeDataFromClient(this.#context.runtime, address, request);

@@ -130,7 +130,13 @@ const clusterNoneError = defineError({
     hint:
       names.length === 0
         ? suggest({ en: "{0}   makes one", zh: "{0}   会创建一个" }, "storm-lab up")
-        : { en: `name one of these, such as --cluster ${names[0]}`, zh: `指定其中一个，例如 --cluster ${names[0]}` },
+        : suggest(
+            {
+              en: `name one of these, such as --cluster ${names[0]}; {0}   makes a new one`,
+              zh: `指定其中一个，例如 --cluster ${names[0]}；{0}   会新建一个`,
+            },
+            `storm-lab up --cluster ${name ?? "NAME"}`,
+          ),
   }),
 });
 

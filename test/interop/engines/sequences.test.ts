@@ -11,7 +11,7 @@ import { ContainerSites, createApacheSite, createRedisSite } from "./sequence-si
 /** Each of these once ended with a wrong total, or with a deleted state. */
 const known = [
   "processes bolt sqlite rows 1 savepoint:kill submit:from:database submit:replace",
-  "containers bolt sqlite rows 1 stop:nimbus1 scale:in",
+  "containers bolt sqlite rows 1 submit:replace:from:dead stop:nimbus1 scale:in",
   "apache trident sqlite changelog 1 migrate:dead migrate:database migrate submit:replace",
 ];
 const { STORM_LAB_SEQUENCES: selection, STORM_LAB_SEEDS: seeds } = process.env;
