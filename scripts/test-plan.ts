@@ -145,10 +145,13 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   return { files, enabledKinds, leftOut: set === "quick" && !isNamed ? longFiles.length : 0 };
 }
 
-/** Puts the unit tests of each module into one group, and each other file into a group of its own. A group is one process. */
+/** A group is one process. The tidy tests share one, and so the parsed sources. So do the unit tests of each module. */
 export function groupFiles(files: readonly string[]): string[][] {
-  const isShared = (file: string) => getKind(file) === "unit" && !aloneFiles.includes(file);
-  return [...Map.groupBy(files, (file) => (isShared(file) ? findModuleFolder(file) : file)).values()];
+  const findGroup = (file: string) => {
+    if (getKind(file) === "tidy") return "tidy";
+    return getKind(file) === "unit" && !aloneFiles.includes(file) ? findModuleFolder(file) : file;
+  };
+  return [...Map.groupBy(files, findGroup).values()];
 }
 
 /** Returns the folder of a test's module, such as `zookeeper` or `storm/nimbus`. Tests mirror the folders of `src`. */

@@ -20,6 +20,7 @@ const free = [
   "bench/",
   "bin/",
   "test/kit/leaks.ts",
+  "test/kit/untracked-promises.ts",
   "test/corpus/typescript/",
   "test/corpus/tasks/",
   "test/corpus/reach.ts",

@@ -396,7 +396,7 @@ export const modules: readonly Module[] = [
 export const toolFolders = ["bench", "scripts", "test"] as const;
 
 export function findModule(path: string): Module | undefined {
-  return modules.find((module) => path === module.path || path.startsWith(`${module.path}/`));
+  return modules.find((module) => (path[module.path.length] ?? "/") === "/" && path.startsWith(module.path));
 }
 
 /** Returns the name that `mayImport` uses. */

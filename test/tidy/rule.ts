@@ -32,8 +32,16 @@ export interface Import {
   readonly line: number;
 }
 
+const importsOfFiles = new WeakMap<SourceFile, readonly Import[]>();
+
 /** Returns static imports, re-exports, and dynamic imports with a literal name. */
-export function listImports(file: SourceFile): Import[] {
+export function listImports(file: SourceFile): readonly Import[] {
+  const imports = importsOfFiles.get(file) ?? findImports(file);
+  importsOfFiles.set(file, imports);
+  return imports;
+}
+
+function findImports(file: SourceFile): Import[] {
   const found: Import[] = [];
   walk(file.tree, (node) => {
     if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {

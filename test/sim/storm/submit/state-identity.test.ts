@@ -4,7 +4,6 @@ import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
 import { listSources, listSpoutsWithoutPosition, listStates } from "../../../../src/storm/stateful/identity/index.ts";
 import { claimState, listOwnStates, MemoryStore } from "../../../../src/storm/stateful/index.ts";
-import { enterGeneration } from "../../../../src/storm/stateful/state-generation.ts";
 import type { StateAccess, SubmitContext } from "../../../../src/storm/submit/context.ts";
 import { resolveComponents } from "../../../../src/storm/submit/index.ts";
 import { decideStates } from "../../../../src/storm/submit/states/decide.ts";
@@ -187,15 +186,6 @@ describe("the state of a stateful bolt", () => {
     await cluster.assertRefused(bolt, inSqlite, /the state of a local run/);
     await cluster.run(bolt, inSqlite, null);
     assert.equal(cluster.reported.length, 1);
-  });
-
-  it("is not emptied by a fresh local run if it belongs to a cluster", async () => {
-    const database = (await startWith(bolt, inRedis("redis://db/0"))).getDatabase("redis://db/0");
-    await database.write(new Map([["words/count#0/value/a", "1"]]));
-    const conf = { "storm-lab.state.generation": 5 };
-    const task = { conf, topologyName: "words", topologyId: "words-1-1", host: null, defersTaskIds: false };
-    await assert.rejects(enterGeneration(database, task), /belongs to a topology on a cluster/);
-    assert.deepEqual(await database.get(["words/count#0/value/a"]), ["1"]);
   });
 
   it("has a position for a file spout, but none for a spout of the user's own", () => {

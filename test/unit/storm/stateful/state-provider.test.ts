@@ -3,6 +3,7 @@ import { describe, it } from "node:test";
 import { inspect } from "node:util";
 import { redactSecrets } from "../../../../src/platform/base/index.ts";
 import { getStateAddress } from "../../../../src/storm/stateful/identity/state-address.ts";
+import { enterGeneration } from "../../../../src/storm/stateful/state-generation.ts";
 import { findState } from "../../../../src/storm/stateful/state-provider.ts";
 import { MemoryStore } from "../../../../src/storm/stateful/state-store.ts";
 import { type Conf, type SystemContext, topologyDefaults } from "../../../../src/storm/topology/index.ts";
@@ -123,4 +124,22 @@ it("a Redis cluster in Storm's JSON is refused, instead of using 127.0.0.1", () 
     code: "SL-STATEFUL-PROVIDER",
     message: /jedisClusterConfig/,
   });
+});
+
+it("a fresh local run empties the state of a local run, but not that of a cluster", async () => {
+  const conf = { "storm-lab.state.generation": 5 };
+  const task = { conf, topologyName: "words", topologyId: "words-1-1", host: null, defersTaskIds: false };
+  const store = new MemoryStore();
+  const key = "words/count#0/value/a";
+  const writeIdentity = (isLocal: boolean) =>
+    store.write(
+      new Map([["words/__identity/count", JSON.stringify({ name: "count", database: "sqlite:/a.db", isLocal })]]),
+    );
+  await store.write(new Map([[key, "1"]]));
+  await writeIdentity(false);
+  await assert.rejects(enterGeneration(store, task), /belongs to a topology on a cluster/);
+  assert.deepEqual(await store.get([key]), ["1"]);
+  await writeIdentity(true);
+  await enterGeneration(store, task);
+  assert.deepEqual(await store.get([key]), [undefined]);
 });
