@@ -12,6 +12,7 @@ import { ContainerSites, createApacheSite, createRedisSite } from "./sequence-si
 const known = [
   "processes bolt sqlite rows 1 savepoint:kill submit:from:database submit:replace",
   "containers bolt sqlite rows 1 submit:replace:from:dead stop:nimbus1 scale:in",
+  "containers trident sqlite rows 1 kill scale:in submit",
   "apache trident sqlite changelog 1 migrate:dead migrate:database migrate submit:replace",
 ];
 const { STORM_LAB_SEQUENCES: selection, STORM_LAB_SEEDS: seeds } = process.env;

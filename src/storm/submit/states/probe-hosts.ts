@@ -29,14 +29,17 @@ export async function probeState(
   probe: DataProbe,
   placement: Placement,
   state: StateSpec,
-  files: readonly SqliteFile[],
+  files: readonly (SqliteFile & { readonly isLost?: boolean })[],
 ): Promise<ProbedState> {
   const { database: address, identityKey: key } = state;
   if (address === null) return { stored: null };
   if (address.includes(hiddenText)) return { stored: undefined };
   const fileKey = toSqliteFileKey(address, placement.topologyName);
-  const dataHost = placement.chosenHost ?? files.find((file) => file.key === fileKey)?.host;
+  const file = files.find((each) => each.key === fileKey);
+  const dataHost = placement.chosenHost ?? file?.host;
   const hosts = listMachines(placement).filter((host) => isSameMachine(host, dataHost ?? host));
+  // A plan has deleted the file together with its host.
+  if (file?.isLost === true && hosts.length === 0) return { stored: null };
   const probeHost = async (host: string): Promise<ProbedState> => {
     try {
       const [found] = (await probe(host, { databases: [{ address, key }], patterns: [] })).databases;
