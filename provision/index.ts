@@ -8,7 +8,6 @@ import type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
 import type { Host, ProgramFile } from "./site/host.ts";
 
 export type { NetworkFault } from "../src/runtime/index.ts";
-export { lacksAllowList } from "./access/closing.ts";
 export { applyFirewall, checkFirewall } from "./access/firewall.ts";
 export { forwardPort } from "./access/forward-port.ts";
 export { allowSourceRule, isAllowSource, toAllowValue } from "./cluster/allow-list.ts";

@@ -7,6 +7,7 @@ import { clusterLogging, type DesiredFile, workerLogging } from "../../src/tools
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/files.ts";
 import { buildAllowList } from "./allow-list.ts";
 import { buildFirewallScript, getFirewallScriptPath } from "./firewall-script.ts";
+import { buildFormatFile } from "./folder-format.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
 import { getKeepRunningPath, keepRunningScript } from "./keep-running-script.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
@@ -36,6 +37,7 @@ export function buildClusterFiles(
   };
   return [
     { path: `${folder}/cluster.yaml`, text: clusterFile },
+    buildFormatFile(folder),
     ...(part === layout ? [] : [node]),
     ...buildAccessFiles(layout),
     ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.servers, isKept),
@@ -106,6 +108,7 @@ export function buildClientFiles(
 ): DesiredFile[] {
   const files: DesiredFile[] = [
     { path: `${folder}/cluster.yaml`, text: clusterFile },
+    buildFormatFile(folder),
     { path: layout.clientYaml, text: buildClientStormYaml(layout), isPrivate: true },
     ...buildMonitoringFiles(layout, folder),
   ];

@@ -9,7 +9,6 @@ import {
   defaultSpec,
   getClusterFilePath,
   getTraits,
-  lacksAllowList,
   listClusterNames,
   listLaxHosts,
   loadCluster,
@@ -157,10 +156,7 @@ export async function examineAll(
 }
 
 async function examineAllowList(context: ProvisionContext, layout: ClusterLayout): Promise<Finding[]> {
-  const { name: cluster } = layout.spec;
   const path = getAllowListPath(layout.folder);
-  if (await lacksAllowList(context, layout))
-    return [warning("SL-DOCTOR-NO-ALLOW-LIST", { cluster }, path, `storm-lab upgrade --cluster ${cluster}`)];
   return (await listLaxHosts(context, layout.spec)).map(({ host, sources, command }) =>
     warning("SL-DOCTOR-OLD-ALLOW-LIST", { host, sources }, path, command),
   );

@@ -60,7 +60,7 @@ WantedBy=multi-user.target
 const inspectScript = `[ -d /run/systemd/system ] && [ -w /etc/systemd/system ] || exit 1
 [ -e "/etc/systemd/system/$1" ] || exit 0
 if systemctl is-enabled --quiet "$1" && systemctl is-active --quiet "$1"; then cat "/etc/systemd/system/$1"; else echo inactive; fi`;
-/** The unit of an older version may be active. */
+/** The unit may be active with another text, so it is restarted. */
 const installScript = `cat >"/etc/systemd/system/$1" && systemctl daemon-reload &&
 systemctl enable --quiet "$1" && systemctl restart "$1"`;
 /** The daemons end with the unit. */

@@ -1,4 +1,4 @@
-/** Hosts may have an older version of the program, which does not know all requests. A migration upgrades them before its savepoints. */
+/** Hosts may have another version of the program than this machine. A migration upgrades them before its savepoints. */
 import { converge, type Loss, listKeptComponents } from "../index.ts";
 import type { Migration } from "./migration.ts";
 import type { RunningTopology } from "./running.ts";

@@ -3,7 +3,6 @@
 import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
 import { basename } from "../../src/platform/base/paths.ts";
 import { type AllowEntry, getAllowListPath } from "../../src/runtime/index.ts";
-import { isClosing, lacksAllowList } from "../access/closing.ts";
 import {
   type AllowChange,
   changeAllowEntries,
@@ -33,8 +32,6 @@ export interface AllowResult {
   readonly layout: ClusterLayout;
   /** The entries that any node had before the change. */
   readonly before: readonly AllowEntry[];
-  /** False: an older version has made the cluster, so it accepts everybody until it is upgraded. */
-  readonly isEnforced: boolean;
   /** The hosts that could not be reached. They keep the list that they have. */
   readonly lostHosts: readonly string[];
   readonly laxHosts: readonly LaxHost[];
@@ -64,7 +61,6 @@ export async function readAllowList(context: ProvisionContext, name: string): Pr
   return {
     layout: { ...layout, spec: { ...layout.spec, allow: deployed.entries } },
     before: deployed.entries,
-    isEnforced: !(await lacksAllowList(context, layout)),
     lostHosts: deployed.lost.map(({ host }) => host),
     laxHosts: findLaxHosts(name, deployed),
   };
@@ -103,7 +99,6 @@ export async function changeAllowList(
     return {
       layout,
       before: [deployed, ...deployed.hosts].flatMap(({ entries }) => entries),
-      isEnforced: !isClosing(plan, layout),
       lostHosts: deployed.lost.map(({ host }) => host),
       laxHosts: [],
     };
@@ -155,7 +150,7 @@ function withEntries({ text }: ClusterFile, entries: readonly AllowEntry[]): str
   return editClusterFile(text, ["allow"], toAllowValue(entries));
 }
 
-/** Keeps the rewrites of files that hold the list. A missing allow list stays missing, so that `upgrade` still asks before it closes. */
+/** Keeps the rewrites of files that hold the list. */
 function selectWrites(actions: readonly Action[], layout: ClusterLayout): Action[] {
   const paths = [getAllowListPath, getNodePartPath, getFirewallScriptPath].map((getPath) => getPath(layout.folder));
   return actions.flatMap((action): Action[] => {

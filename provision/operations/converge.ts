@@ -2,7 +2,6 @@
 
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { platform } from "../../src/runtime/index.ts";
-import { describeClosing } from "../access/closing.ts";
 import { describeOpening } from "../access/opening.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
@@ -59,11 +58,9 @@ export interface UpCallbacks {
    */
   confirmStops(plan: Plan, critical: readonly Text[]): Promise<void>;
   /**
-   * Called before a cluster that accepts everybody gets its allow list. `action` names who is shut out. It rejects to refuse; then nothing
+   * Called before a plan lets in somebody whom the cluster refuses now. `action` names who that is. It rejects to refuse; then nothing
    * has changed. `isAgreed`: the person has said yes to all questions, and is only told.
    */
-  confirmClosing(action: Text, isAgreed: boolean): Promise<void>;
-  /** Works like `confirmClosing`, for a plan that lets in somebody whom the cluster refuses now. */
   confirmOpening(action: Text, isAgreed: boolean): Promise<void>;
   /** Called before the first step. */
   onPlan(plan: Plan): void;
@@ -119,8 +116,6 @@ export async function converge(
   if (steps.every(({ action }) => action.kind === "left"))
     await site.verify(signal).catch((error: unknown) => preflight.diagnose(context, layout, fileName, error));
   const { all, forGood } = listDestructiveSteps(plan);
-  const closing = await describeClosing(context, layout, plan);
-  if (closing !== null) await callbacks.confirmClosing(closing, options.yes === true);
   const opening = describeOpening(plan, layout);
   if (opening !== null) await callbacks.confirmOpening(opening, options.yes === true);
   if (options.yes !== true && all.length > 0) {

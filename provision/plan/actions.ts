@@ -11,7 +11,7 @@ import type { Loss } from "./loss.ts";
 export type Action =
   /** `isPrivate`: only its owner may enter the folder, even if the command shares its other files. */
   | { readonly kind: "folder"; readonly path: string; readonly isPrivate?: boolean }
-  /** Older versions made a cluster's folder readable for all users. */
+  /** Takes the rights of other users from a cluster's folder that exists already. */
   | { readonly kind: "restrict"; readonly path: string }
   /** `before`: the present content; null: nothing is there. */
   | ({ readonly kind: "file"; readonly before: string | null } & DesiredFile)

@@ -28,7 +28,7 @@ export interface Observed extends ObservedProcesses {
   readonly software: ReadonlySet<string>;
   /** The folders of nodes that are no longer wanted. */
   readonly spareNodes: readonly string[];
-  /** False: other users have rights on the cluster's folder. Absent: an older version on a host has answered, which does not look. */
+  /** False: other users have rights on the cluster's folder. Default: true. */
   readonly isPrivate?: boolean | undefined;
   /** The ids of daemons that stay bound to an old address of their machine. Default: none. */
   readonly atOldAddress?: readonly string[] | undefined;
@@ -69,7 +69,7 @@ export function planUp(
   const stopped = new Set(stops.flatMap((action) => (action.kind === "stop" ? [action.process.id] : [])));
   const starts = layout.daemons.filter(({ id }) => !observed.running.has(id) || stopped.has(id));
   const missing = layout.software.filter(({ home }) => !observed.software.has(home));
-  const isOpen = observed.folders.has(layout.folder) && !(observed.isPrivate ?? program === "same");
+  const isOpen = observed.folders.has(layout.folder) && observed.isPrivate === false;
   const actions: Action[] = [
     ...missing.map((software): Action => ({ kind: "software", software })),
     ...folders

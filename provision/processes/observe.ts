@@ -1,6 +1,7 @@
 /** Reads the present state of a cluster on this machine: the files of its folder, and the processes of its pid files. */
 import { isLoopback, listFolderIfExists, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import { type DesiredFile, isSoftwareInstalled } from "../../src/tools/index.ts";
+import { requireFolderFormat } from "../cluster/folder-format.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import type { Observed } from "../plan/make-plan.ts";
@@ -16,6 +17,7 @@ export async function observe(
   files: readonly DesiredFile[],
   folders: readonly string[],
 ): Promise<Observed> {
+  await requireFolderFormat(runtime, layout.folder);
   const texts = await Promise.all(
     files.map(async ({ path }) => [path, await readTextIfExists(runtime.fs, path)] as const),
   );

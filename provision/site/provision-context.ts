@@ -4,6 +4,7 @@ import { defineError, exitCodes, readJson, type StormLabError, suggest } from ".
 import { platform, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
+import { requireFolderFormat } from "../cluster/folder-format.ts";
 import { type ClusterLayout, countNodes, getClientYamlPath, layoutCluster } from "../cluster/layout.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";
@@ -52,13 +53,14 @@ export async function listClusterNames(context: ProvisionContext): Promise<strin
   return names.filter((_, index) => stats[index]?.kind === "file");
 }
 
-/** Throws SL-CLUSTER-NONE. */
+/** Throws SL-CLUSTER-NONE and SL-DATA-FORMAT. */
 export async function requireCluster(context: ProvisionContext, name: string): Promise<void> {
   if ((await context.runtime.fs.stat(getClusterFilePath(context, name))) === null)
     throw await noClusterError(context, name);
+  await requireFolderFormat(context.runtime, getClusterFolder(context, name));
 }
 
-/** Reads the cluster from its folder. Throws SL-CLUSTER-NONE. */
+/** Reads the cluster from its folder. Throws SL-CLUSTER-NONE and SL-DATA-FORMAT. */
 export async function loadCluster(context: ProvisionContext, name: string): Promise<ClusterLayout> {
   await requireCluster(context, name);
   const part = await readTextIfExists(context.runtime.fs, getNodePartPath(getClusterFolder(context, name)));

@@ -24,6 +24,7 @@ export {
   urlEncode,
 } from "./addresses.ts";
 export { ConnectionTable, TableConnection } from "./connection-table.ts";
+export { dataFormats, requireDataFormat } from "./data-format.ts";
 export { parseDatabaseAddress } from "./databases/address.ts";
 export { databaseRefusedError, findRefusedStatements } from "./databases/errors.ts";
 export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } from "./faults/fault-plan.ts";
@@ -49,7 +50,6 @@ export { replaceProcess } from "./real/replace-process.ts";
 export { openRotatingFile, type RotatingFile } from "./real/rotating-file.ts";
 export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-command.ts";
 export { parseSubnet } from "./real/subnet.ts";
-export { parseTcpTable, tcpTableFiles } from "./real/tcp-table.ts";
 export { releaseMemory } from "./real/v8-flags.ts";
 export { startLoopWatchdog } from "./real/watchdogs.ts";
 export { makeDurableDirectory, replaceFile } from "./replace-file.ts";

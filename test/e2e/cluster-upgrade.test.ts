@@ -19,7 +19,7 @@ test("a cluster is upgraded node by node, under a tracked word count", { timeout
   const acked = new Acked(folder);
   await acked.reach(200, "the first sentences to be acked");
   const before = await lab.listProcesses();
-  // Older versions made the folder with this mode.
+  // An upgrade also restricts a folder that somebody has opened.
   const clusterFolder = (JSON.parse(await lab.run(["up", "-o", "json"])) as { folder: string }).folder;
   await chmod(clusterFolder, 0o755);
 

@@ -1,11 +1,11 @@
 /** Two groups share one network, and all their machines have the same login. This machine is on neither allow list. */
 import assert from "node:assert/strict";
-import { mkdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { exitCodes, must } from "../../src/platform/base/index.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
-import { changeProgram, hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
+import { startKnownHosts, startStormLab, writeClusterFile } from "./control-machine.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 
@@ -146,37 +146,6 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
     } finally {
       await writeFile(keys, key);
     }
-  });
-
-  it("closes a cluster without a list only after a question that names who is connected", async () => {
-    // An older version has written no list, and its daemons have none.
-    for (const { disk } of lab.hosts.slice(0, 2)) await rm(join(disk, hostsHome, "clusters/three/conf/allow.json"));
-    await run("restart", "ui1");
-    await eventually(
-      async () => (await getPage().catch(() => null))?.ok || undefined,
-      timeouts.command,
-      "the open page",
-    );
-    await changeProgram(must(lab.hosts[0], "node1").disk);
-    const question = await runFailing(lab, exitCodes.usage, "upgrade");
-    assert.match(
-      question,
-      new RegExp(`shut out everybody but the cluster's hosts.*connected now: ${lab.ownAddress} \\(port [\\d, ]*8080`),
-    );
-    for (const change of [[], ["teacher", "--service", "ui"]]) {
-      await using allow = startStormLab(lab, "allow", ...change);
-      await allow.assertExit(0, timeouts.largeCluster);
-      assert.match(allow.stderr, /it accepts everybody\. To close it: storm-lab upgrade --cluster three/);
-    }
-    assert.match(await run("doctor"), /the cluster three accepts everybody who can reach it/);
-    assert.match(
-      await runFailing(lab, exitCodes.usage, "upgrade"),
-      /everybody but the cluster's hosts, teacher \(ui\)/,
-    );
-    assert.equal((await getPage()).status, 200);
-    await run("upgrade", "--yes");
-    assert.equal((await getPage()).status, 403);
-    assert.doesNotMatch(await run("doctor"), /accepts everybody/);
   });
 
   it("names a host that connects from a second address, and the hint repairs the cluster", async () => {

@@ -91,14 +91,6 @@ export const hostTexts = {
     ["the host was off when they were taken off the allow list", "把它们从允许列表里去掉时，这台主机没有开机"],
     ["storm-lab allow ADDRESS --remove   closes it, too", "storm-lab allow 地址 --remove   让这台主机也拒绝它"],
   ),
-  "SL-DOCTOR-NO-ALLOW-LIST": text(
-    ["the cluster {cluster} accepts everybody who can reach it", "集群 {cluster} 接受所有能连到它的人"],
-    [
-      "a node has no allow list, usually because an older version has made the cluster",
-      "有节点没有允许列表，通常是因为集群是旧版本创建的",
-    ],
-    ["storm-lab upgrade   asks, and closes it", "storm-lab upgrade   会先询问，再让列表生效"],
-  ),
   "SL-DOCTOR-HOST-AWAY": text(
     ["it does not reach {places} ({problem})", "它连不到 {places}（{problem}）"],
     [

@@ -131,8 +131,6 @@ export function listConfigDifferences(
     ],
     [{ en: "image", zh: "镜像" }, Config.Labels[userImageLabel] ?? "", desired.userImage?.id ?? ""],
     [{ en: "mounts", zh: "挂载" }, Config.Labels[mountsLabel] ?? "", (desired.mounts ?? []).join("\n")],
-    // A container of an older version starts no daemon. A user may choose another policy.
-    [{ en: "restart policy", zh: "重启策略" }, Config.Cmd?.includes(initScript) === true, true],
     [{ en: "network", zh: "网络" }, getNetworkName(desired.cluster) in NetworkSettings.Networks, true],
   ];
   return compared.flatMap(([what, is, shall]) => (is === shall ? [] : [what]));

@@ -10,7 +10,7 @@ export const clusterIdKey = "storm-lab.cluster.id";
 interface AnsweringNimbus {
   /** The seed that has answered, as `host:port`. */
   readonly address: string;
-  /** Null: `up` has not made its cluster, or an older version has. */
+  /** Null: `up` has not made its cluster. */
   readonly clusterId: string | null;
 }
 

@@ -138,7 +138,7 @@ export function formatErrorLine({ code, message, why, hint }: StormLabError): st
   return `${code} ${withPeriod(message)} Why: ${withPeriod(why)} Try: ${hint}`;
 }
 
-/** User code without types, and an older storm-lab in another process, may give a plain string. */
+/** User code without types may give a plain string. */
 function toText(text: string | Text): Text {
   return typeof text === "string" ? { en: text, zh: text } : text;
 }

@@ -20,7 +20,7 @@ export function getOwnerAclOptions({ auth = [] }: { readonly auth?: readonly Aut
 
 /**
  * Takes write access from everybody else: first to the folders, then to nimbus's nodes below them, and last to the root. So a closed root
- * means that all is closed. Nodes of workers stay as they are, since older workers may still write there, and so do ephemeral nodes.
+ * means that all is closed. Nodes of workers stay as they are, since their writers may lack the password. So do ephemeral nodes.
  */
 export async function takeOver(client: ZooKeeperClient, paths: Paths): Promise<void> {
   if (paths.root === "" || (await isClosed(client, paths.root))) return;

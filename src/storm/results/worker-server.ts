@@ -73,9 +73,8 @@ export async function serveResults(
   return stack.move();
 }
 
-/** An older storm-lab sends no request. */
-export function parseRequest(json: string | undefined): ResultsRequest {
-  return json === undefined ? { entriesMax: entryLimits[1] } : (JSON.parse(json) as ResultsRequest);
+export function parseRequest(json: string): ResultsRequest {
+  return JSON.parse(json) as ResultsRequest;
 }
 
 /** Never rejects. `absent`: no worker has ever listened there. */

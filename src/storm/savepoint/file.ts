@@ -5,12 +5,12 @@
 import { createHash } from "node:crypto";
 import type { StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
-import type { FileHandle, FileSystem } from "../../runtime/index.ts";
+import { dataFormats, type FileHandle, type FileSystem, requireDataFormat } from "../../runtime/index.ts";
 import { savepointFileError } from "./errors.ts";
 import type { Section } from "./protocol.ts";
 
 const format = "storm-lab savepoint";
-const version = 1;
+const version = dataFormats.savepoint;
 const beginning = `{"format":"${format}",`;
 const chunkBytes = 1024 * 1024;
 /** 64 hexadecimal digits and a line break. */
@@ -97,7 +97,7 @@ async function verify(handle: FileHandle, path: string): Promise<{ header: Savep
   }
   if ((await readText(handle, end, size)) !== `${hash.digest("hex")}\n`) throw badFileError(path, reasons.damaged);
   const header = JSON.parse(await readText(handle, 0, headerBytes)) as SavepointHeader & { readonly version: number };
-  if (header.version !== version) throw badFileError(path, reasons.newer);
+  requireDataFormat("savepoint", header.version, path);
   return { header, headerBytes };
 }
 
@@ -121,7 +121,6 @@ const reasons = {
   missing: { en: "there is no such file", zh: "没有这个文件" },
   other: { en: "it does not begin like a savepoint", zh: "它的开头不像 savepoint" },
   damaged: { en: "it is cut off or damaged: its checksum does not match", zh: "它不完整或已损坏：校验和不符" },
-  newer: { en: "a newer storm-lab has written it", zh: "它是更新的 storm-lab 写的" },
 } as const;
 
 function badFileError(path: string, why: (typeof reasons)[keyof typeof reasons]): StormLabError {

@@ -4,7 +4,7 @@ import { requireNoClusterState } from "./identity/claim.ts";
 import type { StateStore } from "./state-store.ts";
 
 /** What follows `TOPOLOGY/` in the keys that storm-lab writes. All other keys are the user's, and stay. */
-const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+[#-]\d+\/(?:value\/|changelog\/|prepared$|step$|epoch$)/;
+const ownKey = /^(?:__(?<generation>\d+)\/)?[^/]+#\d+\/(?:value\/|changelog\/|prepared$|step$|epoch$)/;
 
 type Task = Pick<SystemContext, "conf" | "topologyName" | "topologyId" | "host" | "defersTaskIds">;
 

@@ -8,18 +8,10 @@ import { MemoryStore, type StateStore } from "./state-store.ts";
 /**
  * Returns the name of this task's state in the store. It holds the topology's name, its generation and the task's index, so a topology that
  * is submitted again finds its states. Storm takes the task's id, which changes with the number of ackers, and so with the number of
- * workers. An older storm-lab did so, too. A state under such a name is moved to the new one.
+ * workers.
  */
 export async function findState(store: StateStore, context: SystemContext): Promise<string> {
-  const component = `${await enterGeneration(store, context)}${context.thisComponentId}`;
-  const name = `${component}#${context.thisTaskIndex}`;
-  const oldName = `${component}-${context.thisTaskId}`;
-  const old = await store.scan(`${oldName}/`);
-  if (old.size === 0 || (await store.scan(`${name}/`)).size > 0) return name;
-  const changes = new Map<string, string | undefined>();
-  for (const [key, text] of old) changes.set(key, undefined).set(name + key.slice(oldName.length), text);
-  await store.write(changes);
-  return name;
+  return `${await enterGeneration(store, context)}${context.thisComponentId}#${context.thisTaskIndex}`;
 }
 
 /** Throws SL-STATEFUL-PROVIDER and SL-DATABASE-… errors. */

@@ -30,8 +30,6 @@ export class StoredState<V> implements CheckpointedState<V> {
   #seen = new Set<MapKey>();
   /** Both sets of each `prepare` since the last commit. Null: the state is not loaded. */
   #uncommitted: Set<MapKey>[] | null = null;
-  /** An older storm-lab saved an object's members unsorted. Such a key stays under the text that it has. */
-  #oldTexts = new Map<MapKey, string>();
 
   /** `name`: the state's name among all in the store. */
   constructor(store: StateStore, name: string) {
@@ -77,13 +75,9 @@ export class StoredState<V> implements CheckpointedState<V> {
     const texts = await this.#store.scan(this.#valuesAt);
     this.#values = new Map();
     this.#forgetChanges();
-    this.#oldTexts = new Map();
     for (const [at, text] of texts) {
-      const keyText = at.slice(this.#valuesAt.length);
-      const key = decodeKey(keyText);
-      const mapKey = toMapKey(key);
-      this.#values.set(mapKey, readTaggedJson(text) as V);
-      if (typeof key === "object" && keyText !== encodeKey(key)) this.#oldTexts.set(mapKey, keyText);
+      const key = decodeKey(at.slice(this.#valuesAt.length));
+      this.#values.set(toMapKey(key), readTaggedJson(text) as V);
     }
   }
 
@@ -132,6 +126,6 @@ export class StoredState<V> implements CheckpointedState<V> {
   }
 
   #toStoreKey(key: MapKey): string {
-    return `${this.#valuesAt}${this.#oldTexts.get(key) ?? encodeKey(fromMapKey(key))}`;
+    return `${this.#valuesAt}${encodeKey(fromMapKey(key))}`;
   }
 }

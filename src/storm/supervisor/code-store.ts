@@ -58,12 +58,7 @@ export class CodeStore {
     await fs.makeDirectory(this.#tmp);
     const root = this.#paths.stormDists;
     await fs.makeDirectory(root);
-    for (const name of await fs.list(root)) {
-      const topologyId = parseStormDistName(name);
-      // An older storm-lab did not encode the name. The code is then downloaded again.
-      if (this.getDirectory(topologyId) === `${root}/${name}`) this.#present.add(topologyId);
-      else await fs.remove(`${root}/${name}`);
-    }
+    for (const name of await fs.list(root)) this.#present.add(parseStormDistName(name));
   }
 
   getDirectory(topologyId: string): string {

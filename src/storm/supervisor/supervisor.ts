@@ -230,7 +230,7 @@ class SupervisorDaemon {
   }
 
   /** Returns JSON. The id is the caller's, so it names a folder only if a slot has that topology. */
-  async #readResults(topologyId: string, request: string | undefined): Promise<string> {
+  async #readResults(topologyId: string, request: string): Promise<string> {
     const { WorkerResultsReader, parseRequest } = await import("../results/index.ts");
     this.#results ??= new WorkerResultsReader(this.#runtime);
     const reader = this.#results;

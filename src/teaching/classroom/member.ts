@@ -180,8 +180,6 @@ export class ClassMember implements AsyncDisposable {
   async fetchOffer(): Promise<LabOffer | null> {
     const reply = await this.#request({ ask: "offer" }, joinMs);
     if (reply?.said === "offer") return reply.offer;
-    // An older storm-lab does not know the question.
-    if (reply?.said === "refused" && reply.why === "unreadable") return null;
     throw this.#toError(reply);
   }
 

@@ -1,13 +1,21 @@
 /** Stores one small record as JSON. The file is complete even after a power failure. */
 import { isRecord } from "../../platform/base/index.ts";
-import { makeDurableDirectory, type Runtime, replaceFile } from "../../runtime/index.ts";
+import {
+  dataFormats,
+  makeDurableDirectory,
+  type Runtime,
+  replaceFile,
+  requireDataFormat,
+} from "../../runtime/index.ts";
 import { parseJson } from "./student.ts";
 
-/** Returns null when there is no file, or one of a later version. */
+/** Returns null when there is no file, or a damaged one. Throws SL-DATA-FORMAT. */
 export async function readRecord({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>> | null> {
   if ((await fs.stat(path)) === null) return null;
   const value = parseJson(new TextDecoder().decode(await fs.readFile(path)));
-  return isRecord(value) && value.v === 1 ? value : null;
+  if (!isRecord(value) || value.v === undefined) return null;
+  requireDataFormat("classRecord", value.v, path);
+  return value;
 }
 
 /** Several commands of a student may write the same record at the same time. */
@@ -18,6 +26,6 @@ export async function writeRecord(
   record: object,
 ): Promise<void> {
   await makeDurableDirectory(fs, folder);
-  const bytes = new TextEncoder().encode(`${JSON.stringify({ v: 1, ...record })}\n`);
+  const bytes = new TextEncoder().encode(`${JSON.stringify({ v: dataFormats.classRecord, ...record })}\n`);
   await replaceFile(fs, `${folder}/${name}`, bytes, `.${processes.pid}`);
 }

@@ -1,5 +1,5 @@
 /** The file of a student's events, with one in each line. A line that a crash has cut short is skipped, which loses no work. */
-import type { Runtime } from "../../runtime/index.ts";
+import { dataFormats, type Runtime, requireDataFormat } from "../../runtime/index.ts";
 import { LineFile } from "./line-file.ts";
 import { applyEvent, type LabEvent, noProgress, type Progress } from "./progress.ts";
 
@@ -18,10 +18,12 @@ export class ProgressFile {
     this.#file = new LineFile(runtime, `${folder}/events.ndjson`);
   }
 
-  /** The first event makes the folder. */
+  /** The first event makes the folder. Throws SL-DATA-FORMAT. */
   static async open(runtime: Runtime, folder: string): Promise<ProgressFile> {
     const file = new ProgressFile(runtime, folder);
-    file.#progress = (await file.#file.read()).flatMap(parseEvent).reduce(applyEvent, noProgress);
+    const events = (await file.#file.read()).flatMap(parseEvent);
+    for (const { v } of events) requireDataFormat("labProgress", v, file.path);
+    file.#progress = events.reduce(applyEvent, noProgress);
     return file;
   }
 
@@ -34,7 +36,7 @@ export class ProgressFile {
   }
 
   async add(event: NewLabEvent): Promise<void> {
-    const fullEvent = { v: 1, atMs: this.#runtime.clock.nowMs(), ...event } as LabEvent;
+    const fullEvent = { v: dataFormats.labProgress, atMs: this.#runtime.clock.nowMs(), ...event } as LabEvent;
     await this.#runtime.fs.makeDirectory(this.#folder);
     await this.#file.append([JSON.stringify(fullEvent)]);
     this.#progress = applyEvent(this.#progress, fullEvent);
@@ -44,7 +46,7 @@ export class ProgressFile {
 function parseEvent(line: string): LabEvent[] {
   try {
     const event = JSON.parse(line) as LabEvent;
-    return event.v === 1 && typeof event.lab === "string" ? [event] : [];
+    return typeof event.v === "number" && typeof event.lab === "string" ? [event] : [];
   } catch {
     return [];
   }

@@ -17,7 +17,7 @@ export type LabEvent = { readonly v: 1; readonly atMs: number; readonly lab: str
       readonly step: string;
       readonly met: boolean;
       readonly seen: string;
-      /** The same in Chinese. Absent in older files. */
+      /** The same in Chinese. Default: `seen`. */
       readonly seenZh?: string;
       readonly reality?: string;
       readonly broken?: string;

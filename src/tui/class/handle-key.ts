@@ -76,7 +76,7 @@ function handleTableKey(
       return withoutEffects({ ...state, removing: board.rows.slice(at, at + 1).map(({ student }) => student.id) });
     case "D": {
       const chosen = board.rows[at]?.student;
-      // Older versions stored no address.
+      // Students whose address is unknown do not belong together.
       const theirs = snapshot.students.filter(
         (each) => each === chosen || (each.from !== "" && each.from === chosen?.from),
       );

@@ -64,7 +64,6 @@ export class SimulatedMachine {
       preflight: { check: () => Promise.resolve(), diagnose: (_place, _layout, _file, error) => Promise.reject(error) },
       confirmStops: (_plan, critical) => ask(`confirm ${critical.length} critical`),
       confirmOpening: ({ en }, isAgreed) => (isAgreed ? Promise.resolve() : ask(en)),
-      confirmClosing: ({ en }, isAgreed) => (isAgreed ? Promise.resolve() : ask(en)),
       confirmRemoval: () => ask("confirm removal"),
       openClientContext: () => this.context,
       onPlan: ({ summary }) => this.events.push(summary.en),

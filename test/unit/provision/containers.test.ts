@@ -138,10 +138,9 @@ describe("an existing container", () => {
     assert.deepEqual(listDifferences({}, { Config }), []);
   });
 
-  it("differs from the spec if its image or mounts do, or if an older version has made it", () => {
+  it("differs from the spec if its image or mounts do", () => {
     assert.deepEqual(listDifferences({ userImage: { id: "sha256:1" } }), ["image"]);
     assert.deepEqual(listDifferences({ mounts: ["/a:/b"] }), ["mounts"]);
-    assert.deepEqual(listDifferences({}, { Config: { Labels: {}, Cmd: ["/bin/sh", "init"] } }), ["restart policy"]);
   });
 
   it("differs from the spec if its ports, limits or network do", () => {

@@ -214,15 +214,9 @@ describe("the plan of down", () => {
   });
 });
 
-describe("the plan for a cluster that an older version created", () => {
+describe("the plan for a folder that exists", () => {
   it("restricts a folder that others can read to its owner, and restarts nothing", () => {
     const { lines } = plan(defaultSpec, { ...observeAllRunning(defaultSpec), isPrivate: false });
     assert.deepEqual(lines.slice(0, -1), [`let only its owner read ${folder}/`]);
-  });
-
-  it("restricts the folder of a host whose older storm-lab does not report its mode", () => {
-    const { layout, files, folders } = buildDesired(defaultSpec);
-    const [first] = planUp(layout, files, folders, observeAllRunning(defaultSpec), "other").actions;
-    assert.deepEqual(first, { kind: "restrict", path: folder });
   });
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { parseTcpTable } from "../../../src/runtime/index.ts";
+import { parseTcpTable } from "../../../src/runtime/real/tcp-table.ts";
 
 it("the kernel's table of sockets gives addresses of both families, states and inodes", () => {
   const rest = "00000000:00000000 00:00000000 00000000  4711        0";

@@ -6,10 +6,6 @@ const texts = {
   title: { en: "Who may connect to the cluster {name}:", zh: "可以连接集群 {name} 的有：" },
   thisMachine: { en: "this machine", zh: "本机" },
   everyPort: { en: "every port", zh: "所有端口" },
-  notEnforced: {
-    en: "an older version has made this cluster, and it accepts everybody. To close it: storm-lab upgrade --cluster {name}",
-    zh: "这个集群是旧版本创建的，它接受所有人。要让列表生效：storm-lab upgrade --cluster {name}",
-  },
   onLoopback: {
     en: "other machines cannot reach this cluster. To show them the UI, write ui.host: 0.0.0.0 below storm: in its cluster.yaml",
     zh: "别的机器连不到这个集群。要让它们看到 UI，请在 cluster.yaml 的 storm: 下面写 ui.host: 0.0.0.0",
@@ -22,10 +18,6 @@ const texts = {
   firewallDone: {
     en: "The firewall now applies the list to Apache's daemons, until a machine restarts or the cluster is removed.",
     zh: "防火墙现在让列表对 Apache 的守护进程也生效，直到机器重启或集群被删除。",
-  },
-  closing: {
-    en: "the cluster accepts everybody now. This version will {action}",
-    zh: "这个集群现在接受所有人。当前版本将会{action}",
   },
   opening: {
     en: "the file allows more than the cluster does now. It will {action}",

@@ -39,12 +39,11 @@ export async function runAllow(context: CommandContext, input: CommandInput<type
   const name = await resolveTargetCluster(provisionContext, input);
   const t = getAccessTranslator(context);
   const change = { sources, services, isRemoval };
-  const { layout, before, isEnforced, lostHosts, laxHosts } =
+  const { layout, before, lostHosts, laxHosts } =
     sources.length === 0
       ? await readAllowList(provisionContext, name)
       : await changeAllowList(provisionContext, name, change, context.interrupted);
   printAllowList(context, layout);
-  if (!isEnforced) warn(context, t("notEnforced", { name }));
   const missing = sources.filter((source) => isRemoval && !before.some(({ from }) => from === source));
   for (const source of missing) warn(context, t("notListed", { source }));
   for (const source of isRemoval ? sources : []) {

@@ -43,8 +43,7 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
       shownPlan = plan;
       if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
     },
-    confirmClosing: (action, isAgreed) => confirmAccess(context, "closing", action, isAgreed),
-    confirmOpening: (action, isAgreed) => confirmAccess(context, "opening", action, isAgreed),
+    confirmOpening: (action, isAgreed) => confirmOpening(context, action, isAgreed),
     onPlan: (plan) => {
       const { summary, losses = [] } = plan;
       printText(context, `${summary[globals.language]}\n`);
@@ -59,14 +58,9 @@ export function createUpCallbacks(context: CommandContext): UpCallbacks {
   };
 }
 
-async function confirmAccess(
-  context: CommandContext,
-  change: "closing" | "opening",
-  action: Text,
-  isAgreed: boolean,
-): Promise<void> {
+async function confirmOpening(context: CommandContext, action: Text, isAgreed: boolean): Promise<void> {
   if (!isAgreed && !canPrompt(context)) throw needsYesError([action]);
-  warn(context, getAccessTranslator(context)(change, { action: action[context.globals.language] }));
+  warn(context, getAccessTranslator(context)("opening", { action: action[context.globals.language] }));
   if (!isAgreed && !(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
 }
 

@@ -74,7 +74,6 @@ export class SavableRows implements SavableState {
         partitions,
         checksum: 0,
         before: [],
-        isKeyedByValue: true,
       };
       notes.set(`${toNotesPrefix(name)}${index}`, JSON.stringify(note));
     }

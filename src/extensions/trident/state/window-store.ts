@@ -28,49 +28,33 @@ interface WindowHead {
   readonly end: number;
 }
 
-/** An older storm-lab saved this under the key of the head. */
-interface WholeWindow {
-  readonly rows: readonly Values[];
-  /** When each tuple came; empty for windows by count. */
-  readonly timesMs: readonly number[];
-  readonly next: number;
-  /** The windows that the last batch completed. */
-  readonly completed: readonly (readonly Values[])[];
-}
-
 /** A value in the state of a window. */
-export type WindowContents = WindowHead | WindowPart | WholeWindow;
-
-/** An older storm-lab used the task's index minus this as its key. */
-const oldKeyOffset = 31;
+export type WindowContents = WindowHead | WindowPart;
 
 export class WindowStore {
   private readonly state: MapState<WindowContents | undefined>;
   private readonly window: TridentWindow;
   private readonly taskIndex: number;
-  private headKey: Values | null = null;
+  private readonly headKey: Values;
 
   constructor(state: MapState<WindowContents | undefined>, window: TridentWindow, taskIndex: number) {
     this.state = state;
     this.window = window;
     this.taskIndex = taskIndex;
+    this.headKey = taskIndex === 0 ? [] : toTaskKey(taskIndex, "head");
   }
 
   /** Adds a batch, and returns the windows that it completes. Call it once between the state's `beginCommit` and `commit`. */
   async addBatch(rows: readonly Values[], nowMs: number, isLast: boolean): Promise<readonly (readonly Values[])[]> {
-    this.headKey ??= await this.findHeadKey();
     const { state, window, headKey } = this;
     const atMs = typeof window.length === "number" ? 0 : nowMs;
-    let added: WindowPart[] = [];
+    const added: WindowPart[] = rows.length > 0 ? [{ rows, atMs }] : [];
     // A transactional state calls no update in a replay, and returns what the first attempt has left. So all else follows from the head.
     const [updated] = await state.multiUpdate([headKey], [rows], (stored) => {
-      const last = stored as WindowHead | WholeWindow | undefined;
-      added = last !== undefined && "rows" in last ? splitIntoParts(last) : [];
-      if (rows.length > 0) added.push({ rows, atMs });
+      const last = stored as WindowHead | undefined;
       return advanceHead(window, last, { size: rows.length, atMs, isLast }, added.length);
     });
-    const head = updated as WindowHead | WholeWindow;
-    if ("completed" in head) return head.completed;
+    const head = updated as WindowHead;
     await this.writeParts(head.firstRemoved, head.first, []);
     const written = await this.writeParts(head.firstAdded, head.end, added.map(markImmutable));
     if (!isWindowDue(window, head.batch)) return [];
@@ -92,14 +76,6 @@ export class WindowStore {
       if (head === undefined || !("firstKept" in head)) return removed;
       if (head.firstKept < head.end) removed.push(index);
     }
-  }
-
-  /** A head that an older storm-lab has begun stays under its key. */
-  private async findHeadKey(): Promise<Values> {
-    if (this.taskIndex === 0) return [];
-    const oldKey = [this.taskIndex - oldKeyOffset];
-    const [old] = await this.state.multiGet([oldKey]);
-    return old === undefined ? toTaskKey(this.taskIndex, "head") : oldKey;
   }
 
   private listPartKeys(first: number, end: number): Values[] {
@@ -129,12 +105,12 @@ function toTaskKey(taskIndex: number, name: string | number): Values {
 
 function advanceHead(
   window: TridentWindow,
-  last: WindowHead | WholeWindow | undefined,
+  last: WindowHead | undefined,
   batch: Omit<WindowBatch, "next">,
   addedParts: number,
 ): WindowHead {
-  if (last === undefined || "rows" in last) {
-    const next = last?.next ?? computeNext(window, null, batch.atMs);
+  if (last === undefined) {
+    const next = computeNext(window, null, batch.atMs);
     return { batch: { ...batch, next }, firstRemoved: 0, first: 0, firstKept: 0, firstAdded: 0, end: addedParts };
   }
   return {
@@ -145,18 +121,6 @@ function advanceHead(
     firstAdded: last.end,
     end: last.end + addedParts,
   };
-}
-
-/** Tuples that came at the same time make one part. */
-function splitIntoParts({ rows, timesMs }: WholeWindow): WindowPart[] {
-  const parts: { readonly rows: Values[]; readonly atMs: number }[] = [];
-  for (const [index, row] of rows.entries()) {
-    const atMs = timesMs[index] ?? 0;
-    const last = parts.at(-1);
-    if (last?.atMs === atMs) last.rows.push(row);
-    else parts.push({ rows: [row], atMs });
-  }
-  return parts;
 }
 
 function missingPartError(): ReportedFailedException {

@@ -23,6 +23,6 @@ export const resultsShape = z.strictObject({
   ),
   /** The last lines of each task, oldest first. `task` is such as `count[3]`. Null: they were printed outside of all tasks. */
   printed: z.array(z.strictObject({ task: z.string().nullable(), lines: z.array(z.string()) })),
-  /** They say what is missing, why, and what to do. `commands`: the command lines in the text; an older ui daemon has none. */
+  /** They say what is missing, why, and what to do. `commands`: the command lines in the text, if it has any. */
   notes: z.array(z.strictObject({ en: z.string(), zh: z.string(), commands: z.array(z.string()).exactOptional() })),
 });

@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import packageFile from "../../../../package.json" with { type: "json" };
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { invalidArchiveError, manifestVersionError } from "../errors/code-errors.ts";
+import { requireDataFormat } from "../../../runtime/index.ts";
+import { invalidArchiveError } from "../errors/code-errors.ts";
 import type { RecordedImport } from "./import-record.ts";
 
 export interface Manifest {
@@ -37,7 +38,6 @@ export const resourcesFolder = "resources";
 export const manifestFile = "storm-lab.json";
 /** The folder in `resources` for the module and its imports. It keeps them apart from other files, which may have another package.json. */
 export const codeFolder = "storm-lab";
-export const formVersion = 2;
 export const packedBy: Manifest["packedBy"] = { stormLab: packageFile.version, node: process.versions.node };
 
 export function computeChecksum(bytes: Uint8Array): string {
@@ -48,7 +48,7 @@ export function formatManifest(manifest: Manifest): string {
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }
 
-/** Throws SL-CODE-ARCHIVE when the text is no manifest, and SL-CODE-VERSION when it has another format. */
+/** Throws SL-CODE-ARCHIVE when the text is no manifest, and SL-DATA-FORMAT when it has another format. */
 export function readManifest(text: string): Manifest {
   let value: Partial<Record<keyof Manifest, unknown>> | null;
   try {
@@ -61,7 +61,7 @@ export function readManifest(text: string): Manifest {
   }
   if (typeof value !== "object" || value === null)
     throw invalidArchiveError({ en: `its ${manifestFile} is not an object`, zh: `它的 ${manifestFile} 不是对象` });
-  if (value.version !== formVersion) throw manifestVersionError(value.version, value.packedBy);
+  requireDataFormat("topologyArchive", value.version, `${resourcesFolder}/${manifestFile}`);
   const wrong = Object.entries(shape).find(([key, holds]) => !holds(value[key as keyof Manifest]));
   if (wrong !== undefined)
     throw invalidArchiveError({

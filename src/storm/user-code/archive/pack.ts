@@ -1,6 +1,6 @@
 /** Packs a user's module into the archive that is submitted with the topology. */
 import { dirname, join } from "../../../platform/base/paths.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+import { dataFormats, type Runtime } from "../../../runtime/index.ts";
 import { reservedFileError } from "../errors/code-errors.ts";
 import { stripSources } from "../load/stripped-sources.ts";
 import type { SubmissionArguments } from "../load/submission-arguments.ts";
@@ -10,7 +10,6 @@ import {
   codeFolder,
   computeChecksum,
   formatManifest,
-  formVersion,
   type Manifest,
   manifestFile,
   packedBy,
@@ -55,7 +54,7 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
   const programs = await listExecutables(runtime, given.path, [...resources.keys()]);
   const executables = [...programs, ...code.executables.map(toArchivePath)];
   const manifest: Manifest = {
-    version: formVersion,
+    version: dataFormats.topologyArchive,
     entry,
     build,
     name,

@@ -3,7 +3,7 @@ import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
 import { codeFolder, manifestFile, readManifest, resourcesFolder } from "./manifest.ts";
 import { listUserSources, type PackedCode } from "./pack.ts";
 
-/** Throws SL-CODE-ARCHIVE and SL-CODE-VERSION. */
+/** Throws SL-CODE-ARCHIVE and SL-DATA-FORMAT. */
 export async function readArchive(archive: Uint8Array<ArrayBuffer>): Promise<PackedCode> {
   const { unzip } = await import("./zip.ts");
   const manifestPath = `${resourcesFolder}/${manifestFile}`;

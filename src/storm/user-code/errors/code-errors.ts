@@ -104,26 +104,6 @@ export const invalidArchiveError = defineError({
   }),
 });
 
-export const manifestVersionError = defineError({
-  code: "SL-CODE-VERSION",
-  meaning: {
-    en: "A topology's archive was packed by another version of storm-lab, in a form that this one does not know.",
-    zh: "topology 的代码包由另一个版本的 storm-lab 生成，当前版本不支持它的格式。",
-  },
-  hint: {
-    en: "run the same version on all nodes, and submit the topology again",
-    zh: "在所有节点上运行相同的版本，再重新提交 topology",
-  },
-  exitCode: exitCodes.unsupported,
-  describe: (version: unknown, packedBy: unknown) => ({
-    what: {
-      en: `the topology's archive has the form ${JSON.stringify(version)}, packed by ${JSON.stringify(packedBy)}`,
-      zh: `topology 的压缩包的格式是 ${JSON.stringify(version)}，由 ${JSON.stringify(packedBy)} 打包`,
-    },
-    why: { en: "another version of storm-lab submitted it", zh: "它是用另一个版本的 storm-lab 提交的" },
-  }),
-});
-
 /** On the worker, the module makes another topology than it made at the submission. */
 export const codeDiffersError = defineError({
   code: "SL-CODE-DIFFERS",

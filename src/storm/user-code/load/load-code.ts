@@ -28,7 +28,7 @@ export interface LoadedCode {
 
 /**
  * `directory`: the folder that `unpackCode` has filled. `topology`: nimbus's version, whose conf and parallelism count. Throws
- * SL-CODE-ARCHIVE, SL-CODE-VERSION, SL-CODE-DIFFERS, SL-TOPOLOGY-FOREIGN, and errors of loading the module.
+ * SL-CODE-ARCHIVE, SL-DATA-FORMAT, SL-CODE-DIFFERS, SL-TOPOLOGY-FOREIGN, and errors of loading the module.
  */
 export async function loadCode(runtime: Runtime, directory: string, topology: ThriftTopology): Promise<LoadedCode> {
   const given = topologyFromThrift(topology);

@@ -88,7 +88,7 @@ describe("Storm's Netty server", { skip: interopSkipped }, () => {
     ]);
   });
 
-  it("accepts everybody in a cluster that has no allow list yet", async () => {
+  it("accepts everybody in a cluster that has no allow list", async () => {
     await using server = await startGuardedServer({ hasVariable: false });
     assert.deepEqual(await server.listAccepted([stranger]), [stranger]);
   });

@@ -38,7 +38,6 @@ export function createCallbacks(steps: string[]): MigrateCallbacks {
       preflight: { check: async () => {}, diagnose: (_context, _layout, _file, error) => Promise.reject(error) },
       confirmStops: refuse,
       confirmOpening: refuse,
-      confirmClosing: refuse,
       onPlan: ignore,
       onStep: ({ state, text }) => void (state === "done" && steps.push(text.en)),
       onStepsEnd: ignore,

@@ -8,9 +8,7 @@ import {
   MemoryMapStateFactory,
   type TridentTopology,
 } from "../../../../src/extensions/trident/index.ts";
-import type { Guarantee, MapState } from "../../../../src/extensions/trident/state/state.ts";
-import { MemoryStore } from "../../../../src/storm/stateful/index.ts";
-import type { TopologyContext, Values } from "../../../../src/storm/topology/index.ts";
+import type { Values } from "../../../../src/storm/topology/index.ts";
 import { equalKeys } from "../../storm/topology/equal-keys.ts";
 import { collectOutput } from "./harness.ts";
 
@@ -93,81 +91,4 @@ describe("keys that are equal by value", () => {
       });
     }
   }
-});
-
-describe("a state that storm-lab saved while it wrote keys as plain JSON", () => {
-  const keys = [
-    ["storm"],
-    [7],
-    [2 ** 53],
-    ["north", null],
-    [["a", 1]],
-    [{ y: 2, x: 1 }],
-    [new Date(0)],
-    [new Uint8Array([1, 255])],
-  ];
-  /** That version wrote these texts for two batches, each of which counted each key once. */
-  const texts = [
-    '["storm"]',
-    "[7]",
-    "[9007199254740992]",
-    '["north",null]',
-    '[["a",1]]',
-    '[{"y":2,"x":1}]',
-    '["1970-01-01T00:00:00.000Z"]',
-    '[{"0":1,"1":255}]',
-  ];
-  const before = JSON.stringify(texts.map((text) => [text, 1]));
-  const notes = {
-    opaque: `{"txid":2,"partition":0,"partitions":1,"checksum":0,"before":${before}}`,
-    transactional: '{"txid":2,"partition":0,"partitions":1,"checksum":787279884,"before":[]}',
-    none: undefined,
-  };
-
-  function openState(database: MemoryStore, guarantee: Guarantee): Promise<MapState<number>> {
-    const context = {
-      runtime: { databases: { open: async () => database } },
-      conf: {},
-      addFailureCleanup: () => {},
-      getComponentTasks: () => [1],
-      thisTaskIndex: 0,
-    };
-    const factory = new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts", guarantee);
-    return factory.makeState({}, context as unknown as TopologyContext);
-  }
-
-  async function count(state: MapState<number>, txid: number, counted: readonly Values[]): Promise<readonly number[]> {
-    await state.beginCommit(txid);
-    const counts = await state.multiUpdate(
-      counted,
-      counted.map(() => 1),
-      (stored, added) => (stored ?? 0) + added,
-    );
-    await state.commit(txid);
-    return counts;
-  }
-
-  for (const guarantee of ["opaque", "transactional", "none"] as const) {
-    it(`counts on, with the guarantee ${guarantee}`, async () => {
-      const database = new MemoryStore();
-      await database.write(new Map(texts.map((text) => [`counts:${text}`, "2"])));
-      await database.write(new Map([["counts/transaction/0", notes[guarantee]]]));
-      // The last batch is replayed, and each batch meets a new worker.
-      for (const txid of guarantee === "none" ? [3, 4] : [2, 3, 4]) {
-        const counts = await count(await openState(database, guarantee), txid, keys);
-        assert.deepEqual(
-          counts,
-          keys.map(() => txid),
-        );
-      }
-      const state = await openState(database, guarantee);
-      assert.deepEqual(await state.multiGet([...keys, ["north", Number.NaN]]), [...keys.map(() => 4), undefined]);
-    });
-  }
-
-  it("is not assumed where a new state is opened again", async () => {
-    const database = new MemoryStore();
-    await count(await openState(database, "opaque"), 1, [[new Date(0).toISOString()]]);
-    assert.deepEqual(await count(await openState(database, "opaque"), 2, [[new Date(0)]]), [1]);
-  });
 });

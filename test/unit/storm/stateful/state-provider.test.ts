@@ -50,28 +50,6 @@ describe("the state provider", () => {
   });
 });
 
-describe("a state that an older storm-lab saved under a task's id", () => {
-  const createContext = (thisTaskId: number) =>
-    ({
-      conf: {},
-      host: null,
-      topologyName: "wc",
-      thisComponentId: "count",
-      thisTaskId,
-      thisTaskIndex: 0,
-    }) as SystemContext;
-
-  it("moves to the task's index, and never replaces a state that is there", async () => {
-    const store = new MemoryStore();
-    const others = { "wc/count-30/value/a": "30", "wc/count-4/value/a": "4" };
-    await store.write(new Map(Object.entries({ "wc/count-3/value/a": "3", ...others })));
-    for (const id of [3, 3, 4]) {
-      assert.equal(await findState(store, createContext(id)), "wc/count#0");
-      assert.deepEqual(Object.fromEntries(await store.scan("")), { "wc/count#0/value/a": "3", ...others });
-    }
-  });
-});
-
 describe("the generations of a state", () => {
   /** A task of a topology that was submitted at `second`. */
   const createContext = (second: number, generation: number) => {

@@ -123,19 +123,6 @@ describe("the keys of a stored state", () => {
     key.push("tea");
     assert.deepEqual([...state], [[["north"], 1]]);
   });
-
-  it("are found in what storm-lab saved while it wrote keys as plain JSON", async () => {
-    const store = new MemoryStore();
-    const saved = ['"storm"', '"\\u0000a"', "7", "1e+21", "9007199254740992", '["north","tea"]', '{"y":2,"x":1}'];
-    await store.write(new Map(saved.map((text, index) => [`topology/count-3/value/${text}`, String(index + 1)])));
-    const keys = ["storm", "\0a", 7n, 1e21, 2 ** 53, ["north", "tea"], { x: 1, y: 2 }];
-    const state = await openState(store);
-    assert.deepEqual(
-      keys.map((key) => state.delete(key)),
-      [1, 2, 3, 4, 5, 6, 7],
-    );
-    assert.equal((await saveAndReopen(state, store)).size, 0);
-  });
 });
 
 describe("a state value encoded as text", () => {

@@ -76,7 +76,7 @@ describe("an archive", () => {
     await assertRefused(zip(new Map([...files, [manifest, toBytes("{")]])), /is not JSON/);
     await assertRefused(zip(new Map([...files, [manifest, toBytes('{ "version": 2 }')]])), /has a wrong "entry"/);
     const newer = zip(new Map([...files, [manifest, toBytes('{ "version": 3 }')]]));
-    await assert.rejects(listUnpacked(newer), { code: "SL-CODE-VERSION" });
+    await assert.rejects(listUnpacked(newer), { code: "SL-DATA-FORMAT" });
   });
 
   it("is refused when it is truncated at any point", async () => {

@@ -1,12 +1,12 @@
 /** The calls by which results get from workers to a client. They are storm-lab's own: Apache Storm does not know them. */
 import { list } from "../containers.ts";
 import { method, service } from "../service.ts";
-import { optional, required, struct } from "../struct.ts";
+import { required, struct } from "../struct.ts";
 import { i32, string } from "../types.ts";
 
 const id = required(1, string);
 /** JSON that says how many entries are wanted. */
-const request = optional(3, string);
+const request = required(3, string);
 
 /** `json`: the answer of the supervisor on that host. */
 const NodeResults = struct("NodeResults", { host: required(1, string), json: required(2, string) });

@@ -1,0 +1,43 @@
+/** Stored data with a format number that this version does not know is refused. */
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { loadCluster } from "../../../provision/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
+import { fenceStore, openStateDatabase } from "../../../src/storm/stateful/index.ts";
+import type { SystemContext } from "../../../src/storm/topology/index.ts";
+import { ProgressFile } from "../../../src/teaching/lab-engine/index.ts";
+import { createContext } from "../provision/migrate/fixtures.ts";
+
+const refusal = { code: "SL-DATA-FORMAT", message: /has format 99, but this storm-lab reads only format 1$/ };
+
+function simulate(run: (context: ReturnType<typeof createContext>) => Promise<void>): Promise<void> {
+  const world = new SimulatedWorld({ seed: 1 });
+  return world.finish(run(createContext(world)), { what: "the test" });
+}
+
+it("a state's database gets its format from the first writer, and is refused with another", () =>
+  simulate(async ({ runtime }) => {
+    const open = () => openStateDatabase({ runtime, host: null, conf: {} } as SystemContext, "sqlite:/state.db");
+    await fenceStore(await open(), { name: "counts", epochKey: "counts/epoch" });
+    const database = await open();
+    assert.deepEqual(await database.get(["__storm-lab/format"]), ["1"]);
+    await database.write(new Map([["__storm-lab/format", "99"]]));
+    await assert.rejects(open(), refusal);
+  }));
+
+it("a cluster's folder of another format is refused before its files are read", () =>
+  simulate(async (context) => {
+    const { fs } = context.runtime;
+    const folder = `${context.home}/clusters/later`;
+    await fs.makeDirectory(folder);
+    await fs.writeFile(`${folder}/cluster.yaml`, Buffer.from("unknown: true\n"));
+    await fs.writeFile(`${folder}/format`, Buffer.from("99\n"));
+    await assert.rejects(loadCluster(context, "later"), refusal);
+  }));
+
+it("a student's progress of another format is refused, and not taken for empty", () =>
+  simulate(async ({ runtime }) => {
+    await runtime.fs.makeDirectory("/progress");
+    await runtime.fs.writeFile("/progress/events.ndjson", Buffer.from('{"v":99,"lab":"01"}\n'));
+    await assert.rejects(ProgressFile.open(runtime, "/progress"), refusal);
+  }));
