@@ -5,11 +5,18 @@ import { partTable } from "../../labs/part-table.ts";
 import { must } from "../platform/base/index.ts";
 import { basename } from "../platform/base/paths.ts";
 import { findModuleVariable, importModule } from "../storm/user-code/index.ts";
-import { type CheckerRequest, Trial, type Verdict, withVariable } from "../teaching/checker/index.ts";
-import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./user-code-thread.ts";
+import {
+  type CheckerListener,
+  type CheckerRequest,
+  type CheckerThread,
+  Trial,
+  withVariable,
+} from "../teaching/checker/index.ts";
+import { connectToFirstThread, findErrorLocations, guardThread } from "./user-code-thread.ts";
 
-const sendVerdict = (verdict: Verdict): void => port.postMessage(verdict);
-const { lab, path, world, seeds } = await receiveFirstMessage<CheckerRequest>();
+const parent = connectToFirstThread<CheckerListener, CheckerThread>();
+const sendVerdict = parent.notify.onVerdict;
+const { lab, path, world, seeds } = await new Promise<CheckerRequest>((judge) => parent.listen({ judge }));
 const part = must(
   partTable.find((each) => each.lab === lab),
   `the part of ${lab} in labs/part-table.ts`,

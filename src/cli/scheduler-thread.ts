@@ -2,19 +2,20 @@
 
 import { getErrorMessage, isStormLabError } from "../platform/base/index.ts";
 import { basename } from "../platform/base/paths.ts";
-import type { FromScheduler, ToScheduler } from "../storm/nimbus/index.ts";
+import type { SchedulerListener, SchedulerRequest, SchedulerThread } from "../storm/nimbus/index.ts";
 import { importModule, listUserFrames } from "../storm/user-code/index.ts";
-import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./user-code-thread.ts";
+import { connectToFirstThread, findErrorLocations, guardThread } from "./user-code-thread.ts";
 
 const printedMax = 100;
 
-const send = (message: FromScheduler): void => port.postMessage(message);
-const { path, question } = await receiveFirstMessage<ToScheduler>();
+const nimbus = connectToFirstThread<SchedulerListener, SchedulerThread>();
+const send = nimbus.notify.onResponse;
+const { path, question } = await new Promise<SchedulerRequest>((schedule) => nimbus.listen({ schedule }));
 let printed = 0;
 const { runtime } = guardThread({
   cpuSecsMax: 2,
   onPrint: (line) => {
-    if (printed++ < printedMax) send({ printed: line });
+    if (printed++ < printedMax) nimbus.notify.onPrint(line);
   },
   onUncaught: reportFailure,
   onHang: (here) => send({ fault: `${formatErrorLocation(here)} does not return` }),

@@ -1,8 +1,7 @@
 /** Prepares a thread that tries a user's code once. The first thread sends one message, gets an answer, and ends the thread. */
-import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { must } from "../platform/base/index.ts";
-import { createRealRuntime, getSelfCommand, startLoopWatchdog } from "../runtime/index.ts";
+import { Channel, createRealRuntime, getSelfCommand, startLoopWatchdog } from "../runtime/index.ts";
 import { listUserFrames, resolvePackageToThisProgram } from "../storm/user-code/index.ts";
 import { captureOutput } from "./user-code-output.ts";
 
@@ -16,10 +15,13 @@ interface ThreadGuard {
   onHang(here: Error): void;
 }
 
-export const port = must(parentPort, "a channel to the first thread");
-
-export async function receiveFirstMessage<Message>(): Promise<Message> {
-  return (await once(port, "message"))[0] as Message;
+/** The channel receives only one message. It then keeps the thread alive no longer, so code that waits for nothing ends the thread. */
+export function connectToFirstThread<Remote, Local extends object>(): Channel<Remote, Local> {
+  const port = must(parentPort, "a channel to the first thread");
+  return new Channel({
+    send: (message) => port.postMessage(message),
+    onMessage: (handler) => port.once("message", handler),
+  });
 }
 
 /** Call it once, before the user's code is loaded. `renewTime` gives the code its whole time again. */

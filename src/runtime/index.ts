@@ -23,6 +23,9 @@ export {
   normalizeAddress,
   urlEncode,
 } from "./addresses.ts";
+export { type Calls, Channel, createNotifier, type Notifier } from "./channel/channel.ts";
+export { type ChildChannel, spawnChild, startThread, type ThreadChannel } from "./channel/children.ts";
+export { type Thrown, thrownFromData, thrownToData } from "./channel/thrown.ts";
 export { ConnectionTable, TableConnection } from "./connection-table.ts";
 export { dataFormats, requireDataFormat } from "./data-format.ts";
 export { parseDatabaseAddress } from "./databases/address.ts";
@@ -59,6 +62,7 @@ export {
   type Clock,
   type ConnectOptions,
   type Database,
+  type ExitStatus,
   type FileHandle,
   type FileSystem,
   FsError,
@@ -89,5 +93,5 @@ export { Scope } from "./scope.ts";
 export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
 export { diskFullPrefix, notEnoughSlots, toShortageError } from "./shortage.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";
-export type { MemoryUsage, Thread, ThreadEnd, Threads } from "./threads.ts";
+export type { MemoryUsage, ThreadEnd, Threads } from "./threads.ts";
 export { stretchTimeout, waitFor } from "./wait-for.ts";

@@ -1,5 +1,6 @@
 /** Lets a worker that was started as a standby wait for its topology. The other side is storm/supervisor/standby-workers.ts. */
-import { type Runtime, waitForAbort } from "../../runtime/index.ts";
+import { Channel, type Runtime, waitForAbort } from "../../runtime/index.ts";
+import type { StandbyProcess } from "../../storm/supervisor/index.ts";
 
 /** Returns the id that the supervisor sends. Null: the supervisor has ended, or `signal` is aborted. */
 export async function receiveTopologyId({ processes }: Runtime, signal: AbortSignal): Promise<string | null> {
@@ -8,7 +9,7 @@ export async function receiveTopologyId({ processes }: Runtime, signal: AbortSig
   const received = Promise.withResolvers<string | null>();
   process.channel?.ref();
   process.once("disconnect", () => received.resolve(null));
-  parent.onMessage((topologyId) => received.resolve(String(topologyId)));
+  new Channel<object, StandbyProcess>(parent).listen({ assign: received.resolve });
   const topologyId = await Promise.race([received.promise, waitForAbort(signal).then(() => null)]);
   // The user's code must find what it finds in every other worker: no channel.
   if (process.connected) process.disconnect();

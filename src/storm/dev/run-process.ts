@@ -2,10 +2,26 @@
  * Both ends of the channel between `storm-lab dev` and the process of one run. Each run has a process of its own, so that it gets fresh
  * modules, and so that code that hangs or crashes cannot end `dev`.
  */
-import { type Child, type ParentChannel, type Runtime, withTimeout } from "../../runtime/index.ts";
+import {
+  Channel,
+  type Child,
+  type ChildChannel,
+  type ParentChannel,
+  type Runtime,
+  Scope,
+  spawnChild,
+  withTimeout,
+} from "../../runtime/index.ts";
 
-type ToRun = { readonly type: "start" } | { readonly type: "stop" };
-type FromRun = { readonly type: "source"; readonly path: string } | { readonly type: "stopping" };
+interface Run {
+  start(): void;
+  /** Returns when the run begins to stop. */
+  stop(): void;
+}
+
+interface Dev {
+  onSource(path: string): void;
+}
 
 /** A process that does not answer in this time is blocked by the user's code. */
 const answerMs = 2000;
@@ -23,44 +39,39 @@ export class RunProcess {
   hasExited = false;
   readonly exited: Child["exited"];
   readonly #runtime: Runtime;
-  readonly #child: Child;
-  readonly #answered = Promise.withResolvers<void>();
+  readonly #scope: Scope;
+  readonly #channel: Channel<Run, Dev>;
   #isStarted = false;
 
   /** `onSource` gets each source file that the run reads. */
   static async spawn(runtime: Runtime, options: RunProcessOptions, onSource: (path: string) => void) {
-    const child = await runtime.processes.spawn({ program: "storm-lab", ...options, channel: true });
-    return new RunProcess(runtime, child, onSource);
+    const scope = new Scope(runtime);
+    return new RunProcess(runtime, scope, await spawnChild(runtime, scope, { ...options, handlers: { onSource } }));
   }
 
-  private constructor(runtime: Runtime, child: Child, onSource: (path: string) => void) {
+  private constructor(runtime: Runtime, scope: Scope, { child, channel }: ChildChannel<Run, Dev>) {
     this.#runtime = runtime;
-    this.#child = child;
+    this.#scope = scope;
+    this.#channel = channel;
     this.exited = child.exited.finally(() => {
       this.hasExited = true;
-      this.#answered.resolve();
-    });
-    child.onMessage((received) => {
-      // The user's code can send messages, too.
-      const message = received as FromRun | null;
-      if (message?.type === "source") onSource(message.path);
-      if (message?.type === "stopping") this.#answered.resolve();
     });
   }
 
   start(): void {
     this.#isStarted = true;
-    this.#child.send({ type: "start" } satisfies ToRun);
+    this.#channel.notify.start();
   }
 
   /** Ends the run in order, or else by SIGKILL. Resolves when the process has ended. */
   async stop(): Promise<void> {
     const { timers } = this.#runtime;
-    const kill = () => this.#child.signal("SIGKILL");
-    this.#child.send({ type: "stop" } satisfies ToRun);
-    await withTimeout(timers, this.#isStarted ? answerMs : stopMs, this.#answered.promise, kill);
+    const kill = () => this.#scope.close();
+    // The call rejects if the process has ended, which is as good as an answer.
+    const answered = Promise.allSettled([this.#channel.call.stop()]);
+    await withTimeout<unknown>(timers, this.#isStarted ? answerMs : stopMs, answered, kill);
     await withTimeout<unknown>(timers, stopMs, this.exited, kill);
-    await this.exited;
+    await this.#scope.close();
   }
 }
 
@@ -77,14 +88,7 @@ interface RunControl {
 export function connectToDev(parent: ParentChannel): RunControl {
   const started = Promise.withResolvers<void>();
   const stopped = new AbortController();
-  parent.onMessage((message) => {
-    if ((message as ToRun).type === "start") return started.resolve();
-    parent.send({ type: "stopping" } satisfies FromRun);
-    stopped.abort();
-  });
-  return {
-    started: started.promise,
-    stopped: stopped.signal,
-    reportSource: (path) => parent.send({ type: "source", path } satisfies FromRun),
-  };
+  const dev = new Channel<Dev, Run>(parent);
+  dev.listen({ start: () => started.resolve(), stop: () => stopped.abort() });
+  return { started: started.promise, stopped: stopped.signal, reportSource: (path) => dev.notify.onSource(path) };
 }

@@ -14,4 +14,5 @@ export { hangSecs } from "./messages.ts";
 export { type LocalRun, loadLocalRun } from "./run.ts";
 export { type ProgressOptions, runToCompletion } from "./run-to-completion.ts";
 export { sortByFlow } from "./sort-by-flow.ts";
+export { type ConnectableWorker, WorkerGroup } from "./worker-group.ts";
 export { runWorkerProcess } from "./worker-process.ts";

@@ -2,6 +2,7 @@
 import type { ErrorData } from "../../platform/base/index.ts";
 import type { Conf } from "../topology/index.ts";
 import type { LocalProgress, MemoryProblem, WorkerReport } from "../worker/index.ts";
+import type { ConnectableWorker } from "./worker-group.ts";
 
 /** A local run names a call that has lasted this long. */
 export const hangSecs = 5;
@@ -18,21 +19,23 @@ export interface WorkerSpec {
   readonly worker: number;
 }
 
-export type ToWorker =
-  | { readonly type: "load"; readonly order: WorkerSpec }
-  | { readonly type: "connect"; readonly addresses: readonly string[] }
-  | { readonly type: "start" }
-  | { readonly type: "ask-progress"; readonly round: number }
-  | { readonly type: "ask-report"; readonly round: number; readonly results: boolean; readonly entriesMax: number }
-  | { readonly type: "let-go"; readonly depth: number }
-  | { readonly type: "last-ticks"; readonly depth: number }
-  | { readonly type: "stop" };
+export interface LocalWorker extends ConnectableWorker {
+  /** Returns the address on which the worker listens. */
+  load(order: WorkerSpec): Promise<string>;
+  /** Resolves with false if a component has failed, or if the worker was stopped meanwhile. */
+  open(): Promise<boolean>;
+  start(): void;
+  getProgress(): LocalProgress;
+  report(results: boolean, entriesMax: number): Promise<WorkerReport>;
+  releaseHeld(depth: number): void;
+  sendLastTicks(depth: number): void;
+  /** Closes the components, and ends the process. */
+  stop(): Promise<void>;
+}
 
-export type FromWorker =
-  | { readonly type: "listening"; readonly address: string }
-  | { readonly type: "opened" }
-  | { readonly type: "progress"; readonly round: number; readonly progress: LocalProgress }
-  | { readonly type: "report"; readonly round: number; readonly report: WorkerReport }
-  | { readonly type: "memory-low"; readonly problem: MemoryProblem }
-  | { readonly type: "reported"; readonly error: ErrorData }
-  | { readonly type: "failed"; readonly error: ErrorData };
+export interface LocalWorkerListener {
+  onMemoryLow(problem: MemoryProblem): void;
+  /** The run goes on after such an error. */
+  onError(error: ErrorData): void;
+  onFailure(error: ErrorData): void;
+}

@@ -1,6 +1,6 @@
 /** A worker process of a local run. It loads the same module as its parent, runs its share of the tasks, and obeys the parent. */
-import { toErrorData } from "../../platform/base/index.ts";
-import type { ParentChannel, Runtime, Timer } from "../../runtime/index.ts";
+import { must, toErrorData } from "../../platform/base/index.ts";
+import { Channel, type ParentChannel, type Runtime, type Timer } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { mergeConf } from "../topology/index.ts";
 import { createFrameTransport } from "../transport/index.ts";
@@ -19,7 +19,7 @@ import {
   watchMemory,
 } from "../worker/index.ts";
 import { assignTasks } from "./assign.ts";
-import { type FromWorker, hangSecs, type ToWorker, type WorkerSpec } from "./messages.ts";
+import { hangSecs, type LocalWorker, type LocalWorkerListener, type WorkerSpec } from "./messages.ts";
 
 const keepAliveMs = 60_000;
 
@@ -37,81 +37,62 @@ export interface WorkerProcessOptions {
 /** Resolves when the parent has sent stop. If the parent dies, this process ends, too. */
 export async function runWorkerProcess(options: WorkerProcessOptions): Promise<void> {
   const { runtime, parent, claimErrors } = options;
-  const send = (message: FromWorker): void => parent.send(message);
+  const channel = new Channel<LocalWorkerListener, LocalWorker>(parent);
+  const listener = channel.notify;
   const { promise: stopped, resolve: stop } = Promise.withResolvers<void>();
   let worker: Worker | null = null;
   let memoryWatch: Timer | null = null;
   const handleHang = (hang: Hang): void =>
-    hang.isFatal ? send({ type: "failed", error: toErrorData(hangError(hang)) }) : options.onHang(hang);
+    hang.isFatal ? listener.onFailure(toErrorData(hangError(hang))) : options.onHang(hang);
   options.watchLoop(createHangDetector(hangSecs, handleHang, () => worker?.conf["storm-lab.executor.hang.secs"]));
   claimErrors((thrown) => {
     const error = uncaughtError(thrown);
     if (error === null) return false;
     worker?.abandon();
-    send({ type: "failed", error: toErrorData(error) });
+    listener.onFailure(toErrorData(error));
     return true;
   });
-  const handleMessage = async (message: ToWorker): Promise<void> => {
-    switch (message.type) {
-      case "load":
-        worker = await loadWorker(runtime, message.order, send, handleHang);
-        memoryWatch = reportMemory(runtime, worker, message.order, send);
-        send({ type: "listening", address: await worker.listen() });
-        return;
-      case "connect":
-        worker?.connect(new Map(message.addresses.entries()));
-        if (await worker?.open()) send({ type: "opened" });
-        return;
-      case "start":
-        worker?.start(true);
-        return;
-      case "ask-progress":
-        if (worker !== null) send({ type: "progress", round: message.round, progress: worker.localProgress });
-        return;
-      case "ask-report":
-        if (worker !== null)
-          send({ type: "report", round: message.round, report: await gatherReport(worker, message) });
-        return;
-      case "let-go":
-        worker?.releaseHeld(message.depth);
-        return;
-      case "last-ticks":
-        worker?.sendLastTicks(message.depth);
-        return;
-      case "stop":
-        memoryWatch?.cancel();
-        await worker?.stop();
-        stop();
-    }
+  const getWorker = () => must(worker, "a worker that has loaded its code");
+  const handlers: LocalWorker = {
+    load: async (order) => {
+      worker = await loadWorker(runtime, order, listener, handleHang);
+      memoryWatch = reportMemory(runtime, worker, order, listener);
+      return worker.listen();
+    },
+    connect: (addresses) => getWorker().connect(addresses),
+    open: async () => getWorker().open(),
+    start: () => getWorker().start(true),
+    getProgress: () => getWorker().localProgress,
+    report: (results, entriesMax) => gatherReport(getWorker(), results, entriesMax),
+    releaseHeld: (depth) => getWorker().releaseHeld(depth),
+    sendLastTicks: (depth) => getWorker().sendLastTicks(depth),
+    stop: async () => {
+      memoryWatch?.cancel();
+      await worker?.stop();
+      stop();
+    },
   };
-  parent.onMessage((message) => {
-    handleMessage(message as ToWorker).catch((thrown: unknown) =>
-      send({ type: "failed", error: toErrorData(toWorkerError(thrown)) }),
-    );
-  });
+  channel.listen(handlers, (thrown) => listener.onFailure(toErrorData(toWorkerError(thrown))));
   // Waiting for a message of the parent does not keep a process alive.
   const alive = runtime.timers.every(keepAliveMs, () => {});
   await stopped;
   alive.cancel();
 }
 
-function reportMemory(runtime: Runtime, worker: Worker, order: WorkerSpec, send: (message: FromWorker) => void): Timer {
+function reportMemory(runtime: Runtime, worker: Worker, order: WorkerSpec, listener: LocalWorkerListener): Timer {
   return watchMemory({
     runtime,
     worker,
     limitMb: order.memoryLimitMb,
-    onWarning: (problem) => send({ type: "memory-low", problem }),
+    onWarning: (problem) => listener.onMemoryLow(problem),
     onFull: (problem) => {
       worker.abandon();
-      send({ type: "failed", error: toErrorData(memoryFullError(problem, null)) });
+      listener.onFailure(toErrorData(memoryFullError(problem, null)));
     },
   });
 }
 
-async function gatherReport(
-  worker: Worker,
-  { results, entriesMax }: Extract<ToWorker, { type: "ask-report" }>,
-): Promise<WorkerReport> {
+async function gatherReport(worker: Worker, results: boolean, entriesMax: number): Promise<WorkerReport> {
   if (results) return (await worker.gatherReport(entriesMax)).report;
   await worker.gather();
   return worker.report(false);
@@ -120,7 +101,7 @@ async function gatherReport(
 async function loadWorker(
   runtime: Runtime,
   order: WorkerSpec,
-  send: (message: FromWorker) => void,
+  listener: LocalWorkerListener,
   onHang: (hang: Hang) => void,
 ): Promise<Worker> {
   const { name, conf, topology, codeDirectory } = await runInModuleScope(() =>
@@ -146,9 +127,9 @@ async function loadWorker(
       onHang,
     },
     listener: {
-      onFailure: (failure) => send({ type: "failed", error: toErrorData(componentError(failure)) }),
-      onReportedError: (failure) => send({ type: "reported", error: toErrorData(reportedError(failure)) }),
-      onProblem: (error) => send({ type: "reported", error: toErrorData(error) }),
+      onFailure: (failure) => listener.onFailure(toErrorData(componentError(failure))),
+      onReportedError: (failure) => listener.onError(toErrorData(reportedError(failure))),
+      onProblem: (error) => listener.onError(toErrorData(error)),
     },
   });
 }

@@ -3,4 +3,5 @@ export type { Unpack } from "./code-store.ts";
 export { checkHealth, type HealthFault } from "./health-check.ts";
 export { killWorkers } from "./kill-workers.ts";
 export { readSupervisorSettings, type SupervisorSettings } from "./settings.ts";
+export type { StandbyProcess } from "./standby-workers.ts";
 export { type RunningDaemon, type SupervisorOptions, startSupervisor } from "./supervisor.ts";

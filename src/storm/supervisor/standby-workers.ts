@@ -9,6 +9,11 @@ import { createUuid } from "../cluster-state/index.ts";
 /** Returns the command of a worker that waits for its topology's id. */
 export type BuildCommand = (port: number, workerId: string) => Pick<SpawnOptions, "program" | "args">;
 
+/** What a supervisor tells a standby. No scope owns that process, because a worker outlives its supervisor. */
+export interface StandbyProcess {
+  assign(topologyId: string): void;
+}
+
 export interface StandbyWorker {
   readonly workerId: string;
   readonly child: Child;

@@ -3,7 +3,7 @@
 import { must, writeJson } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
-import { type Child, type Runtime, type SpawnOptions, systemFeatures } from "../../runtime/index.ts";
+import { Channel, type Child, type Runtime, type SpawnOptions, systemFeatures } from "../../runtime/index.ts";
 import { type ClusterState, createUuid, getArtifactsPath, type LocalState } from "../cluster-state/index.ts";
 import { devSessionKey, listMappedBlobs, readMemoryLimitMb, type StormConf, toHeapOption } from "../conf/index.ts";
 import {
@@ -17,7 +17,7 @@ import {
 } from "../java/worker/index.ts";
 import type { CodeStore } from "./code-store.ts";
 import { readMemoryError } from "./memory-error.ts";
-import { StandbyWorkers } from "./standby-workers.ts";
+import { type StandbyProcess, StandbyWorkers } from "./standby-workers.ts";
 import { watchStart } from "./start-error.ts";
 import { readTopologyConf } from "./topology-conf.ts";
 import { javaShutdownSecs, type WorkerFiles, type WorkerPid } from "./worker-files.ts";
@@ -118,7 +118,7 @@ export class WorkerLauncher {
         detached: true,
         output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
       }));
-    standby?.child.send(topologyId);
+    if (standby !== null) new Channel<StandbyProcess, object>(child).notify.assign(topologyId);
     unsent.move();
     if (hasStandby) this.#standbys.keepBeside(port, child);
     await this.#files.recordPid(workerId, child.pid);

@@ -237,13 +237,13 @@ export class Worker {
   /** Tells the components at this depth that no further tuples will come. */
   releaseHeld(depth: number): void {
     this.runner.idleCheck.releaseHeld(depth);
-    this.#threads?.pool?.broadcast({ type: "let-go", depth });
+    this.#threads?.pool?.notifyAll.releaseHeld(depth);
   }
 
   /** Sends the last ticks of a local run to the bolts at this depth. */
   sendLastTicks(depth: number): void {
     this.runner.idleCheck.sendLastTicks(depth);
-    this.#threads?.pool?.broadcast({ type: "last-ticks", depth });
+    this.#threads?.pool?.notifyAll.sendLastTicks(depth);
   }
 
   /** Stops at once and for good, in all threads. */

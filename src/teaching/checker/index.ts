@@ -2,7 +2,14 @@
 export type { SeededRandom } from "../../runtime/index.ts";
 export { diagramColumns, renderDiagram, toAsciiDiagram } from "./diagram.ts";
 export { type Label, mistake, type Part, type RunEvent, type Violation, violation } from "./part.ts";
-export { type CheckerRequest, createPartSteps, listPartMistakes, runFile } from "./part-steps.ts";
+export {
+  type CheckerListener,
+  type CheckerRequest,
+  type CheckerThread,
+  createPartSteps,
+  listPartMistakes,
+  runFile,
+} from "./part-steps.ts";
 export { shrinkList } from "./shrink-list.ts";
 export { renderSvg } from "./svg-diagram.ts";
-export { type Run, Trial, type Verdict, withVariable } from "./trial.ts";
+export { type Run, Trial, withVariable } from "./trial.ts";

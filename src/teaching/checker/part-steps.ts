@@ -1,7 +1,14 @@
 /** Makes the steps of a lab from a part. A check tries the student's file in a thread, and leaves the failing run in the folder. */
 
 import { type Language, languages, type Text, wrapText } from "../../platform/i18n/index.ts";
-import { listFolderIfExists, type Runtime, readTextIfExists, withTimeout } from "../../runtime/index.ts";
+import {
+  listFolderIfExists,
+  type Runtime,
+  readTextIfExists,
+  Scope,
+  startThread,
+  withTimeout,
+} from "../../runtime/index.ts";
 import type { Evidence, FolderCheckContext, LabStep, Mistakes } from "../lab-engine/index.ts";
 import { diagramColumns, renderDiagram } from "./diagram.ts";
 import type { Part } from "./part.ts";
@@ -14,6 +21,15 @@ export interface CheckerRequest {
   readonly path: string;
   readonly world: string;
   readonly seeds: number;
+}
+
+export interface CheckerThread {
+  judge(request: CheckerRequest): void;
+}
+
+export interface CheckerListener {
+  /** The verdict is an event, because a thread must also send it from within an endless loop. */
+  onVerdict(verdict: Verdict): void;
 }
 
 /** This file in the student's folder has the failing `run`, and its `promise` in words. */
@@ -73,9 +89,11 @@ function createCheck(part: Part, world: string, seeds: number): (context: Folder
   };
 }
 
-async function runInThread({ threads, timers }: Runtime, order: CheckerRequest): Promise<Verdict> {
-  const thread = threads.start({ name: "checker", heapMbMax });
-  const answered = new Promise<Verdict>((resolve) => thread.onMessage((verdict) => resolve(verdict as Verdict)));
+async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Verdict> {
+  await using scope = new Scope(runtime);
+  const { promise: answered, resolve: onVerdict } = Promise.withResolvers<Verdict>();
+  const options = { name: "checker", heapMbMax, handlers: { onVerdict } };
+  const { thread, channel } = startThread<CheckerThread, CheckerListener>(runtime, scope, options);
   const createHangVerdict = (en: string, zh: string): Verdict => ({
     broken: { promise: "hangs", at: "", sentence: { en, zh } },
     run: null,
@@ -95,12 +113,8 @@ async function runInThread({ threads, timers }: Runtime, order: CheckerRequest):
   const secs = waitMs(order.seeds) / 1000;
   const onTimeout = () =>
     createHangVerdict(`The runs did not end in ${secs} s. Save again.`, `运行在 ${secs} 秒内没有结束。请再保存一次。`);
-  thread.send(order);
-  try {
-    return await withTimeout(timers, waitMs(order.seeds), Promise.race([answered, ended]), onTimeout);
-  } finally {
-    thread.kill();
-  }
+  channel.notify.judge(order);
+  return await withTimeout(runtime.timers, waitMs(order.seeds), Promise.race([answered, ended]), onTimeout);
 }
 
 async function toEvidence(

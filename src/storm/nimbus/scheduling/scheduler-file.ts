@@ -5,7 +5,7 @@
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
-import { type Runtime, readTextIfExists, withTimeout } from "../../../runtime/index.ts";
+import { type Runtime, readTextIfExists, Scope, startThread, withTimeout } from "../../../runtime/index.ts";
 import { schedulerFailed } from "../../conf/index.ts";
 import {
   type ClusterSnapshot,
@@ -15,12 +15,20 @@ import {
   scheduleByFunction,
 } from "../../scheduler/index.ts";
 
-export interface ToScheduler {
+export interface SchedulerRequest {
   readonly path: string;
   readonly question: SchedulerInput;
 }
 
-export type FromScheduler = SchedulerResponse | { readonly printed: string };
+export interface SchedulerThread {
+  schedule(request: SchedulerRequest): void;
+}
+
+export interface SchedulerListener {
+  onPrint(line: string): void;
+  /** The response is an event, because a thread must also send it from within an endless loop. */
+  onResponse(response: SchedulerResponse): void;
+}
 
 type SchedulerResponse = { readonly answer: unknown } | { readonly fault: string };
 
@@ -82,24 +90,24 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
   }
 
   async #call(question: SchedulerInput): Promise<SchedulerResponse> {
-    const { threads, timers, log } = this.#runtime;
+    const { timers, log } = this.#runtime;
     const file = basename(this.name);
-    const thread = threads.start({ name: "scheduler", heapMbMax });
+    await using scope = new Scope(this.#runtime);
     const response = Promise.withResolvers<SchedulerResponse>();
-    thread.onMessage((message) => {
-      const from = message as FromScheduler;
-      if ("printed" in from) log.info(`${file}: ${from.printed}`);
-      else response.resolve(from);
+    const { thread, channel } = startThread<SchedulerThread, SchedulerListener>(this.#runtime, scope, {
+      name: "scheduler",
+      heapMbMax,
+      handlers: { onPrint: (line) => log.info(`${file}: ${line}`), onResponse: response.resolve },
     });
     void thread.exited.then(({ isOutOfMemory }) =>
       response.resolve({
         fault: `${file} ${isOutOfMemory ? `needs more than ${heapMbMax} MB` : "ends without a result"}`,
       }),
     );
-    thread.send({ path: this.name, question } satisfies ToScheduler);
+    channel.notify.schedule({ path: this.name, question });
     const onTimeout = (): SchedulerResponse => ({
       fault: `${file} returns no result within ${responseTimeoutMs / 1000} s`,
     });
-    return withTimeout(timers, responseTimeoutMs, response.promise, onTimeout).finally(() => thread.kill());
+    return await withTimeout(timers, responseTimeoutMs, response.promise, onTimeout);
   }
 }

@@ -3,9 +3,9 @@
  * threads. The first thread does everything else for it: other workers, logs, errors and ZooKeeper.
  */
 import { must, toErrorData } from "../../../platform/base/index.ts";
-import type { LogLevel, Runtime } from "../../../runtime/index.ts";
+import { Channel, type LogLevel, type Runtime, thrownToData } from "../../../runtime/index.ts";
 import { getUserCodeScope, planTopology, runInModuleScope } from "../../executor/index.ts";
-import { type Conf, mergeConf, type TransactionalState } from "../../topology/index.ts";
+import { type Conf, mergeConf } from "../../topology/index.ts";
 import { createRingTransport, formatRingAddress } from "../../transport/index.ts";
 import {
   findMainThreadCall,
@@ -19,15 +19,7 @@ import {
 import { createHangDetector } from "../hangs.ts";
 import { Worker } from "../worker.ts";
 import { lateMainThreadCallError } from "./errors.ts";
-import {
-  type FromThread,
-  type ThreadCode,
-  type ThreadSpec,
-  type ThreadState,
-  type ToThread,
-  thrownFromData,
-  thrownToData,
-} from "./messages.ts";
+import type { FirstThread, FurtherThread, ThreadCode, ThreadResponse, ThreadSpec, ThreadState } from "./messages.ts";
 
 /** Default: imports the user's files. */
 export type LoadThreadCode = (
@@ -41,25 +33,20 @@ const stuckSecs = 1;
 export class ExecutorThread {
   readonly #runtime: Runtime;
   readonly #load: LoadThreadCode;
-  readonly #send: (message: FromThread) => void;
-  readonly #calls = new Map<number, PromiseWithResolvers<unknown>>();
+  readonly #parent: Channel<FirstThread, FurtherThread>;
   readonly #findStuck = createHangDetector(stuckSecs, () => this.#onStuck());
   #findHang: ((blockedSecs: number) => void) | null = null;
   #worker: Worker | null = null;
   #state: ThreadState | null = null;
   #life: "new" | "open" | "running" | "over" = "new";
-  #callsMade = 0;
 
   /** The first thread ends this one. */
   constructor(runtime: Runtime, load: LoadThreadCode = loadThreadCode) {
     const parent = must(runtime.processes.parentChannel(), "a channel to the first thread");
     this.#runtime = runtime;
     this.#load = load;
-    this.#send = (message) => parent.send(message);
-    parent.onMessage(
-      (message) =>
-        void this.#handleMessage(message as ToThread).catch((thrown: unknown) => this.handleUncaught(thrown)),
-    );
+    this.#parent = new Channel(parent);
+    this.#parent.listen(this.#createHandlers(), (thrown) => this.handleUncaught(thrown));
   }
 
   /** The function for `startLoopWatchdog`. */
@@ -70,7 +57,7 @@ export class ExecutorThread {
 
   /** Passes on a line of the log, or one that user code has printed. */
   forwardOutput(to: LogLevel | "stdout" | "stderr", line: string): void {
-    this.#send({ type: "said", speaker: this.#worker?.threadName ?? null, to, line });
+    this.#parent.notify.onOutput(this.#worker?.threadName ?? null, to, line);
   }
 
   /** Ends the worker for an error that nobody caught. Call it from Node's own event: only then it is known whose code ran. */
@@ -78,61 +65,45 @@ export class ExecutorThread {
     const scope = getUserCodeScope();
     this.#worker?.abandon();
     const taskId = scope === null || scope === "module" ? null : (scope.taskIds[0] ?? null);
-    this.#send({ type: "failed", taskId, thrown: thrownToData(thrown) });
+    this.#parent.notify.onFailure(taskId, thrownToData(thrown));
   }
 
-  async #handleMessage(message: ToThread): Promise<void> {
-    if (message.type === "load") return this.#make(message.order);
-    const worker = must(this.#worker, "a thread that has loaded its code");
-    switch (message.type) {
-      case "open":
-        if (!(await worker.open()) || this.#life === "over") return;
+  #createHandlers(): FurtherThread {
+    const getWorker = () => must(this.#worker, "a thread that has loaded its code");
+    return {
+      load: (order) => this.#make(order),
+      open: async () => {
+        if (!(await getWorker().open()) || this.#life === "over") return false;
         this.#life = "open";
-        this.#send({ type: "opened" });
-        return this.#applyState(worker);
-      case "state":
-        this.#state = message.state;
-        return this.#applyState(worker);
-      case "ask-progress":
-        return this.#send({ type: "progress", progress: this.#getProgress(worker) });
-      case "ask":
-        return this.#answer(worker, message.round, message.entriesMax);
-      case "ask-memory":
-        return this.#send({
-          type: "memory",
-          round: message.round,
-          memory: await worker.gatherMemory(message.collectsGarbage),
-        });
-      case "let-go":
-        return worker.releaseHeld(message.depth);
-      case "last-ticks":
-        return worker.sendLastTicks(message.depth);
-      case "returned": {
-        const call = this.#calls.get(message.call);
-        this.#calls.delete(message.call);
-        return message.thrown === undefined
-          ? call?.resolve(message.value)
-          : call?.reject(thrownFromData(message.thrown));
-      }
-      case "abandon":
-        return worker.abandon();
-      case "stop":
+        this.#applyState(getWorker());
+        return true;
+      },
+      setState: (state) => {
+        this.#state = state;
+        this.#applyState(getWorker());
+      },
+      getProgress: () => this.#getProgress(getWorker()),
+      report: (entriesMax) => this.#report(getWorker(), entriesMax),
+      gatherMemory: (collectsGarbage) => getWorker().gatherMemory(collectsGarbage),
+      releaseHeld: (depth) => getWorker().releaseHeld(depth),
+      sendLastTicks: (depth) => getWorker().sendLastTicks(depth),
+      abandon: () => getWorker().abandon(),
+      stop: async () => {
         this.#life = "over";
-        await worker.stop();
-        worker.abandon();
-        return this.#send({ type: "stopped" });
-    }
+        await getWorker().stop();
+        getWorker().abandon();
+      },
+    };
   }
 
-  #answer(worker: Worker, round: number, entriesMax: number | null): void {
+  #report(worker: Worker, entriesMax: number | null): ThreadResponse {
     const { clock } = this.#runtime;
     const [facts = { busy: 0, tasks: [] }] = worker.threadFacts;
     const progress = this.#getProgress(worker);
     const counters = worker.counters();
     const startMs = clock.monotonicMs();
     const report = entriesMax === null ? worker.report(false) : worker.report(true, entriesMax);
-    const response = { progress, counters, report, readMs: clock.monotonicMs() - startMs, facts };
-    this.#send({ type: "answer", round, results: entriesMax !== null, response });
+    return { progress, counters, report, readMs: clock.monotonicMs() - startMs, facts };
   }
 
   async #make({
@@ -144,9 +115,9 @@ export class ExecutorThread {
     memory,
     hangSecs,
     isWatched,
-  }: ThreadSpec): Promise<void> {
+  }: ThreadSpec): ReturnType<FurtherThread["load"]> {
     const runtime = this.#runtime;
-    const send = this.#send;
+    const { notify, call } = this.#parent;
     const { topology, conf = {}, files = [] } = await runInModuleScope(() => this.#load(runtime, code));
     const worker = new Worker({
       ...identity,
@@ -156,30 +127,22 @@ export class ExecutorThread {
       assignment,
       worker: thread,
       workerTasks: identity.tasks,
-      transactional: this.#createTransactionalState(),
+      transactional: { get: call.get, set: call.set, replace: call.replace, remove: call.remove, list: call.list },
       transport: createRingTransport(runtime, { memory, thread }),
       listener: {
-        onFailure: ({ taskId, thrown }) => send({ type: "failed", taskId, thrown: thrownToData(thrown) }),
-        onReportedError: ({ taskId, thrown }) => send({ type: "reported", taskId, thrown: thrownToData(thrown) }),
-        onProblem: (error) => send({ type: "problem", error: toErrorData(error) }),
+        onFailure: ({ taskId, thrown }) => notify.onFailure(taskId, thrownToData(thrown)),
+        onReportedError: ({ taskId, thrown }) => notify.onReportedError(taskId, thrownToData(thrown)),
+        onProblem: (error) => notify.onProblem(toErrorData(error)),
       },
-      ...(isWatched
-        ? {
-            sightings: { event: (line) => send({ type: "event", line }), step: (step) => send({ type: "step", step }) },
-          }
-        : {}),
+      ...(isWatched ? { sightings: { event: notify.onDebugEvent, step: notify.onDebugStep } } : {}),
     });
     this.#worker = worker;
-    this.#findHang = createHangDetector(
-      hangSecs,
-      (hang) => send({ type: "hung", hang }),
-      () => worker.conf["storm-lab.executor.hang.secs"],
-    );
+    this.#findHang = createHangDetector(hangSecs, notify.onHang, () => worker.conf["storm-lab.executor.hang.secs"]);
     await worker.listen();
     worker.connect(new Map([...assignment.keys()].map((each) => [each, formatRingAddress(each)])));
     this.#warnOfMainThreadCalls();
     const variable = await findModuleVariable(runtime, files);
-    send({ type: "loaded", variable, call: await findMainThreadCall(runtime, files) });
+    return { variable, call: await findMainThreadCall(runtime, files) };
   }
 
   /** Node takes a handler of a signal in this thread, and never calls it. The executors can no longer go back to the first thread. */
@@ -188,7 +151,7 @@ export class ExecutorThread {
     this.#runtime.threads.watchMainThreadCalls((call, here) => {
       if (getUserCodeScope() === null || isCalledByStormLab(here) || reported.has(call)) return;
       reported.add(call);
-      this.#send({ type: "problem", error: toErrorData(lateMainThreadCallError(call, listUserFrames(here)[0])) });
+      this.#parent.notify.onProblem(toErrorData(lateMainThreadCallError(call, listUserFrames(here)[0])));
     });
   }
 
@@ -208,26 +171,8 @@ export class ExecutorThread {
   }
 
   #onStuck(): void {
-    this.#send({ type: "stuck" });
-    this.#runtime.timers.soon(() => this.#send({ type: "unstuck" }));
-  }
-
-  #createTransactionalState(): TransactionalState {
-    const createProxy =
-      <T>(method: keyof TransactionalState) =>
-      (...args: unknown[]): Promise<T> => {
-        const answer = Promise.withResolvers<unknown>();
-        this.#calls.set(++this.#callsMade, answer);
-        this.#send({ type: "call", call: this.#callsMade, method, args });
-        return answer.promise as Promise<T>;
-      };
-    return {
-      get: createProxy("get"),
-      set: createProxy("set"),
-      replace: createProxy("replace"),
-      remove: createProxy("remove"),
-      list: createProxy("list"),
-    };
+    this.#parent.notify.onStuck(true);
+    this.#runtime.timers.soon(() => this.#parent.notify.onStuck(false));
   }
 }
 

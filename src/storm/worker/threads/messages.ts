@@ -1,13 +1,7 @@
 /** The first thread of a worker and its further threads exchange these messages. Tuples go through rings instead. */
-import {
-  type ErrorData,
-  fromErrorData,
-  getErrorMessage,
-  isStormLabError,
-  toErrorData,
-} from "../../../platform/base/index.ts";
+import type { ErrorData } from "../../../platform/base/index.ts";
 import type { StormTopology as ThriftTopology } from "../../../platform/wire/thrift/index.ts";
-import type { LogLevel } from "../../../runtime/index.ts";
+import type { LogLevel, Thrown } from "../../../runtime/index.ts";
 import type { ExecutorRange, TaskCounters, WorkerIdentity } from "../../executor/index.ts";
 import type { Conf, TransactionalState, TupleStep } from "../../topology/index.ts";
 import type { RingMemory } from "../../transport/index.ts";
@@ -58,60 +52,31 @@ export interface ThreadResponse {
   readonly facts: ThreadInfo;
 }
 
-export type ToThread =
-  | { readonly type: "load"; readonly order: ThreadSpec }
-  | { readonly type: "open" | "abandon" | "stop" | "ask-progress" }
-  | { readonly type: "state"; readonly state: ThreadState }
-  /** `entriesMax` is null when the published values are not wanted. */
-  | { readonly type: "ask"; readonly round: number; readonly entriesMax: number | null }
-  | { readonly type: "ask-memory"; readonly round: number; readonly collectsGarbage: boolean }
-  | { readonly type: "let-go"; readonly depth: number }
-  | { readonly type: "last-ticks"; readonly depth: number }
-  | { readonly type: "returned"; readonly call: number; readonly value?: unknown; readonly thrown?: Thrown };
-
-export type FromThread =
+export interface FurtherThread {
   /** `variable`: the first one that a module keeps outside its classes, with its place. `call`: the first that needs the first thread. */
-  | { readonly type: "loaded"; readonly variable: string | null; readonly call: string | null }
-  | { readonly type: "opened" | "stopped" | "stuck" | "unstuck" }
-  | { readonly type: "progress"; readonly progress: LocalProgress }
-  | { readonly type: "answer"; readonly round: number; readonly results: boolean; readonly response: ThreadResponse }
-  | { readonly type: "memory"; readonly round: number; readonly memory: readonly ThreadMemory[] }
-  /** `taskId` is null when no task is to blame. */
-  | { readonly type: "failed" | "reported"; readonly taskId: number | null; readonly thrown: Thrown }
-  | { readonly type: "problem"; readonly error: ErrorData }
-  | { readonly type: "hung"; readonly hang: Hang }
-  /** `speaker`: Storm's name for the executor whose code ran. */
-  | {
-      readonly type: "said";
-      readonly speaker: string | null;
-      readonly to: LogLevel | "stdout" | "stderr";
-      readonly line: string;
-    }
-  | { readonly type: "event"; readonly line: string }
-  | { readonly type: "step"; readonly step: TupleStep }
-  | {
-      readonly type: "call";
-      readonly call: number;
-      readonly method: keyof TransactionalState;
-      readonly args: readonly unknown[];
-    };
-
-/** A thrown value as plain data. A structured copy would lose an error's name, and refuse some values. */
-export type Thrown =
-  | { readonly own: ErrorData; readonly stack: string }
-  | { readonly name: string; readonly message: string; readonly stack: string }
-  | { readonly value: unknown };
-
-export function thrownToData(thrown: unknown): Thrown {
-  if (isStormLabError(thrown)) return { own: toErrorData(thrown), stack: String(thrown.stack) };
-  if (thrown instanceof Error)
-    return { name: String(thrown.name), message: getErrorMessage(thrown), stack: String(thrown.stack) };
-  return { value: ["object", "function", "symbol"].includes(typeof thrown) ? getErrorMessage(thrown) : thrown };
+  load(order: ThreadSpec): Promise<{ readonly variable: string | null; readonly call: string | null }>;
+  /** Resolves with false if a component has failed, or if the thread was stopped meanwhile. */
+  open(): Promise<boolean>;
+  setState(state: ThreadState): void;
+  getProgress(): LocalProgress;
+  /** `entriesMax` is null when the published values are not wanted. */
+  report(entriesMax: number | null): ThreadResponse;
+  gatherMemory(collectsGarbage: boolean): Promise<readonly ThreadMemory[]>;
+  releaseHeld(depth: number): void;
+  sendLastTicks(depth: number): void;
+  abandon(): void;
+  stop(): Promise<void>;
 }
 
-export function thrownFromData(data: Thrown): unknown {
-  if ("value" in data) return data.value;
-  return "own" in data
-    ? Object.assign(fromErrorData(data.own), { stack: data.stack })
-    : Object.assign(new Error(), data);
+export interface FirstThread extends TransactionalState {
+  onStuck(isStuck: boolean): void;
+  /** `taskId` is null when no task is to blame. */
+  onFailure(taskId: number | null, thrown: Thrown): void;
+  onReportedError(taskId: number, thrown: Thrown): void;
+  onProblem(error: ErrorData): void;
+  onHang(hang: Hang): void;
+  /** `speaker`: Storm's name for the executor whose code ran. */
+  onOutput(speaker: string | null, to: LogLevel | "stdout" | "stderr", line: string): void;
+  onDebugEvent(line: string): void;
+  onDebugStep(step: TupleStep): void;
 }

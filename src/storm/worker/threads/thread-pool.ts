@@ -1,19 +1,21 @@
 /** The further threads of a worker, as its first thread sees them: it starts them, hears them, asks them and ends them. */
 import { fromErrorData, type StormLabError } from "../../../platform/base/index.ts";
-import { type Runtime, type Thread, withTimeout } from "../../../runtime/index.ts";
+import {
+  createNotifier,
+  type Runtime,
+  Scope,
+  startThread,
+  type ThreadChannel,
+  type ThreadEnd,
+  thrownFromData,
+  withTimeout,
+} from "../../../runtime/index.ts";
 import type { DebugSink } from "../../executor/index.ts";
 import type { TransactionalState } from "../../topology/index.ts";
 import type { Hang } from "../hangs.ts";
 import type { ThreadMemory } from "../memory-watch.ts";
 import { threadEndedError, threadTimeoutError } from "./errors.ts";
-import {
-  type FromThread,
-  type ThreadResponse,
-  type ThreadSpec,
-  type ToThread,
-  thrownFromData,
-  thrownToData,
-} from "./messages.ts";
+import type { FirstThread, FurtherThread, ThreadResponse, ThreadSpec } from "./messages.ts";
 
 export interface PoolOptions {
   readonly runtime: Runtime;
@@ -35,18 +37,11 @@ export interface ThreadPlan {
   readonly response: ThreadResponse;
 }
 
-interface Member {
+interface Member extends ThreadChannel<FurtherThread, FirstThread> {
   readonly plan: ThreadPlan;
-  readonly thread: Thread;
-  /** The stages that it has passed. */
-  readonly passed: Set<FromThread["type"]>;
   response: ThreadResponse;
-  round: number;
-  /** The last answer about its memory. */
-  measured: { readonly round: number; readonly memory: readonly ThreadMemory[] } | null;
   owesProgress: boolean;
   isStuck: boolean;
-  isGone: boolean;
 }
 
 /** A thread answers within milliseconds, unless it is in a long call. The parent of a local worker process waits a little longer. */
@@ -63,16 +58,18 @@ export class ThreadPool {
   variable: string | null = null;
   /** The first call in the user's modules that works only in the first thread. */
   mainThreadCall: string | null = null;
+  /** Sends an event to every thread. */
+  readonly notifyAll = createNotifier<FurtherThread>(() => this.#members.map(({ thread }) => thread));
   readonly #options: PoolOptions;
+  readonly #scope: Scope;
   readonly #members: readonly Member[];
-  /** Each function is called after every message, and removes itself. */
+  /** The first failure calls these functions, since the other threads may then never answer. */
   readonly #waiting = new Set<() => void>();
-  #round = 0;
   #isFailed = false;
-  #isKilled = false;
 
   constructor(options: PoolOptions, plans: readonly ThreadPlan[]) {
     this.#options = options;
+    this.#scope = new Scope(options.runtime);
     this.#members = plans.map((plan) => this.#start(plan));
   }
 
@@ -81,173 +78,139 @@ export class ThreadPool {
     return this.#members.map(({ response }) => response);
   }
 
-  /** Resolves when every thread has passed this stage. False: one has failed, or all were ended. */
-  async waitForPhase(phase: "loaded" | "opened"): Promise<boolean> {
-    await this.#waitUntil(({ passed }) => passed.has(phase) || this.#isFailed);
-    return !this.#isFailed && !this.#isKilled;
+  get #responsive(): Member[] {
+    return this.#members.filter(({ isStuck }) => !isStuck);
   }
 
-  broadcast(message: ToThread): void {
-    for (const { thread } of this.#members) thread.send(message);
+  /** Lets every thread load the topology. Resolves with false if one has failed, or if all were ended. */
+  load(): Promise<boolean> {
+    const loaded = this.#callEach(this.#members, async ({ channel, plan }) => {
+      const { variable, call } = await channel.call.load(plan.order);
+      this.variable ??= variable;
+      this.mainThreadCall ??= call;
+    });
+    return this.#waitUnlessFailed(loaded);
+  }
+
+  /** Lets every thread open its components. Resolves like `load`. */
+  async open(): Promise<boolean> {
+    const opened = this.#callEach(this.#members, ({ channel }) => channel.call.open());
+    return (await this.#waitUnlessFailed(opened)) && (await opened).every(Boolean);
   }
 
   /** Asks all threads for their progress. False: some have not answered the previous question yet. */
   requestProgress(): boolean {
     if (this.#members.some(({ owesProgress }) => owesProgress)) return false;
-    for (const member of this.#members) member.owesProgress = true;
-    this.broadcast({ type: "ask-progress" });
+    void this.#callEach(this.#members, async (member) => {
+      member.owesProgress = true;
+      const progress = await member.channel.call.getProgress();
+      member.response = { ...member.response, progress };
+      member.owesProgress = false;
+    });
     return true;
   }
 
   /** A thread that does not answer keeps its earlier answer. `entriesMax` is null when the published values are not wanted. */
   async gather(entriesMax: number | null): Promise<void> {
-    const round = ++this.#round;
-    const polled = this.#members.filter(({ isStuck }) => !isStuck);
-    for (const { thread } of polled) thread.send({ type: "ask", round, entriesMax });
-    const isDone = (member: Member) => member.round >= round || !polled.includes(member) || this.#isFailed;
+    const polled = this.#responsive;
+    const silent = new Set(polled);
+    const answered = this.#callEach(polled, async (member) => {
+      const response = await member.channel.call.report(entriesMax);
+      const { report, readMs } = entriesMax === null ? member.response : response;
+      member.response = { ...response, report: { ...report, tasks: response.report.tasks }, readMs };
+      silent.delete(member);
+    });
     const limitMs = polled.every(({ response }) => response.progress.quiet) ? resultsMsMax : responseTimeoutMs;
-    await withTimeout(this.#options.runtime.timers, limitMs, this.#waitUntil(isDone), () => {
-      const silent = polled.filter((member) => !isDone(member)).flatMap(({ plan }) => plan.componentIds);
-      if (entriesMax !== null) this.#options.onProblem(threadTimeoutError(silent, limitMs));
+    await withTimeout<unknown>(this.#options.runtime.timers, limitMs, this.#waitUnlessFailed(answered), () => {
+      const componentIds = [...silent].flatMap(({ plan }) => plan.componentIds);
+      if (entriesMax !== null) this.#options.onProblem(threadTimeoutError(componentIds, limitMs));
     });
   }
 
   /** Returns the memory of the threads that answer in time. */
   async gatherMemory(collectsGarbage: boolean): Promise<ThreadMemory[]> {
-    const round = ++this.#round;
-    const polled = this.#members.filter(({ isStuck, passed }) => !isStuck && passed.has("loaded"));
-    for (const { thread } of polled) thread.send({ type: "ask-memory", round, collectsGarbage } satisfies ToThread);
-    const isDone = (member: Member) => (member.measured?.round ?? 0) >= round || !polled.includes(member);
-    await withTimeout(this.#options.runtime.timers, memoryMsMax, this.#waitUntil(isDone), () => {});
-    return polled.flatMap(({ measured }) => (measured?.round === round ? measured.memory : []));
+    const measured = new Map<Member, readonly ThreadMemory[]>();
+    const answered = this.#callEach(this.#responsive, async (member) =>
+      measured.set(member, await member.channel.call.gatherMemory(collectsGarbage)),
+    );
+    await withTimeout<unknown>(this.#options.runtime.timers, memoryMsMax, answered, () => {});
+    return this.#members.flatMap((member) => measured.get(member) ?? []);
   }
 
-  /** Lets the threads close their components, then ends them. A thread that is stuck in a call is ended at once. */
+  /** Lets the threads close their components, then ends them. Nobody waits for a thread that is stuck in a call. */
   async stop(): Promise<void> {
-    const closing = this.#members.filter(({ isStuck }) => !isStuck);
-    this.broadcast({ type: "stop" });
-    await this.#waitUntil((member) => member.passed.has("stopped") || !closing.includes(member));
-    this.kill();
+    await this.#callEach(this.#members, async ({ channel, isStuck }) =>
+      isStuck ? channel.notify.stop() : channel.call.stop(),
+    );
+    await this.#scope.close();
   }
 
   kill(): void {
-    this.#isKilled = true;
-    for (const { thread } of this.#members) thread.kill();
-    for (const check of this.#waiting) check();
+    void this.#scope.close();
   }
 
   #start(plan: ThreadPlan): Member {
     const { runtime, heapMbMax } = this.#options;
-    const thread = runtime.threads.start({ name: `executors-${plan.order.thread}`, heapMbMax });
-    const member: Member = {
-      plan,
-      thread,
-      passed: new Set(),
-      response: plan.response,
-      round: 0,
-      measured: null,
-      owesProgress: false,
-      isStuck: false,
-      isGone: false,
-    };
-    thread.onMessage((message) => {
-      if (!this.#isKilled) this.#onMessage(member, message as FromThread);
-      for (const check of this.#waiting) check();
+    const toExitError = (end: ThreadEnd) => threadEndedError(plan.componentIds, end, heapMbMax);
+    const handlers = this.#createHandlers(plan, (isStuck) => {
+      member.isStuck = isStuck;
     });
-    void thread.exited.then((end) => {
-      member.isGone = true;
-      if (!this.#isKilled) this.#fail(member, null, threadEndedError(plan.componentIds, end, heapMbMax));
-      for (const check of this.#waiting) check();
+    const name = `executors-${plan.order.thread}`;
+    const started = startThread<FurtherThread, FirstThread>(runtime, this.#scope, {
+      name,
+      heapMbMax,
+      handlers,
+      toExitError,
     });
-    thread.send({ type: "load", order: plan.order } satisfies ToThread);
+    const member: Member = { ...started, plan, response: plan.response, owesProgress: false, isStuck: false };
+    void started.thread.exited.then((end) => this.#fail(plan, null, toExitError(end)));
     return member;
   }
 
-  #onMessage(member: Member, message: FromThread): void {
+  #createHandlers(plan: ThreadPlan, onStuck: FirstThread["onStuck"]): FirstThread {
     const options = this.#options;
-    member.passed.add(message.type);
-    switch (message.type) {
-      case "loaded":
-        this.variable ??= message.variable;
-        this.mainThreadCall ??= message.call;
-        break;
-      case "stuck":
-      case "unstuck":
-        member.isStuck = message.type === "stuck";
-        break;
-      case "progress":
-        member.response = { ...member.response, progress: message.progress };
-        member.owesProgress = false;
-        break;
-      case "answer": {
-        const { tasks } = message.response.report;
-        const { report, readMs } = message.results ? message.response : member.response;
-        member.response = { ...message.response, report: { ...report, tasks }, readMs };
-        member.round = message.round;
-        break;
-      }
-      case "memory":
-        member.measured = message;
-        break;
-      case "failed":
-        this.#fail(member, message.taskId, thrownFromData(message.thrown));
-        break;
-      case "reported":
-        options.onReportedError(message.taskId ?? 0, thrownFromData(message.thrown));
-        break;
-      case "problem":
-        options.onProblem(fromErrorData(message.error));
-        break;
-      case "hung":
-        options.onHang(message.hang);
-        break;
-      case "said":
-        this.speaker = message.speaker;
-        if (message.to === "stdout" || message.to === "stderr") options.runtime.threads.print(message.to, message.line);
-        else options.runtime.log.write(message.to, message.line);
+    const { runtime, transactional, sightings } = options;
+    return {
+      onStuck,
+      onFailure: (taskId, thrown) => this.#fail(plan, taskId, thrownFromData(thrown)),
+      onReportedError: (taskId, thrown) => options.onReportedError(taskId, thrownFromData(thrown)),
+      onProblem: (error) => options.onProblem(fromErrorData(error)),
+      onHang: (hang) => options.onHang(hang),
+      onOutput: (speaker, to, line) => {
+        this.speaker = speaker;
+        if (to === "stdout" || to === "stderr") runtime.threads.print(to, line);
+        else runtime.log.write(to, line);
         this.speaker = null;
-        break;
-      case "event":
-        options.sightings?.event(message.line);
-        break;
-      case "step":
-        options.sightings?.step(message.step);
-        break;
-      case "call":
-        this.#call(member, message);
-        break;
-      case "opened":
-      case "stopped":
-        // `passed` has recorded it.
-        break;
-      default:
-        message satisfies never;
-    }
+      },
+      onDebugEvent: (line) => sightings?.event(line),
+      onDebugStep: (step) => sightings?.step(step),
+      get: (path) => transactional.get(path),
+      set: (path, text) => transactional.set(path, text),
+      replace: (path, before, after) => transactional.replace(path, before, after),
+      remove: (path) => transactional.remove(path),
+      list: (path) => transactional.list(path),
+    };
   }
 
-  #call({ thread }: Member, { call, method, args }: Extract<FromThread, { type: "call" }>): void {
-    const { transactional } = this.#options;
-    (Reflect.apply(transactional[method], transactional, args) as Promise<unknown>).then(
-      (value) => thread.send({ type: "returned", call, value } satisfies ToThread),
-      (thrown: unknown) => thread.send({ type: "returned", call, thrown: thrownToData(thrown) } satisfies ToThread),
+  /** Never rejects: a call that fails is the failure of its thread. */
+  #callEach(members: readonly Member[], call: (member: Member) => Promise<unknown>): Promise<unknown[]> {
+    return Promise.all(
+      members.map((member) => call(member).catch((thrown: unknown) => this.#fail(member.plan, null, thrown))),
     );
   }
 
-  #fail({ plan }: Member, taskId: number | null, thrown: unknown): void {
-    if (this.#isFailed) return;
+  #fail(plan: ThreadPlan, taskId: number | null, thrown: unknown): void {
+    if (this.#isFailed || this.#scope.signal.aborted) return;
     this.#isFailed = true;
     this.#options.onFailure(taskId ?? plan.response.facts.tasks[0] ?? 0, thrown);
+    for (const wake of this.#waiting) wake();
   }
 
-  #waitUntil(isDone: (member: Member) => boolean): Promise<void> {
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const check = (): void => {
-      if (!this.#isKilled && !this.#members.every((member) => member.isGone || isDone(member))) return;
-      this.#waiting.delete(check);
-      resolve();
-    };
-    this.#waiting.add(check);
-    check();
-    return promise;
+  async #waitUnlessFailed(answered: Promise<unknown>): Promise<boolean> {
+    const { promise: failed, resolve } = Promise.withResolvers<void>();
+    this.#waiting.add(resolve);
+    if (!this.#isFailed) await Promise.race([answered, failed]);
+    this.#waiting.delete(resolve);
+    return !this.#isFailed && !this.#scope.signal.aborted;
   }
 }

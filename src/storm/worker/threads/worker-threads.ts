@@ -52,6 +52,7 @@ export class WorkerThreads {
   #declared: BoltExecutor[] = [];
   #state: ThreadState = { started: false, active: false, debug: new Map() };
   #loading: ThreadPool | null = null;
+  #opened = Promise.resolve(false);
   #endpoint: Endpoint | null = null;
   #limit: Timer | null = null;
   /** The first call of a task that would not work in a further thread. Packages may make such calls, too. */
@@ -78,7 +79,7 @@ export class WorkerThreads {
     const dealt = assignToThreads<Executor>(runner.executors, 0, Math.min(this.#configuredThreads, threadsMax));
     if (dealt.length === 0) return null;
     const released = this.#spread(dealt).then(() => !this.#isOver);
-    return { released, done: released.then(() => this.pool?.waitForPhase("opened") ?? false) };
+    return { released, done: released.then(() => this.#opened) };
   }
 
   start(active: boolean): void {
@@ -89,7 +90,7 @@ export class WorkerThreads {
 
   update(change: Partial<ThreadState>): void {
     this.#state = { ...this.#state, ...change };
-    this.pool?.broadcast({ type: "state", state: this.#state });
+    this.pool?.notifyAll.setState(this.#state);
   }
 
   /** Adds the further threads to the first one's progress. A tuple between threads counts as sent and as received. */
@@ -111,7 +112,7 @@ export class WorkerThreads {
 
   abandon(): void {
     this.#end();
-    this.pool?.broadcast({ type: "abandon" });
+    this.pool?.notifyAll.abandon();
   }
 
   /** Null: there is nothing to wait for. */
@@ -218,7 +219,7 @@ export class WorkerThreads {
     this.#loading = pool;
     const inner = new Peers(0, assignment, plan, () => runner, { onProblem: (error) => listener.onProblem(error) });
     const endpoint = await createRingTransport(runtime, { memory, thread: 0 }).open(inner);
-    const isLoaded = await withTimeout(runtime.timers, loadMsMax, pool.waitForPhase("loaded"), () => false);
+    const isLoaded = await withTimeout(runtime.timers, loadMsMax, pool.load(), () => false);
     if (this.#isOver || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool)) {
       pool.kill();
       return endpoint.close(0);
@@ -231,7 +232,7 @@ export class WorkerThreads {
     peers.bridge(inner);
     for (const executor of dealt.flat()) runner.release(executor);
     runtime.log.debug(`Running ${listComponentIds(dealt.flat()).join(", ")} in ${dealt.length} further thread(s)`);
-    pool.broadcast({ type: "open" });
+    this.#opened = pool.open();
     this.update({});
   }
 

@@ -1,34 +1,34 @@
 /** A real worker process of a check. It obeys the ProcessRunner that has started it. */
 import { toErrorData } from "../../../platform/base/index.ts";
-import type { ParentChannel, Runtime } from "../../../runtime/index.ts";
+import type { Channel, Runtime } from "../../../runtime/index.ts";
 import { observeOutsideAccess, readSharedClockMs } from "../../../runtime/real/foreign-code.ts";
 import { runInModuleScope } from "../../../storm/executor/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { loadTopology } from "../../../storm/user-code/index.ts";
 import { toWorkerError, uncaughtError } from "../../../storm/worker/index.ts";
-import type { TaskEvent } from "../runner.ts";
+import type { Scenario, TaskEvent } from "../runner.ts";
 import { findDrpcRoles } from "./drpc-calls.ts";
-import { ProbedWorker, type WorkerListener } from "./probed-worker.ts";
-import type { FromWorker, ToWorker } from "./process-runner.ts";
-import { planScenario } from "./scenario-plan.ts";
-import type { StorageResponse } from "./storage.ts";
+import type { CheckWorker, CheckWorkerListener } from "./messages.ts";
+import { ProbedWorker, type WorkerCommand, type WorkerListener } from "./probed-worker.ts";
+import { type PlannableTopology, planScenario } from "./scenario-plan.ts";
 import { realTiming } from "./timing.ts";
-import type { UserCodeHost } from "./user-code-host.ts";
+import type { TopologyFile, UserCodeHost } from "./user-code-host.ts";
 
-export class CheckWorkerProcess {
+type Parent = Pick<Channel<CheckWorkerListener, CheckWorker>, "call" | "notify">;
+
+export class CheckWorkerProcess implements CheckWorker {
   readonly #runtime: Runtime;
-  readonly #parent: ParentChannel;
-  readonly #responses: ((response: StorageResponse) => void)[] = [];
+  readonly #parent: Parent;
   #probed: ProbedWorker | null = null;
   #events: (TaskEvent & { readonly timeMs: number })[] = [];
 
-  constructor(runtime: Runtime, parent: ParentChannel, host: UserCodeHost) {
+  constructor(runtime: Runtime, parent: Parent, host: UserCodeHost) {
     this.#runtime = runtime;
     this.#parent = parent;
     host.capturePrints((line) => this.#probed?.recordOutput("print", line));
     host.claimErrors((thrown) => {
       if (this.#probed?.isDying !== true)
-        this.#send({ type: "error", error: toErrorData(uncaughtError(thrown) ?? toWorkerError(thrown)) });
+        this.#flush().notify.onFailure(toErrorData(uncaughtError(thrown) ?? toWorkerError(thrown)));
       if (this.#probed !== null) this.#probed.isDying = true;
       return true;
     });
@@ -43,45 +43,42 @@ export class CheckWorkerProcess {
     return this.#probed?.worker.conf ?? {};
   }
 
-  handle(message: ToWorker): void {
-    this.#handle(message).catch((thrown: unknown) =>
-      this.#send({ type: "error", error: toErrorData(toWorkerError(thrown)) }),
-    );
+  connect(addresses: ReadonlyMap<number, string>): void {
+    this.#probed?.worker.connect(addresses);
   }
 
-  async #handle(message: ToWorker): Promise<void> {
-    if (message.type === "connect") this.#probed?.worker.connect(message.addresses);
-    else if (message.type === "command") this.#probed?.obey(message.command);
-    else if (message.type === "storage") this.#responses[message.id]?.(message.response);
-    else if (message.type === "describe" || message.type === "load") await this.#load(message);
-    else if (message.type === "start") await this.#probed?.start();
-    else {
-      this.#probed?.finish();
-      this.#send({ type: "finished" });
-    }
+  async start(): Promise<void> {
+    await this.#probed?.start();
   }
 
-  async #load(message: ToWorker & { type: "describe" | "load" }): Promise<void> {
+  obey(command: WorkerCommand): void {
+    this.#probed?.obey(command);
+  }
+
+  finish(): void {
+    this.#probed?.finish();
+    this.#flush();
+  }
+
+  async describe({ file, args, calls }: TopologyFile): Promise<PlannableTopology> {
+    const loaded = await runInModuleScope(() => loadTopology(this.#runtime, file, args));
+    const { name, conf, topology } = loaded;
+    return { name, conf, topology: { description: topology.description }, drpcRoles: findDrpcRoles(loaded, calls) };
+  }
+
+  async load(
+    { file, args, calls }: TopologyFile,
+    scenario: Scenario,
+    overrides: Conf,
+    worker: number,
+  ): Promise<string> {
     const runtime = this.#runtime;
-    const loaded = await runInModuleScope(() => loadTopology(runtime, message.file, message.args));
-    if (message.type === "describe") {
-      const { name, conf, topology } = loaded;
-      return this.#send({
-        type: "described",
-        topology: {
-          name,
-          conf,
-          topology: { description: topology.description },
-          drpcRoles: findDrpcRoles(loaded, message.calls),
-        },
-      });
-    }
-    const { scenario, worker, overrides } = message;
+    const loaded = await runInModuleScope(() => loadTopology(runtime, file, args));
     const scenarioPlan = planScenario(loaded, scenario, overrides);
     const options = {
       runtime,
       loaded,
-      calls: message.calls,
+      calls,
       scenario,
       scenarioPlan,
       worker,
@@ -89,7 +86,7 @@ export class CheckWorkerProcess {
       timing: realTiming,
     };
     this.#probed = new ProbedWorker({ ...options, listener: this.#createListener() });
-    this.#send({ type: "listening", address: await this.#probed.worker.listen() });
+    return this.#probed.worker.listen();
   }
 
   #createListener(): WorkerListener {
@@ -98,21 +95,17 @@ export class CheckWorkerProcess {
         if (this.#events.push({ ...event, timeMs: readSharedClockMs() }) === 1)
           this.#runtime.timers.soon(() => this.#flush());
       },
-      onFault: (fault) => this.#send({ type: "fault", fault }),
-      onSignal: (signal) => this.#send({ type: "signal", signal }),
-      onError: (error) => this.#send({ type: "error", error: toErrorData(error) }),
-      requestStorage: (request) =>
-        new Promise((resolve) => this.#send({ type: "storage", id: this.#responses.push(resolve) - 1, request })),
+      onFault: (fault) => this.#flush().notify.onFault(fault),
+      onSignal: (signal) => this.#flush().notify.onSignal(signal),
+      onError: (error) => this.#flush().notify.onFailure(toErrorData(error)),
+      requestStorage: (request) => this.#flush().call.requestStorage(request),
     };
   }
 
-  #send(message: FromWorker): void {
-    this.#flush();
-    this.#parent.send(message);
-  }
-
-  #flush(): void {
-    if (this.#events.length > 0) this.#parent.send({ type: "events", events: this.#events } satisfies FromWorker);
+  /** Sends the collected events. Returns the parent, for a message that must come after them. */
+  #flush(): Parent {
+    if (this.#events.length > 0) this.#parent.notify.onEvents(this.#events);
     this.#events = [];
+    return this.#parent;
   }
 }

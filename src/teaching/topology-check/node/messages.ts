@@ -1,0 +1,37 @@
+/** What a check and its child processes ask and tell each other. A child is either the simulator or one real worker. */
+import type { ErrorData } from "../../../platform/base/index.ts";
+import type { ConnectableWorker } from "../../../storm/local/index.ts";
+import type { Conf } from "../../../storm/topology/index.ts";
+import type { CheckOptions, CheckProgress } from "../check.ts";
+import type { CheckReport } from "../report.ts";
+import type { Scenario, TaskEvent } from "../runner.ts";
+import type { WorkerCommand, WorkerListener } from "./probed-worker.ts";
+import type { PlannableTopology } from "./scenario-plan.ts";
+import type { TopologyFile } from "./user-code-host.ts";
+
+/** `outside` names what the code has tried to reach. The simulator cannot judge such code. */
+export type SimulationResult = { readonly report: CheckReport } | { readonly outside: string };
+
+export interface Simulator {
+  simulate(source: TopologyFile, options: CheckOptions): Promise<SimulationResult>;
+}
+
+export interface SimulatorListener {
+  onProgress(progress: CheckProgress): void;
+  onFailure(error: ErrorData): void;
+}
+
+export interface CheckWorker extends ConnectableWorker {
+  describe(source: TopologyFile): Promise<PlannableTopology>;
+  /** Returns the address on which the worker listens. */
+  load(source: TopologyFile, scenario: Scenario, overrides: Conf, worker: number): Promise<string>;
+  start(): Promise<void>;
+  obey(command: WorkerCommand): void;
+  /** Returns after the worker's last events. */
+  finish(): void;
+}
+
+export interface CheckWorkerListener extends Pick<WorkerListener, "onFault" | "onSignal" | "requestStorage"> {
+  onEvents(events: readonly TaskEvent[]): void;
+  onFailure(error: ErrorData): void;
+}
