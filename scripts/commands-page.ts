@@ -5,7 +5,7 @@ import {
   createTranslator,
   type Language,
   type Text,
-  type Translate,
+  type Translator,
 } from "../src/platform/i18n/index.ts";
 
 const texts = {
@@ -21,11 +21,11 @@ const texts = {
   option: { en: "option", zh: "选项" },
   choices: { en: " ({choices})", zh: "（{choices}）" },
   preset: { en: "; default: {preset}", zh: "；默认 {preset}" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 interface Page {
   readonly language: Language;
-  readonly t: Translate<keyof typeof texts>;
+  readonly t: Translator<typeof texts>;
 }
 
 export function renderCommandsPage(

@@ -1,9 +1,15 @@
 /** Writes what is made from the definitions of the errors: docs/errors.md, its twin, the table of `explain`, and the type of the codes. */
 import { exitCodes } from "../src/platform/base/index.ts";
-import { type Catalogue, createTranslator, type Language, type Translator } from "../src/platform/i18n/index.ts";
+import {
+  type Catalogue,
+  createTranslator,
+  type Language,
+  type Text,
+  type Translator,
+} from "../src/platform/i18n/index.ts";
 import type { Explanation } from "./error-definitions.ts";
 
-const exitMeanings: Catalogue<keyof typeof exitCodes> = {
+const exitMeanings: Readonly<Record<keyof typeof exitCodes, Text>> = {
   done: { en: "done", zh: "完成" },
   bug: { en: "a mistake in storm-lab, or unknown", zh: "storm-lab 自己的错误，或原因不明" },
   usage: {
@@ -59,7 +65,7 @@ ${jsonExample}`,
   code: { en: "code", zh: "退出码" },
   meaning: { en: "meaning", zh: "意思" },
   try: { en: "Try:", zh: "办法：" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 export function renderErrorsPage(explanations: readonly Explanation[], language: Language): string {
   const t = createTranslator(texts, language);
@@ -80,7 +86,7 @@ ${Object.entries(exitCodes)
 `;
 }
 
-function renderSection({ code, meaning, hint }: Explanation, t: Translator<keyof typeof texts>): string {
+function renderSection({ code, meaning, hint }: Explanation, t: Translator<typeof texts>): string {
   return `### ${code}\n\n${meaning[t.language]}\n\n*${t("try")}* ${hint[t.language]}\n`;
 }
 

@@ -1,5 +1,5 @@
 /** Says in both languages what a port of a cluster is for. This code is pure. */
-import { type Catalogue, createTranslator, type Text } from "../../src/platform/i18n/index.ts";
+import { type Catalogue, fillText, type Text } from "../../src/platform/i18n/index.ts";
 
 const portUses = {
   clients: { en: "clients of ZooKeeper server {owner}", zh: "ZooKeeper 服务器 {owner} 的客户端" },
@@ -16,11 +16,11 @@ const portUses = {
   drpcHttp: { en: "calls over HTTP on {owner}", zh: "{owner} 上的 HTTP 调用" },
   ui: { en: "the UI on {owner}", zh: "{owner} 上的 UI" },
   logviewer: { en: "the log viewer on {owner}", zh: "{owner} 上的日志查看器" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 export type PortUse = keyof typeof portUses;
 
 /** `owner` is the name of a node, or the number of a ZooKeeper server. */
 export function describeUse(use: PortUse, owner: string | number): Text {
-  return { en: createTranslator(portUses, "en")(use, { owner }), zh: createTranslator(portUses, "zh")(use, { owner }) };
+  return fillText(portUses[use], { owner });
 }

@@ -1,6 +1,13 @@
 /** Defines a finding of the doctor: a code, the place where it was seen, and the fix. The texts in both languages are in `texts/`. */
 import { getErrorMessage, isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
-import { createTranslator, type Language, localize, type Text } from "../../src/platform/i18n/index.ts";
+import {
+  fillStoredText,
+  type Language,
+  localize,
+  type Text,
+  type TextValue,
+  type TextValues,
+} from "../../src/platform/i18n/index.ts";
 import { type DoctorCode, doctorTexts } from "./texts/index.ts";
 
 export interface Finding {
@@ -8,7 +15,7 @@ export interface Finding {
   /** An error prevents something from working, and a warning may do so. */
   readonly severity: "error" | "warning";
   /** The values for the text of the code. */
-  readonly values: Readonly<Record<string, string | number | Text>>;
+  readonly values: Readonly<Record<string, TextValue>>;
   /** The file, the process or the answer that shows the problem. */
   readonly where: string;
   /** A command, or advice in both languages. Null: the code's hint says what a person has to do. */
@@ -41,19 +48,25 @@ export interface LocalizedFinding extends Pick<Finding, "severity" | "where"> {
   readonly fix: string;
 }
 
-type FindingArgs = readonly [
-  code: Finding["code"],
-  values: Finding["values"],
+/** The values that the texts of a code need. A finding may have more, for programs. */
+export type FindingValues<Code extends DoctorCode> = TextValues<(typeof doctorTexts)[Code]["what" | "hint"]> &
+  Finding["values"];
+
+type FindingArgs<Code extends DoctorCode> = readonly [
+  code: Code,
+  values: FindingValues<Code>,
   where: string,
   fix?: Finding["fix"],
   safe?: SafeFix | null,
 ];
 
-export function error(...[code, values, where, fix = null, safe = null]: FindingArgs): Finding {
+export function error<Code extends DoctorCode>(
+  ...[code, values, where, fix = null, safe = null]: FindingArgs<Code>
+): Finding {
   return { code, severity: "error", values, where, fix, safe, on: null };
 }
 
-export function warning(...parts: FindingArgs): Finding {
+export function warning<Code extends DoctorCode>(...parts: FindingArgs<Code>): Finding {
   return { ...error(...parts), severity: "warning" };
 }
 
@@ -83,14 +96,11 @@ export function mergeFindings(found: readonly { readonly host: string; readonly 
 }
 
 export function localizeFinding(finding: Finding, language: Language): LocalizedFinding {
-  const { code, severity, where, on } = finding;
-  const values = Object.fromEntries(
-    Object.entries(finding.values).map(([name, value]) => [name, typeof value === "object" ? value[language] : value]),
-  );
+  const { code, severity, values, where, on } = finding;
   const fix = finding.fix === null ? null : localize(language, finding.fix);
-  const t = createTranslator(doctorTexts[code], language);
-  const what = addHostPrefix(on, t("what", values), language);
-  return { code, severity, what, why: t("why"), where, fix: fix ?? t("hint", values) };
+  const fill = (part: "what" | "why" | "hint") => fillStoredText(doctorTexts[code][part], values)[language];
+  const what = addHostPrefix(on, fill("what"), language);
+  return { code, severity, what, why: fill("why"), where, fix: fix ?? fill("hint") };
 }
 
 /** Makes a finding of the error that kept the doctor away from a machine, with the error's own text. */

@@ -1,5 +1,5 @@
 /** The texts of the steps of a migration. */
-import { type Catalogue, createTranslator, type Text, type Translate } from "../../src/platform/i18n/index.ts";
+import { type Catalogue, fillText, type Text, type ValueArgs } from "../../src/platform/i18n/index.ts";
 
 const texts = {
   summary: { en: "migrate the cluster {name} to {engine}", zh: "把集群 {name} 迁移到 {engine}" },
@@ -45,11 +45,12 @@ const texts = {
     en: "nothing is lost: storm-lab migrate {to} goes on, storm-lab migrate {from} goes back",
     zh: "没有丢失任何东西：storm-lab migrate {to} 会继续，storm-lab migrate {from} 会退回",
   },
-} satisfies Catalogue<string>;
-
-export type MigrateMessageKey = keyof typeof texts;
+} as const satisfies Catalogue;
 
 /** Returns a text in both languages, for steps. */
-export function getMigrateText(key: MigrateMessageKey, values: Parameters<Translate<MigrateMessageKey>>[1] = {}): Text {
-  return { en: createTranslator(texts, "en")(key, values), zh: createTranslator(texts, "zh")(key, values) };
+export function getMigrateText<Key extends keyof typeof texts>(
+  key: Key,
+  ...values: ValueArgs<(typeof texts)[Key]>
+): Text {
+  return fillText(texts[key], ...values);
 }

@@ -198,7 +198,7 @@ const reasons = {
   kept: { en: "its data is kept", zh: "数据会保留" },
   removed: { en: "the cluster is removed", zh: "集群要删除" },
   orphan: { en: "its supervisor does not run", zh: "它的 supervisor 没有在运行" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 function stopWithWorkers(observed: ObservedProcesses, process: ManagedProcess, why: Text): Action[] {
   const workers = observed.workers.get(process.id) ?? [];

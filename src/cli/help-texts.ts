@@ -16,7 +16,7 @@ export const helpTexts = {
   choices: { en: "one of {choices}", zh: "可选 {choices}" },
   preset: { en: "default: {preset}", zh: "默认 {preset}" },
   variable: { en: "env: {variable}", zh: "环境变量 {variable}" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 /** The headings in the list of commands. They say who needs the commands. */
 export const helpGroups = {
@@ -27,4 +27,4 @@ export const helpGroups = {
   administrators: { en: "Administrators:", zh: "管理员：" },
   storm: { en: "More commands of Storm:", zh: "Storm 的其他命令：" },
   daemons: { en: "Daemons, which storm-lab up starts for you:", zh: "守护进程（storm-lab up 会替你启动）：" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;

@@ -8,7 +8,7 @@ import {
   displayWidth,
   type Language,
   languages,
-  type Translate,
+  type Translator,
   wrapText,
 } from "../platform/i18n/index.ts";
 import type {
@@ -131,7 +131,7 @@ function isOn(value: string | undefined): boolean {
 interface HelpContext {
   readonly stdout: Terminal;
   readonly language: Language;
-  readonly t: Translate<keyof typeof helpTexts>;
+  readonly t: Translator<typeof helpTexts>;
 }
 
 /** `passedOn` are options that help shows, but that stay in `rest`. */

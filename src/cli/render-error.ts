@@ -68,7 +68,7 @@ export function getExitCode(error: unknown): number {
 const texts = {
   why: { en: "why", zh: "原因" },
   try: { en: "try", zh: "办法" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 function localizeError(error: unknown, language: Language, formatCommand: FormatCommand) {
   const { code, messages } = toKnownError(error);

@@ -64,7 +64,7 @@ const screenTexts = {
   done: { en: "✓ done[^\\0]*Enter next", zh: "✓ 完成[^\\0]*回车 下一步" },
   right: { en: "You predicted (\\d)\\. The right answer is \\1\\.", zh: "你预测的是 (\\d)，实际发生的是 \\1。" },
   finished: { en: "Lab 2 is finished", zh: "实验 2 完成了" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 const pageTexts = {
   head: {
@@ -84,7 +84,7 @@ This page shows two terminals, from \`npm start\` in a fresh checkout to the end
   left: { en: "The terminal where the lab is", zh: "显示实验的终端" },
   right: { en: "The terminal for commands", zh: "输入命令的终端" },
   inEditor: { en: "in an editor, {file}: {text}", zh: "在编辑器里修改 {file}：{text}" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 const writesPages = process.env.STORM_LAB_TRANSCRIPT === "1";
 
@@ -139,7 +139,7 @@ interface LabTerminals {
   /** The terminal that shows the lab. The other one is for commands. */
   readonly left: TestTerminal;
   readonly right: TestTerminal;
-  readonly t: Translator<keyof typeof screenTexts>;
+  readonly t: Translator<typeof screenTexts>;
   readonly folder: string;
 }
 

@@ -1,5 +1,7 @@
 /** Defines what the doctor can notice in a zoo.cfg or storm.yaml, and what follows from it for Apache's own programs. */
-import type { CauseId } from "../texts/cause-texts.ts";
+
+import type { TextValues } from "../../../src/platform/i18n/index.ts";
+import type { CauseId, causeTexts } from "../texts/cause-texts.ts";
 
 /**
  * `fails`: Apache's program does not start. `no-clients`: it runs, but opens no port for clients. `depends`: the file alone does not tell
@@ -26,8 +28,23 @@ export function isCondition(cause: Cause): cause is Cause & { readonly id: (type
   return conditionIds.some((id) => id === cause.id);
 }
 
-export function createCause(effect: Effect, id: CauseId, line: number | null, values: Cause["values"] = {}): Cause {
-  return { id, effect, line, values };
+/** The values that the texts of a cause need besides the `Known` ones, as an argument. It is optional if they need none. */
+export type CauseValues<Id extends CauseId, Known extends string = never> = [Missing<Id, Known>] extends [never]
+  ? [values?: Cause["values"]]
+  : [values: Cause["values"] & Record<Missing<Id, Known>, string | number>];
+
+type Missing<Id extends CauseId, Known> = Exclude<keyof TextValues<(typeof causeTexts)[Id]["what" | "hint"]>, Known>;
+
+/** A cause whose texts need only the key and the value of its line. */
+export type LineCauseId = { [Id in CauseId]: [Missing<Id, "key" | "value">] extends [never] ? Id : never }[CauseId];
+
+export function createCause<Id extends CauseId>(
+  effect: Effect,
+  id: Id,
+  line: number | null,
+  ...[values]: CauseValues<Id>
+): Cause {
+  return { id, effect, line, values: values ?? {} };
 }
 
 /** The worst effect decides. */

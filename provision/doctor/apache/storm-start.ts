@@ -5,14 +5,26 @@
 
 import { isRecord } from "../../../src/platform/base/index.ts";
 import type { CauseId } from "../texts/cause-texts.ts";
-import { type Cause, createCause, type Effect, findLookalike, findTemplateVariable } from "./cause.ts";
+import {
+  type Cause,
+  type CauseValues,
+  createCause,
+  type Effect,
+  findLookalike,
+  findTemplateVariable,
+} from "./cause.ts";
 import type { SnakeYaml } from "./snake-yaml.ts";
 import { stormKeyRules } from "./storm-key-rules.ts";
 import { stormPlugins } from "./storm-plugins.ts";
 
 type Values = Readonly<Record<string, unknown>>;
 /** `index`: the cause is this item of the key's list. */
-type Add = (effect: Effect, id: CauseId, key: string, values?: Cause["values"], index?: number) => void;
+type Add = <Id extends CauseId>(
+  effect: Effect,
+  id: Id,
+  key: string,
+  ...more: [...CauseValues<Id, "key" | "value">, index?: number]
+) => void;
 
 /** Nimbus makes an object of each class that these keys name. */
 const pluginKeys =
@@ -37,11 +49,13 @@ const removedClass = /^(backtype\.storm\.|org\.apache\.storm\.(cluster_state\.|p
 /** `values` have the types that Storm demands. */
 export function checkStart(values: Values, findLine: SnakeYaml["findLine"]): Cause[] {
   const causes: Cause[] = [];
-  const add: Add = (effect, id, key, more = {}, index) => {
+  const add: Add = (effect, id, key, ...rest) => {
+    const more = rest[0] as Cause["values"] | undefined;
+    const index = rest[1] as number | undefined;
     const line = findLine(key, Array.isArray(values[key]) ? index : undefined);
     const own = { key, value: String(values[key]), ...more };
     const variable = effect === "fails" ? findTemplateVariable(own.value) : null;
-    if (variable === null) causes.push(createCause(effect, id, line, own));
+    if (variable === null) causes.push({ id, effect, line, values: own });
     else causes.push(createCause("fails", "template-variable", line, { key, variable }));
   };
   for (const key of requiredKeys) if (values[key] === null) add("fails", "empty-value", key);

@@ -6,7 +6,15 @@ import { type Property, parseProperties } from "../../../src/platform/base/index
 import { isLoopback } from "../../../src/runtime/index.ts";
 import type { CauseId } from "../texts/cause-texts.ts";
 import type { ServerSettings } from "../zookeeper/server-facts.ts";
-import { type Cause, createCause, type Effect, findLookalike, findTemplateVariable } from "./cause.ts";
+import {
+  type Cause,
+  type CauseValues,
+  createCause,
+  type Effect,
+  findLookalike,
+  findTemplateVariable,
+  type LineCauseId,
+} from "./cause.ts";
 import { findBadGroup, isGroupKey, isLong, isPort, parseServerLine, type ServerLine } from "./zoo-servers.ts";
 
 export interface JudgedZooCfg {
@@ -51,13 +59,13 @@ class ZooLines {
     return this.get(key)?.toLowerCase() === "true";
   }
 
-  add(effect: Effect, id: CauseId, key: string, values: Cause["values"] = {}): void {
+  add<Id extends CauseId>(effect: Effect, id: Id, key: string, ...[values]: CauseValues<Id, "key" | "value">): void {
     const line = this.all.get(key)?.line ?? null;
-    this.causes.push(createCause(effect, id, line, { key, value: this.get(key) ?? "", ...values }));
+    this.causes.push({ id, effect, line, values: { key, value: this.get(key) ?? "", ...values } });
   }
 
   /** Reports a line that ZooKeeper refuses. A usual mistake in it explains more than `id` does. */
-  refuse(id: CauseId, key: string): void {
+  refuse(id: LineCauseId, key: string): void {
     const value = this.all.get(key)?.value ?? "";
     const variable = findTemplateVariable(`${key}=${value}`);
     const lookalike = findLookalike(value);

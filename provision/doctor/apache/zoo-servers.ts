@@ -4,7 +4,7 @@
  */
 import type { Property } from "../../../src/platform/base/index.ts";
 import type { ZooConfig } from "../../../src/zookeeper/index.ts";
-import type { CauseId } from "../texts/cause-texts.ts";
+import type { LineCauseId } from "./cause.ts";
 
 export type ServerLine = NonNullable<ReturnType<ZooConfig["servers"]["get"]>>;
 
@@ -30,7 +30,7 @@ function splitAddress(text: string): string[] {
 }
 
 /** Returns the server, or why ZooKeeper refuses the line. ZooKeeper does not trim this value, unlike all others. */
-export function parseServerLine({ key, value }: Property): ServerLine | CauseId {
+export function parseServerLine({ key, value }: Property): ServerLine | LineCauseId {
   const idText = key.slice("server.".length);
   if (!isLong(idText)) return "server-id";
   const [addresses = "", clientText, ...rest] = split(value, ";");

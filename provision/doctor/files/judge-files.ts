@@ -1,6 +1,6 @@
 /** Judges a zoo.cfg or storm.yaml: by the rules of Apache's programs, by what this machine has, and by storm-lab's own limits. */
 import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
-import { createTranslator, type Text } from "../../../src/platform/i18n/index.ts";
+import { fillStoredText } from "../../../src/platform/i18n/index.ts";
 import { getHomeFolder, isLoopback, type Runtime, systemFeatures } from "../../../src/runtime/index.ts";
 import { parseStormYaml } from "../../../src/storm/conf/index.ts";
 import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
@@ -137,10 +137,7 @@ function toJudgedFile(
 }
 
 function toFinding(file: string, kind: FileVerdict["kind"], { id, effect, line, values }: Cause): Finding {
-  const fill = (part: "what" | "hint"): Text => ({
-    en: createTranslator(causeTexts[id], "en")(part, values),
-    zh: createTranslator(causeTexts[id], "zh")(part, values),
-  });
+  const fill = (part: "what" | "hint") => fillStoredText(causeTexts[id][part], values);
   const parts = [{ problem: fill("what"), cause: id }, line === null ? file : `${file}:${line}`, fill("hint")] as const;
   if (effect === "depends") return warning("SL-DOCTOR-FILE-DEPENDS", ...parts);
   if (effect === "mistake") return warning("SL-DOCTOR-FILE-MISTAKE", ...parts);

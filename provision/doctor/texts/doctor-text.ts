@@ -3,16 +3,5 @@ import type { Text } from "../../../src/platform/i18n/index.ts";
 
 export type DoctorText = Readonly<Record<"what" | "why" | "hint", Text>>;
 
-type TextPair = readonly [en: string, zh: string];
-
-export function text(what: TextPair, why: TextPair, hint: TextPair): DoctorText {
-  return { what: toText(what), why: toText(why), hint: toText(hint) };
-}
-
-export function causeText(what: TextPair, hint: TextPair): Omit<DoctorText, "why"> {
-  return { what: toText(what), hint: toText(hint) };
-}
-
-function toText([en, zh]: TextPair): Text {
-  return { en, zh };
-}
+/** A cause in a file has no `why` of its own: its finding gives one. */
+export type CauseText = Omit<DoctorText, "why">;

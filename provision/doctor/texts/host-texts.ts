@@ -1,113 +1,140 @@
 /** The texts of findings about a cluster's machines. The machine's name is printed before them. */
-import { type DoctorText, text } from "./doctor-text.ts";
+import type { DoctorText } from "./doctor-text.ts";
 
 export const hostTexts = {
-  "SL-DOCTOR-HOST-SYSTEM": text(
-    [
-      "it runs {kernel} on {processor}, but the program is built for Linux on {wanted}",
-      "系统是 {processor} 上的 {kernel}，而程序是给 {wanted} 上的 Linux 的",
-    ],
-    ["the program is one file for one kind of machine", "程序是单个文件，只适合一种机器"],
-    [
-      "npm run build:binary -- --arch arm64   builds it for ARM; name that file in STORM_LAB_EXECUTABLE",
-      "npm run build:binary -- --arch arm64 可生成 ARM 版本，用 STORM_LAB_EXECUTABLE 指明",
-    ],
-  ),
-  "SL-DOCTOR-HOST-LIBRARY": text(
-    ["libstdc++.so.6 is not there", "没有 libstdc++.so.6"],
-    ["very small systems come without the C++ library, which Node needs", "精简的系统不带 C++ 库，而 Node 需要它"],
-    ["apt install libstdc++6, or dnf install libstdc++", "apt install libstdc++6，或 dnf install libstdc++"],
-  ),
-  "SL-DOCTOR-HOST-HOME": text(
-    ["no program can be put into {home} and run there ({problem})", "无法把程序放到 {home} 并在那里运行（{problem}）"],
-    [
-      "the folder belongs to another user, or its disk is full, read-only or mounted with noexec",
-      "文件夹属于别的用户，或磁盘已满、只读、以 noexec 挂载",
-    ],
-    ["name another folder as home in cluster.yaml", "在 cluster.yaml 的 home 里写另一个文件夹"],
-  ),
-  "SL-DOCTOR-HOST-MEMORY": text(
-    [
-      "{available} MB of memory are free; its part of the cluster takes {idle} MB, and {full} MB with a worker in every slot",
-      "可用内存 {available} MB；它承担的部分需要 {idle} MB，每个 slot 都有 worker 时需要 {full} MB",
-    ],
-    ["with too little memory the system ends processes", "内存不够时系统会杀掉进程"],
-    ["give the machine more memory, or set fewer slots in cluster.yaml", "给机器加内存，或在 cluster.yaml 里减少 slot"],
-  ),
-  "SL-DOCTOR-HOST-UNKNOWN": text(
-    ["it does not know the name {names}", "它无法解析主机名 {names}"],
-    [
-      "the hosts of a cluster call each other by the names in cluster.yaml; your own ssh configuration is not known there",
-      "集群的主机通过 cluster.yaml 里的名字互相访问；你本机的 ssh 配置对它们不起作用",
-    ],
-    [
-      "add a line for each host to /etc/hosts there, or write addresses into cluster.yaml",
-      "在那里的 /etc/hosts 里为每台主机加一行，或在 cluster.yaml 里写 IP 地址",
-    ],
-  ),
-  "SL-DOCTOR-HOST-LOOPBACK": text(
-    ["its own name {name} leads to {address} there", "在它自己那里，主机名 {name} 指向 {address}"],
-    [
-      "some systems map the machine's own name to 127.0.1.1: other machines then cannot reach its servers",
-      "有些系统把本机名解析到 127.0.1.1：服务器就监听在别的机器连不到的地址上",
-    ],
-    ["map the name to the real address in /etc/hosts there", "在那里的 /etc/hosts 里，把名字前面改成真实的 IP 地址"],
-  ),
-  "SL-DOCTOR-OLD-ADDRESS": text(
-    [
-      "{process} listens at {address}, an old address of its machine",
-      "{process} 监听在 {address}，这是它的机器的旧地址",
-    ],
-    [
-      "the machine has a new address, from DHCP or in /etc/hosts; other machines cannot reach the old one",
-      "这台机器换了地址（DHCP 重新分配，或改了 /etc/hosts）；别的机器连不上旧地址",
-    ],
-    [
-      "make sure that the machine's name leads to its new address, then restart the daemon",
-      "确认这台机器的名字指向新地址，然后重启这个守护进程",
-    ],
-  ),
-  "SL-DOCTOR-HOST-FOREIGN": text(
-    ["{name} is {address}, which is not an address of that machine", "{name} 是 {address}，但这不是那台机器自己的地址"],
-    [
-      "a router or a cloud forwards connections from that address (NAT): the machine cannot listen on it",
-      "连接是由路由器或云平台从那里转发的：机器自己无法在这个地址上监听",
-    ],
-    ["name the hosts by the addresses that ip address shows on them", "用各主机上 ip address 显示的地址来写 hosts"],
-  ),
-  "SL-DOCTOR-HOST-REFUSED": text(
-    [
-      "the other hosts refuse {node}, because it connects from {address}",
-      "其他主机拒绝了 {node}，因为它是从 {address} 连过去的",
-    ],
-    [
-      "the cluster allows only the addresses that its hosts' names stand for, and this host has another one",
-      "集群只允许各主机名对应的地址，而这台主机还有别的地址",
-    ],
-    ["storm-lab allow ADDRESS   lets it in", "storm-lab allow 地址   允许它连接"],
-  ),
-  "SL-DOCTOR-OLD-ALLOW-LIST": text(
-    ["{host} still accepts {sources}", "{host} 仍然接受 {sources}"],
-    ["the host was off when they were taken off the allow list", "把它们从允许列表里去掉时，这台主机没有开机"],
-    ["storm-lab allow ADDRESS --remove   closes it, too", "storm-lab allow 地址 --remove   让这台主机也拒绝它"],
-  ),
-  "SL-DOCTOR-HOST-AWAY": text(
-    ["it does not reach {places} ({problem})", "它连不到 {places}（{problem}）"],
-    [
-      "a firewall lets SSH through and nothing else, or the hosts are in networks that are not connected",
-      "防火墙只放行 SSH，或者主机在互不相通的网络里",
-    ],
-    [
-      "let the hosts talk to each other on every port, such as: firewall-cmd --zone=trusted --add-source=NETWORK/24",
-      "让主机之间的所有端口互通，例如：firewall-cmd --zone=trusted --add-source=网段/24",
-    ],
-  ),
-  "SL-DOCTOR-HOST-CLOCK": text(
-    ["its clock and the one here are {seconds} s apart", "它的时钟和本机差 {seconds} 秒"],
-    [
-      "the clocks of these machines are not synchronized: times in logs do not fit together",
-      "这些机器没有校时：日志里的时间对不上",
-    ],
-    ["let NTP set the clock on every machine", "在每台机器上启用 NTP 校时"],
-  ),
-} satisfies Readonly<Record<string, DoctorText>>;
+  "SL-DOCTOR-HOST-SYSTEM": {
+    what: {
+      en: "it runs {kernel} on {processor}, but the program is built for Linux on {wanted}",
+      zh: "系统是 {processor} 上的 {kernel}，而程序是给 {wanted} 上的 Linux 的",
+    },
+    why: { en: "the program is one file for one kind of machine", zh: "程序是单个文件，只适合一种机器" },
+    hint: {
+      en: "npm run build:binary -- --arch arm64   builds it for ARM; name that file in STORM_LAB_EXECUTABLE",
+      zh: "npm run build:binary -- --arch arm64 可生成 ARM 版本，用 STORM_LAB_EXECUTABLE 指明",
+    },
+  },
+  "SL-DOCTOR-HOST-LIBRARY": {
+    what: { en: "libstdc++.so.6 is not there", zh: "没有 libstdc++.so.6" },
+    why: {
+      en: "very small systems come without the C++ library, which Node needs",
+      zh: "精简的系统不带 C++ 库，而 Node 需要它",
+    },
+    hint: {
+      en: "apt install libstdc++6, or dnf install libstdc++",
+      zh: "apt install libstdc++6，或 dnf install libstdc++",
+    },
+  },
+  "SL-DOCTOR-HOST-HOME": {
+    what: {
+      en: "no program can be put into {home} and run there ({problem})",
+      zh: "无法把程序放到 {home} 并在那里运行（{problem}）",
+    },
+    why: {
+      en: "the folder belongs to another user, or its disk is full, read-only or mounted with noexec",
+      zh: "文件夹属于别的用户，或磁盘已满、只读、以 noexec 挂载",
+    },
+    hint: { en: "name another folder as home in cluster.yaml", zh: "在 cluster.yaml 的 home 里写另一个文件夹" },
+  },
+  "SL-DOCTOR-HOST-MEMORY": {
+    what: {
+      en: "{available} MB of memory are free; its part of the cluster takes {idle} MB, and {full} MB with a worker in every slot",
+      zh: "可用内存 {available} MB；它承担的部分需要 {idle} MB，每个 slot 都有 worker 时需要 {full} MB",
+    },
+    why: { en: "with too little memory the system ends processes", zh: "内存不够时系统会杀掉进程" },
+    hint: {
+      en: "give the machine more memory, or set fewer slots in cluster.yaml",
+      zh: "给机器加内存，或在 cluster.yaml 里减少 slot",
+    },
+  },
+  "SL-DOCTOR-HOST-UNKNOWN": {
+    what: { en: "it does not know the name {names}", zh: "它无法解析主机名 {names}" },
+    why: {
+      en: "the hosts of a cluster call each other by the names in cluster.yaml; your own ssh configuration is not known there",
+      zh: "集群的主机通过 cluster.yaml 里的名字互相访问；你本机的 ssh 配置对它们不起作用",
+    },
+    hint: {
+      en: "add a line for each host to /etc/hosts there, or write addresses into cluster.yaml",
+      zh: "在那里的 /etc/hosts 里为每台主机加一行，或在 cluster.yaml 里写 IP 地址",
+    },
+  },
+  "SL-DOCTOR-HOST-LOOPBACK": {
+    what: { en: "its own name {name} leads to {address} there", zh: "在它自己那里，主机名 {name} 指向 {address}" },
+    why: {
+      en: "some systems map the machine's own name to 127.0.1.1: other machines then cannot reach its servers",
+      zh: "有些系统把本机名解析到 127.0.1.1：服务器就监听在别的机器连不到的地址上",
+    },
+    hint: {
+      en: "map the name to the real address in /etc/hosts there",
+      zh: "在那里的 /etc/hosts 里，把名字前面改成真实的 IP 地址",
+    },
+  },
+  "SL-DOCTOR-OLD-ADDRESS": {
+    what: {
+      en: "{process} listens at {address}, an old address of its machine",
+      zh: "{process} 监听在 {address}，这是它的机器的旧地址",
+    },
+    why: {
+      en: "the machine has a new address, from DHCP or in /etc/hosts; other machines cannot reach the old one",
+      zh: "这台机器换了地址（DHCP 重新分配，或改了 /etc/hosts）；别的机器连不上旧地址",
+    },
+    hint: {
+      en: "make sure that the machine's name leads to its new address, then restart the daemon",
+      zh: "确认这台机器的名字指向新地址，然后重启这个守护进程",
+    },
+  },
+  "SL-DOCTOR-HOST-FOREIGN": {
+    what: {
+      en: "{name} is {address}, which is not an address of that machine",
+      zh: "{name} 是 {address}，但这不是那台机器自己的地址",
+    },
+    why: {
+      en: "a router or a cloud forwards connections from that address (NAT): the machine cannot listen on it",
+      zh: "连接是由路由器或云平台从那里转发的：机器自己无法在这个地址上监听",
+    },
+    hint: {
+      en: "name the hosts by the addresses that ip address shows on them",
+      zh: "用各主机上 ip address 显示的地址来写 hosts",
+    },
+  },
+  "SL-DOCTOR-HOST-REFUSED": {
+    what: {
+      en: "the other hosts refuse {node}, because it connects from {address}",
+      zh: "其他主机拒绝了 {node}，因为它是从 {address} 连过去的",
+    },
+    why: {
+      en: "the cluster allows only the addresses that its hosts' names stand for, and this host has another one",
+      zh: "集群只允许各主机名对应的地址，而这台主机还有别的地址",
+    },
+    hint: { en: "storm-lab allow ADDRESS   lets it in", zh: "storm-lab allow 地址   允许它连接" },
+  },
+  "SL-DOCTOR-OLD-ALLOW-LIST": {
+    what: { en: "{host} still accepts {sources}", zh: "{host} 仍然接受 {sources}" },
+    why: {
+      en: "the host was off when they were taken off the allow list",
+      zh: "把它们从允许列表里去掉时，这台主机没有开机",
+    },
+    hint: {
+      en: "storm-lab allow ADDRESS --remove   closes it, too",
+      zh: "storm-lab allow 地址 --remove   让这台主机也拒绝它",
+    },
+  },
+  "SL-DOCTOR-HOST-AWAY": {
+    what: { en: "it does not reach {places} ({problem})", zh: "它连不到 {places}（{problem}）" },
+    why: {
+      en: "a firewall lets SSH through and nothing else, or the hosts are in networks that are not connected",
+      zh: "防火墙只放行 SSH，或者主机在互不相通的网络里",
+    },
+    hint: {
+      en: "let the hosts talk to each other on every port, such as: firewall-cmd --zone=trusted --add-source=NETWORK/24",
+      zh: "让主机之间的所有端口互通，例如：firewall-cmd --zone=trusted --add-source=网段/24",
+    },
+  },
+  "SL-DOCTOR-HOST-CLOCK": {
+    what: { en: "its clock and the one here are {seconds} s apart", zh: "它的时钟和本机差 {seconds} 秒" },
+    why: {
+      en: "the clocks of these machines are not synchronized: times in logs do not fit together",
+      zh: "这些机器没有校时：日志里的时间对不上",
+    },
+    hint: { en: "let NTP set the clock on every machine", zh: "在每台机器上启用 NTP 校时" },
+  },
+} as const satisfies Readonly<Record<string, DoctorText>>;

@@ -1,162 +1,174 @@
 /** The texts of findings about the machine itself. */
-import { type DoctorText, text } from "./doctor-text.ts";
+import type { DoctorText } from "./doctor-text.ts";
 
 export const machineTexts = {
-  "SL-DOCTOR-NODE": text(
-    ["Node is {version}", "Node 版本是 {version}"],
-    ["storm-lab runs on Node 24 or newer", "storm-lab 需要 Node 24 或更新的版本"],
-    [
-      "npm ci --include=optional   installs Node 24; or install it yourself",
-      "运行 npm ci --include=optional 会自动带上，或自行安装 Node 24",
-    ],
-  ),
-  "SL-DOCTOR-LIBC": text(
-    ["the C library is {version}", "C 库是 {version}"],
-    [
-      "the binaries of ZeroMQ and Node need glibc 2.28 or newer; Alpine (musl) and older systems lack it",
-      "ZeroMQ 和 Node 的二进制文件需要 glibc 2.28 或更新版本；musl（Alpine）和旧系统没有",
-    ],
-    ["use Debian 10, Ubuntu 20.04 or newer", "请使用 Debian 10、Ubuntu 20.04 或更新的系统"],
-  ),
-  "SL-DOCTOR-JAVA": text(
-    ["there is no Java", "没有 Java"],
-    [
-      "the cluster runs Apache's servers, which need Java; java was not found in JAVA_HOME, on the PATH or in a login shell",
-      "集群里有 Apache 自己的服务器，它们是 Java 程序；JAVA_HOME、PATH 和登录环境都找不到 java",
-    ],
-    [
-      "install Java 17, or 25 for Storm 3, such as the package openjdk-17-jre-headless; or set JAVA_HOME in /etc/profile",
-      "安装 Java 17（Storm 3 需要 25），例如软件包 openjdk-17-jre-headless；或在 /etc/profile 里设置 JAVA_HOME",
-    ],
-  ),
-  "SL-DOCTOR-JAVA-OLD": text(
-    [
-      "Java is version {version}, and {storm} needs Java {needed}",
-      "Java 的版本是 {version}，而 {storm} 需要 Java {needed}",
-    ],
-    ["an older Java cannot read its classes", "更旧的 Java 读不了它的类"],
-    [
-      "install that Java, such as the package openjdk-17-jre-headless or openjdk-25-jre-headless, and set JAVA_HOME to its folder",
-      "安装所需的 Java，例如软件包 openjdk-17-jre-headless 或 openjdk-25-jre-headless，并让 JAVA_HOME 指向它的文件夹",
-    ],
-  ),
-  "SL-DOCTOR-MAVEN-SETTINGS": text(
-    ["{path} has a mistake in line {line}: {problem}", "{path} 的第 {line} 行有错误：{problem}"],
-    [
-      "Maven refuses such settings, and storm-lab downloads no jars with them",
-      "Maven 会拒绝这样的设置，storm-lab 也不会用它下载 jar",
-    ],
-    ["correct the file, or remove it", "改正这个文件，或删除它"],
-  ),
-  "SL-DOCTOR-MEMORY": text(
-    ["{available} MB of memory are free", "可用内存只剩 {available} MB"],
-    [
-      "a cluster of the usual size takes about 1 GB; with less, processes are ended by the system",
-      "默认规模的集群大约需要 1 GB 内存；不够时系统会杀掉进程",
-    ],
-    [
-      "close other programs, or start a smaller cluster: storm-lab up --supervisors 1 --zookeeper 1",
-      "关闭其他程序，或启动小一点的集群：storm-lab up --supervisors 1 --zookeeper 1",
-    ],
-  ),
-  "SL-DOCTOR-OPEN-FILES": text(
-    ["a process may open {limit} files", "一个进程最多只能打开 {limit} 个文件"],
-    [
-      "each connection counts as a file; a nimbus or ZooKeeper server with many clients needs several thousand",
-      "每个连接都占一个；客户端多的 nimbus 或 ZooKeeper 服务器需要几千个",
-    ],
-    ["ulimit -n 65536 in the shell that starts the cluster", "在启动集群的 shell 里运行 ulimit -n 65536"],
-  ),
-  "SL-DOCTOR-DISK": text(
-    ["{free} MB are free below {path}", "{path} 所在磁盘只剩 {free} MB"],
-    [
-      "ZooKeeper writes every change before it answers, workers write logs: on a full disk both end",
-      "ZooKeeper 先把每次修改写盘再应答，worker 要写日志：磁盘满了两者都会停",
-    ],
-    [
-      "make room, or set STORM_LAB_HOME to another disk; storm-lab clusters   lists the clusters",
-      "清理磁盘，或把 STORM_LAB_HOME 设到别的磁盘；storm-lab clusters 列出现有的集群",
-    ],
-  ),
-  "SL-DOCTOR-TEMP": text(
-    [
-      "the folder for temporary files, {path}, cannot be written ({problem})",
-      "临时文件夹 {path} 无法写入（{problem}）",
-    ],
-    [
-      "TMPDIR names a folder that is not there or belongs to somebody else, or its disk is full",
-      "TMPDIR 指向的文件夹不存在、属于别人，或磁盘已满",
-    ],
-    ["set TMPDIR to a folder of your own", "把 TMPDIR 设为自己的文件夹"],
-  ),
-  "SL-DOCTOR-HOST-NAME": text(
-    ["the name of this machine, {name}, does not resolve ({problem})", "本机名 {name} 无法解析（{problem}）"],
-    [
-      "daemons send each other their host's name; without storm.local.hostname it is this one",
-      "守护进程互相告知主机名；没有 storm.local.hostname 时用的就是它",
-    ],
-    [
-      "add the name to /etc/hosts, or set storm.local.hostname in storm.yaml",
-      "把它写进 /etc/hosts，或在 storm.yaml 里设置 storm.local.hostname",
-    ],
-  ),
-  "SL-DOCTOR-CLOCK": text(
-    ["the clock here says {time}", "本机时钟是 {time}"],
-    [
-      "it was never set, or a battery is empty: uptimes and time-outs are wrong then",
-      "时钟从未校准，或主板电池没电：运行时间和超时都会出错",
-    ],
-    ["set the clock, or let NTP do so", "校准时钟，或启用 NTP"],
-  ),
-  "SL-DOCTOR-PORT": text(
-    ["port {port} on {host} for {use} is taken by {holder}", "{host} 的端口 {port}（{use}）被 {holder} 占用"],
-    [
-      "another cluster, Apache Storm or ZooKeeper, or a leftover process listens there",
-      "那里有另一个集群、Apache Storm 或 ZooKeeper，或残留的进程在监听",
-    ],
-    [
-      "end that program, or take other ports: storm-lab up --ports free",
-      "结束那个程序，或换端口：storm-lab up --ports free",
-    ],
-  ),
-  "SL-DOCTOR-PID-FILE": text(
-    ["a pid file names process {pid}, which is gone", "pid 文件里的进程 {pid} 已经不在了"],
-    [
-      "its daemon was killed, and the cluster has no such daemon any more",
-      "它的守护进程被杀掉了，而且集群里已经没有这个守护进程",
-    ],
-    ["storm-lab doctor --fix   removes it", "storm-lab doctor --fix 会删除它"],
-  ),
-  "SL-DOCTOR-PROCESS-LEFT": text(
-    [
-      "process {pid} belongs to the cluster {cluster}, whose folder is gone",
-      "进程 {pid} 属于集群 {cluster}，但它的文件夹已经没有了",
-    ],
-    ["the folder was removed by hand while the cluster ran", "集群还在运行时，文件夹被手工删除了"],
-    ["end the process by its number", "按进程号结束它"],
-  ),
-  "SL-DOCTOR-ADMIN-PORT": text(
-    [
-      "port {port} on {host} for {use} is taken by a ZooKeeper's admin server",
-      "{host} 的端口 {port}（{use}）被 ZooKeeper 的管理服务器占用",
-    ],
-    [
-      "Apache ZooKeeper opens 8080 for administration, which is also the port of Storm's UI",
-      "Apache ZooKeeper 默认打开 8080 作为管理端口，而 Storm UI 用的也是 8080",
-    ],
-    [
-      "write admin.enableServer=false into its zoo.cfg, or another admin.serverPort, and restart it",
-      "在它的 zoo.cfg 里写 admin.enableServer=false，或换一个 admin.serverPort，然后重启它",
-    ],
-  ),
-  "SL-DOCTOR-UNCHECKED": text(
-    ["{subject} could not be checked: {problem}", "{subject} 没能检查：{problem}"],
-    ["the question was refused, or nobody answered it in time", "请求被拒绝，或没有及时得到应答"],
-    ["when the machine is less busy, run again: storm-lab doctor", "等机器不忙时再运行一次 storm-lab doctor"],
-  ),
-  "SL-DOCTOR-CLUSTER-FILE": text(
-    ["the cluster {cluster} cannot be read: {problem}", "集群 {cluster} 读不了：{problem}"],
-    ["its cluster.yaml was edited by hand and is wrong now", "它的 cluster.yaml 被手工改错了"],
-    ["correct the line that is named", "改正指出的那一行"],
-  ),
-} satisfies Readonly<Record<string, DoctorText>>;
+  "SL-DOCTOR-NODE": {
+    what: { en: "Node is {version}", zh: "Node 版本是 {version}" },
+    why: { en: "storm-lab runs on Node 24 or newer", zh: "storm-lab 需要 Node 24 或更新的版本" },
+    hint: {
+      en: "npm ci --include=optional   installs Node 24; or install it yourself",
+      zh: "运行 npm ci --include=optional 会自动带上，或自行安装 Node 24",
+    },
+  },
+  "SL-DOCTOR-LIBC": {
+    what: { en: "the C library is {version}", zh: "C 库是 {version}" },
+    why: {
+      en: "the binaries of ZeroMQ and Node need glibc 2.28 or newer; Alpine (musl) and older systems lack it",
+      zh: "ZeroMQ 和 Node 的二进制文件需要 glibc 2.28 或更新版本；musl（Alpine）和旧系统没有",
+    },
+    hint: { en: "use Debian 10, Ubuntu 20.04 or newer", zh: "请使用 Debian 10、Ubuntu 20.04 或更新的系统" },
+  },
+  "SL-DOCTOR-JAVA": {
+    what: { en: "there is no Java", zh: "没有 Java" },
+    why: {
+      en: "the cluster runs Apache's servers, which need Java; java was not found in JAVA_HOME, on the PATH or in a login shell",
+      zh: "集群里有 Apache 自己的服务器，它们是 Java 程序；JAVA_HOME、PATH 和登录环境都找不到 java",
+    },
+    hint: {
+      en: "install Java 17, or 25 for Storm 3, such as the package openjdk-17-jre-headless; or set JAVA_HOME in /etc/profile",
+      zh: "安装 Java 17（Storm 3 需要 25），例如软件包 openjdk-17-jre-headless；或在 /etc/profile 里设置 JAVA_HOME",
+    },
+  },
+  "SL-DOCTOR-JAVA-OLD": {
+    what: {
+      en: "Java is version {version}, and {storm} needs Java {needed}",
+      zh: "Java 的版本是 {version}，而 {storm} 需要 Java {needed}",
+    },
+    why: { en: "an older Java cannot read its classes", zh: "更旧的 Java 读不了它的类" },
+    hint: {
+      en: "install that Java, such as the package openjdk-17-jre-headless or openjdk-25-jre-headless, and set JAVA_HOME to its folder",
+      zh: "安装所需的 Java，例如软件包 openjdk-17-jre-headless 或 openjdk-25-jre-headless，并让 JAVA_HOME 指向它的文件夹",
+    },
+  },
+  "SL-DOCTOR-MAVEN-SETTINGS": {
+    what: { en: "{path} has a mistake in line {line}: {problem}", zh: "{path} 的第 {line} 行有错误：{problem}" },
+    why: {
+      en: "Maven refuses such settings, and storm-lab downloads no jars with them",
+      zh: "Maven 会拒绝这样的设置，storm-lab 也不会用它下载 jar",
+    },
+    hint: { en: "correct the file, or remove it", zh: "改正这个文件，或删除它" },
+  },
+  "SL-DOCTOR-MEMORY": {
+    what: { en: "{available} MB of memory are free", zh: "可用内存只剩 {available} MB" },
+    why: {
+      en: "a cluster of the usual size takes about 1 GB; with less, processes are ended by the system",
+      zh: "默认规模的集群大约需要 1 GB 内存；不够时系统会杀掉进程",
+    },
+    hint: {
+      en: "close other programs, or start a smaller cluster: storm-lab up --supervisors 1 --zookeeper 1",
+      zh: "关闭其他程序，或启动小一点的集群：storm-lab up --supervisors 1 --zookeeper 1",
+    },
+  },
+  "SL-DOCTOR-OPEN-FILES": {
+    what: { en: "a process may open {limit} files", zh: "一个进程最多只能打开 {limit} 个文件" },
+    why: {
+      en: "each connection counts as a file; a nimbus or ZooKeeper server with many clients needs several thousand",
+      zh: "每个连接都占一个；客户端多的 nimbus 或 ZooKeeper 服务器需要几千个",
+    },
+    hint: {
+      en: "ulimit -n 65536 in the shell that starts the cluster",
+      zh: "在启动集群的 shell 里运行 ulimit -n 65536",
+    },
+  },
+  "SL-DOCTOR-DISK": {
+    what: { en: "{free} MB are free below {path}", zh: "{path} 所在磁盘只剩 {free} MB" },
+    why: {
+      en: "ZooKeeper writes every change before it answers, workers write logs: on a full disk both end",
+      zh: "ZooKeeper 先把每次修改写盘再应答，worker 要写日志：磁盘满了两者都会停",
+    },
+    hint: {
+      en: "make room, or set STORM_LAB_HOME to another disk; storm-lab clusters   lists the clusters",
+      zh: "清理磁盘，或把 STORM_LAB_HOME 设到别的磁盘；storm-lab clusters 列出现有的集群",
+    },
+  },
+  "SL-DOCTOR-TEMP": {
+    what: {
+      en: "the folder for temporary files, {path}, cannot be written ({problem})",
+      zh: "临时文件夹 {path} 无法写入（{problem}）",
+    },
+    why: {
+      en: "TMPDIR names a folder that is not there or belongs to somebody else, or its disk is full",
+      zh: "TMPDIR 指向的文件夹不存在、属于别人，或磁盘已满",
+    },
+    hint: { en: "set TMPDIR to a folder of your own", zh: "把 TMPDIR 设为自己的文件夹" },
+  },
+  "SL-DOCTOR-HOST-NAME": {
+    what: {
+      en: "the name of this machine, {name}, does not resolve ({problem})",
+      zh: "本机名 {name} 无法解析（{problem}）",
+    },
+    why: {
+      en: "daemons send each other their host's name; without storm.local.hostname it is this one",
+      zh: "守护进程互相告知主机名；没有 storm.local.hostname 时用的就是它",
+    },
+    hint: {
+      en: "add the name to /etc/hosts, or set storm.local.hostname in storm.yaml",
+      zh: "把它写进 /etc/hosts，或在 storm.yaml 里设置 storm.local.hostname",
+    },
+  },
+  "SL-DOCTOR-CLOCK": {
+    what: { en: "the clock here says {time}", zh: "本机时钟是 {time}" },
+    why: {
+      en: "it was never set, or a battery is empty: uptimes and time-outs are wrong then",
+      zh: "时钟从未校准，或主板电池没电：运行时间和超时都会出错",
+    },
+    hint: { en: "set the clock, or let NTP do so", zh: "校准时钟，或启用 NTP" },
+  },
+  "SL-DOCTOR-PORT": {
+    what: {
+      en: "port {port} on {host} for {use} is taken by {holder}",
+      zh: "{host} 的端口 {port}（{use}）被 {holder} 占用",
+    },
+    why: {
+      en: "another cluster, Apache Storm or ZooKeeper, or a leftover process listens there",
+      zh: "那里有另一个集群、Apache Storm 或 ZooKeeper，或残留的进程在监听",
+    },
+    hint: {
+      en: "end that program, or take other ports: storm-lab up --ports free",
+      zh: "结束那个程序，或换端口：storm-lab up --ports free",
+    },
+  },
+  "SL-DOCTOR-PID-FILE": {
+    what: { en: "a pid file names process {pid}, which is gone", zh: "pid 文件里的进程 {pid} 已经不在了" },
+    why: {
+      en: "its daemon was killed, and the cluster has no such daemon any more",
+      zh: "它的守护进程被杀掉了，而且集群里已经没有这个守护进程",
+    },
+    hint: { en: "storm-lab doctor --fix   removes it", zh: "storm-lab doctor --fix 会删除它" },
+  },
+  "SL-DOCTOR-PROCESS-LEFT": {
+    what: {
+      en: "process {pid} belongs to the cluster {cluster}, whose folder is gone",
+      zh: "进程 {pid} 属于集群 {cluster}，但它的文件夹已经没有了",
+    },
+    why: { en: "the folder was removed by hand while the cluster ran", zh: "集群还在运行时，文件夹被手工删除了" },
+    hint: { en: "end the process by its number", zh: "按进程号结束它" },
+  },
+  "SL-DOCTOR-ADMIN-PORT": {
+    what: {
+      en: "port {port} on {host} for {use} is taken by a ZooKeeper's admin server",
+      zh: "{host} 的端口 {port}（{use}）被 ZooKeeper 的管理服务器占用",
+    },
+    why: {
+      en: "Apache ZooKeeper opens 8080 for administration, which is also the port of Storm's UI",
+      zh: "Apache ZooKeeper 默认打开 8080 作为管理端口，而 Storm UI 用的也是 8080",
+    },
+    hint: {
+      en: "write admin.enableServer=false into its zoo.cfg, or another admin.serverPort, and restart it",
+      zh: "在它的 zoo.cfg 里写 admin.enableServer=false，或换一个 admin.serverPort，然后重启它",
+    },
+  },
+  "SL-DOCTOR-UNCHECKED": {
+    what: { en: "{subject} could not be checked: {problem}", zh: "{subject} 没能检查：{problem}" },
+    why: { en: "the question was refused, or nobody answered it in time", zh: "请求被拒绝，或没有及时得到应答" },
+    hint: {
+      en: "when the machine is less busy, run again: storm-lab doctor",
+      zh: "等机器不忙时再运行一次 storm-lab doctor",
+    },
+  },
+  "SL-DOCTOR-CLUSTER-FILE": {
+    what: { en: "the cluster {cluster} cannot be read: {problem}", zh: "集群 {cluster} 读不了：{problem}" },
+    why: { en: "its cluster.yaml was edited by hand and is wrong now", zh: "它的 cluster.yaml 被手工改错了" },
+    hint: { en: "correct the line that is named", zh: "改正指出的那一行" },
+  },
+} as const satisfies Readonly<Record<string, DoctorText>>;

@@ -1,271 +1,312 @@
 /** The texts of findings about Storm's daemons and storm.yaml. */
-import { type DoctorText, text } from "./doctor-text.ts";
+import type { DoctorText } from "./doctor-text.ts";
 
 export const stormTexts = {
-  "SL-DOCTOR-STOPPED": text(
-    ["{process} does not run", "{process} 没有运行"],
-    ["it was stopped or killed", "它被停止或被杀掉了"],
-    ["storm-lab start", "storm-lab start"],
-  ),
-  "SL-DOCTOR-ENDED": text(
-    ["{process} has ended: {error}", "{process} 已退出：{error}"],
-    ["its log ends with this error", "它的日志以这个错误结尾"],
-    ["remove the cause, then run storm-lab start", "先排除原因，再运行 storm-lab start"],
-  ),
-  "SL-DOCTOR-PAUSED": text(
-    ["{process} is paused", "{process} 被暂停了"],
-    [
-      "storm-lab pause, fault pause or Ctrl-Z froze it: it holds its connections and answers nobody",
-      "storm-lab pause、fault pause 或 Ctrl-Z 冻结了它：连接还在，但不应答",
-    ],
-    ["storm-lab resume", "storm-lab resume"],
-  ),
-  "SL-DOCTOR-NETWORK-FAULT": text(
-    ["{faults} network fault(s) are active", "网络上有 {faults} 个故障"],
-    [
-      "storm-lab fault partition or fault delay made them, and nobody has healed them",
-      "它们是 storm-lab fault partition 或 fault delay 造成的，还没有修复",
-    ],
-    ["storm-lab fault heal", "storm-lab fault heal"],
-  ),
-  "SL-DOCTOR-REFUSED": text(
-    ["{address} was refused at port {ports} within the last hour", "最近一小时内，{address} 在端口 {ports} 被拒绝"],
-    [
-      "the address is neither a host of the cluster nor on its allow list",
-      "这个地址既不是集群的主机，也不在允许列表里",
-    ],
-    [
-      "do nothing, unless you know whose machine it is; storm-lab allow   shows who may connect",
-      "除非你知道它是谁的机器，否则不用处理；storm-lab allow   显示谁可以连接",
-    ],
-  ),
-  "SL-DOCTOR-SUPERVISOR": text(
-    ["{process} runs, and nimbus does not know of it", "{process} 在运行，但 nimbus 不知道它"],
-    [
-      "its session with ZooKeeper has ended, or its storm.yaml names another ZooKeeper or another storm.zookeeper.root",
-      "它和 ZooKeeper 的会话断了，或它的 storm.yaml 写的是别的 ZooKeeper 或别的 storm.zookeeper.root",
-    ],
-    [
-      "read its log, look at storm-lab fault list, compare its storm.yaml with that of nimbus",
-      "看它的日志和 storm-lab fault list，并把它的 storm.yaml 和 nimbus 的比较",
-    ],
-  ),
-  "SL-DOCTOR-ZNODE": text(
-    ["{what}", "{what}"],
-    [
-      "somebody wrote it by hand, or a newer Storm did; nimbus, supervisors and workers leave it out",
-      "它是有人手工写的，或是更新的 Storm 写的；nimbus、supervisor 和 worker 会跳过它",
-    ],
-    [
-      "storm-lab zk get PATH   shows what it holds; only if somebody wrote it by hand, remove it: storm-lab zk delete PATH",
-      "storm-lab zk get PATH 可以看它的内容；只有手工写的才用 storm-lab zk delete PATH 删除",
-    ],
-  ),
-  "SL-DOCTOR-SUPERVISOR-ID": text(
-    ["the supervisors of {name} and {other} have the same id", "{name} 和 {other} 的 supervisor 的 id 相同"],
-    [
-      "storm.local.dir was copied, as with a cloned machine, or is shared: nimbus sees one supervisor, and each keeps replacing the other",
-      "storm.local.dir 是复制来的（比如克隆虚拟机），或两台共用：nimbus 当它们是同一台，两台互相顶掉",
-    ],
-    [
-      "give one of them a folder of its own (storm.local.dir in its storm.yaml), and start it again",
-      "让其中一台使用自己的文件夹（storm.yaml 里的 storm.local.dir），再重新启动它",
-    ],
-  ),
-  "SL-DOCTOR-STORM-YAML": text(
-    ["storm.yaml of {name} says another {key} than that of {other}", "{name} 的 storm.yaml 里 {key} 和 {other} 的不同"],
-    [
-      "daemons of one cluster must use the same ZooKeeper and the same root in it",
-      "同一个集群的守护进程必须用同一个 ZooKeeper 和同一个根路径",
-    ],
-    ["make them equal, then restart the daemons", "改成一样，然后重启守护进程"],
-  ),
-  "SL-DOCTOR-DRPC-SERVERS": text(
-    ["storm.yaml of {name} says another {key} than that of {other}", "{name} 的 storm.yaml 里 {key} 和 {other} 的不同"],
-    [
-      "workers fetch function calls from the DRPC servers that their own node's file names: without them calls wait until they time out",
-      "worker 按本节点的文件去找 DRPC 服务器取调用；找不到的话，调用会一直等到超时",
-    ],
-    ["make them equal, then restart the supervisors", "改成一样，然后重启 supervisor"],
-  ),
-  "SL-DOCTOR-YAML-BROKEN": text(
-    ["{problem}", "{problem}"],
-    ["this keeps nimbus or all daemons from starting", "这使 nimbus 或所有守护进程启动不了"],
-    ["correct the line that is named", "改正指出的那一行"],
-  ),
-  "SL-DOCTOR-YAML-KEY": text(
-    ["Storm has no key {key}; is {guess} meant?", "Storm 没有 {key} 这个配置项；是想写 {guess} 吗？"],
-    [
-      "Storm ignores keys that it does not know: the value has no effect",
-      "不认识的配置项 Storm 会忽略，这个值不起作用",
-    ],
-    ["correct the key, then restart the daemons", "改正它，然后重启守护进程"],
-  ),
-  "SL-DOCTOR-NAME": text(
-    ["{key} names {host}, and this machine finds none by that name", "{key} 写的是 {host}，但本机找不到这台机器"],
-    ["the name is neither in the hosts file nor known to DNS", "hosts 文件和 DNS 里都没有这个名字"],
-    ["add the name to /etc/hosts on every machine", "在每台机器的 /etc/hosts 里加上这个名字"],
-  ),
-  "SL-DOCTOR-LOOPBACK": text(
-    ["{key} names {host}, which is {address}: this machine itself", "{key} 里的 {host} 是 {address}，也就是本机"],
-    [
-      "the cluster has other machines too: on each of them this line means that machine itself, so workers do not find each other",
-      "集群里还有别的机器：在那些机器上，同样一行会指向它们自己，worker 之间就连不上",
-    ],
-    ["name the machine's address in the network, and in /etc/hosts too", "写它在网络里的地址，/etc/hosts 里也一样"],
-  ),
-  "SL-DOCTOR-LOOPBACK-DEFAULT": text(
-    [
-      "{key} is not set, and its default is {host}: this machine itself",
-      "没有设置 {key}，它的默认值是 {host}，也就是本机",
-    ],
-    [
-      "the cluster has other machines too, and on each of them the default means that machine itself",
-      "集群里还有别的机器，在每台机器上默认值都指向它自己",
-    ],
-    [
-      "add the key, with the name or address that the machine has in the network",
-      "加上这个配置项，写那台机器在网络里的名字或地址",
-    ],
-  ),
-  "SL-DOCTOR-ZK-AWAY": text(
-    ["no ZooKeeper answers at {servers}", "{servers} 上没有 ZooKeeper 应答"],
-    [
-      "it was not started, or no majority of its servers runs, or storm.zookeeper.servers has another address",
-      "它没有启动，或运行的服务器没有过半数，或 storm.zookeeper.servers 写错了地方",
-    ],
-    [
-      "start ZooKeeper first, then nimbus; storm-lab doctor zoo.cfg   checks ZooKeeper in detail",
-      "先启动 ZooKeeper，再启动 nimbus；storm-lab doctor zoo.cfg 会进一步检查",
-    ],
-  ),
-  "SL-DOCTOR-ZK-ROOT": text(
-    ["ZooKeeper at {servers} has no {root}", "{servers} 上的 ZooKeeper 里没有 {root}"],
-    [
-      "no nimbus has run with it yet, or nimbus' storm.yaml has a different storm.zookeeper.root",
-      "还没有 nimbus 用过它，或 nimbus 的 storm.yaml 里 storm.zookeeper.root 是别的值",
-    ],
-    ["start nimbus, or correct the key", "启动 nimbus，或改正这个配置项"],
-  ),
-  "SL-DOCTOR-ZK-ROOT-REFUSED": text(
-    ["ZooKeeper at {servers} refuses writes below {root}", "{servers} 上的 ZooKeeper 不允许在 {root} 下面写入"],
-    [
-      "its ACL allows only other users: Storm keeps all its state there, and cannot work without writing it",
-      "它的 ACL 只授权给了别的用户：Storm 把所有状态都存在那里，写不了就什么也做不了",
-    ],
-    [
-      "give world:anyone its rights back in that ACL, or choose another storm.zookeeper.root",
-      "在这个 ACL 里把权限还给 world:anyone，或换一个 storm.zookeeper.root",
-    ],
-  ),
-  "SL-DOCTOR-SKEW": text(
-    [
-      "the clock of {host} is {seconds} s off that of ZooKeeper's leader",
-      "{host} 的时钟和 ZooKeeper leader 的时钟差 {seconds} 秒",
-    ],
-    [
-      "the clocks of these machines are not synchronized: times in logs and in the UI do not fit together",
-      "这些机器没有校时：日志和 UI 里的时间对不上",
-    ],
-    ["let NTP set the clock on every machine", "在每台机器上启用 NTP 校时"],
-  ),
-  "SL-DOCTOR-CODE-LOST": text(
-    [
-      "no nimbus can lead, because none has the code of {topology}",
-      "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码",
-    ],
-    [
-      "nimbus has lost its disk, and it leads only with the code of every topology; supervisors keep copies",
-      "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader；supervisor 上有副本",
-    ],
-    ["storm-lab doctor --fix   fetches the code from a supervisor", "storm-lab doctor --fix   从 supervisor 取回代码"],
-  ),
-  "SL-DOCTOR-BLOB-LOST": text(
-    ["{topology} needs the blob {key}, and nimbus does not have it", "{topology} 需要 blob {key}，而 nimbus 上没有它"],
-    [
-      "nimbus has lost its disk; workers that run go on, but a node without a copy cannot start one",
-      "nimbus 的磁盘内容丢了；正在运行的 worker 不受影响，但没有副本的节点无法启动 worker",
-    ],
-    [
-      "storm-lab blobstore create KEY   stores a blob of yours again; for one of ours, submit the topology again with --replace",
-      "storm-lab blobstore create KEY   重新存入你自己的 blob；如果是我们的 blob，加上 --replace 重新提交 topology 即可",
-    ],
-  ),
-  "SL-DOCTOR-CODE-UNREACHABLE": text(
-    [
-      "no nimbus can lead, because none has the code of {topology}; only {nodes} may still have it",
-      "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码；只有 {nodes} 上可能还有",
-    ],
-    ["nimbus has lost its disk, and a host cannot be reached", "nimbus 的磁盘内容丢了，而且有主机连不上"],
-    [
-      "start that host, or replace it in cluster.yaml; then run the doctor again",
-      "启动那台主机，或在 cluster.yaml 里把它换掉；然后再运行 doctor",
-    ],
-  ),
-  "SL-DOCTOR-CODE-GONE": text(
-    [
-      "no nimbus can lead, because the code of {topology} is lost, and no supervisor has a copy",
-      "没有 nimbus 能成为 leader，因为 {topology} 的代码丢了，supervisor 上也没有副本",
-    ],
-    [
-      "nimbus has lost its disk, and it leads only with the code of every topology",
-      "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader",
-    ],
-    [
-      "storm-lab doctor --fix   offers to forget the topology; then submit it again",
-      "storm-lab doctor --fix   询问是否放弃这个 topology；之后重新提交即可",
-    ],
-  ),
-  "SL-DOCTOR-NIMBUS-LEADER": text(
-    ["no nimbus leads (nimbus.seeds: {seeds})", "没有 nimbus 是 leader（nimbus.seeds：{seeds}）"],
-    [
-      "nimbus does not run, or has just been started, or nimbus.seeds names other machines",
-      "nimbus 没有运行，或刚刚启动，或 nimbus.seeds 写的是别的机器",
-    ],
-    ["start nimbus, and read its log", "启动 nimbus，并看它的日志"],
-  ),
-  "SL-DOCTOR-NIMBUS-NAME": text(
-    [
-      "nimbus leads as {host}:{port}, and nobody gets there from here ({problem})",
-      "nimbus 登记的地址是 {host}:{port}，从这里连不上（{problem}）",
-    ],
-    [
-      "clients ask a seed who leads and then connect to the name that nimbus gave itself; this machine does not find it",
-      "客户端先问 seed 谁是 leader，再连 nimbus 自己登记的名字；本机找不到这个名字",
-    ],
-    [
-      "on that nimbus set storm.local.hostname to a name that leads to it from everywhere, and restart it",
-      "在那台 nimbus 上把 storm.local.hostname 设成到处都能解析的名字，然后重启它",
-    ],
-  ),
-  "SL-DOCTOR-DRPC": text(
-    ["nothing listens at {place}, the {key} of a DRPC server", "{place} 没有程序监听，它是 DRPC 服务器的 {key}"],
-    [
-      "the DRPC server does not run, or a firewall is between: clients need one port, topologies the other",
-      "DRPC 服务器没有运行，或被防火墙挡住：客户端用一个端口，topology 用另一个",
-    ],
-    ["start it: storm-lab drpc, or storm drpc", "启动它：storm-lab drpc 或 storm drpc"],
-  ),
-  "SL-DOCTOR-DRPC-FUNCTION": text(
-    [
-      "a call of the function {name} has waited {seconds} s, and no topology takes it",
-      "对函数 {name} 的调用已经等了 {seconds} 秒，没有 topology 来取",
-    ],
-    [
-      "no topology of this function runs, or the function's name is spelt differently there: the call hangs until it times out",
-      "没有运行这个函数的 topology，或那里的函数名写法不同：调用会一直挂到超时",
-    ],
-    [
-      "submit the topology, or call the name that its LinearDRPCTopologyBuilder has",
-      "提交这个 topology，或用它的 LinearDRPCTopologyBuilder 里的名字来调用",
-    ],
-  ),
-  "SL-DOCTOR-DRPC-TIMEOUT": text(
-    [
-      "drpc.request.timeout.secs is {callSecs}, less than topology.message.timeout.secs, {messageSecs}",
-      "drpc.request.timeout.secs 是 {callSecs}，比 topology.message.timeout.secs（{messageSecs}）小",
-    ],
-    ["a slow call is given up while its topology still works on it", "慢的调用会被放弃，而 topology 还在为它计算"],
-    ["make drpc.request.timeout.secs the larger one", "让 drpc.request.timeout.secs 更大"],
-  ),
-} satisfies Readonly<Record<string, DoctorText>>;
+  "SL-DOCTOR-STOPPED": {
+    what: { en: "{process} does not run", zh: "{process} 没有运行" },
+    why: { en: "it was stopped or killed", zh: "它被停止或被杀掉了" },
+    hint: { en: "storm-lab start", zh: "storm-lab start" },
+  },
+  "SL-DOCTOR-ENDED": {
+    what: { en: "{process} has ended: {error}", zh: "{process} 已退出：{error}" },
+    why: { en: "its log ends with this error", zh: "它的日志以这个错误结尾" },
+    hint: { en: "remove the cause, then run storm-lab start", zh: "先排除原因，再运行 storm-lab start" },
+  },
+  "SL-DOCTOR-PAUSED": {
+    what: { en: "{process} is paused", zh: "{process} 被暂停了" },
+    why: {
+      en: "storm-lab pause, fault pause or Ctrl-Z froze it: it holds its connections and answers nobody",
+      zh: "storm-lab pause、fault pause 或 Ctrl-Z 冻结了它：连接还在，但不应答",
+    },
+    hint: { en: "storm-lab resume", zh: "storm-lab resume" },
+  },
+  "SL-DOCTOR-NETWORK-FAULT": {
+    what: { en: "{faults} network fault(s) are active", zh: "网络上有 {faults} 个故障" },
+    why: {
+      en: "storm-lab fault partition or fault delay made them, and nobody has healed them",
+      zh: "它们是 storm-lab fault partition 或 fault delay 造成的，还没有修复",
+    },
+    hint: { en: "storm-lab fault heal", zh: "storm-lab fault heal" },
+  },
+  "SL-DOCTOR-REFUSED": {
+    what: {
+      en: "{address} was refused at port {ports} within the last hour",
+      zh: "最近一小时内，{address} 在端口 {ports} 被拒绝",
+    },
+    why: {
+      en: "the address is neither a host of the cluster nor on its allow list",
+      zh: "这个地址既不是集群的主机，也不在允许列表里",
+    },
+    hint: {
+      en: "do nothing, unless you know whose machine it is; storm-lab allow   shows who may connect",
+      zh: "除非你知道它是谁的机器，否则不用处理；storm-lab allow   显示谁可以连接",
+    },
+  },
+  "SL-DOCTOR-SUPERVISOR": {
+    what: { en: "{process} runs, and nimbus does not know of it", zh: "{process} 在运行，但 nimbus 不知道它" },
+    why: {
+      en: "its session with ZooKeeper has ended, or its storm.yaml names another ZooKeeper or another storm.zookeeper.root",
+      zh: "它和 ZooKeeper 的会话断了，或它的 storm.yaml 写的是别的 ZooKeeper 或别的 storm.zookeeper.root",
+    },
+    hint: {
+      en: "read its log, look at storm-lab fault list, compare its storm.yaml with that of nimbus",
+      zh: "看它的日志和 storm-lab fault list，并把它的 storm.yaml 和 nimbus 的比较",
+    },
+  },
+  "SL-DOCTOR-ZNODE": {
+    what: { en: "{what}", zh: "{what}" },
+    why: {
+      en: "somebody wrote it by hand, or a newer Storm did; nimbus, supervisors and workers leave it out",
+      zh: "它是有人手工写的，或是更新的 Storm 写的；nimbus、supervisor 和 worker 会跳过它",
+    },
+    hint: {
+      en: "storm-lab zk get PATH   shows what it holds; only if somebody wrote it by hand, remove it: storm-lab zk delete PATH",
+      zh: "storm-lab zk get PATH 可以看它的内容；只有手工写的才用 storm-lab zk delete PATH 删除",
+    },
+  },
+  "SL-DOCTOR-SUPERVISOR-ID": {
+    what: {
+      en: "the supervisors of {name} and {other} have the same id",
+      zh: "{name} 和 {other} 的 supervisor 的 id 相同",
+    },
+    why: {
+      en: `storm.local.dir was copied, as with a cloned machine, or is shared: \
+nimbus sees one supervisor, and each keeps replacing the other`,
+      zh: "storm.local.dir 是复制来的（比如克隆虚拟机），或两台共用：nimbus 当它们是同一台，两台互相顶掉",
+    },
+    hint: {
+      en: "give one of them a folder of its own (storm.local.dir in its storm.yaml), and start it again",
+      zh: "让其中一台使用自己的文件夹（storm.yaml 里的 storm.local.dir），再重新启动它",
+    },
+  },
+  "SL-DOCTOR-STORM-YAML": {
+    what: {
+      en: "storm.yaml of {name} says another {key} than that of {other}",
+      zh: "{name} 的 storm.yaml 里 {key} 和 {other} 的不同",
+    },
+    why: {
+      en: "daemons of one cluster must use the same ZooKeeper and the same root in it",
+      zh: "同一个集群的守护进程必须用同一个 ZooKeeper 和同一个根路径",
+    },
+    hint: { en: "make them equal, then restart the daemons", zh: "改成一样，然后重启守护进程" },
+  },
+  "SL-DOCTOR-DRPC-SERVERS": {
+    what: {
+      en: "storm.yaml of {name} says another {key} than that of {other}",
+      zh: "{name} 的 storm.yaml 里 {key} 和 {other} 的不同",
+    },
+    why: {
+      en: `workers fetch function calls from the DRPC servers that their own node's file names: \
+without them calls wait until they time out`,
+      zh: "worker 按本节点的文件去找 DRPC 服务器取调用；找不到的话，调用会一直等到超时",
+    },
+    hint: { en: "make them equal, then restart the supervisors", zh: "改成一样，然后重启 supervisor" },
+  },
+  "SL-DOCTOR-YAML-BROKEN": {
+    what: { en: "{problem}", zh: "{problem}" },
+    why: { en: "this keeps nimbus or all daemons from starting", zh: "这使 nimbus 或所有守护进程启动不了" },
+    hint: { en: "correct the line that is named", zh: "改正指出的那一行" },
+  },
+  "SL-DOCTOR-YAML-KEY": {
+    what: { en: "Storm has no key {key}; is {guess} meant?", zh: "Storm 没有 {key} 这个配置项；是想写 {guess} 吗？" },
+    why: {
+      en: "Storm ignores keys that it does not know: the value has no effect",
+      zh: "不认识的配置项 Storm 会忽略，这个值不起作用",
+    },
+    hint: { en: "correct the key, then restart the daemons", zh: "改正它，然后重启守护进程" },
+  },
+  "SL-DOCTOR-NAME": {
+    what: {
+      en: "{key} names {host}, and this machine finds none by that name",
+      zh: "{key} 写的是 {host}，但本机找不到这台机器",
+    },
+    why: { en: "the name is neither in the hosts file nor known to DNS", zh: "hosts 文件和 DNS 里都没有这个名字" },
+    hint: { en: "add the name to /etc/hosts on every machine", zh: "在每台机器的 /etc/hosts 里加上这个名字" },
+  },
+  "SL-DOCTOR-LOOPBACK": {
+    what: {
+      en: "{key} names {host}, which is {address}: this machine itself",
+      zh: "{key} 里的 {host} 是 {address}，也就是本机",
+    },
+    why: {
+      en: "the cluster has other machines too: on each of them this line means that machine itself, so workers do not find each other",
+      zh: "集群里还有别的机器：在那些机器上，同样一行会指向它们自己，worker 之间就连不上",
+    },
+    hint: {
+      en: "name the machine's address in the network, and in /etc/hosts too",
+      zh: "写它在网络里的地址，/etc/hosts 里也一样",
+    },
+  },
+  "SL-DOCTOR-LOOPBACK-DEFAULT": {
+    what: {
+      en: "{key} is not set, and its default is {host}: this machine itself",
+      zh: "没有设置 {key}，它的默认值是 {host}，也就是本机",
+    },
+    why: {
+      en: "the cluster has other machines too, and on each of them the default means that machine itself",
+      zh: "集群里还有别的机器，在每台机器上默认值都指向它自己",
+    },
+    hint: {
+      en: "add the key, with the name or address that the machine has in the network",
+      zh: "加上这个配置项，写那台机器在网络里的名字或地址",
+    },
+  },
+  "SL-DOCTOR-ZK-AWAY": {
+    what: { en: "no ZooKeeper answers at {servers}", zh: "{servers} 上没有 ZooKeeper 应答" },
+    why: {
+      en: "it was not started, or no majority of its servers runs, or storm.zookeeper.servers has another address",
+      zh: "它没有启动，或运行的服务器没有过半数，或 storm.zookeeper.servers 写错了地方",
+    },
+    hint: {
+      en: "start ZooKeeper first, then nimbus; storm-lab doctor zoo.cfg   checks ZooKeeper in detail",
+      zh: "先启动 ZooKeeper，再启动 nimbus；storm-lab doctor zoo.cfg 会进一步检查",
+    },
+  },
+  "SL-DOCTOR-ZK-ROOT": {
+    what: { en: "ZooKeeper at {servers} has no {root}", zh: "{servers} 上的 ZooKeeper 里没有 {root}" },
+    why: {
+      en: "no nimbus has run with it yet, or nimbus' storm.yaml has a different storm.zookeeper.root",
+      zh: "还没有 nimbus 用过它，或 nimbus 的 storm.yaml 里 storm.zookeeper.root 是别的值",
+    },
+    hint: { en: "start nimbus, or correct the key", zh: "启动 nimbus，或改正这个配置项" },
+  },
+  "SL-DOCTOR-ZK-ROOT-REFUSED": {
+    what: {
+      en: "ZooKeeper at {servers} refuses writes below {root}",
+      zh: "{servers} 上的 ZooKeeper 不允许在 {root} 下面写入",
+    },
+    why: {
+      en: "its ACL allows only other users: Storm keeps all its state there, and cannot work without writing it",
+      zh: "它的 ACL 只授权给了别的用户：Storm 把所有状态都存在那里，写不了就什么也做不了",
+    },
+    hint: {
+      en: "give world:anyone its rights back in that ACL, or choose another storm.zookeeper.root",
+      zh: "在这个 ACL 里把权限还给 world:anyone，或换一个 storm.zookeeper.root",
+    },
+  },
+  "SL-DOCTOR-SKEW": {
+    what: {
+      en: "the clock of {host} is {seconds} s off that of ZooKeeper's leader",
+      zh: "{host} 的时钟和 ZooKeeper leader 的时钟差 {seconds} 秒",
+    },
+    why: {
+      en: "the clocks of these machines are not synchronized: times in logs and in the UI do not fit together",
+      zh: "这些机器没有校时：日志和 UI 里的时间对不上",
+    },
+    hint: { en: "let NTP set the clock on every machine", zh: "在每台机器上启用 NTP 校时" },
+  },
+  "SL-DOCTOR-CODE-LOST": {
+    what: {
+      en: "no nimbus can lead, because none has the code of {topology}",
+      zh: "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码",
+    },
+    why: {
+      en: "nimbus has lost its disk, and it leads only with the code of every topology; supervisors keep copies",
+      zh: "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader；supervisor 上有副本",
+    },
+    hint: {
+      en: "storm-lab doctor --fix   fetches the code from a supervisor",
+      zh: "storm-lab doctor --fix   从 supervisor 取回代码",
+    },
+  },
+  "SL-DOCTOR-BLOB-LOST": {
+    what: {
+      en: "{topology} needs the blob {key}, and nimbus does not have it",
+      zh: "{topology} 需要 blob {key}，而 nimbus 上没有它",
+    },
+    why: {
+      en: "nimbus has lost its disk; workers that run go on, but a node without a copy cannot start one",
+      zh: "nimbus 的磁盘内容丢了；正在运行的 worker 不受影响，但没有副本的节点无法启动 worker",
+    },
+    hint: {
+      en: "storm-lab blobstore create KEY   stores a blob of yours again; for one of ours, submit the topology again with --replace",
+      zh: "storm-lab blobstore create KEY   重新存入你自己的 blob；如果是我们的 blob，加上 --replace 重新提交 topology 即可",
+    },
+  },
+  "SL-DOCTOR-CODE-UNREACHABLE": {
+    what: {
+      en: "no nimbus can lead, because none has the code of {topology}; only {nodes} may still have it",
+      zh: "没有 nimbus 能成为 leader，因为它们都没有 {topology} 的代码；只有 {nodes} 上可能还有",
+    },
+    why: {
+      en: "nimbus has lost its disk, and a host cannot be reached",
+      zh: "nimbus 的磁盘内容丢了，而且有主机连不上",
+    },
+    hint: {
+      en: "start that host, or replace it in cluster.yaml; then run the doctor again",
+      zh: "启动那台主机，或在 cluster.yaml 里把它换掉；然后再运行 doctor",
+    },
+  },
+  "SL-DOCTOR-CODE-GONE": {
+    what: {
+      en: "no nimbus can lead, because the code of {topology} is lost, and no supervisor has a copy",
+      zh: "没有 nimbus 能成为 leader，因为 {topology} 的代码丢了，supervisor 上也没有副本",
+    },
+    why: {
+      en: "nimbus has lost its disk, and it leads only with the code of every topology",
+      zh: "nimbus 的磁盘内容丢了，而它必须有每个 topology 的代码才能成为 leader",
+    },
+    hint: {
+      en: "storm-lab doctor --fix   offers to forget the topology; then submit it again",
+      zh: "storm-lab doctor --fix   询问是否放弃这个 topology；之后重新提交即可",
+    },
+  },
+  "SL-DOCTOR-NIMBUS-LEADER": {
+    what: { en: "no nimbus leads (nimbus.seeds: {seeds})", zh: "没有 nimbus 是 leader（nimbus.seeds：{seeds}）" },
+    why: {
+      en: "nimbus does not run, or has just been started, or nimbus.seeds names other machines",
+      zh: "nimbus 没有运行，或刚刚启动，或 nimbus.seeds 写的是别的机器",
+    },
+    hint: { en: "start nimbus, and read its log", zh: "启动 nimbus，并看它的日志" },
+  },
+  "SL-DOCTOR-NIMBUS-NAME": {
+    what: {
+      en: "nimbus leads as {host}:{port}, and nobody gets there from here ({problem})",
+      zh: "nimbus 登记的地址是 {host}:{port}，从这里连不上（{problem}）",
+    },
+    why: {
+      en: "clients ask a seed who leads and then connect to the name that nimbus gave itself; this machine does not find it",
+      zh: "客户端先问 seed 谁是 leader，再连 nimbus 自己登记的名字；本机找不到这个名字",
+    },
+    hint: {
+      en: "on that nimbus set storm.local.hostname to a name that leads to it from everywhere, and restart it",
+      zh: "在那台 nimbus 上把 storm.local.hostname 设成到处都能解析的名字，然后重启它",
+    },
+  },
+  "SL-DOCTOR-DRPC": {
+    what: {
+      en: "nothing listens at {place}, the {key} of a DRPC server",
+      zh: "{place} 没有程序监听，它是 DRPC 服务器的 {key}",
+    },
+    why: {
+      en: "the DRPC server does not run, or a firewall is between: clients need one port, topologies the other",
+      zh: "DRPC 服务器没有运行，或被防火墙挡住：客户端用一个端口，topology 用另一个",
+    },
+    hint: { en: "start it: storm-lab drpc, or storm drpc", zh: "启动它：storm-lab drpc 或 storm drpc" },
+  },
+  "SL-DOCTOR-DRPC-FUNCTION": {
+    what: {
+      en: "a call of the function {name} has waited {seconds} s, and no topology takes it",
+      zh: "对函数 {name} 的调用已经等了 {seconds} 秒，没有 topology 来取",
+    },
+    why: {
+      en: "no topology of this function runs, or the function's name is spelt differently there: the call hangs until it times out",
+      zh: "没有运行这个函数的 topology，或那里的函数名写法不同：调用会一直挂到超时",
+    },
+    hint: {
+      en: "submit the topology, or call the name that its LinearDRPCTopologyBuilder has",
+      zh: "提交这个 topology，或用它的 LinearDRPCTopologyBuilder 里的名字来调用",
+    },
+  },
+  "SL-DOCTOR-DRPC-TIMEOUT": {
+    what: {
+      en: "drpc.request.timeout.secs is {callSecs}, less than topology.message.timeout.secs, {messageSecs}",
+      zh: "drpc.request.timeout.secs 是 {callSecs}，比 topology.message.timeout.secs（{messageSecs}）小",
+    },
+    why: {
+      en: "a slow call is given up while its topology still works on it",
+      zh: "慢的调用会被放弃，而 topology 还在为它计算",
+    },
+    hint: { en: "make drpc.request.timeout.secs the larger one", zh: "让 drpc.request.timeout.secs 更大" },
+  },
+} as const satisfies Readonly<Record<string, DoctorText>>;

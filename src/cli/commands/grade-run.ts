@@ -44,7 +44,7 @@ const messages = {
     en: "table     {csv}\npage      {html}\nstudents  {students}",
     zh: "表格      {csv}\n网页      {html}\n学生报告  {students}",
   },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 export async function runGrade(
   context: CommandContext,

@@ -32,7 +32,7 @@ const texts = {
     zh: "集群 {name} 已经由 {engine} 运行：无需操作",
   },
   done: { en: "The cluster {name} runs by {engine} now.", zh: "集群 {name} 现在由 {engine} 运行。" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 export async function runMigrate(context: CommandContext, input: CommandInput<typeof migrateCommand>): Promise<void> {
   const options = parseOptions(input);

@@ -30,7 +30,7 @@ const messages = {
   },
   removed: { en: "✓ removed storm-lab from {file}", zh: "✓ 已从 {file} 移除 storm-lab" },
   nothingAdded: { en: "storm-lab has added nothing to your PATH.", zh: "storm-lab 没有向你的 PATH 添加过任何东西。" },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 export async function runAdd(context: CommandContext, yes: boolean): Promise<void> {
   const plan = await makePlan();

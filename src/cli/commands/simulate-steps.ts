@@ -3,7 +3,7 @@
  * is named, the choices are saved there after each step.
  */
 import { createInterface } from "node:readline";
-import { createTranslator, type Translate } from "../../platform/i18n/index.ts";
+import { createTranslator } from "../../platform/i18n/index.ts";
 import { type Runtime, replaceFile, waitForAbort } from "../../runtime/index.ts";
 import {
   filterByVerb,
@@ -14,7 +14,7 @@ import {
   renderState,
   renderTargetPrompt,
   type SceneName,
-  type SteppingKey,
+  type SteppingTranslator,
   stepLines,
   steppingMessages,
   type Verb,
@@ -46,7 +46,7 @@ export async function runSteps(context: CommandContext, options: StepOptions): P
 /** The code that both ways of stepping share. */
 class StepSession {
   readonly context: CommandContext;
-  readonly t: Translate<SteppingKey>;
+  readonly t: SteppingTranslator;
   readonly file: string | null;
   readonly #runtime: Runtime;
 

@@ -1,6 +1,6 @@
 /** `storm-lab submit --dry-run` shows the topology that would be submitted, as text or as JSON. */
 import { escapeControls, writeJson } from "../../platform/base/index.ts";
-import { type Catalogue, createTranslator, formatLeftTable, type Translate } from "../../platform/i18n/index.ts";
+import { type Catalogue, createTranslator, formatLeftTable, type Translator } from "../../platform/i18n/index.ts";
 import { sortByFlow } from "../../storm/local/index.ts";
 import type { DryRun } from "../../storm/submit/index.ts";
 import { type ComponentSpec, hideStatePasswords, type InputSpec } from "../../storm/topology/index.ts";
@@ -11,9 +11,9 @@ const rowTexts = {
   input: { en: "{source} by {grouping}", zh: "来自 {source}，grouping：{grouping}" },
   runs: { en: "runs {command}", zh: "运行 {command}" },
   separator: { en: "; ", zh: "；" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
-type RowTranslator = Translate<keyof typeof rowTexts>;
+type RowTranslator = Translator<typeof rowTexts>;
 
 export function printDryRun(context: CommandContext, { name, conf, description, codeBytes }: DryRun): void {
   const { globals, stdout } = context;

@@ -9,11 +9,13 @@ import {
   localize,
   type Row,
   type Text,
+  type TextKey,
   type Translator,
 } from "../../platform/i18n/index.ts";
 import type { CommandContext, GlobalOptions } from "../command.ts";
 
-export type CommandTranslator = Translator<keyof typeof texts>;
+export type CommandTranslator = Translator<typeof texts>;
+export type CommandTextKey<Names extends string = never> = TextKey<typeof texts, Names>;
 
 export function getCommandTranslator({
   globals,
@@ -424,4 +426,4 @@ const texts = {
   unpacked: { en: "unpacked {count} files into {folder}", zh: "已把 {count} 个文件解压到 {folder}" },
 
   stopping: { en: "stopping; Ctrl-C again ends at once", zh: "正在停止；再按一次 Ctrl-C 立即结束" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;

@@ -16,7 +16,7 @@ import { resolve as absolute } from "../../platform/base/paths.ts";
 import { getSelfCommand, type Runtime } from "../../runtime/index.ts";
 import type { CommandContext } from "../command.ts";
 import type { CommandInput, SubcommandInput } from "../define-command.ts";
-import { type CommandTranslator, getCommandTranslator, printResult, printText } from "./texts.ts";
+import { getCommandTranslator, printResult, printText } from "./texts.ts";
 import type { ensembleCommand } from "./zookeeper-ensemble.ts";
 
 export async function runEnsemble(
@@ -34,10 +34,16 @@ export async function runEnsemble(
     background,
     signal: context.interrupted,
     onFiles: (created) =>
-      printMessage(context, created ? "wroteServers" : "foundServers", { count, folder: `${dir}/zk-cluster` }),
+      printLine(
+        context,
+        getCommandTranslator(context)(created ? "wroteServers" : "foundServers", {
+          count,
+          folder: `${dir}/zk-cluster`,
+        }),
+      ),
     onReady: (layout, servers) => {
       report(context, layout, servers);
-      if (!background) printMessage(context, "ctrlCStops");
+      if (!background) printLine(context, getCommandTranslator(context)("ctrlCStops"));
     },
     onRoleChange: (server) => printResult(context, server, formatServerStatus(context, server)),
   });
@@ -60,7 +66,7 @@ export async function runEnsembleStop(
   const runtime = openRuntime(context);
   const selection = await parseSelection(runtime, input.options.dir, input.args.server);
   await stopServers(runtime, selection, (id, ran) =>
-    printMessage(context, ran ? "serverStopped" : "serverDidNotRun", { id }),
+    printLine(context, getCommandTranslator(context)(ran ? "serverStopped" : "serverDidNotRun", { id })),
   );
   if (context.globals.output !== "text")
     report(context, selection.layout, await fetchEnsembleStatus(runtime, selection.layout));
@@ -95,6 +101,6 @@ function formatServerStatus(context: CommandContext, { id, role, pid, client }: 
   return `${t(role === "stopped" ? "serverIsStopped" : role, { id, place: address })}\n`;
 }
 
-function printMessage(context: CommandContext, ...args: Parameters<CommandTranslator>): void {
-  printText(context, `${getCommandTranslator(context)(...args)}\n`);
+function printLine(context: CommandContext, line: string): void {
+  printText(context, `${line}\n`);
 }

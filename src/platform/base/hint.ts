@@ -6,15 +6,25 @@ export interface Hint extends Text {
   readonly commands: readonly string[];
 }
 
+/** At least one command for each of `{0}`, `{1}` and so on that the template has. */
+type Commands<Template, Counted extends string[] = []> = [
+  Extract<Template, `${string}{${Counted["length"]}}${string}`>,
+] extends [never]
+  ? [...Counted, ...string[]]
+  : Commands<Template, [...Counted, string]>;
+
 /**
  * Returns a hint whose text has `commands` in the places of `{0}`, `{1}` and so on.
  *
  * @example
  * suggest({ en: "{0}   shows the names", zh: "{0}   列出名字" }, "storm-lab ps");
  */
-export function suggest({ en, zh }: Text, ...commands: readonly string[]): Hint {
-  const fill = (template: string) =>
-    template.replaceAll(/\{(\d)\}/g, (match, index) => commands[Number(index)] ?? match);
+export function suggest<const Template extends Text>(
+  { en, zh }: Template,
+  ...commands: Commands<Template[Language]>
+): Hint {
+  const lines: readonly string[] = commands;
+  const fill = (template: string) => template.replaceAll(/\{(\d)\}/g, (match, index) => lines[Number(index)] ?? match);
   return { en: fill(en), zh: fill(zh), commands };
 }
 

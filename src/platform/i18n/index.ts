@@ -2,10 +2,15 @@
 export {
   type Catalogue,
   createTranslator,
+  fillStoredText,
+  fillText,
   localize,
   type Text,
-  type Translate,
+  type TextKey,
+  type TextValue,
+  type TextValues,
   type Translator,
+  type ValueArgs,
 } from "./catalogue.ts";
 export { formatLeftTable, formatTable, padEnd, type Row, truncateLine } from "./columns.ts";
 export { detectLanguage, type Language, languages } from "./language.ts";

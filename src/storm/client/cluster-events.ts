@@ -1,4 +1,6 @@
 /** Says in words what happens in a cluster. The page and the dashboard both show these sentences. This code is pure. */
+
+import type { TextValues } from "../../platform/i18n/index.ts";
 import { parseTopologyName } from "../topology/topology-id.ts";
 import type { UiClusterEvent } from "./ui-responses.ts";
 
@@ -31,7 +33,10 @@ export const clusterEventTexts = {
 /** An unknown event is shown by its name. `formatAddress` gets no port for a supervisor. */
 export function formatClusterEvent(
   clusterEvent: UiClusterEvent,
-  t: (key: keyof typeof clusterEventTexts, values: Readonly<Record<string, string | number>>) => string,
+  t: (
+    key: keyof typeof clusterEventTexts,
+    values: TextValues<(typeof clusterEventTexts)[keyof typeof clusterEventTexts]>,
+  ) => string,
   formatAddress: (host: string, port: number | null) => string,
 ): string {
   const { event, id = "", name = parseTopologyName(id), given = [], taken = [] } = clusterEvent;

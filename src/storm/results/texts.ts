@@ -1,4 +1,5 @@
 /** What is said about results. */
+import type { Catalogue, TextValues } from "../../platform/i18n/index.ts";
 
 export const texts = {
   inAll: { en: "{name}: {total} in all, {count} different", zh: "{name}：共 {total}，{count} 种" },
@@ -28,12 +29,11 @@ export const texts = {
     zh: "缺少 {workers} 的结果：那里的 supervisor 没有应答。\n{command}   显示哪些进程在运行",
   },
   apacheElsewhere: {
-    en:
-      "The results of {workers} cannot be shown. Apache Storm does not pass results on, and the files of its workers are on another " +
-      "machine.\n{command}   shows what the tasks print",
-    zh:
-      "无法显示 {workers} 的结果。Apache Storm 不转发结果，而它的 worker 的文件在另一台机器上。\n" +
-      "{command}   显示各个 task 打印的内容",
+    en: `The results of {workers} cannot be shown. Apache Storm does not pass results on, and the files of its workers are on another \
+machine.
+{command}   shows what the tasks print`,
+    zh: `无法显示 {workers} 的结果。Apache Storm 不转发结果，而它的 worker 的文件在另一台机器上。
+{command}   显示各个 task 打印的内容`,
   },
   someStarting: {
     en: "The results of {workers} are missing: the worker there is starting.",
@@ -52,30 +52,33 @@ export const texts = {
     zh: "还没有结果：worker 正在启动。\n{command}   在有结果时立即显示",
   },
   nothing: {
-    en:
-      "No results yet: no task has published a value or printed a line.\n" +
-      'Call context.publish("counts", this.counts) in prepare, or console.log in execute.',
+    en: `No results yet: no task has published a value or printed a line.
+Call context.publish("counts", this.counts) in prepare, or console.log in execute.`,
     zh: '还没有结果：没有 task 发布过值，也没有打印过内容。\n在 prepare 里调用 context.publish("counts", this.counts)，或在 execute 里调用 console.log。',
   },
   nothingOnApache: {
-    en:
-      "No results yet: no task has published a value or printed a line. A worker of Apache Storm needs some seconds to start.\n" +
-      "{command}   shows how far it is",
+    en: `No results yet: no task has published a value or printed a line. A worker of Apache Storm needs some seconds to start.
+{command}   shows how far it is`,
     zh: "还没有结果：没有 task 发布过值，也没有打印过内容。Apache Storm 的 worker 启动需要几秒钟。\n{command}   显示它的进度",
   },
   nothingInJava: {
-    en:
-      "No results yet: no task has printed a line. A Java worker needs some seconds to start.\n" +
-      "Print in execute: cleanup runs only when the topology ends.\n" +
-      "{command}   shows what the program logs, and the lines of setDebug(true)",
-    zh:
-      "还没有结果：没有 task 打印过内容。Java worker 启动需要几秒钟。\n请在 execute 里打印：cleanup 只在 topology 结束时才运行。\n" +
-      "{command}   显示程序写的日志，以及 setDebug(true) 的输出",
+    en: `No results yet: no task has printed a line. A Java worker needs some seconds to start.
+Print in execute: cleanup runs only when the topology ends.
+{command}   shows what the program logs, and the lines of setDebug(true)`,
+    zh: `还没有结果：没有 task 打印过内容。Java worker 启动需要几秒钟。
+请在 execute 里打印：cleanup 只在 topology 结束时才运行。
+{command}   显示程序写的日志，以及 setDebug(true) 的输出`,
   },
-} as const;
+} as const satisfies Catalogue;
+
+type NoteKey = keyof typeof texts;
+type KeyWithCommand = {
+  [Key in NoteKey]: "command" extends keyof TextValues<(typeof texts)[Key]> ? Key : never;
+}[NoteKey];
+type NoteCommands = Record<KeyWithCommand, string> & Partial<Record<NoteKey, string>>;
 
 /** Returns the `{command}` of each note that has one. `name`: the quoted name of the topology. */
-export function listNoteCommands(name: string): Partial<Record<keyof typeof texts, string>> {
+export function listNoteCommands(name: string): NoteCommands {
   return {
     listAll: `storm-lab results ${name} --all`,
     error: `storm-lab get-errors ${name}`,

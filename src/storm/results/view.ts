@@ -1,13 +1,18 @@
 /** Prepares results for people: tables of a limited size, and notes that say what is missing and why. This code is pure. */
 import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
-import { createTranslator, type Language, translateScheduling } from "../../platform/i18n/index.ts";
+import {
+  fillStoredText,
+  type Text,
+  type TextKey,
+  type TextValues,
+  translateScheduling,
+} from "../../platform/i18n/index.ts";
 import type { UiResults } from "../client/index.ts";
 import { tabulate } from "./tables.ts";
 import { listNoteCommands, texts } from "./texts.ts";
 import type { TaskOutput, TopologyResults, WorkerState } from "./types.ts";
 
-interface Note {
-  readonly text: string;
+interface Note extends Text {
   readonly commands: string[];
 }
 
@@ -17,7 +22,6 @@ const foreignFrame = /\/node_modules\/|^at (java|javax|jdk|sun|clojure|org\.apac
 
 /** `rowsMax`: the most rows of each table. */
 export function buildResultsView(results: TopologyResults, rowsMax: number): UiResults {
-  const zh = listNotes(results, "zh");
   return {
     id: results.id,
     tables: tabulate(results, rowsMax),
@@ -25,11 +29,7 @@ export function buildResultsView(results: TopologyResults, rowsMax: number): UiR
       task: formatTask(output),
       lines: output.lines.map(({ text }) => text),
     })),
-    notes: listNotes(results, "en").map(({ text, commands }, index) => ({
-      en: text,
-      zh: zh[index]?.text ?? text,
-      commands,
-    })),
+    notes: listNotes(results),
   };
 }
 
@@ -39,29 +39,36 @@ function formatTask({ component, tasks }: TaskOutput): string | null {
   return `${component}[${tasks[0] === tasks[1] ? tasks[0] : tasks.join("-")}]`;
 }
 
-function listNotes(results: TopologyResults, language: Language): Note[] {
-  const translate = createTranslator(texts, language);
+function listNotes(results: TopologyResults): Note[] {
   const commands = listNoteCommands(quoteTypedArg(results.name));
-  const t = (key: keyof typeof texts, values: Readonly<Record<string, string>> = {}): Note => {
-    const command = commands[key];
-    if (command === undefined) return { text: translate(key, values), commands: [] };
-    return { text: translate(key, { ...values, command }), commands: [command] };
+  const note = <Key extends keyof typeof texts>(
+    key: Key,
+    values: Omit<TextValues<(typeof texts)[Key]>, "command">,
+  ): Note => {
+    const command: string | undefined = commands[key];
+    const text = fillStoredText(texts[key], { ...values, command: command ?? "" });
+    return { ...text, commands: command === undefined ? [] : [command] };
   };
-  const noteWorkers = (key: keyof typeof texts, wanted: WorkerState) => {
+  const noteWorkers = (key: TextKey<typeof texts, "workers" | "command">, wanted: WorkerState) => {
     const found = results.workers.filter(({ state }) => state === wanted).map(({ host, port }) => `${host}:${port}`);
-    return found.length === 0 ? [] : [t(key, { workers: found.join(", ") })];
+    return found.length === 0 ? [] : [note(key, { workers: found.join(", ") })];
   };
   const isEmpty = Object.keys(results.values).length === 0 && results.printed.length === 0;
   const reason = isEmpty ? explainEmpty(results) : null;
   const cut = Object.keys(results.omitted);
-  const listAll = t("listAll");
+  const listAll = note("listAll", {});
+  const cutNote = note("cut", { names: cut.join(", ") });
   return [
-    ...(reason === null ? [] : [t(reason, { scheduling: translateScheduling(results.scheduling, language) })]),
+    ...(reason === null
+      ? []
+      : [note(reason, { scheduling: { en: results.scheduling, zh: translateScheduling(results.scheduling, "zh") } })]),
     ...(isEmpty ? [] : noteWorkers("someStarting", "starting")),
     ...noteWorkers("silent", "silent"),
     ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),
-    ...(cut.length === 0 ? [] : [{ ...listAll, text: `${t("cut", { names: cut.join(", ") }).text}\n${listAll.text}` }]),
-    ...results.errors.map(({ component, error }) => t("error", { component, error: summarizeError(error) })),
+    ...(cut.length === 0
+      ? []
+      : [{ ...listAll, en: `${cutNote.en}\n${listAll.en}`, zh: `${cutNote.zh}\n${listAll.zh}` }]),
+    ...results.errors.map(({ component, error }) => note("error", { component, error: summarizeError(error) })),
   ];
 }
 
@@ -79,7 +86,13 @@ function summarizeError(error: string): string {
 }
 
 /** Null: another note has the reason. */
-function explainEmpty({ workers, status, errors, isJava, engine }: TopologyResults): keyof typeof texts | null {
+function explainEmpty({
+  workers,
+  status,
+  errors,
+  isJava,
+  engine,
+}: TopologyResults): TextKey<typeof texts, "scheduling" | "command"> | null {
   if (workers.length === 0) return "noWorkers";
   if (errors.length > 0 || workers.some(({ state }) => state === "unreachable" || state === "silent")) return null;
   if (status === "INACTIVE") return "inactive";

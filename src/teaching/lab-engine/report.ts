@@ -3,8 +3,8 @@
  * pure.
  */
 import { escapeMarkup } from "../../platform/base/index.ts";
-import type { Language } from "../../platform/i18n/index.ts";
-import { createTranslator, type Translate } from "../../platform/i18n/index.ts";
+import type { Language, Translator } from "../../platform/i18n/index.ts";
+import { createTranslator } from "../../platform/i18n/index.ts";
 import type { Lab } from "./lab.ts";
 import type { LabText } from "./lab-text.ts";
 import type { LabProgress } from "./progress.ts";
@@ -136,11 +136,11 @@ ${reportRows(report, t)
 `;
 }
 
-function getHeadings(t: Translate<keyof typeof messages>): string[] {
+function getHeadings(t: Translator<typeof messages>): string[] {
   return [t("step"), t("time"), t("hints"), t("prediction"), t("reality"), t("seen")];
 }
 
-function reportRows({ steps }: LabReport, t: Translate<keyof typeof messages>): string[][] {
+function reportRows({ steps }: LabReport, t: Translator<typeof messages>): string[][] {
   return steps.map(({ title, done, seconds, hints, solutionShown, prediction, reality, seen }) => [
     `${done ? "✓" : "·"} ${title}`,
     seconds === null ? "" : formatDuration(seconds, t),
@@ -153,7 +153,7 @@ function reportRows({ steps }: LabReport, t: Translate<keyof typeof messages>): 
 
 function listFacts(
   { startedMs, finishedMs, minutesStated, version, content }: LabReport,
-  t: Translate<keyof typeof messages>,
+  t: Translator<typeof messages>,
 ) {
   const seconds = finishedMs === null ? 0 : Math.round((finishedMs - startedMs) / 1000);
   const end = finishedMs === null ? t("notYet") : `${formatTime(finishedMs)} (${formatDuration(seconds, t)})`;
@@ -169,7 +169,7 @@ function formatTime(atMs: number): string {
   return `${new Date(atMs).toISOString().slice(0, 19).replace("T", " ")} UTC`;
 }
 
-function formatDuration(seconds: number, t: Translate<keyof typeof messages>): string {
+function formatDuration(seconds: number, t: Translator<typeof messages>): string {
   if (seconds < 60) return t("seconds", { seconds });
   return t("minutesAndSeconds", { minutes: Math.floor(seconds / 60), seconds: seconds % 60 });
 }

@@ -15,4 +15,4 @@ export const stepMessages = {
     en: "You predicted {answer}. The right answer is {reality}.",
     zh: "你预测的是 {answer}，实际发生的是 {reality}。",
   },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;

@@ -1,5 +1,5 @@
 /** Collects the lines of a scenario in the reader's language. */
-import { type Catalogue, createTranslator, type Language, type Translate } from "../../platform/i18n/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translator } from "../../platform/i18n/index.ts";
 
 const messages = {
   emits: { en: "emits {values}", zh: "发出 {values}" },
@@ -32,14 +32,14 @@ const messages = {
   elected: { en: "The others have elected {leader}.", zh: "另外两台选出了 {leader}。" },
   returns: { en: "The network is healed, and {server} starts again.", zh: "网络恢复，{server} 重新启动。" },
   has: { en: "{server} has: {nodes}", zh: "{server} 有：{nodes}" },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 /** The width of the column that says who acts. */
 const actorColumns = 12;
 
 export class Transcript {
   readonly lines: string[] = [];
-  readonly t: Translate<keyof typeof messages>;
+  readonly t: Translator<typeof messages>;
 
   constructor(language: Language) {
     this.t = createTranslator(messages, language);

@@ -14,7 +14,7 @@ export type { ElectionView } from "./stepping/election.ts";
 export type { ElectionEvent } from "./stepping/election-events.ts";
 export { filterByVerb, interpretKey } from "./stepping/pages/step-keys.ts";
 export { renderKeys, renderState, renderTargetPrompt, stepLines } from "./stepping/pages/step-page.ts";
-export { type SteppingKey, steppingMessages } from "./stepping/pages/stepping-messages.ts";
+export { type SteppingTranslator, steppingMessages } from "./stepping/pages/stepping-messages.ts";
 export { readRecord, recordText, type SceneName, sceneNames, Walk, type WalkRecord } from "./stepping/walk.ts";
 export { Student } from "./student.ts";
 export { timelineMessages } from "./timeline-messages.ts";

@@ -64,9 +64,9 @@ const boardMessages = {
   byStuck: { en: "longest at a step first", zh: "在一步上停留最久的在前" },
   byName: { en: "by name", zh: "按姓名" },
   bySteps: { en: "fewest steps first", zh: "完成步骤最少的在前" },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
-export type BoardTranslator = Translator<keyof typeof boardMessages>;
+export type BoardTranslator = Translator<typeof boardMessages>;
 
 export function getBoardTranslator(language: Language): BoardTranslator {
   return createTranslator(boardMessages, language);

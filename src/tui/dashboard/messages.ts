@@ -1,6 +1,6 @@
 /** All texts of the dashboard. */
 
-import type { Catalogue } from "../../platform/i18n/index.ts";
+import type { Catalogue, TextKey } from "../../platform/i18n/index.ts";
 import { chartTexts, clusterEventTexts } from "../../storm/client/ui-snapshot.ts";
 import { stepMessages } from "../../teaching/lab-engine/index.ts";
 
@@ -186,9 +186,9 @@ export const dashboardMessages = {
   keyRedraw: { en: "draw anew", zh: "重画" },
   keyQuit: { en: "quit; the cluster stays up", zh: "退出；集群继续运行" },
   keyHelp: { en: "these keys", zh: "按键帮助" },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
-export type DashboardMessageKey = keyof typeof dashboardMessages;
+type DashboardMessageKey = TextKey<typeof dashboardMessages>;
 
 /** The keys in the order in which help and docs/dashboard.md show them. */
 export const dashboardKeys: readonly (readonly [keys: string, word: DashboardMessageKey])[] = [

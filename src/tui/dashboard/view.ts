@@ -3,10 +3,10 @@ import { findMax } from "../../platform/base/index.ts";
 import type { Translator } from "../../platform/i18n/index.ts";
 import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, type Line, type Span, type Style, span } from "../cells.ts";
-import type { DashboardMessageKey } from "./messages.ts";
+import type { dashboardMessages } from "./messages.ts";
 import type { OpenLog } from "./state.ts";
 
-export type DashboardTranslator = Translator<DashboardMessageKey>;
+export type DashboardTranslator = Translator<typeof dashboardMessages>;
 
 export interface Column {
   readonly title: string;

@@ -1,12 +1,23 @@
 /** All texts of the wizard. */
 import { scriptExtension } from "../../platform/base/index.ts";
-import { type Catalogue, createTranslator, type Language, type Translate } from "../../platform/i18n/index.ts";
+import {
+  type Catalogue,
+  createTranslator,
+  type Language,
+  type Translator,
+  type ValueArgs,
+} from "../../platform/i18n/index.ts";
 
-export type WizardTranslator = Translate<keyof typeof texts>;
+export type WizardTranslator = Translator<typeof texts>;
 
 export function getWizardTranslator(language: Language, ascii: boolean): WizardTranslator {
   const t = createTranslator(texts, language);
-  return ascii ? (key, values) => t(key, values).replaceAll("…", "...").replaceAll("×", "x") : t;
+  if (!ascii) return t;
+  const translate = <Key extends keyof typeof texts>(key: Key, ...values: ValueArgs<(typeof texts)[Key]>) =>
+    t(key, ...values)
+      .replaceAll("…", "...")
+      .replaceAll("×", "x");
+  return Object.assign(translate, { language });
 }
 
 const texts = {
@@ -321,4 +332,4 @@ const texts = {
   wrote: { en: "wrote {file}", zh: "已写入 {file}" },
   next: { en: "next", zh: "下一步" },
   or: { en: "or", zh: "或者" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;

@@ -1,6 +1,12 @@
 /** All texts of the page, in English and Chinese. */
 
-import { type Catalogue, createTranslator, type Language, type Translator } from "../../platform/i18n/index.ts";
+import {
+  type Catalogue,
+  createTranslator,
+  type Language,
+  type TextKey,
+  type Translator,
+} from "../../platform/i18n/index.ts";
 import type { UiNode } from "../../storm/client/index.ts";
 import { chartTexts, clusterEventTexts } from "../../storm/client/ui-snapshot.ts";
 
@@ -201,7 +207,7 @@ const texts = {
   found: { en: "{count} found", zh: "找到 {count} 处" },
   atByte: { en: "at byte {at}", zh: "字节 {at} 处" },
   partOfLog: { en: "Bytes {start} to {end} of {size}", zh: "第 {start} 到 {end} 字节，共 {size} 字节" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 /** The kinds of events in the filter. English shows the names of the REST API. */
 const chineseEvents: Readonly<Record<string, string>> = {
@@ -227,8 +233,8 @@ const chineseEncodings: Readonly<Record<string, string>> = {
   "too long to show": "太长，无法显示",
 };
 
-export type MessageKey = keyof typeof texts;
-export type Translate = Translator<MessageKey> & {
+export type MessageKey = TextKey<typeof texts>;
+export type Translate = Translator<typeof texts> & {
   /** Such as `node2` or `node2:6700`, as `storm-lab ps` prints it. If no node has this host, the host itself is shown. */
   readonly formatAddress: (host: string, port?: number | null) => string;
 };

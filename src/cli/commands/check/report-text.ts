@@ -84,7 +84,7 @@ function renderProperty(
   const title = padEnd(propertyTitles[name][language], width);
   const sign = globals.ascii ? asciiMark : mark;
   if (verdict !== "holds" && !isNeeded(name, expected))
-    return [stdout.style("dim", `- ${title}  ${t(verdict, { runs })}${t("notNeeded")}`)];
+    return [stdout.style("dim", `- ${title}  ${t(verdict)}${t("notNeeded")}`)];
   const isForAll = verdict === "holds" && singleFaults !== null && name !== "same-in-parallel";
   const status = isForAll ? t("holdsForAll", { faults: singleFaults }) : t(verdict, { runs });
   const sentences = reason === null ? findings.map(({ sentence }) => sentence) : [reason];

@@ -1,7 +1,7 @@
 /** The texts of `storm-lab check`. */
 import type { Catalogue, Translator } from "../../../platform/i18n/index.ts";
 
-export type CheckTranslator = Translator<keyof typeof checkMessages>;
+export type CheckTranslator = Translator<typeof checkMessages>;
 
 export const checkMessages = {
   reference: { en: "running it without faults", zh: "正在无故障运行" },
@@ -57,4 +57,4 @@ export const checkMessages = {
     zh: "代码会访问外部：{outside}。\ncheck 会运行它大约 25 次，还会中途杀掉它，所以它对外部的写入都会重复。",
   },
   goOn: { en: "Go on?", zh: "继续吗？" },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;

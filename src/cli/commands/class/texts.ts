@@ -1,7 +1,7 @@
 /** The texts of the class commands. */
-import { type Catalogue, createTranslator, type Language, type Translate } from "../../../platform/i18n/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translator } from "../../../platform/i18n/index.ts";
 
-export type ClassTranslator = Translate<keyof typeof classMessages>;
+export type ClassTranslator = Translator<typeof classMessages>;
 
 const classMessages = {
   open: { en: "The class is open. Students type", zh: "课堂已开放。学生输入" },
@@ -47,9 +47,8 @@ const classMessages = {
     zh: "同意的学生会收到实验“{title}”。它的指纹是 {fingerprint}\n他们只会收到：{paths}",
   },
   offer: {
-    en:
-      'The class hands out the lab "{title}". It has code that will run on your computer.\n' +
-      "Take it only if your teacher's screen shows the same fingerprint: {fingerprint}",
+    en: `The class hands out the lab "{title}". It has code that will run on your computer.
+Take it only if your teacher's screen shows the same fingerprint: {fingerprint}`,
     zh: "课堂在分发实验“{title}”。其中的代码会在你的电脑上运行。\n只有老师的屏幕上显示同样的指纹时才接收：{fingerprint}",
   },
   askLab: { en: "Take this lab?", zh: "接收这个实验吗？" },
@@ -80,7 +79,7 @@ const classMessages = {
     en: "otter heron lynx badger falcon beaver gecko puffin marten ibex toucan seal",
     zh: "水獭 苍鹭 猞猁 白鹭 猎隼 河狸 壁虎 海雀 貂 羚羊 巨嘴鸟 海豹",
   },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 export function getClassTranslator(language: Language): ClassTranslator {
   return createTranslator(classMessages, language);

@@ -49,7 +49,7 @@ const texts = {
     en: "{reason}. storm-lab now connects without SSH.",
     zh: "{reason}。storm-lab 改为不通过 SSH 直接连接。",
   },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 export function getAccessTranslator({ globals }: CommandContext) {
   return createTranslator(texts, globals.language);

@@ -3,7 +3,7 @@
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
 import type { CommandSpec } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
-import { type CommandTranslator, getCommandTranslator, printResult } from "../texts.ts";
+import { type CommandTextKey, getCommandTranslator, printResult } from "../texts.ts";
 import {
   acceptStateLossOption,
   clusterOption,
@@ -11,7 +11,7 @@ import {
   resolveTargetCluster,
 } from "./provision-context.ts";
 
-type MessageKey = Parameters<CommandTranslator>[0];
+type MessageKey = CommandTextKey<"ids">;
 
 interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "examples">> {
   /** The answer, and the answer when no process was concerned. */

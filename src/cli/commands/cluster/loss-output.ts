@@ -12,7 +12,7 @@ const texts = {
     en: "The lines with ! need --accept-state-loss. Save those states first with storm-lab savepoint NAME.",
     zh: "带 ! 的行需要 --accept-state-loss。请先用 storm-lab savepoint NAME 保存这些状态。",
   },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 /** Returns whole lines. `isDryRun`: they also say which option the real run needs. */
 export function formatLosses(language: Language, losses: readonly Loss[] | null, isDryRun: boolean): string {

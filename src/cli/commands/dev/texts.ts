@@ -20,7 +20,7 @@ const texts = {
     en: "The topology may still run: {reason}. {command}   shows it",
     zh: "topology 可能还在运行：{reason}。用 {command}   查看",
   },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 export function getDevTranslator({ globals }: CommandContext) {
   return createTranslator(texts, globals.language);

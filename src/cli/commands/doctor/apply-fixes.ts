@@ -18,17 +18,33 @@ export async function applyFixes(
   t: DoctorTranslator,
 ): Promise<ReadonlySet<Finding>> {
   const fixes = findings.flatMap(({ safe }) => safe ?? []);
-  const describe = (fix: SafeFix) => t(fix.kind, { ...fix });
   printText(context, `\n${t(fixes.length === 0 ? "nothingSafe" : "plan")}\n`);
-  for (const fix of fixes) printText(context, `  ${describe(fix)}\n`);
+  for (const fix of fixes) printText(context, `  ${describeFix(fix, t)}\n`);
   if (fixes.length === 0) return new Set();
   if (!yes && !context.stdout.interactive) throw needsYesError();
   if (!yes && !(await confirm(context, t("ask")))) return new Set();
   for (const fix of fixes) {
     await applyFix(provisionContext, fix);
-    printText(context, `${describe(fix)}: ${t("done")}\n`);
+    printText(context, `${describeFix(fix, t)}: ${t("done")}\n`);
   }
   return new Set(findings.filter(({ safe }) => safe !== null));
+}
+
+function describeFix(fix: SafeFix, t: DoctorTranslator): string {
+  switch (fix.kind) {
+    case "remove-pid-file":
+    case "write-file":
+      return t(fix.kind, { path: fix.path });
+    case "copy-file":
+      return t(fix.kind, { from: fix.from, path: fix.path });
+    case "start":
+    case "resume":
+      return t(fix.kind, { process: fix.process, cluster: fix.cluster });
+    case "restore-code":
+      return t(fix.kind, { topology: fix.topology, node: fix.node });
+    case "forget-topology":
+      return t(fix.kind, { topology: fix.topology });
+  }
 }
 
 function needsYesError(): StormLabError {

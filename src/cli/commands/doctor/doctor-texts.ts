@@ -1,5 +1,5 @@
 /** The doctor's texts around its findings. */
-import type { Catalogue, Translate } from "../../../platform/i18n/index.ts";
+import type { Catalogue, Translator } from "../../../platform/i18n/index.ts";
 
 export const doctorMessages = {
   well: { en: "Nothing is wrong.", zh: "一切正常。" },
@@ -58,6 +58,6 @@ export const doctorMessages = {
     zh: "它是 {role}，emit 的 tuple：{count} 个{tuples}",
   },
   wrote: { en: "wrote {file}", zh: "已写入 {file}" },
-} satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
-export type DoctorTranslator = Translate<keyof typeof doctorMessages>;
+export type DoctorTranslator = Translator<typeof doctorMessages>;

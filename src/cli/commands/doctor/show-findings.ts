@@ -3,8 +3,9 @@
 import { type FileVerdict, isCondition, type LocalizedFinding } from "../../../../provision/doctor/index.ts";
 import { escapeControls } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
+import { fillStoredText } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
-import type { DoctorTranslator } from "./doctor-texts.ts";
+import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
 
 /** Shortens paths below the current folder. */
 function formatText(text: string): string {
@@ -17,7 +18,7 @@ export function showVerdicts({ stdout }: CommandContext, verdicts: readonly File
     const program = kind === "zoo.cfg" ? "Apache ZooKeeper 3.9" : "Apache Storm 2.8";
     const conditions = causes
       .filter(isCondition)
-      .map(({ id, values }) => t(`if-${id}`, values))
+      .map(({ id, values }) => fillStoredText(doctorMessages[`if-${id}`], values)[t.language])
       .join(t("and"));
     const isTemplate =
       apache === "fails" && causes.every(({ effect, id }) => effect !== "fails" || id === "template-variable");

@@ -9,7 +9,7 @@ import {
   suggestCommand,
 } from "../../../platform/base/index.ts";
 import { resolve } from "../../../platform/base/paths.ts";
-import { createTranslator, type Translate } from "../../../platform/i18n/index.ts";
+import { createTranslator } from "../../../platform/i18n/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import type { LabCatalog } from "../../../teaching/homework/index.ts";
 import {
@@ -33,7 +33,7 @@ import { badOptionError } from "../option-values.ts";
 import { printResult } from "../texts.ts";
 import { getLabsRoot, openLabCatalog } from "./open-catalog.ts";
 import type { Page } from "./pages.ts";
-import { type LabMessageKey, labMessages } from "./texts.ts";
+import { type LabTranslator, labMessages } from "./texts.ts";
 
 export interface LabContext {
   readonly context: CommandContext;
@@ -41,7 +41,7 @@ export interface LabContext {
   readonly namedCluster: string | null;
   readonly provisionContext: ProvisionContext;
   readonly runtime: Runtime;
-  readonly t: Translate<LabMessageKey>;
+  readonly t: LabTranslator;
   /** The package's folder `labs/`. */
   readonly root: string;
   readonly catalog: LabCatalog;

@@ -1,16 +1,16 @@
 /** Formats a lab's pages for a terminal: Markdown, wrapped to its width, evidence and choices. */
 
-import { padEnd, type Translate, wrapText } from "../../../platform/i18n/index.ts";
+import { padEnd, wrapText } from "../../../platform/i18n/index.ts";
 import { toAsciiDiagram } from "../../../teaching/checker/index.ts";
 import { type Evidence, type LabSession, type LabText, setText } from "../../../teaching/lab-engine/index.ts";
 import type { CommandContext, Terminal } from "../../command.ts";
-import type { LabMessageKey } from "./texts.ts";
+import type { LabTranslator } from "./texts.ts";
 
 const columnsMax = 80;
 
 export interface Page {
   readonly context: CommandContext;
-  readonly t: Translate<LabMessageKey>;
+  readonly t: LabTranslator;
   readonly text: LabText;
 }
 

@@ -1,12 +1,12 @@
 /** Shows the actions of a lab's proof to a student who wants to see the solution. */
 
 import { formatKillCommand, quoteTypedArg } from "../../../platform/base/index.ts";
-import type { Language, Translate } from "../../../platform/i18n/index.ts";
+import type { Language } from "../../../platform/i18n/index.ts";
 import type { Action, EditAction } from "../../../teaching/lab-engine/index.ts";
-import type { LabMessageKey } from "./texts.ts";
+import type { LabTranslator } from "./texts.ts";
 
 /** Files that were written are not shown, since the student can read them. */
-export function renderAction(action: Action, t: Translate<LabMessageKey>, language: Language): string[] {
+export function renderAction(action: Action, t: LabTranslator, language: Language): string[] {
   if (typeof action === "string") return [];
   if ("start" in action) return [`${formatCommand(action.start)}   ${t("goesOn", { name: action.name })}`];
   if ("stop" in action) return [t("stops", { name: action.stop })];

@@ -1,9 +1,9 @@
 /** The texts of the lab commands. The labs have texts of their own. */
 
-import type { Catalogue } from "../../../platform/i18n/index.ts";
+import type { Catalogue, Translator } from "../../../platform/i18n/index.ts";
 import { stepMessages } from "../../../teaching/lab-engine/index.ts";
 
-export type LabMessageKey = keyof typeof labMessages;
+export type LabTranslator = Translator<typeof labMessages>;
 
 export const labMessages = {
   ...stepMessages,
@@ -82,12 +82,10 @@ export const labMessages = {
   },
   verified: { en: "{count} stages came out as intended", zh: "{count} 个阶段的结果都符合预期" },
   undecidedSolution: {
-    en:
-      "check cannot tell whether your own solution is right. So no student could finish this step, and grade refuses the lab. " +
-      "Remove the reason above from the solution or the task, or leave this check out of lab.yaml.",
-    zh:
-      "check 无法判断你自己的答案是否正确。所以没有学生能完成这一步，grade 也会拒绝这个实验。" +
-      "请修改答案或题目，消除上面的原因；或者从 lab.yaml 里去掉这项检查。",
+    en: `check cannot tell whether your own solution is right. So no student could finish this step, and grade refuses the lab. \
+Remove the reason above from the solution or the task, or leave this check out of lab.yaml.`,
+    zh: `check 无法判断你自己的答案是否正确。所以没有学生能完成这一步，grade 也会拒绝这个实验。\
+请修改答案或题目，消除上面的原因；或者从 lab.yaml 里去掉这项检查。`,
   },
   undecidedAnswer: {
     en: "check cannot tell that this answer is wrong. grade would leave it to you, with the status review.",
@@ -123,4 +121,4 @@ export const labMessages = {
   stateWorking: { en: "step {step} of {steps}", zh: "第 {step}/{steps} 步" },
   stateDone: { en: "finished", zh: "已完成" },
   start: { en: "start    storm-lab lab start 1", zh: "开始     storm-lab lab start 1" },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;

@@ -3,7 +3,7 @@ import { escapeControls } from "../../../platform/base/index.ts";
 import { displayWidth, formatLeftTable, formatTable, type Row } from "../../../platform/i18n/index.ts";
 import type { TopologyReport } from "../../../storm/local/index.ts";
 import { formatValues } from "../../../storm/results/format.ts";
-import type { CommandTranslator } from "../texts.ts";
+import type { CommandTextKey, CommandTranslator } from "../texts.ts";
 
 export type Components = TopologyReport["components"];
 type Metrics = Components[string];
@@ -11,7 +11,7 @@ type Metrics = Components[string];
 const shownEntries = 8;
 
 interface Column {
-  readonly head: Parameters<CommandTranslator>[0];
+  readonly head: CommandTextKey;
   /** True: this part is omitted if the line would be too long. */
   readonly spare?: boolean;
   formatCell(metrics: Metrics, rate: number): string;

@@ -36,7 +36,7 @@ const messages = {
   memory: { en: "memory", zh: "内存超限" },
   processes: { en: "processes", zh: "进程过多" },
   tooMuchOutput: { en: "output", zh: "输出过多" },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;
 
 const style = `body{font:16px/1.5 system-ui,sans-serif;color:#1f2937;margin:2em auto;max-width:70em;padding:0 1em}
 table{border-collapse:collapse}th,td{border-bottom:1px solid #d1d5db;padding:.3em .7em;text-align:left;vertical-align:top}

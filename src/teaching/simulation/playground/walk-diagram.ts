@@ -1,14 +1,13 @@
 /** Describes a stepped world as boxes with messages between them, in the reader's language. The page draws it. This code is pure. */
-import type { Translate } from "../../../platform/i18n/index.ts";
 import type { AckView } from "../stepping/ack-events.ts";
 import type { ElectionView } from "../stepping/election.ts";
 import { createIdFormatter, kindKeys } from "../stepping/pages/ack-page.ts";
 import { formatVoteCells } from "../stepping/pages/election-page.ts";
-import type { SteppingKey } from "../stepping/pages/stepping-messages.ts";
+import type { SteppingTranslator } from "../stepping/pages/stepping-messages.ts";
 import type { Walk } from "../stepping/walk.ts";
 import type { DiagramMessage, DiagramNode, WalkDiagram } from "./messages.ts";
 
-export function buildWalkDiagram({ scene }: Walk, t: Translate<SteppingKey>): WalkDiagram {
+export function buildWalkDiagram({ scene }: Walk, t: SteppingTranslator): WalkDiagram {
   if (scene.name === "ack") return buildAckDiagram(scene.view, t);
   const links = scene.possible
     .filter(({ verb }) => verb === "heal" || verb === "partition")
@@ -20,7 +19,7 @@ export function buildWalkDiagram({ scene }: Walk, t: Translate<SteppingKey>): Wa
   return { ...buildElectionDiagram(scene.view, t), links, tree: [] };
 }
 
-function buildElectionDiagram({ servers, votes }: ElectionView, t: Translate<SteppingKey>) {
+function buildElectionDiagram({ servers, votes }: ElectionView, t: SteppingTranslator) {
   const formatVote = (vote: ElectionView["votes"][number]["vote"]) => {
     const [leader, epoch, zxid, round] = formatVoteCells(vote);
     return [`${t("votesFor")} ${leader} · ${t("round")} ${round}`, `epoch ${epoch} · zxid ${zxid}`];
@@ -50,7 +49,7 @@ function getServerTone(state: string): DiagramNode["tone"] {
 
 function buildAckDiagram(
   { tree, ledger, messages, root, counts, acked, failed }: AckView,
-  t: Translate<SteppingKey>,
+  t: SteppingTranslator,
 ): WalkDiagram {
   const formatIds = createIdFormatter(tree);
   const createNode = (name: string, lines: readonly string[], tone: DiagramNode["tone"] = "plain") => ({

@@ -60,7 +60,7 @@ export const Faults = memo(
     const state = host.processes.find(({ name }) => name === chosen)?.state ?? "down";
     const reached = hosts.map(({ name }) => name).filter((name) => name !== host.name && !host.cutFrom.includes(name));
     const other = reached.includes(peer) ? peer : reached[0];
-    const renderButton = (labelKey: MessageKey, text: string, can: boolean) =>
+    const renderButton = (labelKey: MessageKey<"host">, text: string, can: boolean) =>
       renderActionButton(t(labelKey, { host: host.name }), can && perform !== null, () => perform?.(text));
     const onChange = ({ currentTarget }: { readonly currentTarget: HTMLSelectElement }) => setPeer(currentTarget.value);
     return h(

@@ -1,8 +1,8 @@
 /** The playground's texts. The timeline's lines come from the simulated world. */
-import type { Catalogue, Translate } from "../../../platform/i18n/index.ts";
+import type { Catalogue, TextKey, Translator } from "../../../platform/i18n/index.ts";
 
-export type MessageKey = keyof typeof messages;
-export type PlaygroundTranslator = Translate<MessageKey>;
+export type MessageKey<Names extends string = never> = TextKey<typeof messages, Names>;
+export type PlaygroundTranslator = Translator<typeof messages>;
 
 export const messages = {
   cluster: { en: "A cluster", zh: "集群" },
@@ -81,4 +81,4 @@ export const messages = {
   killOne: { en: "kill", zh: "杀掉" },
   cutLink: { en: "cut", zh: "断开" },
   healLink: { en: "heal", zh: "恢复" },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;

@@ -1,13 +1,7 @@
 /** Tests which language is chosen, and what is printed in it. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import {
-  createTranslator,
-  detectLanguage,
-  displayWidth,
-  unwrapLines,
-  wrapText,
-} from "../../../../src/platform/i18n/index.ts";
+import { detectLanguage, displayWidth, unwrapLines, wrapText } from "../../../../src/platform/i18n/index.ts";
 
 it("the language is the requested one, else that of the locale, else English", () => {
   assert.equal(detectLanguage("zh", { LANG: "en_GB.UTF-8" }), "zh");
@@ -17,20 +11,6 @@ it("the language is the requested one, else that of the locale, else English", (
   assert.equal(detectLanguage(undefined, { STORM_LAB_LANG: "en", LANG: "zh_CN" }), "en");
   assert.equal(detectLanguage(undefined, { LANG: "zha_CN" }), "en");
   assert.equal(detectLanguage(undefined, {}), "en");
-});
-
-it("a message's variables are replaced by their values, and those without a value are left as they are", () => {
-  const catalogue = { up: { en: "{count} of {total} {what}", zh: "{total} 个中的 {count} 个" } };
-  assert.equal(createTranslator(catalogue, "en")("up", { count: 1, total: 3 }), "1 of 3 {what}");
-  assert.equal(createTranslator(catalogue, "zh")("up", { count: 1, total: 3 }), "3 个中的 1 个");
-});
-
-it("an English message uses the singular for a count of 1, and the plural otherwise", () => {
-  const t = createTranslator({ has: { en: "{count|slot}", zh: "{count} 个 slot" } }, "en");
-  assert.deepEqual(
-    [0, 1, 2].map((count) => t("has", { count })),
-    ["0 slots", "1 slot", "2 slots"],
-  );
 });
 
 it("Chinese text wraps between characters, never before closing punctuation, at two columns each", () => {

@@ -5,14 +5,9 @@ import { describe, it } from "node:test";
 import { type Cause, decideVerdict } from "../../../../provision/doctor/apache/cause.ts";
 import { hasStormKeys, judgeStormYaml } from "../../../../provision/doctor/apache/storm-yaml.ts";
 import { judgeZooCfg } from "../../../../provision/doctor/apache/zoo-cfg.ts";
-import { causeTexts } from "../../../../provision/doctor/texts/cause-texts.ts";
 import { suggestKey } from "../../../../src/storm/conf/index.ts";
 
-/** Also checks that each cause has the values that its texts need. */
 function summarize(causes: readonly Cause[]): string {
-  for (const { id, values } of causes)
-    for (const [, name = ""] of JSON.stringify(causeTexts[id]).matchAll(/\{(\w+)\}/g))
-      assert.ok(name in values, `${id} needs ${name}`);
   return [decideVerdict(causes), ...causes.map(({ id, line }) => (line === null ? id : `${id}@${line}`))].join(" ");
 }
 

@@ -1,10 +1,9 @@
 /**
  * Shows the tree of one sentence as text: its tuples, the acker's ledger, the messages on their way, and the last event. This code is pure.
  */
-import type { Translate } from "../../../../platform/i18n/index.ts";
 import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
 import { type AckEvent, type AckView, findXorIds, type Message } from "../ack-events.ts";
-import type { SteppingKey } from "./stepping-messages.ts";
+import type { SteppingKey, SteppingTranslator } from "./stepping-messages.ts";
 
 export const kindKeys = {
   tuple: "tuple",
@@ -21,7 +20,7 @@ export function createIdFormatter(tree: AckView["tree"]): (xor: string) => strin
   return (xor) => (findXorIds(xor, [...letters.keys()]) ?? []).map((id) => letters.get(id)).join(" ^ ");
 }
 
-export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: Translate<SteppingKey>): string[] {
+export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: SteppingTranslator): string[] {
   const sum = createIdFormatter(tree);
   const head = ["", t("way"), t("tuple"), t("id"), t("state")];
   const tuples: Row[] = tree.map(({ id, from, to, values, depth, state }) => [
@@ -61,7 +60,7 @@ export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: T
   return [headLine, ...above, "", ...between, "", title, ...lines.slice(comingAt)];
 }
 
-export function formatAckEvent(event: AckEvent, t: Translate<SteppingKey>): string {
+export function formatAckEvent(event: AckEvent, t: SteppingTranslator): string {
   switch (event.news) {
     case "executed":
       return t(event.emitted === 0 ? "executes" : "executesAndEmits", event);

@@ -1,14 +1,13 @@
 /** Shows the election of three servers as text: their state, the votes on their way, and the last event. This code is pure. */
-import type { Translate } from "../../../../platform/i18n/index.ts";
 import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
 import type { ElectionView } from "../election.ts";
 import type { ElectionEvent } from "../election-events.ts";
-import type { SteppingKey } from "./stepping-messages.ts";
+import type { SteppingTranslator } from "./stepping-messages.ts";
 
 type Vote = NonNullable<ElectionView["servers"][number]["standing"]>["vote"];
 
 /** Servers and votes share one table, so that compared values are in the same column. */
-export function renderElection({ servers, votes }: ElectionView, t: Translate<SteppingKey>): string[] {
+export function renderElection({ servers, votes }: ElectionView, t: SteppingTranslator): string[] {
   const head = ["", t("server"), t("state"), t("votesFor"), t("epoch"), t("zxid"), t("round"), ""];
   const own: Row[] = servers.map(({ name, standing, serves }) => {
     if (standing === null) return ["", name, t("down"), "", "", "", "", ""];
@@ -32,7 +31,7 @@ export function renderElection({ servers, votes }: ElectionView, t: Translate<St
   return [headLine, ...lines.slice(0, own.length), "", title, ...lines.slice(own.length)];
 }
 
-export function formatElectionEvent(event: ElectionEvent, t: Translate<SteppingKey>): string {
+export function formatElectionEvent(event: ElectionEvent, t: SteppingTranslator): string {
   switch (event.news) {
     case "changed-vote":
       return t(event.by === "same" || event.by === "earlier-round" ? "kept.same" : `changed.${event.by}`, event);
@@ -46,8 +45,14 @@ export function formatElectionEvent(event: ElectionEvent, t: Translate<SteppingK
       return t("votedAgain");
     case "nothing":
       return t("nothing", { seconds: (event.forMs / 1000).toFixed(1) });
+    case "leading":
+    case "following":
+      return t(event.news, { server: event.server, leader: event.leader });
+    case "cut":
+    case "healed":
+      return t(event.news, { from: event.from, to: event.to });
     default:
-      return t(event.news, { ...event });
+      return t(event.news, { server: event.server });
   }
 }
 

@@ -1,14 +1,13 @@
 /** Formats a stepped world as a page. This code is pure. */
-import type { Translate } from "../../../../platform/i18n/index.ts";
 import type { Choice, Verb } from "../choice.ts";
 import type { Walk } from "../walk.ts";
 import { ackLines, formatAckEvent } from "./ack-page.ts";
 import { formatElectionEvent, renderElection } from "./election-page.ts";
 import { faultKeys, filterByVerb } from "./step-keys.ts";
-import type { SteppingKey } from "./stepping-messages.ts";
+import type { SteppingKey, SteppingTranslator } from "./stepping-messages.ts";
 
 /** The current state, with a title. */
-export function renderState({ scene, record }: Walk, t: Translate<SteppingKey>): string[] {
+export function renderState({ scene, record }: Walk, t: SteppingTranslator): string[] {
   const { seed, choices } = record;
   const title = `${t(scene.name)} · ${t("place", { seed, step: choices.length })}`;
   const lines = scene.name === "election" ? renderElection(scene.view, t) : ackLines(scene.view, t);
@@ -16,7 +15,7 @@ export function renderState({ scene, record }: Walk, t: Translate<SteppingKey>):
 }
 
 /** The last step and its results. */
-export function stepLines({ scene, record }: Walk, t: Translate<SteppingKey>): string[] {
+export function stepLines({ scene, record }: Walk, t: SteppingTranslator): string[] {
   const last = record.choices.at(-1);
   if (last === undefined) return [];
   const events =
@@ -35,7 +34,7 @@ const verbKeys = {
 } as const satisfies Readonly<Record<(typeof faultKeys)[keyof typeof faultKeys], SteppingKey>>;
 
 /** Shows only the keys that work now: first those that go on, then the faults. */
-export function renderKeys({ scene: { possible }, record }: Walk, t: Translate<SteppingKey>): string[] {
+export function renderKeys({ scene: { possible }, record }: Walk, t: SteppingTranslator): string[] {
   const count = filterByVerb(possible, "deliver").length;
   const faults = Object.values(faultKeys).filter((verb) => filterByVerb(possible, verb).length > 0);
   const advanceKeys = [
@@ -49,7 +48,7 @@ export function renderKeys({ scene: { possible }, record }: Walk, t: Translate<S
 }
 
 /** The question after a key with several possible targets. */
-export function renderTargetPrompt(verb: Verb, choices: readonly Choice[], t: Translate<SteppingKey>): string {
+export function renderTargetPrompt(verb: Verb, choices: readonly Choice[], t: SteppingTranslator): string {
   const named = choices.map(({ names }, index) => `${index + 1} ${names.join(verb === "drop" ? " → " : " – ")}`);
   return t("which", { what: verb, choices: named.join("  ") });
 }

@@ -1,7 +1,8 @@
 /** The texts of stepped worlds. */
-import type { Catalogue } from "../../../../platform/i18n/index.ts";
+import type { Catalogue, Translator } from "../../../../platform/i18n/index.ts";
 
 export type SteppingKey = keyof typeof steppingMessages;
+export type SteppingTranslator = Translator<typeof steppingMessages>;
 
 export const steppingMessages = {
   election: { en: "Three ZooKeeper servers elect a leader", zh: "三个 ZooKeeper 服务器选举 leader" },
@@ -146,4 +147,4 @@ export const steppingMessages = {
     en: "Your steps were not kept: --steps FILE keeps them.",
     zh: "步骤没有保存。用 --steps FILE 可以保存。",
   },
-} as const satisfies Catalogue<string>;
+} as const satisfies Catalogue;
