@@ -1,5 +1,12 @@
 /** Lab 1: within five minutes, a cluster starts, counts words, loses its workers and gets them back. */
-import { type CheckContext, type ClusterLab, describeResubmit, type Evidence, type LabCluster } from "storm-lab/lab";
+import {
+  type CheckContext,
+  type ClusterLab,
+  describeResubmit,
+  type Evidence,
+  type LabCluster,
+  pluralize,
+} from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 const topology = "five-minutes";
@@ -74,7 +81,9 @@ async function checkClusterUp({ cluster }: CheckContext): Promise<Evidence> {
       zh: "2 个 supervisor，一个当选 leader 的 nimbus，过半数的 ZooKeeper 服务器在服务",
     },
     seen: {
-      en: `${supervisors.length} supervisors, ${leads ? "a" : "no"} nimbus leads, ${serving} of ${members.length} ZooKeeper servers serve`,
+      en:
+        `${pluralize(supervisors.length, "supervisor")}, ${leads ? "a" : "no"} nimbus leads, ` +
+        `${serving} of ${members.length} ZooKeeper servers serve`,
       zh: `${supervisors.length} 个 supervisor，${leads ? "有" : "没有"} nimbus 当选 leader，${members.length} 个 ZooKeeper 服务器中有 ${serving} 个在服务`,
     },
     where: "storm-lab status",
@@ -94,7 +103,10 @@ async function checkCounting({ cluster }: CheckContext): Promise<Evidence> {
   }
   const total = await cluster.sumPublished("counted", running.id);
   const workers = (await cluster.listWorkers(topology)).length;
-  const seen = { en: `${workers} workers, ${total} words counted`, zh: `${workers} 个 worker，已数出 ${total} 个单词` };
+  const seen = {
+    en: `${pluralize(workers, "worker")}, ${total} words counted`,
+    zh: `${workers} 个 worker，已数出 ${total} 个单词`,
+  };
   return { met: workers >= expectedWorkers && total > 0, expected, seen, where };
 }
 

@@ -5,12 +5,12 @@ const submit: Action = ["submit", "topology.ts"];
 const kill: Action = ["kill", "five-minutes", "-w", "0"];
 
 export const mistakes: Mistakes = {
-  up: [{ name: "starts one supervisor", actions: [["start", "supervisor1"]], fails: /^1 supervisors/ }],
+  up: [{ name: "starts one supervisor", actions: [["start", "supervisor1"]], fails: /^1 supervisor\b/ }],
   count: [
     {
       name: "runs on one worker",
       actions: [{ edit: "topology.ts", from: "setNumWorkers(2)", to: "setNumWorkers(1)" }, submit],
-      fails: /^1 workers, [1-9]\d* words/,
+      fails: /^1 worker, [1-9]\d* words/,
       undo: [kill],
     },
   ],

@@ -2,6 +2,7 @@
 
 import type { Action, Check, CheckContext, Evidence, Lab, LabCluster } from "storm-lab/lab";
 import { translateScheduling } from "storm-lab/lab";
+import { pluralize } from "../../src/platform/base/index.ts";
 import { mistakes } from "./mistakes.ts";
 
 type Observation = Omit<Evidence, "expected" | "where">;
@@ -97,7 +98,9 @@ export const workersExecutorsTasks: Lab = {
           return {
             met: status === "ACTIVE" && workersTotal === 4 && pids.length === 4 && done > 0,
             seen: {
-              en: `parallelism is ${status} on ${workersTotal} workers; work has done ${done}, ${before?.done ?? 0} when the step began`,
+              en:
+                `parallelism is ${status} on ${pluralize(workersTotal, "worker")}; ` +
+                `work has done ${done}, ${before?.done ?? 0} when the step began`,
               zh: `parallelism 处于 ${status}，有 ${workersTotal} 个 worker；work 做了 ${done} 个，这一步开始时是 ${before?.done ?? 0} 个`,
             },
             reality: kept === 0 ? "2" : "3",
@@ -114,7 +117,7 @@ export const workersExecutorsTasks: Lab = {
       check: checkNoSlot,
       reveals: "guess-second",
       proof: {
-        fails: /^no topology second runs; \d+ slots are free/,
+        fails: /^no topology second runs; \d+ (slot is|slots are) free/,
         solution: [rebalance("-n", "20"), ["submit", "topology.ts", "--name", second]],
       },
     },
@@ -153,7 +156,7 @@ async function checkEightRequested(context: CheckContext): Promise<Evidence> {
   return {
     met: wanted === expectedTasks,
     expected,
-    seen: { en: `asked for ${wanted} executors; ${now.en}`, zh: `要求 ${wanted} 个 executor；${now.zh}` },
+    seen: { en: `asked for ${pluralize(wanted, "executor")}; ${now.en}`, zh: `要求 ${wanted} 个 executor；${now.zh}` },
     where: `storm-lab zk get ${path}`,
     ...(wanted === expectedTasks ? { reality: executors === tasks ? "3" : "2" } : {}),
   };
@@ -179,7 +182,7 @@ async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {
   const { slotsFree } = await cluster.ui.get("cluster/summary");
   if (running === null) {
     const seen = {
-      en: `no topology second runs; ${slotsFree} slots are free`,
+      en: `no topology second runs; ${pluralize(slotsFree, "slot is", "slots are")} free`,
       zh: `没有名为 second 的 topology 在运行；空闲 slot 有 ${slotsFree} 个`,
     };
     return { met: false, expected, seen, where: whereToLook };
@@ -189,13 +192,13 @@ async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {
   // Apache Storm's scheduler gives no reason.
   const why =
     schedulerInfo === null
-      ? { en: `${slotsFree} slots are free`, zh: `空闲 slot 有 ${slotsFree} 个` }
+      ? { en: `${pluralize(slotsFree, "slot is", "slots are")} free`, zh: `空闲 slot 有 ${slotsFree} 个` }
       : { en: schedulerInfo, zh: translateScheduling(schedulerInfo, "zh") };
   return {
     met,
     expected,
     seen: {
-      en: `second is ${status} on ${workersTotal} workers: ${why.en}`,
+      en: `second is ${status} on ${pluralize(workersTotal, "worker")}: ${why.en}`,
       zh: `second 处于 ${status}，有 ${workersTotal} 个 worker：${why.zh}`,
     },
     where: whereToLook,
@@ -212,7 +215,7 @@ async function checkBothRun({ cluster }: CheckContext): Promise<Evidence> {
     met: first > 0 && other > 0,
     expected: { en: "both topologies have workers", zh: "两个 topology 都有 worker" },
     seen: {
-      en: `parallelism: ${first} workers, second: ${other} workers`,
+      en: `parallelism: ${pluralize(first, "worker")}, second: ${pluralize(other, "worker")}`,
       zh: `parallelism 有 ${first} 个 worker，second 有 ${other} 个`,
     },
     where: whereToLook,
@@ -245,7 +248,7 @@ function getWorkBolt({ bolts }: RunningTopology): { readonly executors: number; 
 function describeTasks(running: RunningTopology): Evidence["seen"] {
   const { executors, tasks } = getWorkBolt(running);
   return {
-    en: `work: ${tasks} tasks in ${executors} executors`,
+    en: `work: ${pluralize(tasks, "task")} in ${pluralize(executors, "executor")}`,
     zh: `work：${tasks} 个 task，在 ${executors} 个 executor 里`,
   };
 }

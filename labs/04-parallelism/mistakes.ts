@@ -70,7 +70,7 @@ export const mistakes: Mistakes = {
     {
       name: "asks for workers",
       actions: [["submit", "primes-topology.ts"], rebalance("primes", "-n", "2")],
-      fails: /^work: 4 tasks in 1 executors/,
+      fails: /^work: 4 tasks in 1 executor\b/,
       undo: [kill("primes")],
     },
   ],

@@ -1,5 +1,6 @@
 /** Lab 6: a topology answers function calls: in the student's program, on the cluster, with many tasks, and while its workers die. */
 import type { CheckContext, ClusterLab, Evidence } from "storm-lab/lab";
+import { pluralize } from "storm-lab/lab";
 import { createLocalRunCheck } from "./local-run.ts";
 import { mistakes } from "./mistakes.ts";
 import { reachOf } from "./solution/follower-graph.ts";
@@ -174,7 +175,10 @@ async function checkCountsOnce({ cluster }: CheckContext): Promise<Evidence> {
     met: isRight,
     expected,
     seen: {
-      en: answer === null ? "reach was called, and no answer came" : `reach says ${answer}, by ${tasks} tasks`,
+      en:
+        answer === null
+          ? "reach was called, and no answer came"
+          : `reach says ${answer}, by ${pluralize(tasks, "task")}`,
       zh: answer === null ? "调用了 reach，但没有结果" : `reach 的结果是 ${answer}，由 ${tasks} 个 task 计数`,
     },
     where,
@@ -217,7 +221,7 @@ export async function checkOutlivesWorkers(
       ended.length === 0
         ? { en: "no worker of reach-drpc has ended", zh: "reach-drpc 的 worker 都还在" }
         : {
-            en: `${ended.length} workers ended; calls that were answered late: ${late}, that failed: ${failed}${advice.en}`,
+            en: `${pluralize(ended.length, "worker")} ended; calls that were answered late: ${late}, that failed: ${failed}${advice.en}`,
             zh: `${ended.length} 个 worker 结束了；${late} 个调用晚了一些才得到结果，${failed} 个失败${advice.zh}`,
           },
     where: "storm-lab ps",

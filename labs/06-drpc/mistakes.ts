@@ -35,7 +35,7 @@ export const mistakes: Mistakes = {
   ],
   parts: [{ name: "misspells the page", actions: [["drpc", "call", "reach", "baidu"]], fails: /^0 of 4 tasks/ }],
   once: [
-    { name: "counts in one task", actions: countWith("1).shuffleGrouping()"), fails: /^reach says 8340, by 1 tasks/ },
+    { name: "counts in one task", actions: countWith("1).shuffleGrouping()"), fails: /^reach says 8340, by 1 task\b/ },
     {
       name: "groups by id alone",
       actions: countWith('tasks).fieldsGrouping(["id"])'),

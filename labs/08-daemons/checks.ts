@@ -1,5 +1,5 @@
 /** The checks of lab 8. While nimbus is dead, they can only look at the processes themselves. */
-import { type CheckContext, type Evidence, type LabCluster, pause } from "storm-lab/lab";
+import { type CheckContext, type Evidence, type LabCluster, pause, pluralize } from "storm-lab/lab";
 
 export const topology = "words";
 const expectedWorkers = 2;
@@ -199,7 +199,7 @@ function listDeadSupervisors(rows: readonly Row[]): Row[] {
 
 function describeProgress(workers: readonly Row[], more: number): Evidence["seen"] {
   return {
-    en: `${workers.length} workers, ${more} more words counted just now`,
+    en: `${pluralize(workers.length, "worker")}, ${more} more words counted just now`,
     zh: `${workers.length} 个 worker，刚才又数了 ${more} 个单词`,
   };
 }

@@ -1,6 +1,6 @@
 /** Checks what runs on the three machines, whoever has started it, through the web page's address and the workers' logs. */
 
-import { describeError, type Evidence, type FolderCheckContext, getSpoutError } from "storm-lab/lab";
+import { describeError, type Evidence, type FolderCheckContext, getSpoutError, pluralize } from "storm-lab/lab";
 import { UiClient, type UiTopology } from "../../src/storm/client/index.ts";
 import { findSshProblem, getLastLine, home, machines, runOnAll, runRemote } from "./machines.ts";
 
@@ -33,7 +33,7 @@ export async function checkDaemonsRun({ runtime }: FolderCheckContext): Promise<
       met: supervisors === expectedSupervisors && serving === machines.length,
       expected,
       seen: {
-        en: `${serving} ZooKeeper servers, nimbus, ${supervisors} supervisors`,
+        en: `${pluralize(serving, "ZooKeeper server")}, nimbus, ${pluralize(supervisors, "supervisor")}`,
         zh: `${serving} 个 ZooKeeper 服务器、nimbus、${supervisors} 个 supervisor`,
       },
       where,

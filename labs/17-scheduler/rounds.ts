@@ -1,5 +1,6 @@
 /** Calls a student's scheduler while a small cluster changes, and judges each answer. */
 import { inspect } from "node:util";
+import { pluralize } from "../../src/platform/base/index.ts";
 import { findOutputProblem, type SchedulerInput, type SchedulerOutput } from "../../src/storm/scheduler/index.ts";
 import { type RunEvent, type Violation, violation } from "../../src/teaching/checker/index.ts";
 
@@ -35,7 +36,7 @@ export function runRounds(schedule: Schedule, { nodes, rounds }: Scenario, onEve
     onEvent({
       kind: "note",
       at: id,
-      text: { en: `has ${count} slot${count === 1 ? "" : "s"}`, zh: `有 ${count} 个 slot` },
+      text: { en: `has ${pluralize(count, "slot")}`, zh: `有 ${count} 个 slot` },
     });
     return { id, host: id, slots: Array.from({ length: count }, (_, port) => `${id}:${6700 + port}`) };
   });

@@ -1,5 +1,6 @@
 /** Defines what cluster.yaml may contain. Only this file knows zod. Commands that read or write cluster files load it; daemons never do. */
 import * as z from "zod";
+import { pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { serviceNames } from "../../src/runtime/index.ts";
 import { findSchedulerFile } from "../../src/storm/conf/index.ts";
@@ -252,7 +253,7 @@ function checkHosts(spec: ClusterSpec): readonly SchemaIssue[] | null {
   const there = spec.hosts.length;
   if (spec.target !== "ssh" || there >= needed) return null;
   const message = {
-    en: `has ${there} hosts, and the cluster needs ${needed}: one for nimbus, one for each supervisor`,
+    en: `has ${pluralize(there, "host")}, and the cluster needs ${needed}: one for nimbus, one for each supervisor`,
     zh: `有 ${there} 台主机，集群需要 ${needed} 台：一台给 nimbus，每个 supervisor 一台`,
   };
   return [{ path: ["hosts"], message }];

@@ -1,10 +1,10 @@
 /** A plan consists of actions. Each can describe itself before it is done, and can be undone. */
+
+import { pluralize } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type ApacheSoftware, type DesiredFile, formatSoftwareTitle, getText } from "../../src/tools/index.ts";
 import type { Daemon, Node } from "../cluster/layout.ts";
-
 import { type ClusterPart, getHostName } from "../cluster/node-part.ts";
-
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { Loss } from "./loss.ts";
 
@@ -137,7 +137,9 @@ export function describeAction(action: Action): Text {
     }
     case "workers":
       return {
-        en: `wait until ${action.count} worker(s) of ${action.node.name} run again, or elsewhere`,
+        en:
+          `wait until ${pluralize(action.count, "worker")} of ${action.node.name} ` +
+          `${action.count === 1 ? "runs" : "run"} again, or elsewhere`,
         zh: `等待 ${action.node.name} 的 ${action.count} 个 worker 重新运行，或转到别处`,
       };
     case "verify":

@@ -2,7 +2,7 @@
  * Computes the actions that lead from the present state of a cluster to the wanted one. This code is pure, so the plan that is shown is the
  * one that is carried out.
  */
-import { quoteShellArg } from "../../src/platform/base/index.ts";
+import { pluralize, quoteShellArg } from "../../src/platform/base/index.ts";
 import type { Catalogue, Text } from "../../src/platform/i18n/index.ts";
 import { type DesiredFile, formatSoftwareTitle } from "../../src/tools/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
@@ -218,7 +218,7 @@ export function verifyText({ spec }: ClusterLayout): Text {
   const [calls, callsInChinese] = drpc.count === 0 ? ["", ""] : [", DRPC takes calls", "，DRPC 可以调用"];
   const [shown, shownInChinese] = ui.count === 0 ? ["", ""] : [", the UI answers", "，UI 有应答"];
   return {
-    en: `wait until ${servers}, nimbus leads, ${supervisors.count} supervisor(s) are there${calls}${shown}`,
+    en: `wait until ${servers}, nimbus leads, ${pluralize(supervisors.count, "supervisor is", "supervisors are")} there${calls}${shown}`,
     zh: `等待：${serversInChinese}，nimbus 选出 leader，${supervisors.count} 个 supervisor 就位${callsInChinese}${shownInChinese}`,
   };
 }

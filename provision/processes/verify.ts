@@ -1,6 +1,6 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
 
-import { defineError, exitCodes, suggest } from "../../src/platform/base/index.ts";
+import { defineError, exitCodes, pluralize, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { pause, type Runtime } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
@@ -102,7 +102,7 @@ async function findUnmetCondition(
   const { length } = summary.supervisors;
   if (length < expected)
     return {
-      en: `${expected} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`,
+      en: `${pluralize(expected, "supervisor")} at nimbus ${leader.host}:${leader.port}; it knows ${length}`,
       zh: `${expected} 个 supervisor 向 nimbus ${leader.host}:${leader.port} 注册；现在有 ${length} 个`,
     };
   const [drpc, ui] = await Promise.all([

@@ -3,6 +3,7 @@
 import {
   defineError,
   exitCodes,
+  pluralize,
   quoteTypedArg,
   type StormLabError,
   suggest,
@@ -93,7 +94,7 @@ const zkEnsembleExistsError = defineError({
   exitCode: exitCodes.conflict,
   describe: (dir: string, servers: readonly EnsembleServer[]) => ({
     what: {
-      en: `${dir}/zk-cluster holds another ensemble: ${servers.length} servers, clients at ${connectString(servers)}`,
+      en: `${dir}/zk-cluster holds another ensemble: ${pluralize(servers.length, "server")}, clients at ${connectString(servers)}`,
       zh: `${dir}/zk-cluster 里是另一个集群：${servers.length} 台服务器，客户端地址 ${connectString(servers)}`,
     },
     why: {

@@ -286,7 +286,7 @@ describe("a bolt", () => {
       "execute() { this.out.emit([1, 2]); }",
       "SL-EMIT-VALUES",
       refused,
-      /2 value\(s\) for 1 field/,
+      /2 values for 1 field/,
     ],
     [
       "that emits on an unknown stream",

@@ -107,7 +107,7 @@ describe("an uncaught error", () => {
       bolt: "execute() { setTimeout(() => this.out.emit([1, 2]), 10); }",
     });
     for (const workers of everyWorkers)
-      assert.match(await runExpectingFailure(file, workers, "SL-EMIT-VALUES", refused), /2 value\(s\) for 1 field/);
+      assert.match(await runExpectingFailure(file, workers, "SL-EMIT-VALUES", refused), /2 values for 1 field/);
   });
 
   it("from a timer or stream started at module level is attributed to the topology", async () => {

@@ -21,7 +21,7 @@ export const stormTexts = {
     hint: { en: "storm-lab resume", zh: "storm-lab resume" },
   },
   "SL-DOCTOR-NETWORK-FAULT": {
-    what: { en: "{faults} network fault(s) are active", zh: "网络上有 {faults} 个故障" },
+    what: { en: "{faults|network fault is|network faults are} active", zh: "网络上有 {faults} 个故障" },
     why: {
       en: "storm-lab fault partition or fault delay made them, and nobody has healed them",
       zh: "它们是 storm-lab fault partition 或 fault delay 造成的，还没有修复",

@@ -4,7 +4,7 @@ import type { DoctorText } from "./doctor-text.ts";
 export const topologyTexts = {
   "SL-DOCTOR-SLOTS": {
     what: {
-      en: "{topology} has {workers} of the {wanted} workers that it wants; {free} slots are free",
+      en: "{topology} has {workers} of the {wanted} workers that it wants; {free|slot is|slots are} free",
       zh: "{topology} 要 {wanted} 个 worker，只有 {workers} 个；空闲 slot 有 {free} 个",
     },
     why: {

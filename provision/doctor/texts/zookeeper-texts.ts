@@ -176,7 +176,7 @@ export const zooKeeperTexts = {
   },
   "SL-DOCTOR-ZK-REFUSED": {
     what: {
-      en: "ZooKeeper server {server} has refused {refused} connections since its start",
+      en: "ZooKeeper server {server} has refused {refused|connection} since its start",
       zh: "ZooKeeper 服务器 {server} 启动以来拒绝了 {refused} 个连接",
     },
     why: {
@@ -198,7 +198,7 @@ export const zooKeeperTexts = {
   },
   "SL-DOCTOR-ZK-SESSIONS": {
     what: {
-      en: "{expired} clients of ZooKeeper server {server} lost their sessions within ten minutes",
+      en: "{expired|client} of ZooKeeper server {server} lost their sessions within ten minutes",
       zh: "ZooKeeper 服务器 {server} 的客户端在十分钟内丢失了 {expired} 个会话",
     },
     why: {

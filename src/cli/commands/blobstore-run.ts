@@ -35,8 +35,8 @@ const texts = {
   none: { en: "The cluster has no blobs.", zh: "集群里没有 blob。" },
   versionHead: { en: "version", zh: "版本" },
   aclHead: { en: "access", zh: "访问列表" },
-  created: { en: "Created the blob {key} ({bytes} bytes).", zh: "已创建 blob {key}（{bytes} 字节）。" },
-  updated: { en: "Updated the blob {key} ({bytes} bytes).", zh: "已更新 blob {key}（{bytes} 字节）。" },
+  created: { en: "Created the blob {key} ({bytes|byte}).", zh: "已创建 blob {key}（{bytes} 字节）。" },
+  updated: { en: "Updated the blob {key} ({bytes|byte}).", zh: "已更新 blob {key}（{bytes} 字节）。" },
   deleted: { en: "Deleted the blob {key}.", zh: "已删除 blob {key}。" },
   aclSet: { en: "The access list of {key} is {acl} now.", zh: "{key} 的访问列表现在是 {acl}。" },
   aclUnchecked: {

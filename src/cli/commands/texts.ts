@@ -82,10 +82,13 @@ const texts = {
     en: "A plain submit refuses a state whose position is gone. Add --fresh to begin anew, or --from FILE to restore a savepoint.",
     zh: "状态的读取位置丢失后，普通的 submit 会拒绝它。加上 --fresh 可以重新开始，加上 --from FILE 可以恢复 savepoint。",
   },
-  writeOnHost: { en: "{node}: write {count} folders and files", zh: "{node}：写入 {count} 个文件夹和文件" },
-  makeFolders: { en: "make {count} folders", zh: "建立 {count} 个文件夹" },
-  wroteFiles: { en: "wrote {count} folders and files", zh: "写好 {count} 个文件夹和文件" },
-  tookBack: { en: "took back {count} folders and files", zh: "撤销 {count} 个文件夹和文件" },
+  writeOnHost: {
+    en: "{node}: write {count|folder or file|folders and files}",
+    zh: "{node}：写入 {count} 个文件夹和文件",
+  },
+  makeFolders: { en: "make {count|folder}", zh: "建立 {count} 个文件夹" },
+  wroteFiles: { en: "wrote {count|folder or file|folders and files}", zh: "写好 {count} 个文件夹和文件" },
+  tookBack: { en: "took back {count|folder or file|folders and files}", zh: "撤销 {count} 个文件夹和文件" },
 
   // start, stop, restart, pause, resume
   started: { en: "started {ids}", zh: "已启动 {ids}" },
@@ -286,8 +289,8 @@ const texts = {
   lookDown: { en: "when you have seen enough", zh: "用完后删除集群" },
 
   // zookeeper ensemble
-  wroteServers: { en: "written under {folder}: {count} server(s)", zh: "已在 {folder} 下写好 {count} 台服务器" },
-  foundServers: { en: "found under {folder}: {count} server(s)", zh: "在 {folder} 下找到 {count} 台服务器" },
+  wroteServers: { en: "written under {folder}: {count|server}", zh: "已在 {folder} 下写好 {count} 台服务器" },
+  foundServers: { en: "found under {folder}: {count|server}", zh: "在 {folder} 下找到 {count} 台服务器" },
   serverStopped: { en: "server {id} stopped", zh: "服务器 {id} 已停止" },
   serverDidNotRun: { en: "server {id} did not run", zh: "服务器 {id} 本来就没有在运行" },
   ctrlCStops: { en: "Ctrl-C stops the servers", zh: "按 Ctrl-C 停止这些服务器" },
@@ -321,7 +324,7 @@ const texts = {
   askingAgain: { en: "{what}; asking again every {seconds} s", zh: "{what}；每 {seconds} 秒重试一次" },
 
   // drpc bench
-  answers: { en: "{name} answers; calling it with {clients} clients", zh: "{name} 有应答；{clients} 个客户端开始调用" },
+  answers: { en: "{name} answers; calling it with {clients|client}", zh: "{name} 有应答；{clients} 个客户端开始调用" },
   calls: { en: "{calls|call}, {rate} a second", zh: "{calls} 次调用，每秒 {rate} 次" },
   latencies: {
     en: "p50 {p50} ms, p99 {p99} ms, longest {max} ms",
@@ -332,7 +335,7 @@ const texts = {
   // local
   runsHere: { en: "{name} runs here; Ctrl-C stops it", zh: "{name} 在本机运行；按 Ctrl-C 停止" },
   runsInWorkers: {
-    en: "{name} runs in {workers} worker processes; Ctrl-C stops it",
+    en: "{name} runs in {workers|worker process|worker processes}; Ctrl-C stops it",
     zh: "{name} 在 {workers} 个 worker 进程中运行；按 Ctrl-C 停止",
   },
   stoppedBeforeLoaded: { en: "stopped before the topology was loaded", zh: "还没有加载 topology 就停止了" },
@@ -398,7 +401,7 @@ const texts = {
 
   // bundle
   bundleWritten: {
-    en: "wrote {file}: {count} files, {megabytes} MB, for {platform} {arch}",
+    en: "wrote {file}: {count|file}, {megabytes} MB, for {platform} {arch}",
     zh: "已写入 {file}：{count} 个文件，{megabytes} MB，适用于 {platform} {arch}",
   },
   bundleNext: {
@@ -423,7 +426,7 @@ const texts = {
   },
   mavenInstalled: { en: "files for Maven: {folder}", zh: "Maven 需要的文件：{folder}" },
   softwareInstalled: { en: "Apache's programs: {home}", zh: "Apache 的程序：{home}" },
-  unpacked: { en: "unpacked {count} files into {folder}", zh: "已把 {count} 个文件解压到 {folder}" },
+  unpacked: { en: "unpacked {count|file} into {folder}", zh: "已把 {count} 个文件解压到 {folder}" },
 
   stopping: { en: "stopping; Ctrl-C again ends at once", zh: "正在停止；再按一次 Ctrl-C 立即结束" },
 } as const satisfies Catalogue;

@@ -1,6 +1,6 @@
 /** Runs the `zk` commands, and prints their results. Each command opens a client of its own. */
 
-import { exitCodes, isStormLabError, quoteTypedArg, suggest } from "../../platform/base/index.ts";
+import { exitCodes, isStormLabError, pluralize, quoteTypedArg, suggest } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { formatData, formatStat, toDataJson, toStatJson } from "../../storm/cluster-state/index.ts";
 import {
@@ -183,7 +183,7 @@ async function remove({ context, client, input, path }: ZkCallContext<"delete">)
 async function confirmDelete(context: CommandContext, path: string, count: number): Promise<void> {
   const { canPrompt, confirm, needsYesError, notConfirmedError } = await import("./cluster/confirm.ts");
   const action = {
-    en: `delete ${path} with ${count - 1} nodes below it`,
+    en: `delete ${path} with ${pluralize(count - 1, "node")} below it`,
     zh: `删除 ${path} 和它下面的 ${count - 1} 个节点`,
   };
   if (!canPrompt(context)) throw needsYesError([action]);

@@ -1,6 +1,6 @@
 /** A Trident topology begins here. Source: TridentTopology of Storm 2.8. */
 
-import { defineError, exitCodes, type StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, pluralize, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { LocalDRPC } from "../../storm/drpc/topology/index.ts";
 import { type FieldList, type IRichSpout, type StormTopology, toFieldNames } from "../../storm/topology/index.ts";
@@ -101,7 +101,7 @@ export class TridentTopology {
     const given = parts.reduce((sum, { side }) => sum + side.rest.indexes.length, keyLength);
     if (fields.length !== given)
       throw fieldMismatchError({
-        en: `join makes ${given} field(s), but its output fields are (${fields.join(", ")})`,
+        en: `join makes ${pluralize(given, "field")}, but its output fields are (${fields.join(", ")})`,
         zh: `join 产生 ${given} 个字段，但它的输出字段是（${fields.join(", ")}）`,
       });
     const flows = parts.map(({ flow }) => flow) as [Flow, ...Flow[]];

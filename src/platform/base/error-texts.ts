@@ -1,4 +1,4 @@
-/** Builds the texts of errors. This is not in i18n, whose code needs a package that a topology's imports must not load. */
+/** Builds inline texts. This is not in i18n, whose code needs a package that a topology's imports must not load. */
 import type { Text } from "../i18n/index.ts";
 
 /** Returns a text that is not ours to translate: the message of another program, a command line, or a piece of code. */
@@ -9,4 +9,9 @@ export function verbatim(text: string): Text {
 /** Returns a text that can follow a Chinese character. A Latin word or a number needs a space there, and a Chinese word does not. */
 export function padLatinStart(text: string): string {
   return /^[!-~]/.test(text) ? ` ${text}` : text;
+}
+
+/** Returns a number with its English noun: 1 slot, 2 slots. A catalogue writes `{count|slot}` for this. */
+export function pluralize(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
 }

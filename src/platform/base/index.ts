@@ -27,7 +27,7 @@ export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-e
 export type { ErrorCode } from "./error-code.ts";
 export { getErrorHeadline } from "./error-headline.ts";
 export { type ErrorJson, findErrorJson } from "./error-json.ts";
-export { padLatinStart, verbatim } from "./error-texts.ts";
+export { padLatinStart, pluralize, verbatim } from "./error-texts.ts";
 export {
   type ErrorData,
   type ErrorParts,

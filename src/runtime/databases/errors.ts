@@ -1,6 +1,6 @@
 /** The errors that a database can cause, in words for people. */
 
-import { defineError, exitCodes, getErrorMessage, type StormLabError } from "../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, pluralize, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 
 /** How long a call waits for a database that is away or held: less than a tuple's timeout, more than a restart of a server. */
@@ -45,7 +45,7 @@ export function databaseUnreachableError(shown: string, cause: unknown): StormLa
   const seconds = databaseTimeoutMs / 1000;
   return databaseAwayError({
     what: {
-      en: `The database ${shown} did not answer within ${seconds} seconds: ${getErrorMessage(cause)}`,
+      en: `The database ${shown} did not answer within ${pluralize(seconds, "second")}: ${getErrorMessage(cause)}`,
       zh: `数据库 ${shown} 在 ${seconds} 秒内没有应答：${getErrorMessage(cause)}`,
     },
     why: {

@@ -1,5 +1,5 @@
 /** Downloads a blob from nimbus piece by piece, so that a large one is never in memory as a whole. */
-import { defineError, exitCodes } from "../../platform/base/index.ts";
+import { defineError, exitCodes, pluralize } from "../../platform/base/index.ts";
 import type { NimbusCalls, NimbusClient } from "./nimbus-client.ts";
 
 export type BlobDownload = Awaited<ReturnType<typeof downloadBlob>>;
@@ -49,7 +49,7 @@ const truncatedBlobError = defineError({
   retriable: true,
   describe: (key: string, size: number, received: number) => ({
     what: {
-      en: `the blob ${key} has ${received} bytes instead of ${size}`,
+      en: `the blob ${key} has ${pluralize(received, "byte")} instead of ${size}`,
       zh: `blob ${key} 有 ${received} 字节，而不是 ${size} 字节`,
     },
     why: {

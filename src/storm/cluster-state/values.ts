@@ -1,4 +1,6 @@
 /** The values of Storm's znodes: gzipped Thrift structs, and plain numbers for the versions of blobs. */
+
+import { pluralize } from "../../platform/base/index.ts";
 import { gzipThrift, type StructType } from "../../platform/wire/thrift/index.ts";
 import { stateValueError } from "./state-errors.ts";
 
@@ -29,7 +31,7 @@ export function decodeVersion(bytes: Buffer | null, path: string): number {
   if (bytes?.length !== 4)
     throw stateValueError({
       what: {
-        en: `${path} holds ${bytes?.length ?? 0} bytes, not a number`,
+        en: `${path} holds ${pluralize(bytes?.length ?? 0, "byte")}, not a number`,
         zh: `${path} 的内容是 ${bytes?.length ?? 0} 个字节，不是一个数`,
       },
     });

@@ -1,5 +1,5 @@
 /** The errors for an emit that a task may not make. */
-import { defineError, emitValuesError, exitCodes, type StormLabError } from "../../platform/base/index.ts";
+import { defineError, emitValuesError, exitCodes, pluralize, type StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isSystemId } from "../topology/index.ts";
 import type { StreamInfo } from "./plan.ts";
@@ -33,7 +33,7 @@ function describeWrongValues(values: unknown, fields: readonly string[]): Text {
   }
   if (values.length !== fields.length)
     return {
-      en: `${values.length} value(s) for ${fields.length} field(s)`,
+      en: `${pluralize(values.length, "value")} for ${pluralize(fields.length, "field")}`,
       zh: `有 ${fields.length} 个字段，却收到了 ${values.length} 个值`,
     };
   const field = fields[[...values].indexOf(undefined)];

@@ -1,6 +1,6 @@
 /** Explains why the program in a jar has failed, from the exception that Java has printed. This code is pure. */
 
-import { quoteTypedArg, type StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
+import { pluralize, quoteTypedArg, type StormLabError, suggest, suggestCommand } from "../../platform/base/index.ts";
 import { basename } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { formatCommand, type JarCommand, jarFailedError } from "./jar-errors.ts";
@@ -187,7 +187,7 @@ function adviseLocal({ jar, mainClass, args }: ProgramRun): Advice {
 function adviseArguments({ args }: ProgramRun, frame: string): Advice {
   return {
     why: {
-      en: `the program got ${args.length} argument(s), and probably reads a further one at ${frame}`,
+      en: `the program got ${pluralize(args.length, "argument")}, and probably reads a further one at ${frame}`,
       zh: `程序得到 ${args.length} 个参数，而 ${frame} 很可能还要读更多`,
     },
     hint: { en: "write the program's arguments after the name of its class", zh: "把程序的参数写在类名之后" },

@@ -4,7 +4,7 @@
  * outbox is full. The first thread of a worker has two of these, one for the other workers and one for its further threads. Each passes on
  * the tuples and the pressure that concern the other.
  */
-import { defineError, type StormLabError } from "../../platform/base/index.ts";
+import { defineError, pluralize, type StormLabError } from "../../platform/base/index.ts";
 import {
   type ExtraAnchor,
   lateEdgeHi,
@@ -251,7 +251,9 @@ const strayTuplesError = defineError({
   },
   describe: (taskId: number, count: number) => ({
     what: {
-      en: `${count} tuple(s) so far came for tasks that this worker does not run, the last one for task ${taskId}; they are dropped`,
+      en:
+        `${pluralize(count, "tuple")} so far came for tasks that this worker does not run, ` +
+        `the last one for task ${taskId}; they are dropped`,
       zh: `到目前为止有 ${count} 个 tuple 发给了不在这个 worker 上的 task，最后一个是给 task ${taskId} 的；它们被丢弃了`,
     },
     why: {
@@ -286,7 +288,7 @@ const framesLostError = defineError({
   },
   describe: (frames: number, peer: number) => ({
     what: {
-      en: `${frames} frame(s) of tuples from worker ${peer} were lost`,
+      en: `${pluralize(frames, "frame")} of tuples from worker ${peer} ${frames === 1 ? "was" : "were"} lost`,
       zh: `来自 worker ${peer} 的 ${frames} 帧 tuple 丢失了`,
     },
     why: {

@@ -1,5 +1,6 @@
 /** Makes the steps of a lab from a part. A check tries the student's file in a thread, and leaves the failing run in the folder. */
 
+import { pluralize } from "../../platform/base/index.ts";
 import { type Language, languages, type Text, wrapText } from "../../platform/i18n/index.ts";
 import {
   listFolderIfExists,
@@ -125,14 +126,17 @@ async function toEvidence(
   seeds: number,
 ): Promise<Evidence> {
   const expected = {
-    en: `${file} keeps every promise in ${seeds} runs`,
+    en: `${file} keeps every promise in ${pluralize(seeds, "run")}`,
     zh: `${file} 在 ${seeds} 次运行中满足所有保证`,
   };
   const promises: Part["promises"] = { ...codePromises, ...part.promises };
   const promise = promises[broken?.promise ?? ""] ?? expected;
   await keep(context, run, promise);
   if (broken === null) {
-    const seen = { en: `${seeds} runs, and no promise was broken`, zh: `${seeds} 次运行，没有违反任何保证` };
+    const seen = {
+      en: `${pluralize(seeds, "run")}, and no promise was broken`,
+      zh: `${seeds} 次运行，没有违反任何保证`,
+    };
     return { met: true, expected, seen, where: file };
   }
   const evidence = { met: false, expected, seen: broken.sentence, broken: broken.promise };
@@ -141,7 +145,7 @@ async function toEvidence(
     failed === 0
       ? { en: "The run so far:", zh: "到目前为止的运行：" }
       : {
-          en: `Wrong in ${failed} of ${seeds} runs. The shortest:`,
+          en: `Wrong in ${failed} of ${pluralize(seeds, "run")}. The shortest:`,
           zh: `${seeds} 次运行中有 ${failed} 次出错。最短的一次：`,
         };
   const feet = {

@@ -1,5 +1,5 @@
 /** Finds a lab's result in an outcome, and says how it differs from the right one. This code is pure. */
-import { escapeControls, truncateText } from "../../platform/base/index.ts";
+import { escapeControls, pluralize, truncateText } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { isObject, type ResultObject, type ResultValue } from "../../storm/results/values.ts";
 import type { JudgedReport } from "./check-output.ts";
@@ -84,7 +84,7 @@ function compareLists(name: string, expected: readonly ResultValue[], actual: re
   const inexact = expected.filter((item) => unmatched.get(JSON.stringify(item))?.pop() === undefined);
   const extra = [...unmatched.values()].flat();
   const sizes = {
-    en: `${name} has ${actual.length} entries, and the right result has ${expected.length}.`,
+    en: `${name} has ${pluralize(actual.length, "entry", "entries")}, and the right result has ${expected.length}.`,
     zh: `${name} 有 ${actual.length} 项，正确结果有 ${expected.length} 项。`,
   };
   let missing: ResultValue | undefined;

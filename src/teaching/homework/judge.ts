@@ -1,4 +1,6 @@
 /** Judges a topology by a lab's checks, from one report of `storm-lab check` for each input. */
+
+import { pluralize } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { ResultValue } from "../../storm/results/values.ts";
 import type { Run } from "../checker/index.ts";
@@ -90,10 +92,10 @@ export async function judgeTopology(
   const toUnbroken = (name: CheckName): CheckResult => {
     if (isPrecomputed)
       return { name, verdict: "unknown", input: null, sentence: describePrecomputed(homework.result), run: null };
-    const count = runs.get(name);
+    const count = runs.get(name) ?? 0;
     const inputs = [...expected.keys()].join(", ");
     const sentence = {
-      en: `It held in ${count} runs on ${inputs}.`,
+      en: `It held in ${pluralize(count, "run")} on ${inputs}.`,
       zh: `在 ${inputs} 上的 ${count} 次运行中都成立。`,
     };
     return { name, verdict: "holds", input: null, sentence, run: null };

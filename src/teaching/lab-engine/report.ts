@@ -48,7 +48,7 @@ const messages = {
   started: { en: "started", zh: "开始" },
   finished: { en: "finished", zh: "完成" },
   notYet: { en: "not yet", zh: "尚未完成" },
-  minutes: { en: "stated time: {n} minutes", zh: "预计用时：{n} 分钟" },
+  minutes: { en: "stated time: {n|minute}", zh: "预计用时：{n} 分钟" },
   seconds: { en: "{seconds} s", zh: "{seconds} 秒" },
   minutesAndSeconds: { en: "{minutes} min {seconds} s", zh: "{minutes} 分 {seconds} 秒" },
   withSolution: { en: "solution seen", zh: "看过答案" },

@@ -1,7 +1,7 @@
 /** Starts a lab, or resumes it: it checks the machine, has the cluster prepared, and writes the starter files. */
 
 import type { ProvisionContext } from "../../../provision/index.ts";
-import { type StormLabError, suggest } from "../../platform/base/index.ts";
+import { pluralize, type StormLabError, suggest } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { requireProgram } from "../../tools/index.ts";
@@ -78,7 +78,7 @@ function clusterTooSmallError(
   return labNeedsError({
     what: {
       en:
-        `lab ${number} needs ${needs.supervisors} supervisors and ${needs.freeSlots} free slots, ` +
+        `lab ${number} needs ${pluralize(needs.supervisors, "supervisor")} and ${pluralize(needs.freeSlots, "free slot")}, ` +
         `but the cluster ${name} has ${supervisors} and ${slots}`,
       zh: `实验 ${number} 需要 ${needs.supervisors} 个 supervisor 和 ${needs.freeSlots} 个空闲 slot，但集群 ${name} 只有 ${supervisors} 个和 ${slots} 个`,
     },

@@ -2,6 +2,8 @@
  * The words of the timeline in English. Another language is another table of this type; no other file of the simulation has texts for
  * people.
  */
+
+import { pluralize } from "../../platform/base/index.ts";
 import type { Check, EventBody, FaultKind, SimulationEvent, SimulationReport, SlotAddress, Victim } from "./events.ts";
 
 type Variant<T, K extends string, V extends string> = Extract<T, Readonly<Record<K, V>>>;
@@ -126,10 +128,6 @@ function formatSlots(slots: readonly SlotAddress[]): string {
 export function abbreviateSlots(slots: readonly SlotAddress[]): { readonly named: string; readonly more: number } {
   const named = slots.slice(0, slotsMax).map(({ host, port }) => `${host}:${port}`);
   return { named: named.join(" "), more: slots.length - named.length };
-}
-
-function pluralize(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
 }
 
 function formatSeconds(ms: number): string {

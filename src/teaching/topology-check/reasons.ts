@@ -1,4 +1,6 @@
 /** Says why a check cannot tell, and what limits it. This code is pure. */
+
+import { pluralize } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import { shorten } from "./analysis/sentences.ts";
 import { type ComparedView, type Instability, readsTuples } from "./analysis/view.ts";
@@ -121,7 +123,7 @@ export function noteOneTask(spout: string): Text {
 
 export function noteGivingUp(spout: string, failures: number): Text {
   return {
-    en: `"${spout}" gives a tuple up when it has failed ${failures} times.`,
+    en: `"${spout}" gives a tuple up when it has failed ${pluralize(failures, "time")}.`,
     zh: `一个 tuple 失败 ${failures} 次之后，"${spout}" 就放弃它。`,
   };
 }

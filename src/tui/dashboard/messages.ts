@@ -96,7 +96,7 @@ export const dashboardMessages = {
   more: { en: "{more} more: + or 2 shows them", zh: "另有 {more} 个：按 + 或 2 查看" },
   perSecond: { en: "{rate}/s", zh: "{rate}/秒" },
   connections: { en: "connections", zh: "连接" },
-  sessions: { en: "{count} sessions", zh: "{count} 个会话" },
+  sessions: { en: "{count|session}", zh: "{count} 个会话" },
   noSessions: {
     en: "The servers do not list their sessions. To allow it, set 4lw.commands.whitelist=* in zoo.cfg.",
     zh: "服务器不提供会话信息：在 zoo.cfg 中设置 4lw.commands.whitelist=* 即可。",

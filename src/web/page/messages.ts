@@ -64,7 +64,7 @@ const texts = {
   bolts: { en: "Bolts", zh: "bolt" },
   graph: { en: "Graph", zh: "结构图" },
   graphLabel: {
-    en: "Graph of {name}: {nodes} components, {edges} streams",
+    en: "Graph of {name}: {nodes|component}, {edges|stream}",
     zh: "{name} 的结构图：{nodes} 个组件，{edges} 个 stream",
   },
   nodeLabel: {

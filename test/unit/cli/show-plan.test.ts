@@ -16,3 +16,14 @@ it("a plan names a host by its own name, also in the line for its files", () => 
   showPlan(context as unknown as CommandContext, plan as unknown as Plan);
   assert.deepEqual(stdout.text.match(/node\d/g), ["node1", "node3", "node4"]);
 });
+
+it("a plan counts one folder in the singular, and two in the plural", () => {
+  const lines = [["/a"], ["/a", "/b"]].map((paths) => {
+    const stdout = createRecordedTerminal();
+    const context = { globals: { language: "en", output: "text" }, stdout };
+    const actions = paths.map((path) => ({ kind: "folder", path }) as const);
+    showPlan(context as unknown as CommandContext, { summary: verbatim("new"), actions });
+    return /make .*/.exec(stdout.text)?.[0];
+  });
+  assert.deepEqual(lines, ["make 1 folder", "make 2 folders"]);
+});

@@ -15,7 +15,7 @@ export const labMessages = {
   break: { en: "break", zh: "破坏" },
   observe: { en: "observe", zh: "观察" },
   goals: { en: "You will", zh: "你将学会" },
-  minutes: { en: "{minutes} minutes", zh: "{minutes} 分钟" },
+  minutes: { en: "{minutes|minute}", zh: "{minutes} 分钟" },
   folder: { en: "folder   {folder}", zh: "文件夹   {folder}" },
   cluster: { en: "cluster  {cluster}", zh: "集群     {cluster}" },
   terminal: {

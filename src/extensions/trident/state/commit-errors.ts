@@ -1,5 +1,5 @@
 /** The errors of a commit that all of storm-lab's own states share. */
-import { defineError, exitCodes, getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
+import { defineError, exitCodes, getErrorMessage, isStormLabError, pluralize } from "../../../platform/base/index.ts";
 import { ReportedFailedException, type SystemContext } from "../../../storm/topology/index.ts";
 
 /** A write that failed fails its batch, whose replay replaces it. A fenced task can never write again, so its worker must end. */
@@ -35,7 +35,7 @@ export const earlierRunError = defineError({
   exitCode: exitCodes.refused,
   describe: (name: string, newest: number) => ({
     what: {
-      en: `the state "${name}" has ${newest} batches of an earlier run`,
+      en: `the state "${name}" has ${pluralize(newest, "batch", "batches")} of an earlier run`,
       zh: `状态 "${name}" 里有之前一次运行的 ${newest} 个批次`,
     },
     why: {

@@ -1,5 +1,5 @@
 /** The errors of a `submit --from` that is refused before it changes anything. */
-import { exitCodes, incompatibleStateError, type StormLabError } from "../../../platform/base/index.ts";
+import { exitCodes, incompatibleStateError, pluralize, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Section, savepointRestoreError } from "../../savepoint/index.ts";
 
@@ -32,10 +32,10 @@ export function missingNameError(kind: "state" | "stream", name: string): StormL
 export function resizedBoltError({ component: id, tasks }: Section, now: number): StormLabError {
   return misfitError(
     {
-      en: `"${id}" had ${tasks} tasks and has ${now} now, and no fields grouping says where its keys belong`,
+      en: `"${id}" had ${pluralize(tasks, "task")} and has ${now} now, and no fields grouping says where its keys belong`,
       zh: `"${id}" 原来有 ${tasks} 个 task，现在有 ${now} 个，而且没有 fields grouping 能说明它的 key 属于哪个 task`,
     },
-    { en: `give "${id}" ${tasks} tasks`, zh: `请给 "${id}" ${tasks} 个 task` },
+    { en: `give "${id}" ${pluralize(tasks, "task")}`, zh: `请给 "${id}" ${tasks} 个 task` },
   );
 }
 
@@ -47,7 +47,7 @@ export function ungroupedKeyError({ component: id, tasks }: Section, key: string
       en: `"${id}" has another number of tasks, but its key ${shown} is not the value of its grouping's fields`,
       zh: `"${id}" 的 task 数变了，但它的 key ${shown} 不是 grouping 字段的值`,
     },
-    { en: `give "${id}" ${tasks} tasks`, zh: `请给 "${id}" ${tasks} 个 task` },
+    { en: `give "${id}" ${pluralize(tasks, "task")}`, zh: `请给 "${id}" ${tasks} 个 task` },
   );
 }
 

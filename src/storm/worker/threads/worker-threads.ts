@@ -3,7 +3,7 @@
  * them. Without it, only bolts that compute are spread, and a worker whose components are light keeps its one thread.
  */
 
-import { findMin, getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
+import { findMin, getErrorMessage, pluralize, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Timer, withTimeout } from "../../../runtime/index.ts";
 import {
@@ -231,7 +231,9 @@ export class WorkerThreads {
     for (const { order } of plans) endpoint.connect(order.thread, formatRingAddress(order.thread));
     peers.bridge(inner);
     for (const executor of dealt.flat()) runner.release(executor);
-    runtime.log.debug(`Running ${listComponentIds(dealt.flat()).join(", ")} in ${dealt.length} further thread(s)`);
+    runtime.log.debug(
+      `Running ${listComponentIds(dealt.flat()).join(", ")} in ${pluralize(dealt.length, "further thread")}`,
+    );
     this.#opened = pool.open();
     this.update({});
   }

@@ -17,10 +17,10 @@ const messages = {
   status: { en: "status", zh: "状态" },
   points: { en: "points", zh: "得分" },
   reason: { en: "reason", zh: "原因" },
-  total: { en: "{total} of {max} points", zh: "{total} 分，满分 {max}" },
-  undecided: { en: "your teacher decides; at most {max} points", zh: "由老师决定，满分 {max}" },
+  total: { en: "{total} of {max|point}", zh: "{total} 分，满分 {max}" },
+  undecided: { en: "your teacher decides; at most {max|point}", zh: "由老师决定，满分 {max}" },
   count: {
-    en: "{count|submission}; {passed} with all {max} points.",
+    en: "{count|submission}; {passed} with all {max|point}.",
     zh: "共 {count} 份作业，{passed} 份得到满分 {max}。",
   },
   run: { en: "The shortest run that shows it:", zh: "能说明问题的最短运行：" },

@@ -1,6 +1,6 @@
 /** Says in one sentence what a run shows. Each names the component and the cause, and then the effect. This code is pure. */
 
-import { escapeControls } from "../../../platform/base/index.ts";
+import { escapeControls, pluralize } from "../../../platform/base/index.ts";
 import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
 import { isKeyedGrouping, listGroupingFields } from "../../../storm/topology/index.ts";
 import type { Cause } from "../report.ts";
@@ -50,7 +50,10 @@ function describeCopies({ view, path, expected, actual }: ViewDifference, item: 
   const countTimes = (count: number) => ["never", "once", "twice"][count] ?? `${count} times`;
   const times = `${countTimes(is)} instead of ${countTimes(was)}`;
   if (view.kind === "output" && view.name === "printed")
-    return { en: `${bolt} prints ${is} lines instead of ${was}`, zh: `${bolt} 打印了 ${is} 行，而不是 ${was} 行` };
+    return {
+      en: `${bolt} prints ${pluralize(is, "line")} instead of ${was}`,
+      zh: `${bolt} 打印了 ${is} 行，而不是 ${was} 行`,
+    };
   if (view.kind === "output") return { en: `${bolt} writes ${times}`, zh: `${bolt} 写了 ${is} 次，而不是 ${was} 次` };
   if (view.kind === "tuples")
     return is === 0

@@ -121,7 +121,7 @@ describe("a worker", () => {
     bench.handlers.onFramesLost(1, 3);
     assert.deepEqual(
       bench.problems.map(({ code, message }) => [code, message]),
-      [["SL-FRAMES-LOST", "3 frame(s) of tuples from worker 1 were lost"]],
+      [["SL-FRAMES-LOST", "3 frames of tuples from worker 1 were lost"]],
     );
     bench.receive("on");
     await bench.world.until(() => bench.executed.length === 1, { what: "it goes on" });

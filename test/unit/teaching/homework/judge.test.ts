@@ -121,7 +121,7 @@ describe("two results", () => {
   });
 
   it("differ in a missing, a further or a wrong entry, and the first one is named", () => {
-    assert.equal(compare([1, 1], [1]), "r has 1 entries, and the right result has 2. It lacks 1.");
+    assert.equal(compare([1, 1], [1]), "r has 1 entry, and the right result has 2. It lacks 1.");
     assert.equal(compare([1], [1, 1]), "r has 2 entries, and the right result has 1. 1 is one too many.");
     assert.equal(compare({ constructor: 1 }, {}), 'r["constructor"] is missing, but 1 is right.');
     assert.equal(compare({}, { a: 0 }), 'r["a"] is 0, but must not exist.');

@@ -101,7 +101,7 @@ export const steppingMessages = {
 
   executes: { en: '{by} executes "{text}", and acks it.', zh: "{by} 执行 “{text}”，并 ack 它。" },
   executesAndEmits: {
-    en: '{by} executes "{text}": emits {emitted} tuples, then acks it.',
+    en: '{by} executes "{text}": emits {emitted|tuple}, then acks it.',
     zh: "{by} 执行 “{text}”：发出 {emitted} 个 tuple，然后 ack 它。",
   },
   executesTwice: {
