@@ -83,7 +83,6 @@ export { fetchWorkerLosses } from "./operations/state-facts.ts";
 export {
   type ClusterStatus,
   type ComponentError,
-  describeScheduling,
   fetchClusterStatus,
   fetchNewestError,
   listRecentErrors,

@@ -7,6 +7,7 @@ export {
   type ClusterLab,
   describeError,
   describeResubmit,
+  describeScheduling,
   type EditAction,
   type Evidence,
   type FolderCheckContext,
@@ -31,6 +32,5 @@ export {
   systemFeatures,
   type Text,
   textPrograms,
-  translateScheduling,
   withJava,
 } from "./teaching/lab-engine/index.ts";

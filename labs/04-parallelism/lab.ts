@@ -1,7 +1,7 @@
 /** Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change, and what too few slots look like. */
 
 import type { Action, Check, CheckContext, Evidence, Lab, LabCluster } from "storm-lab/lab";
-import { translateScheduling } from "storm-lab/lab";
+import { describeScheduling } from "storm-lab/lab";
 import { pluralize } from "../../src/platform/base/index.ts";
 import { mistakes } from "./mistakes.ts";
 
@@ -193,7 +193,7 @@ async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {
   const why =
     schedulerInfo === null
       ? { en: `${pluralize(slotsFree, "slot is", "slots are")} free`, zh: `空闲 slot 有 ${slotsFree} 个` }
-      : { en: schedulerInfo, zh: translateScheduling(schedulerInfo, "zh") };
+      : describeScheduling(schedulerInfo, running.schedulerDetail);
   return {
     met,
     expected,

@@ -1,8 +1,8 @@
 /** Lab 17: the student writes a scheduler, and the real nimbus runs it. */
 
 import type { Action, Check, CheckContext, ClusterLab, Evidence } from "storm-lab/lab";
-import { translateScheduling } from "storm-lab/lab";
-import { findSchedulerFile, parseSchedulerFailure } from "../../src/storm/conf/index.ts";
+import { describeScheduling } from "storm-lab/lab";
+import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
 import { mistakes } from "./mistakes.ts";
 import { schedulerPart } from "./part.ts";
@@ -84,9 +84,9 @@ function createPlacementCheck(shouldFail: boolean, expected: Evidence["expected"
     if (slots.length < 2 || status === "")
       return fail({
         en: `${slots.length} of 2 workers run. ${status}`,
-        zh: `2 个 worker 中有 ${slots.length} 个在运行。${translateScheduling(status, "zh")}`,
+        zh: `2 个 worker 中有 ${slots.length} 个在运行。${describeScheduling(status, running.schedulerDetail).zh}`,
       });
-    const fault = parseSchedulerFailure(status);
+    const fault = running.schedulerDetail?.failure ?? null;
     const seen = {
       en: `placed runs on ${slots.join(", ")}; the scheduler ${fault === null ? "works" : `fails: ${fault}`}`,
       zh: `placed 运行在 ${slots.join("、")}；调度器${fault === null ? "正常" : `出错：${fault}`}`,

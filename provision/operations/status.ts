@@ -1,7 +1,12 @@
 /** Describes the state of a cluster: a sentence for each part, and the topologies. It asks the cluster itself. */
 
 import { escapeControls, getErrorHeadline } from "../../src/platform/base/index.ts";
-import { type Language, type Text, translateScheduling } from "../../src/platform/i18n/index.ts";
+import type { Language, Text } from "../../src/platform/i18n/index.ts";
+import {
+  describeSchedulerFailure,
+  describeScheduling,
+  type SchedulingDetail,
+} from "../../src/platform/i18n/storm-texts.ts";
 import {
   type Bottleneck,
   findBottlenecks,
@@ -12,13 +17,7 @@ import {
   type TopologySummary,
   type WorkerThreadInfo,
 } from "../../src/platform/wire/thrift/index.ts";
-import { notEnoughSlots } from "../../src/runtime/index.ts";
-import {
-  type MemoryReport,
-  parseMemoryError,
-  parseSchedulerFailure,
-  schedulerFailed,
-} from "../../src/storm/conf/index.ts";
+import { type MemoryReport, parseMemoryError } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { callEachNimbus, fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import { describeLostCode, findLostCode, suggestCodeRepair } from "../processes/lost-code.ts";
@@ -51,6 +50,7 @@ export interface TopologyStatus {
   readonly uptimeSecs: number;
   /** The scheduler's own words. */
   readonly scheduling: string;
+  readonly schedulingDetail?: SchedulingDetail | undefined;
   /** Slots that are assigned to it and have no worker that lives, as `host:port`. */
   readonly silent: readonly string[];
   /** The newest error of each component within the last ten minutes. */
@@ -141,7 +141,7 @@ async function askDaemons(
 async function fetchTopologyStatus(
   { runtime }: ProvisionContext,
   layout: ClusterLayout,
-  { id, name, status, num_workers, num_executors, uptime_secs, sched_status = "" }: TopologySummary,
+  { id, name, status, num_workers, num_executors, uptime_secs, sched_status = "", sched_detail }: TopologySummary,
   rows: readonly ProcessRow[],
 ): Promise<TopologyStatus> {
   const info = await fetchTopologyInfo(runtime, layout, id);
@@ -151,7 +151,8 @@ async function fetchTopologyStatus(
   const silent = info === null ? [] : findSilentSlots(info, layout, rows);
   const [threads, held] = info === null ? [[], []] : [listWorkerThreads(info), findBottlenecks(info)];
   const failingSpouts = info === null ? [] : findFailingSpouts(info);
-  return { ...basics, scheduling: sched_status, silent, errors, failingSpouts, threads, heldBack: held };
+  const scheduling = { scheduling: sched_status, schedulingDetail: sched_detail };
+  return { ...basics, ...scheduling, silent, errors, failingSpouts, threads, heldBack: held };
 }
 
 /** The newest error of these topologies, in one line; null: they have had none lately. */
@@ -211,24 +212,17 @@ export function listRecentErrors(info: TopologyInfo, nowSecs: number): Component
 }
 
 function describeSchedulerProblem(topologies: readonly TopologyStatus[]): StatusPart[] {
-  const [fault] = topologies.flatMap(({ scheduling }) => parseSchedulerFailure(scheduling) ?? []).map(escapeControls);
+  const [fault] = topologies.flatMap(({ schedulingDetail }) => schedulingDetail?.failure ?? []).map(escapeControls);
   if (fault === undefined) return [];
-  return [
-    { well: false, text: { en: `${schedulerFailed}${fault}`, zh: `调度器出错，改由 DefaultScheduler 决定：${fault}` } },
-  ];
-}
-
-/** Translates a topology's scheduling status. It leaves out a scheduler's failure, which is a part of the cluster's status. */
-export function describeScheduling(scheduling: string, language: Language): string {
-  return translateScheduling(scheduling.split(`. ${schedulerFailed}`)[0] ?? "", language);
+  return [{ well: false, text: describeSchedulerFailure(fault) }];
 }
 
 function describeTopologyProblems(topology: TopologyStatus): StatusPart[] {
-  const { name, status, workers, silent, errors, uptimeSecs, scheduling, failingSpouts } = topology;
+  const { name, status, workers, silent, errors, uptimeSecs, scheduling, schedulingDetail, failingSpouts } = topology;
   const describeReason = (language: Language) =>
-    scheduling === "" ? "" : ` (${escapeControls(translateScheduling(scheduling, language))})`;
+    scheduling === "" ? "" : ` (${escapeControls(describeScheduling(scheduling, schedulingDetail)[language])})`;
   const isSilent = status === "ACTIVE" && (workers === 0 || silent.length > 0);
-  const hasNoSlot = workers === 0 && scheduling.startsWith(notEnoughSlots);
+  const hasNoSlot = workers === 0 && schedulingDetail?.lacksSlots === true;
   if (isSilent && !hasNoSlot && errors.length === 0 && uptimeSecs < startingSecs)
     return [{ well: true, text: { en: `${name}: its workers are starting`, zh: `${name}：worker 正在启动` } }];
   // The death of a worker is over once another one lives in its slot. A lack of memory is not.

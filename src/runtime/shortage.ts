@@ -3,8 +3,6 @@ import { defineError, exitCodes, isWindows, type StormLabError } from "../platfo
 
 /** A path follows these words. Supervisors report the English ones to nimbus, and `status` recognizes them. */
 export const diskFullPrefix = { en: "the disk is full: ", zh: "磁盘已满：" } as const;
-/** The scheduling status of a topology begins with these words while it lacks slots. */
-export const notEnoughSlots = "Not enough slots";
 
 const diskCodes = ["ENOSPC", "EDQUOT"];
 const fileCodes = ["EMFILE", "ENFILE"];

@@ -62,6 +62,9 @@ test("a scheduler file cannot crash nimbus, is reported with its error's line, a
       timeouts.cluster,
       `the status ${expected}`,
     );
+    const detail = (await nimbus.call((calls) => calls.getTopologySummaries()))[0]?.sched_detail;
+    assert.equal(detail?.isWithheld, body.endsWith(none));
+    assert.equal(detail.failure === undefined, body.endsWith(none));
   }
   await running.waitForLine(/mine\.ts: it is me/, timeouts.process);
   assert.doesNotMatch(running.stderr, /the code of a client/);

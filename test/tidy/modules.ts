@@ -17,7 +17,7 @@ export const modules: readonly Module[] = [
     path: "src/platform/i18n",
     job: "English and Chinese: message catalogues, and the width of a text on a terminal",
     mayImport: [],
-    entryPoints: ["index.ts", "language.ts"],
+    entryPoints: ["index.ts", "language.ts", "storm-texts.ts"],
   },
   {
     path: "src/platform/base",
@@ -91,7 +91,7 @@ export const modules: readonly Module[] = [
   {
     path: "src/storm/scheduler",
     job: "who gets which slot: a pure function from supervisors, topologies and what runs to assignments",
-    mayImport: ["base", "runtime", "topology"],
+    mayImport: ["base", "runtime", "i18n", "topology"],
     entryPoints: ["index.ts"],
   },
   {
@@ -253,7 +253,7 @@ export const modules: readonly Module[] = [
     path: "src/web/ui",
     job: "what shows a cluster: Storm's REST API and the event stream",
     mayImport: [
-      "base", "runtime", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "cluster-state", "client", "results",
+      "base", "runtime", "i18n", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "cluster-state", "client", "results",
       "connectors",
     ],
     entryPoints: ["index.ts"],

@@ -198,7 +198,7 @@ export const zooKeeperTexts = {
   },
   "SL-DOCTOR-ZK-SESSIONS": {
     what: {
-      en: "{expired|client} of ZooKeeper server {server} lost their sessions within ten minutes",
+      en: "{expired} clients of ZooKeeper server {server} lost their sessions within ten minutes",
       zh: "ZooKeeper 服务器 {server} 的客户端在十分钟内丢失了 {expired} 个会话",
     },
     why: {

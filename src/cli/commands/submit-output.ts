@@ -1,7 +1,8 @@
 /** Prints what a submission reports: its progress, what runs where, and what to do next. */
 
 import { escapeControls, quoteTypedArg } from "../../platform/base/index.ts";
-import { createTranslator, translateScheduling } from "../../platform/i18n/index.ts";
+import { createTranslator } from "../../platform/i18n/index.ts";
+import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import type { SubmitEvent, SubmittedTopology, TupleFlow } from "../../storm/submit/index.ts";
 import type { ForeignAddon } from "../../storm/user-code/index.ts";
@@ -107,10 +108,12 @@ function printSubmitted(
     `${info === null ? t("submitted", { name, size, cluster }) : t("submittedAs", { name, size, cluster, id: info.id })}\n`,
   );
   for (const { place, executors } of workers) stdout.write(`  ${place}  ${executors.join("  ")}\n`);
-  const scheduling = translateScheduling(info?.sched_status ?? "", context.globals.language);
+  const detail = info?.sched_detail;
+  const scheduling = describeScheduling(info?.sched_status, detail)[context.globals.language];
   if (info !== null && workers.length === 0)
     stdout.write(`  ${t("noWorkers", { reason: scheduling || t("notPlaced") })}\n`);
-  else if (info?.sched_status?.includes("The scheduler ")) stdout.write(`  ! ${escapeControls(scheduling)}\n`);
+  else if (detail?.isWithheld === true || detail?.failure !== undefined)
+    stdout.write(`  ! ${escapeControls(scheduling)}\n`);
 }
 
 function groupByWorker(

@@ -14,5 +14,4 @@ export {
 } from "./catalogue.ts";
 export { formatLeftTable, formatTable, padEnd, type Row, truncateLine } from "./columns.ts";
 export { detectLanguage, type Language, languages } from "./language.ts";
-export { translateDuration, translateScheduling } from "./storm-texts.ts";
 export { displayWidth, unwrapLines, wrapText } from "./width.ts";

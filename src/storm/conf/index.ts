@@ -22,7 +22,7 @@ export {
   type ReadConf,
   readStormConf,
 } from "./read-conf.ts";
-export { findSchedulerFile, hasSchedulerIn, parseSchedulerFailure, schedulerFailed } from "./scheduler-file.ts";
+export { findSchedulerFile, hasSchedulerIn } from "./scheduler-file.ts";
 export { isSecretKey, redactConf, redactNested } from "./secrets.ts";
 export {
   type CheckedConf,

@@ -150,6 +150,7 @@ function assembleResults(
     name: info.name,
     status: info.status,
     scheduling: info.sched_status ?? "",
+    schedulingDetail: info.sched_detail,
     engine,
     isJava: engine === "apache-storm" || found.some(({ isJava }) => isJava),
     values: mergeByName(values),

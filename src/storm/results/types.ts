@@ -1,4 +1,6 @@
 /** The results of a worker and of a topology, as plain data. */
+
+import type { SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
 import type { Engine } from "../client/index.ts";
 import type { PublishedValues } from "./values.ts";
 
@@ -61,6 +63,7 @@ export interface TopologyResults extends PublishedValues {
   readonly status: string;
   /** The scheduler's words, in English. */
   readonly scheduling: string;
+  readonly schedulingDetail?: SchedulingDetail | undefined;
   readonly engine: Engine;
   /** True: Apache Storm's own workers run it. */
   readonly isJava: boolean;

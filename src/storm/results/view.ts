@@ -1,12 +1,7 @@
 /** Prepares results for people: tables of a limited size, and notes that say what is missing and why. This code is pure. */
 import { quoteTypedArg, truncateText } from "../../platform/base/index.ts";
-import {
-  fillStoredText,
-  type Text,
-  type TextKey,
-  type TextValues,
-  translateScheduling,
-} from "../../platform/i18n/index.ts";
+import { fillStoredText, type Text, type TextKey, type TextValues } from "../../platform/i18n/index.ts";
+import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 import type { UiResults } from "../client/index.ts";
 import { tabulate } from "./tables.ts";
 import { listNoteCommands, texts } from "./texts.ts";
@@ -61,7 +56,7 @@ function listNotes(results: TopologyResults): Note[] {
   return [
     ...(reason === null
       ? []
-      : [note(reason, { scheduling: { en: results.scheduling, zh: translateScheduling(results.scheduling, "zh") } })]),
+      : [note(reason, { scheduling: describeScheduling(results.scheduling, results.schedulingDetail) })]),
     ...(isEmpty ? [] : noteWorkers("someStarting", "starting")),
     ...noteWorkers("silent", "silent"),
     ...noteWorkers(results.engine === "apache-storm" ? "apacheElsewhere" : "unreachable", "unreachable"),

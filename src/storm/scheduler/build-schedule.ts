@@ -1,15 +1,20 @@
 /** Turns the cluster at the end of a round into nimbus's answer: assignments, and a sentence for each topology. */
-import { notEnoughSlots } from "../../runtime/index.ts";
+
+import type { Text } from "../../platform/i18n/index.ts";
+import { fullyScheduled, type SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
 import { topologyHostKey } from "../topology/index.ts";
 import type { Cluster } from "./cluster.ts";
 import type { PlannedTopology } from "./planned-topology.ts";
 import type { AssignedWorker, Schedule, TopologyStatus } from "./snapshot.ts";
 
 /** `messages`: the scheduler's own words, by topology id. */
-export function buildSchedule(cluster: Cluster, messages: ReadonlyMap<string, string> = new Map()): Schedule {
+export function buildSchedule(
+  cluster: Cluster,
+  messages: ReadonlyMap<string, Text & Partial<SchedulingDetail>> = new Map(),
+): Schedule {
   const assignments = new Map<string, readonly AssignedWorker[]>();
   const status = new Map<string, TopologyStatus>();
-  let slots: string | null = null;
+  let slots: Text | null = null;
   for (const topology of cluster.topologies) {
     const workers = cluster.getWorkers(topology);
     const unassigned = cluster.listUnassigned(topology).map(({ tasks }) => tasks);
@@ -25,12 +30,13 @@ export function buildSchedule(cluster: Cluster, messages: ReadonlyMap<string, st
         resources,
       })),
     );
+    const reason = onlyHost ?? slots;
+    const text =
+      wants === null || reason === null
+        ? describeSuccess(host)
+        : { en: `${wants.en}: ${reason.en}`, zh: `${wants.zh}：${reason.zh}` };
     status.set(topology.id, {
-      message:
-        messages.get(topology.id) ??
-        (wants === null
-          ? `${fullyScheduled}${onlyHost === null ? "" : ` on ${host} (${topologyHostKey})`}`
-          : `${notEnoughSlots} ${wants}: ${onlyHost ?? slots}`),
+      message: { lacksSlots: wants !== null, isWithheld: false, ...(messages.get(topology.id) ?? text) },
       unassigned,
       workers: workers.length,
     });
@@ -38,25 +44,40 @@ export function buildSchedule(cluster: Cluster, messages: ReadonlyMap<string, st
   return { assignments, status };
 }
 
-export const fullyScheduled = "Fully Scheduled";
+function describeSuccess(host: unknown): Text {
+  if (typeof host !== "string") return fullyScheduled;
+  return { en: `Fully Scheduled on ${host} (${topologyHostKey})`, zh: `已全部调度到 ${host}（${topologyHostKey}）` };
+}
 
 /** Says what the missing slots are needed for. Null: none is missing. */
 function describeSlotNeed(
   { usefulWorkers, executors }: PlannedTopology,
   workers: number,
   waiting: number,
-): string | null {
-  if (waiting > 0) return `for ${waiting} of ${executors.length} executors`;
-  return workers >= usefulWorkers ? null : `for ${usefulWorkers} workers, so all executors run in ${workers}`;
+): Text | null {
+  if (waiting > 0)
+    return {
+      en: `Not enough slots for ${waiting} of ${executors.length} executors`,
+      zh: `slot 不够，${waiting}/${executors.length} 个 executor 没有分配`,
+    };
+  return workers >= usefulWorkers
+    ? null
+    : {
+        en: `Not enough slots for ${usefulWorkers} workers, so all executors run in ${workers}`,
+        zh: `slot 不够运行 ${usefulWorkers} 个 worker，所有 executor 都在 ${workers} 个 worker 里`,
+      };
 }
 
-function describeOnlyHost(cluster: Cluster, host: string): string {
+function describeOnlyHost(cluster: Cluster, host: string): Text {
   const isThere = [...cluster.nodes].some(({ supervisor }) => supervisor?.host === host);
-  return `${topologyHostKey} is ${host}, and ${isThere ? "it has no free slot" : "no supervisor runs there"}`;
+  return {
+    en: `${topologyHostKey} is ${host}, and ${isThere ? "it has no free slot" : "no supervisor runs there"}`,
+    zh: `${topologyHostKey} 是 ${host}，而${isThere ? "它没有空闲的 slot" : "那里没有 supervisor 在运行"}`,
+  };
 }
 
 /** Says why there are no slots. */
-function explainNoSlots(cluster: Cluster): string {
+function explainNoSlots(cluster: Cluster): Text {
   let all = 0;
   let closed = 0;
   let dead = 0;
@@ -67,12 +88,14 @@ function explainNoSlots(cluster: Cluster): string {
     if (open) dead += cluster.deadPorts.get(id)?.size ?? 0;
     else closed += slots;
   }
-  if (all === 0) return "no supervisor offers a slot";
+  if (all === 0) return { en: "no supervisor offers a slot", zh: "没有 supervisor 提供 slot" };
   const parts = [
-    `${all} in all`,
-    `${cluster.countFreeSlots()} free`,
-    ...(dead === 0 ? [] : [`${dead} of dead workers, free in the next round`]),
-    ...(closed === 0 ? [] : [`${closed} on hosts closed to it`]),
+    { en: `${all} in all`, zh: `共 ${all} 个 slot` },
+    { en: `${cluster.countFreeSlots()} free`, zh: `空闲 ${cluster.countFreeSlots()} 个` },
+    ...(dead === 0
+      ? []
+      : [{ en: `${dead} of dead workers, free in the next round`, zh: `${dead} 个属于已退出的 worker，下一轮释放` }]),
+    ...(closed === 0 ? [] : [{ en: `${closed} on hosts closed to it`, zh: `${closed} 个在它不能使用的主机上` }]),
   ];
-  return parts.join(", ");
+  return { en: parts.map(({ en }) => en).join(", "), zh: parts.map(({ zh }) => zh).join("，") };
 }

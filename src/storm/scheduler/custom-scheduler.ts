@@ -4,6 +4,7 @@
  */
 import { inspect } from "node:util";
 import { compareText, must } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { buildSchedule } from "./build-schedule.ts";
 import { buildCluster, type Cluster } from "./cluster.ts";
 import { assignRoundRobin, findBadSlots, scheduleByDefault } from "./even-scheduler.ts";
@@ -32,11 +33,6 @@ export interface SchedulerInput {
 /** The slots of each topology, by its id. */
 export type SchedulerOutput = Readonly<Record<string, readonly string[]>>;
 
-interface OutputProblem {
-  readonly en: string;
-  readonly zh: string;
-}
-
 /** `ask` resolves with what the function has returned, or with the reason why it has not. */
 export async function scheduleByFunction(
   snapshot: ClusterSnapshot,
@@ -56,13 +52,17 @@ export async function scheduleByFunction(
   const lacks = cluster.topologies.flatMap((topology) => {
     const got = cluster.getWorkers(topology).length;
     const desired = topology.usefulWorkers;
-    return got < desired ? [[topology.id, `The scheduler gave it ${got} of ${desired} slots`] as const] : [];
+    const text = {
+      en: `The scheduler gave it ${got} of ${desired} slots`,
+      zh: `它需要 ${desired} 个 slot，调度器给了 ${got} 个`,
+    };
+    return got < desired ? [[topology.id, { ...text, isWithheld: true }] as const] : [];
   });
   return { ...buildSchedule(cluster, new Map(lacks)), fault };
 }
 
 /** Says why no cluster can follow this answer. Null: it is a `SchedulerOutput` that can be followed, be it wise or not. */
-export function findOutputProblem({ supervisors, topologies }: SchedulerInput, answer: unknown): OutputProblem | null {
+export function findOutputProblem({ supervisors, topologies }: SchedulerInput, answer: unknown): Text | null {
   if (typeof answer !== "object" || answer === null || Object.getPrototypeOf(answer) !== Object.prototype) {
     const example = '{ "TOPOLOGY-ID": ["HOST:PORT"] }';
     return {

@@ -3,6 +3,8 @@
  * isolated topology lacks a machine, the others get nothing. Source: its code and the page Storm-Scheduler, 2.8. Storm picks machines at
  * random; here their names decide.
  */
+
+import type { Text } from "../../platform/i18n/index.ts";
 import { type Cluster, compareBySlot, type Node, type Worker } from "./cluster.ts";
 import { scheduleByDefault } from "./even-scheduler.ts";
 import type { PlannedExecutor, PlannedTopology } from "./planned-topology.ts";
@@ -11,7 +13,7 @@ import type { PlannedExecutor, PlannedTopology } from "./planned-topology.ts";
 export type Machines = ReadonlyMap<string, number>;
 
 /** Places all topologies. Returns a message for each topology that waits. */
-export function scheduleIsolated(cluster: Cluster, machines: Machines): ReadonlyMap<string, string> {
+export function scheduleIsolated(cluster: Cluster, machines: Machines): ReadonlyMap<string, Text> {
   const wishes = new Map<string, IsolationSpec>();
   for (const topology of cluster.topologies) {
     const count = machines.get(topology.details.name) ?? 0;
@@ -28,8 +30,12 @@ export function scheduleIsolated(cluster: Cluster, machines: Machines): Readonly
   for (const nodes of groupNodesByHost(cluster).values())
     for (const { slot } of nodes.filter(({ open }) => open).flatMap(listWorkers)) cluster.free(slot);
   const names = unmet.map(({ topology }) => topology.details.name).join(", ");
+  const waiting = {
+    en: `Waits until isolated topologies have their machines: ${names}`,
+    zh: `正在等待这些隔离的 topology 得到机器：${names}`,
+  };
   return new Map([
-    ...others.map(({ id }) => [id, `Waits until isolated topologies have their machines: ${names}`] as const),
+    ...others.map(({ id }) => [id, waiting] as const),
     ...unmet.map(({ topology, sizes, machines: all }) => [topology.id, describeUnmet(sizes, all)] as const),
   ]);
 }
@@ -118,7 +124,10 @@ function toSignature(executors: readonly PlannedExecutor[]): string {
     .join();
 }
 
-function describeUnmet(sizes: readonly number[], machines: number): string {
+function describeUnmet(sizes: readonly number[], machines: number): Text {
   const have = Math.max(0, machines - sizes.length);
-  return `Not enough machines: ${have} of ${machines} for this isolated topology; the next must have ${sizes[0]} slots`;
+  return {
+    en: `Not enough machines: ${have} of ${machines} for this isolated topology; the next must have ${sizes[0]} slots`,
+    zh: `机器不够：这个隔离的 topology 需要 ${machines} 台，现有 ${have} 台；下一台必须有 ${sizes[0]} 个 slot`,
+  };
 }

@@ -1,5 +1,6 @@
 /** Finds the scheduler that `storm.scheduler` names. */
 import { defineError, exitCodes, suggest } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { buildSchedule } from "./build-schedule.ts";
 import { buildCluster, type Cluster } from "./cluster.ts";
@@ -26,7 +27,7 @@ export function createScheduler(conf: Conf): Scheduler {
 }
 
 /** Assigns slots, and returns messages by topology id. */
-type Strategy = (cluster: Cluster) => ReadonlyMap<string, string>;
+type Strategy = (cluster: Cluster) => ReadonlyMap<string, Text>;
 
 function createStrategies(conf: Conf): Readonly<Record<string, Strategy>> {
   return {

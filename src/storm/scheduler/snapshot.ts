@@ -1,4 +1,6 @@
 /** The input and output of a scheduler, as plain data in Storm's words. */
+
+import type { SchedulingDetail } from "../../platform/i18n/storm-texts.ts";
 import type { Conf } from "../topology/index.ts";
 
 /** The first and the last task of an executor. */
@@ -93,7 +95,7 @@ export interface AssignedWorker extends ExistingWorker {
 
 export interface TopologyStatus {
   /** A sentence for `list`, the UI and the log. */
-  readonly message: string;
+  readonly message: SchedulingDetail;
   /** Executors without a slot. */
   readonly unassigned: readonly Executor[];
   readonly workers: number;

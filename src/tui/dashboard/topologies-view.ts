@@ -1,6 +1,6 @@
 /** View 2 lists all topologies. This code is pure. */
 import { escapeControls } from "../../platform/base/index.ts";
-import { translateScheduling } from "../../platform/i18n/index.ts";
+import { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 import { type ClusterModel, formatUptime, getStatusMark } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
@@ -21,7 +21,7 @@ export function buildTopologiesView({ topologies, snapshot }: ClusterModel, t: D
         cell(each.executorsTotal),
         cell(each.tasksTotal),
         cell(formatUptime(each.uptime)),
-        cell(escapeControls(translateScheduling(each.schedulerInfo ?? "", t.language))),
+        cell(escapeControls(describeScheduling(each.schedulerInfo, each.schedulerDetail)[t.language])),
       ],
     };
   });

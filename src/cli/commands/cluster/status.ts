@@ -3,6 +3,7 @@
 import type { ClusterStatus } from "../../../../provision/index.ts";
 import { escapeControls, exitCodes, quoteTypedArg, rewriteCommands } from "../../../platform/base/index.ts";
 import { formatTable } from "../../../platform/i18n/index.ts";
+import { describeScheduling } from "../../../platform/i18n/storm-texts.ts";
 import type { CommandContext } from "../../command.ts";
 import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { formatTextTable, getCommandTranslator, renderStatusMark } from "../texts.ts";
@@ -39,7 +40,7 @@ async function run(context: CommandContext, input: CommandInput<typeof statusCom
   const status = await fetchClusterStatus(provisionContext, layout);
   if (context.globals.output !== "text")
     context.stdout.write(`${JSON.stringify({ ...status, parts: status.parts.map(toPartJson) })}\n`);
-  else await show(context, status);
+  else show(context, status);
   return input.options.exitCode && !status.well ? exitCodes.noCluster : exitCodes.done;
 }
 
@@ -47,8 +48,7 @@ function toPartJson({ well, text, hints }: ClusterStatus["parts"][number]): obje
   return { well, text: text.en, hints: hints?.map(({ en, commands }) => ({ text: en, commands })) };
 }
 
-async function show(context: CommandContext, status: ClusterStatus): Promise<void> {
-  const { describeScheduling } = await import("../../../../provision/index.ts");
+function show(context: CommandContext, status: ClusterStatus): void {
   const { stdout, globals } = context;
   const t = getCommandTranslator(context);
   stdout.write(`${t("cluster", { name: status.name })}\n`);
@@ -57,14 +57,17 @@ async function show(context: CommandContext, status: ClusterStatus): Promise<voi
     for (const hint of hints) stdout.write(`  ${rewriteCommands(hint, context.formatCommand)[globals.language]}\n`);
   }
   if (status.topologies.length === 0) return;
-  const cells = status.topologies.map(({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling }) => [
-    name,
-    state,
-    `${workers}${isJava ? " (Java)" : ""}`,
-    String(executors),
-    t("seconds", { seconds: uptimeSecs }),
-    describeScheduling(scheduling, globals.language),
-  ]);
+  const cells = status.topologies.map(
+    ({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling, schedulingDetail }) => [
+      name,
+      state,
+      `${workers}${isJava ? " (Java)" : ""}`,
+      String(executors),
+      t("seconds", { seconds: uptimeSecs }),
+      // A scheduler's failure is shown once, in the status of the cluster.
+      (schedulingDetail ?? describeScheduling(scheduling, undefined))[globals.language],
+    ],
+  );
   const heads = [
     "topology",
     t("statusHead"),

@@ -18,6 +18,16 @@ const topologyFields = {
   executorsTotal: integer,
   replicationCount: integer,
   schedulerInfo: z.string().nullable(),
+  /** storm-lab only: `schedulerInfo` as data, and in each language. */
+  schedulerDetail: z
+    .strictObject({
+      en: z.string(),
+      zh: z.string(),
+      lacksSlots: z.boolean(),
+      isWithheld: z.boolean(),
+      failure: z.string().optional(),
+    })
+    .optional(),
   requestedMemOnHeap: z.number(),
   requestedMemOffHeap: z.number(),
   requestedTotalMem: z.number(),

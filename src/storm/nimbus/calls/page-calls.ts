@@ -67,7 +67,7 @@ async function buildTopologyPage(
     topology_stats: numbers.stats,
     replication_count: view.replication,
     workers: listWorkerSummaries(view, includeSys),
-    ...optionalField("sched_status", view.schedStatus),
+    ...view.schedStatus,
     ...optionalField("owner", base.owner),
     ...optionalField("debug_options", base.component_debug?.get(id)),
     ...optionalField("storm_version", topology.storm_version),

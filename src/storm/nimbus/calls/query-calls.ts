@@ -132,7 +132,7 @@ async function buildTopologyInfo(
     replication_count: view.replication,
     ...optionalField("component_debug", base.component_debug),
     ...optionalField("storm_version", topology.storm_version),
-    ...optionalField("sched_status", view.schedStatus),
+    ...view.schedStatus,
     ...optionalField("owner", base.owner),
     ...view.resources,
   };

@@ -58,7 +58,7 @@ export async function buildTopologySummary(
     replication_count,
     ...optionalField("storm_version", stored?.topology.storm_version),
     ...optionalField("topology_version", base.topology_version),
-    ...optionalField("sched_status", scheduling.getStatus(id)),
+    ...scheduling.getStatus(id),
     ...optionalField("owner", base.owner),
     ...(stored === null ? {} : computeTopologyResources(merged, stored.topology, base, assignment)),
   };

@@ -8,6 +8,7 @@ import {
 import type { ConfObject } from "../conf-values.ts";
 import { type NimbusContext, nowSecs } from "../nimbus-context.ts";
 import { computeTopologyResources, type TopologyResources } from "../resources.ts";
+import type { SchedulingFields } from "../scheduling/scheduling.ts";
 import {
   type ExecutorBeat,
   type ExecutorLocation,
@@ -33,7 +34,7 @@ export interface TopologyView {
   readonly locations: readonly ExecutorLocation[];
   readonly beats: readonly ExecutorBeat[];
   readonly uptimeSecs: number;
-  readonly schedStatus: string | undefined;
+  readonly schedStatus: SchedulingFields;
   readonly replication: number;
   readonly resources: TopologyResources;
 }

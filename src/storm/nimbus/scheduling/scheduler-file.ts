@@ -5,8 +5,8 @@
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
+import { describeSchedulerFailure } from "../../../platform/i18n/storm-texts.ts";
 import { type Runtime, readTextIfExists, Scope, startThread, withTimeout } from "../../../runtime/index.ts";
-import { schedulerFailed } from "../../conf/index.ts";
 import {
   type ClusterSnapshot,
   type Schedule,
@@ -57,14 +57,16 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     const { assignments, status, fault } = await scheduleByFunction(snapshot, this.#minWorkerCpu, (question) =>
       this.#query(question),
     );
-    const failed = fault === null ? null : `${schedulerFailed}${fault}`;
+    const failed = fault === null ? null : describeSchedulerFailure(fault).en;
     if (failed !== this.#fault) {
       if (failed === null) this.#runtime.log.info(`The scheduler ${this.name} works again`);
       else this.#runtime.log.error(failed);
     }
     this.#fault = failed;
-    if (failed === null) return { assignments, status };
-    const statuses = [...status].map(([id, each]) => [id, { ...each, message: `${each.message}. ${failed}` }] as const);
+    if (fault === null) return { assignments, status };
+    const statuses = [...status].map(
+      ([id, each]) => [id, { ...each, message: { ...each.message, failure: fault } }] as const,
+    );
     return { assignments, status: new Map(statuses) };
   }
 

@@ -4,7 +4,8 @@
  * Source: Nimbus.mkAssignments.
  */
 import { getErrorMessage, type MaybeAsync, SerialQueue } from "../../../platform/base/index.ts";
-import { type Assignment, applicationError } from "../../../platform/wire/thrift/index.ts";
+import { describeScheduling, type SchedulingDetail } from "../../../platform/i18n/storm-texts.ts";
+import { type Assignment, applicationError, type TopologySummary } from "../../../platform/wire/thrift/index.ts";
 import type { Runtime, Timer } from "../../../runtime/index.ts";
 import type { AssignmentChange } from "../../cluster-state/index.ts";
 import type { AssignedWorker, Schedule, Scheduler } from "../../scheduler/index.ts";
@@ -22,6 +23,9 @@ import {
   type ViewSources,
 } from "./cluster-view.ts";
 
+/** The scheduling status of a topology, as the fields of an answer. */
+export type SchedulingFields = Pick<TopologySummary, "sched_status" | "sched_detail">;
+
 export interface SchedulingContext extends ViewSources {
   readonly settings: NimbusSettings;
   readonly heartbeats: HeartbeatCache;
@@ -35,7 +39,7 @@ export class Scheduling {
   readonly #context: SchedulingContext;
   readonly #runtime: Runtime;
   readonly #queue = new SerialQueue();
-  readonly #statuses = new Map<string, string>();
+  readonly #statuses = new Map<string, SchedulingFields>();
   #term: Term | null = null;
   #timer: Timer | null = null;
   #waiting = false;
@@ -80,8 +84,8 @@ export class Scheduling {
   }
 
   /** Says in words what the last round did with the topology. */
-  getStatus(id: string): string | undefined {
-    return this.#statuses.get(id);
+  getStatus(id: string): SchedulingFields {
+    return this.#statuses.get(id) ?? {};
   }
 
   /** Tells the supervisors of a removed topology to stop its workers. */
@@ -173,12 +177,13 @@ export class Scheduling {
   /** Logs the scheduler's words about a topology when they change. */
   #logStatus(
     view: ClusterView,
-    status: ReadonlyMap<string, { readonly message: string; readonly unassigned: readonly unknown[] }>,
+    status: ReadonlyMap<string, { readonly message: SchedulingDetail; readonly unassigned: readonly unknown[] }>,
   ): void {
     for (const { id } of view.topologies) {
-      const { message, unassigned } = status.get(id) ?? { message: "", unassigned: [] };
-      if (this.#statuses.get(id) === message) continue;
-      this.#statuses.set(id, message);
+      const { message: detail, unassigned = [] } = status.get(id) ?? {};
+      const message = describeScheduling(null, detail).en;
+      if (this.#statuses.get(id)?.sched_status === message) continue;
+      this.#statuses.set(id, { sched_status: message, ...(detail === undefined ? {} : { sched_detail: detail }) });
       this.#runtime.log.write(unassigned.length > 0 ? "warn" : "info", `Topology ${id}: ${message}`);
     }
     const ids = new Set(view.topologies.map(({ id }) => id));

@@ -2,6 +2,8 @@
  * Decides whether a topology could fit at all, and what was missing when it did not. So the scheduler knows whether a search is worth its
  * time, and how many topologies of lower priority must leave. Source: Storm's ResourceAwareScheduler, 2.8.
  */
+
+import type { Text } from "../../../platform/i18n/index.ts";
 import { type Cluster, computeSharedMemory, type Worker } from "../cluster.ts";
 import type { PlannedExecutor, PlannedTopology } from "../planned-topology.ts";
 import { addOffers, canHold, emptyOffer, isOverZero, type Offer, subtractOffers, toOffer } from "../resources.ts";
@@ -72,15 +74,27 @@ export class Demand {
   }
 
   /** Describes the shortage in Storm's words. */
-  describeShortage(): string {
+  describeShortage(): Text {
     const { resources, memory } = this.#missing ?? { resources: emptyOffer, memory: 0 };
     const left = subtractOffers(this.#available, this.#placed);
-    const parts: string[] = [];
-    if (memory > 0) parts.push(`Additional Memory Required: ${memory} MB (Available: ${left.memory} MB).`);
-    if (resources.cpu > 0) parts.push(`Additional CPU Required: ${resources.cpu}% CPU (Available: ${left.cpu} % CPU).`);
+    const parts: Text[] = [];
+    if (memory > 0)
+      parts.push({
+        en: `Additional Memory Required: ${memory} MB (Available: ${left.memory} MB).`,
+        zh: `还需要 ${memory} MB 内存（可用 ${left.memory} MB）。`,
+      });
+    if (resources.cpu > 0)
+      parts.push({
+        en: `Additional CPU Required: ${resources.cpu}% CPU (Available: ${left.cpu} % CPU).`,
+        zh: `还需要 ${resources.cpu}% CPU（可用 ${left.cpu}%）。`,
+      });
     for (const [name, amount] of resources.generic)
-      if (amount > 0) parts.push(`Additional ${name} Required: ${amount} (Available: ${left.generic.get(name) ?? 0}).`);
-    return parts.join(" ");
+      if (amount > 0)
+        parts.push({
+          en: `Additional ${name} Required: ${amount} (Available: ${left.generic.get(name) ?? 0}).`,
+          zh: `还需要 ${amount} 个 ${name}（可用 ${left.generic.get(name) ?? 0} 个）。`,
+        });
+    return { en: parts.map(({ en }) => en).join(" "), zh: parts.map(({ zh }) => zh).join("") };
   }
 
   #measurePlaced(cluster: Cluster): void {

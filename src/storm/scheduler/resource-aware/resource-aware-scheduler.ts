@@ -2,8 +2,11 @@
  * Storm's ResourceAwareScheduler. It places topologies by priority, each whole or not at all. A topology that does not fit drives out those
  * of lower priority, the lowest first. Source: its code and Resource_Aware_Scheduler_overview, 2.8.
  */
+
+import { verbatim } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
+import { fullyScheduled } from "../../../platform/i18n/storm-texts.ts";
 import { type Conf, isSystemId } from "../../topology/index.ts";
-import { fullyScheduled } from "../build-schedule.ts";
 import type { Cluster } from "../cluster.ts";
 import type { PlannedTopology } from "../planned-topology.ts";
 import { addOffers, emptyOffer } from "../resources.ts";
@@ -30,10 +33,10 @@ export function readResourceRules(conf: Conf) {
 }
 
 /** Returns a message for each topology. */
-export function scheduleByResources(cluster: Cluster, rules: ResourceRules): ReadonlyMap<string, string> {
+export function scheduleByResources(cluster: Cluster, rules: ResourceRules): ReadonlyMap<string, Text> {
   const total = [...cluster.nodes].reduce((sum, { offer }) => addOffers(sum, offer), emptyOffer);
   const ordered = sortByPriority(cluster.topologies, total, rules.pools);
-  const messages = new Map<string, string>();
+  const messages = new Map<string, Text>();
   const neighbourhood = collectLiveNodes(cluster);
   for (const [index, topology] of ordered.entries()) {
     if (cluster.listUnassigned(topology).length === 0) {
@@ -56,7 +59,7 @@ function placeTopology(
   topology: PlannedTopology,
   behind: readonly PlannedTopology[],
   rules: ResourceRules,
-): string {
+): Text {
   const statesMax = Math.min(rules.statesMax, getMaxStates(topology));
   const refusal = refuse(cluster, neighbourhood, topology, statesMax);
   if (refusal !== null) return refusal;
@@ -65,24 +68,32 @@ function placeTopology(
   for (let attempt = 0; attempt < rules.attemptsMax; attempt++) {
     const trial = cluster.moment;
     demand.onSearchStart();
-    let failure = "";
+    let failure = verbatim("");
     if (demand.mayFit()) {
       const { success, message } = new Search(cluster, neighbourhood, topology, statesMax).run();
-      if (success) return `Running - ${message}`;
-      failure = ` ${message}`;
+      if (success) return { en: `Running - ${message.en}`, zh: message.zh };
+      failure = { en: ` ${message.en}`, zh: message.zh };
     }
     demand.onSearchFailed(cluster);
     cluster.rollBackTo(trial);
     if (!evict(cluster, behind, demand)) {
       cluster.rollBackTo(before);
-      const lead = "Not enough resources to schedule after evicting lower priority topologies.";
-      return `${lead} ${demand.describeShortage()}${failure}`;
+      const lead = {
+        en: "Not enough resources to schedule after evicting lower priority topologies.",
+        zh: "驱逐了优先级更低的 topology，资源仍然不够。",
+      };
+      const shortage = demand.describeShortage();
+      return { en: `${lead.en} ${shortage.en}${failure.en}`, zh: `${lead.zh}${shortage.zh}${failure.zh}` };
     }
   }
   cluster.rollBackTo(before);
   const { id } = topology;
-  const lead = `Failed to make enough resources for ${id} by evicting lower priority topologies within ${rules.attemptsMax} attempts.`;
-  return `${lead} ${demand.describeShortage()}`;
+  const lead = {
+    en: `Failed to make enough resources for ${id} by evicting lower priority topologies within ${rules.attemptsMax} attempts.`,
+    zh: `已尝试 ${rules.attemptsMax} 次驱逐优先级更低的 topology，${id} 的资源仍然不够。`,
+  };
+  const shortage = demand.describeShortage();
+  return { en: `${lead.en} ${shortage.en}`, zh: `${lead.zh}${shortage.zh}` };
 }
 
 /** Returns false when there is no topology to drive out. */
@@ -100,23 +111,26 @@ function evict(cluster: Cluster, behind: readonly PlannedTopology[], demand: Dem
 }
 
 /** Returns a reason why no search is worth trying. */
-function refuse(
-  cluster: Cluster,
-  neighbourhood: LiveNodes,
-  topology: PlannedTopology,
-  statesMax: number,
-): string | null {
+function refuse(cluster: Cluster, neighbourhood: LiveNodes, topology: PlannedTopology, statesMax: number): Text | null {
   const { details } = topology;
   const strategy = details.conf["topology.scheduler.strategy"];
   if (typeof strategy === "string" && !strategies.has(strategy.replace(/^.*\./, ""))) {
-    return `Unsuccessful in scheduling - there is no topology strategy ${strategy} here; leave topology.scheduler.strategy out`;
+    return {
+      en: `Unsuccessful in scheduling - there is no topology strategy ${strategy} here; leave topology.scheduler.strategy out`,
+      zh: `调度失败：这里没有策略 ${strategy}，请去掉 topology.scheduler.strategy`,
+    };
   }
-  if (neighbourhood.nodes.length === 0) return "No available nodes to schedule tasks on!";
-  if (!details.components.some(({ kind, id }) => kind === "spout" && !isSystemId(id))) return "Cannot find a Spout!";
+  if (neighbourhood.nodes.length === 0)
+    return { en: "No available nodes to schedule tasks on!", zh: "没有可以运行 task 的节点" };
+  if (!details.components.some(({ kind, id }) => kind === "spout" && !isSystemId(id)))
+    return { en: "Cannot find a Spout!", zh: "找不到 spout" };
   const waiting = cluster.listUnassigned(topology).length;
   return waiting < statesMax
     ? null
-    : `Unassigned executor count (${waiting}) is greater than searchable state count ${statesMax}`;
+    : {
+        en: `Unassigned executor count (${waiting}) is greater than searchable state count ${statesMax}`,
+        zh: `未分配的 executor 有 ${waiting} 个，超过了可搜索的状态数 ${statesMax}`,
+      };
 }
 
 /** In Storm 2.8, the two differ only in their names. */

@@ -4,6 +4,7 @@
  * nothing).
  */
 import { assert, must } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { type Cluster, computeSharedMemory, createWorker, type Node, toSlotKey, type Worker } from "../cluster.ts";
 import type { PlannedExecutor, PlannedTopology } from "../planned-topology.ts";
 import { canHold, sumMemory, toOffer } from "../resources.ts";
@@ -14,7 +15,7 @@ import { type Candidates, type LiveNodes, selectCandidates, sortNodes } from "./
 export interface SearchResult {
   readonly success: boolean;
   /** Says in Storm's words how much was tried. */
-  readonly message: string;
+  readonly message: Text;
 }
 
 /** The search gives up after looking at this many nodes without progress. Storm has a limit in seconds; there is no clock here. */
@@ -176,12 +177,20 @@ export class Search {
   }
 
   #buildResult(success: boolean): SearchResult {
-    const placed = success ? "" : `, ${Math.max(0, this.#index)} of ${this.#executors.length} executors scheduled`;
-    const tried = `(${this.#states} states traversed, backtracked ${this.#backtracks} times${placed})`;
-    return {
-      success,
-      message: `${success ? "Fully Scheduled" : "Cannot schedule"} by DefaultResourceAwareStrategy ${tried}`,
+    const strategy = "DefaultResourceAwareStrategy";
+    const placed = Math.max(0, this.#index);
+    const all = this.#executors.length;
+    const tried = {
+      en: `${this.#states} states traversed, backtracked ${this.#backtracks} times`,
+      zh: `搜索了 ${this.#states} 个状态，回溯 ${this.#backtracks} 次`,
     };
+    const message = success
+      ? { en: `Fully Scheduled by ${strategy} (${tried.en})`, zh: `已由 ${strategy} 全部调度（${tried.zh}）` }
+      : {
+          en: `Cannot schedule by ${strategy} (${tried.en}, ${placed} of ${all} executors scheduled)`,
+          zh: `${strategy} 无法调度（${tried.zh}，已调度 ${placed}/${all} 个 executor）`,
+        };
+    return { success, message };
   }
 }
 

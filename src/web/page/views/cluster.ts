@@ -1,6 +1,6 @@
 /** The view of the cluster: its daemons, the use of its slots, and the latest events. Each section loads and draws its own data. */
 
-import { translateDuration, translateScheduling } from "../../../platform/i18n/index.ts";
+import { describeScheduling, describeUptime } from "../../../platform/i18n/storm-texts.ts";
 import type {
   UiClusterSummary,
   UiMember,
@@ -85,14 +85,14 @@ const nimbusList = memo(({ t }: TranslatedProps) => {
   return h(
     "ul",
     { class: "plain" },
-    nimbuses.map(({ host, port, status, nimbusUpTime }) =>
+    nimbuses.map(({ host, port, status, nimbusUpTimeSeconds: seconds }) =>
       h(
         "li",
         { key: `${host}:${port}` },
         h("code", { title: `${host}:${port}` }, `${t.formatAddress(host)}:${port}`),
         " ",
         renderNimbusBadge(t, status),
-        h("span", { class: "note" }, ` ${translateDuration(nimbusUpTime, t.language)}`),
+        h("span", { class: "note" }, typeof seconds === "number" ? ` ${describeUptime(seconds)[t.language]}` : ""),
       ),
     ),
   );
@@ -168,12 +168,15 @@ function createTopologyColumns(t: Translate): Column<UiTopologySummary>[] {
     { title: t("status"), cell: ({ status }) => renderStatusBadge(status), sortBy: ({ status }) => status },
     {
       title: t("uptime"),
-      cell: ({ uptime }) => translateDuration(uptime, t.language),
+      cell: ({ uptimeSeconds }) => describeUptime(uptimeSeconds)[t.language],
       sortBy: ({ uptimeSeconds }) => uptimeSeconds,
     },
     createNumberColumn(t("workers"), ({ workersTotal }) => workersTotal),
     createNumberColumn(t("executors"), ({ executorsTotal }) => executorsTotal),
     createNumberColumn(t("tasks"), ({ tasksTotal }) => tasksTotal),
-    { title: t("scheduling"), cell: ({ schedulerInfo }) => translateScheduling(schedulerInfo ?? "", t.language) },
+    {
+      title: t("scheduling"),
+      cell: (each) => describeScheduling(each.schedulerInfo, each.schedulerDetail)[t.language],
+    },
   ];
 }

@@ -1,6 +1,6 @@
 /** The view of one spout or bolt: its windows, streams, executors and errors. */
 
-import { translateDuration } from "../../../platform/i18n/index.ts";
+import { describeUptime, describeWindow } from "../../../platform/i18n/storm-texts.ts";
 import type { UiComponent, UiExecutor } from "../../../storm/client/index.ts";
 import { encodePathPart, useQuery } from "../client.ts";
 import type { Translate } from "../messages.ts";
@@ -48,7 +48,7 @@ function renderWindowTable(t: Translate, page: UiComponent): View {
   return renderTable(
     t("window"),
     [
-      { title: t("window"), cell: ({ windowPretty }) => translateDuration(windowPretty, t.language) },
+      { title: t("window"), cell: ({ window }) => describeWindow(window)[t.language] },
       ...createNumberColumns(t, ["emitted", "transferred", "acked", "failed"]),
       ...createNumberColumns(t, isBolt ? ["executeLatency", "processLatency"] : ["completeLatency"]),
     ],
@@ -92,7 +92,7 @@ function renderExecutorTable(t: Translate, executors: readonly UiExecutor[]): Vi
         cell: ({ host, port }) => h("code", null, t.formatAddress(host, port)),
         sortBy: ({ host, port }) => `${host}:${port}`,
       },
-      { title: t("uptime"), cell: ({ uptime }) => translateDuration(uptime, t.language) },
+      { title: t("uptime"), cell: ({ uptimeSeconds }) => describeUptime(uptimeSeconds)[t.language] },
       ...createNumberColumns(t, ["emitted", "executed", "acked", "failed", "capacity"], true),
     ],
     executors,

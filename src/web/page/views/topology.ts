@@ -1,6 +1,6 @@
 /** The view of one topology: its graph, its numbers and its actions. */
 
-import { translateDuration, translateScheduling } from "../../../platform/i18n/index.ts";
+import { describeScheduling, describeUptime, describeWindow } from "../../../platform/i18n/storm-texts.ts";
 import type {
   UiBoltNumbers,
   UiGraph,
@@ -96,11 +96,11 @@ function renderFacts(t: Translate, page: UiTopology): View {
     "dl",
     { class: "facts" },
     renderFact(t("id"), page.id),
-    renderFact(t("uptime"), translateDuration(page.uptime, t.language)),
+    renderFact(t("uptime"), describeUptime(page.uptimeSeconds)[t.language]),
     renderFact(t("workers"), count(page.workersTotal)),
     renderFact(t("executors"), count(page.executorsTotal)),
     renderFact(t("tasks"), count(page.tasksTotal)),
-    renderFact(t("scheduling"), translateScheduling(page.schedulerInfo ?? "", t.language)),
+    renderFact(t("scheduling"), describeScheduling(page.schedulerInfo, page.schedulerDetail)[t.language]),
   );
 }
 
@@ -110,11 +110,11 @@ function renderWindowTable(t: Translate, page: UiTopology, chosen: string, choos
     [
       {
         title: t("window"),
-        cell: ({ window, windowPretty }) =>
+        cell: ({ window }) =>
           h(
             "button",
             { type: "button", class: "link", "aria-pressed": `${window === chosen}`, onClick: () => choose(window) },
-            translateDuration(windowPretty, t.language),
+            describeWindow(window)[t.language],
           ),
       },
       ...createNumberColumns(t, ["emitted", "transferred", "completeLatency", "acked", "failed"]),
@@ -167,7 +167,7 @@ function renderWorkerTable(t: Translate, { id, workers, isJava }: UiTopology): V
         cell: ({ host, port }) => h("code", null, `${t.formatAddress(host, port)}${isJava ? " (Java)" : ""}`),
       },
       { title: t("logs"), cell: ({ host, port }) => h("a", { href: log(host, port) }, "worker.log") },
-      { title: t("uptime"), cell: ({ uptime }) => translateDuration(uptime, t.language) },
+      { title: t("uptime"), cell: ({ uptimeSeconds }) => describeUptime(uptimeSeconds)[t.language] },
       { title: t("executors"), cell: ({ executorsTotal }) => count(executorsTotal), isNumber: true },
       {
         title: t("tasks"),

@@ -1,27 +1,14 @@
 /** Formats times, latencies and links like Storm's UI. Source: UIHelpers and StatsUtil of Storm 2.8. */
+import { describeUptime, describeWindow } from "../../../platform/i18n/storm-texts.ts";
 
 /** Such as `1d 2h 3m 4s`. It begins with the first part that is not 0. For 0 it is empty. */
 export function formatUptime(secs: number): string {
-  const parts: string[] = [];
-  let rest = Math.trunc(secs);
-  for (const [unit, size] of units) {
-    if (rest <= 0) break;
-    parts.unshift(`${rest % size}${unit}`);
-    rest = Math.floor(rest / size);
-  }
-  return parts.join(" ");
+  return describeUptime(secs).en;
 }
-
-const units = [
-  ["s", 60],
-  ["m", 60],
-  ["h", 24],
-  ["d", Number.MAX_SAFE_INTEGER],
-] as const;
 
 /** Such as `10m 0s`, or `All time`. */
 export function formatWindow(window: string): string {
-  return window === allTime ? "All time" : formatUptime(Number(window));
+  return describeWindow(window).en;
 }
 
 export const allTime = ":all-time";

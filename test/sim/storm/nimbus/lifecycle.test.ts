@@ -243,6 +243,8 @@ describe("a topology", () => {
     await fixture.world.run({ forMs: 15_000 });
     const [summary] = await fixture.call((calls) => calls.getTopologySummaries());
     assert.match(summary?.sched_status ?? "", /slot/i);
+    assert.equal(summary?.sched_detail?.lacksSlots, true);
+    assert.match(summary.sched_detail.zh, /^slot 不够/);
     assert.ok(
       fixture.logs.some((line) => line.includes("n1 warn") && line.includes(id)),
       fixture.logs.slice(-5).join("\n"),

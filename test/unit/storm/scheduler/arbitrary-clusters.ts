@@ -65,7 +65,7 @@ export function assertSound(
     assert.deepEqual([...placed, ...waiting].sort(), all.sort(), `executors of ${id}`);
     const expected = Math.min(numWorkers, all.length);
     const full = waiting.length === 0 && (byResources || workers.length >= expected);
-    const message = status.get(id)?.message ?? "";
+    const message = status.get(id)?.message.en ?? "";
     assert.equal(message.replace(/^Running - /, "").startsWith("Fully Scheduled"), full, message);
   }
 }

@@ -1,5 +1,7 @@
 /** Makes small clusters for tests of schedulers from a few words, and shows them as text. */
 
+import assert from "node:assert/strict";
+import type { Text } from "../../../../src/platform/i18n/index.ts";
 import type {
   ClusterSnapshot,
   ComponentDetails,
@@ -52,7 +54,8 @@ export function formatSchedule({ assignments, status }: Schedule): string {
       const workers = (assignments.get(id) ?? []).map(
         ({ slot, executors }) => `  ${slot.node}:${slot.port} ${executors.map(formatRange).join(" ")}\n`,
       );
-      return `${id}: ${message}\n${workers.join("")}`;
+      assertTranslated(message);
+      return `${id}: ${message.en}\n${workers.join("")}`;
     })
     .join("");
 }
@@ -63,4 +66,11 @@ function formatRange([first, last]: readonly [number, number]): string {
 
 function toLetter(index: number): string {
   return String.fromCharCode(97 + index);
+}
+
+/** The Chinese status must have the same numbers as the English one. */
+function assertTranslated({ en, zh }: Text): void {
+  const listNumbers = (text: string) => (text.match(/\d+/g) ?? []).sort();
+  assert.match(zh, /\p{Script=Han}/u);
+  assert.deepEqual(listNumbers(zh), listNumbers(en));
 }

@@ -24,7 +24,7 @@ describe("any schedule of the default scheduler", () => {
     fc.assert(
       fc.property(arbitraryCluster, (snapshot) => {
         const { status, assignments } = scheduler.schedule(snapshot);
-        const short = [...status.values()].some(({ message }) => message !== "Fully Scheduled");
+        const short = [...status.values()].some(({ message }) => message.en !== "Fully Scheduled");
         const used = [...assignments.values()].flat().length;
         if (short) assert.equal(used, openSlots(snapshot));
       }),
@@ -56,7 +56,7 @@ describe("any schedule of the default scheduler", () => {
         assertSound(killed, second);
         const lost = [...first.assignments.values()].flat().filter(({ slot }) => slot.node === dead).length;
         const free = openSlots(killed) - [...first.assignments.values()].flat().length + lost;
-        const wasFull = [...first.status.values()].every(({ message }) => message === "Fully Scheduled");
+        const wasFull = [...first.status.values()].every(({ message }) => message.en === "Fully Scheduled");
         if (free < lost || !wasFull) return;
         assertBalanced(second);
         const before = mapExecutorSlots(first.assignments);

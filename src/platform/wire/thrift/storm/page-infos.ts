@@ -3,7 +3,7 @@ import { list, map, pairs } from "../containers.ts";
 import { optional, required, struct } from "../struct.ts";
 import { double, enumeration, i32, i64, string, type TypeOf } from "../types.ts";
 import { union } from "../union.ts";
-import { memoryAndCpu } from "./resources.ts";
+import { memoryAndCpu, SchedulingDetail } from "./resources.ts";
 import { SupervisorSummary } from "./summaries.ts";
 import { GlobalStreamId } from "./topology.ts";
 import { DebugOptions, ErrorInfo, ExecutorSummary } from "./topology-info.ts";
@@ -109,6 +109,7 @@ export const TopologyPageInfo = struct("TopologyPageInfo", {
   assigned_shared_off_heap_memory: optional(534, double),
   requested_generic_resources: optional(535, map(string, double)),
   assigned_generic_resources: optional(536, map(string, double)),
+  sched_detail: optional(1000, SchedulingDetail),
 });
 export type TopologyPageInfo = TypeOf<typeof TopologyPageInfo>;
 

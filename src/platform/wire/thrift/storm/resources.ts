@@ -1,6 +1,6 @@
 /** Several structs share these groups of fields under the same ids. */
-import { optional } from "../struct.ts";
-import { double, i32, string } from "../types.ts";
+import { optional, required, struct } from "../struct.ts";
+import { bool, double, i32, string } from "../types.ts";
 
 /** Fields 521 to 526. */
 export const memoryAndCpu = {
@@ -12,9 +12,19 @@ export const memoryAndCpu = {
   assigned_cpu: optional(526, double),
 };
 
-/** Fields 513 to 515. */
+/** storm-lab only: `sched_status` as data, and in each language. Storm's clients skip it. */
+export const SchedulingDetail = struct("SchedulingDetail", {
+  en: required(1, string),
+  zh: required(2, string),
+  lacksSlots: required(3, bool),
+  isWithheld: required(4, bool),
+  failure: optional(5, string),
+});
+
+/** Fields 513 to 515, and 1000. */
 export const scheduling = {
   sched_status: optional(513, string),
   owner: optional(514, string),
   replication_count: optional(515, i32),
+  sched_detail: optional(1000, SchedulingDetail),
 };

@@ -64,6 +64,7 @@ export function toTopology(each: TopologySummary | TopologyPageInfo): ShapeType<
     executorsTotal: each.num_executors ?? 0,
     replicationCount: each.replication_count ?? 0,
     schedulerInfo: each.sched_status ?? null,
+    ...(each.sched_detail === undefined ? {} : { schedulerDetail: each.sched_detail }),
     ...toResources(each),
     topologyVersion: each.topology_version ?? null,
     stormVersion: each.storm_version ?? null,
