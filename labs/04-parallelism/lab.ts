@@ -1,8 +1,7 @@
 /** Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change, and what too few slots look like. */
 
 import type { Action, Check, CheckContext, Evidence, Lab, LabCluster } from "storm-lab/lab";
-import { describeScheduling } from "storm-lab/lab";
-import { pluralize } from "../../src/platform/base/index.ts";
+import { describeScheduling, pluralize } from "storm-lab/lab";
 import { mistakes } from "./mistakes.ts";
 
 type Observation = Omit<Evidence, "expected" | "where">;
@@ -156,7 +155,10 @@ async function checkEightRequested(context: CheckContext): Promise<Evidence> {
   return {
     met: wanted === expectedTasks,
     expected,
-    seen: { en: `asked for ${pluralize(wanted, "executor")}; ${now.en}`, zh: `要求 ${wanted} 个 executor；${now.zh}` },
+    seen: {
+      en: `asked for ${pluralize(wanted ?? 0, "executor")}; ${now.en}`,
+      zh: `要求 ${wanted ?? 0} 个 executor；${now.zh}`,
+    },
     where: `storm-lab zk get ${path}`,
     ...(wanted === expectedTasks ? { reality: executors === tasks ? "3" : "2" } : {}),
   };

@@ -1,6 +1,6 @@
 /** Looks at the election of the student's own program, in the nodes that it creates. */
 
-import type { Evidence, FolderCheckContext } from "storm-lab/lab";
+import type { Evidence, FolderCheckContext, Text } from "storm-lab/lab";
 import { openZooKeeper } from "../../src/zookeeper/index.ts";
 import { readValidConfigs } from "./server-configs.ts";
 import { fetchStatuses, isServing } from "./servers.ts";
@@ -27,16 +27,18 @@ async function inspectElection(
   servers: string,
 ): Promise<Pick<Evidence, "met" | "seen">> {
   await using client = openZooKeeper(runtime, { servers, connectionTimeoutMs: timeoutMs });
-  const fail = (en: string, zh: string) => ({ met: false, seen: { en, zh } });
+  const fail = (seen: Text) => ({ met: false, seen });
   const election = await client.getChildren(folder);
   const names = [...(election?.children ?? [])].sort();
   const nodes = await Promise.all(names.map((name) => client.getData(`${folder}/${name}`)));
   const stays = nodes.findIndex((node) => node?.stat.ephemeralOwner === 0n);
-  if (stays >= 0) return fail(`${names[stays]} stays when its program ends`, `程序结束后，${names[stays]} 还会留着`);
+  if (stays >= 0)
+    return fail({ en: `${names[stays]} stays when its program ends`, zh: `程序结束后，${names[stays]} 还会留着` });
   const [first] = nodes;
-  if (!election || !first) return fail(`there is no candidate in ${folder}`, `${folder} 里没有候选者`);
+  if (!election || !first) return fail({ en: `there is no candidate in ${folder}`, zh: `${folder} 里没有候选者` });
   const text = (first.data ?? "").toString();
-  if (!text.endsWith(" leads")) return fail(`${text} is first, but does not lead`, `${text} 排在第一，却没有当 leader`);
+  if (!text.endsWith(" leads"))
+    return fail({ en: `${text} is first, but does not lead`, zh: `${text} 排在第一，却没有当 leader` });
   // The first candidate has led since the last change among the candidates, and had come before it: so another one has left.
   const { czxid, mzxid } = first.stat;
   const met = czxid < election.stat.pzxid && election.stat.pzxid < mzxid;

@@ -1,5 +1,6 @@
 /** Reads the student's files like a ZooKeeper server, and returns the servers that they describe. */
 
+import type { Text } from "storm-lab/lab";
 import { describeError, type Evidence, type FolderCheckContext } from "storm-lab/lab";
 import { loadZooKeeperServer } from "../../src/zookeeper/index.ts";
 
@@ -62,23 +63,28 @@ export function findMistake(found: readonly (ServerConfig | ConfigMistake)[]): C
   for (const server of found) {
     if ("mistake" in server) return server;
     const { file, config, clientPort, id } = server;
-    const createMistake = (en: string, zh: string) => ({ file, mistake: { en, zh } });
+    const createMistake = (mistake: Text) => ({ file, mistake });
     const { size } = config.servers;
     if (size < expectedServers)
-      return createMistake(
-        `${file} has ${size} of ${expectedServers} lines server.N=…`,
-        `${file} 里只有 ${size} 行 server.N=…，需要 ${expectedServers} 行`,
-      );
+      return createMistake({
+        en: `${file} has ${size} of ${expectedServers} lines server.N=…`,
+        zh: `${file} 里只有 ${size} 行 server.N=…，需要 ${expectedServers} 行`,
+      });
     for (const other of servers) {
       const en = `${file} and ${other.file}`;
       const zh = `${file} 和 ${other.file}`;
       if (formatServers(other) !== formatServers(server))
-        return createMistake(`${en} have other server.N lines`, `${zh} 的 server.N 行不一样`);
+        return createMistake({ en: `${en} have other server.N lines`, zh: `${zh} 的 server.N 行不一样` });
       if (other.clientPort === clientPort)
-        return createMistake(`${en} both have clientPort=${clientPort}`, `${zh} 都写着 clientPort=${clientPort}`);
+        return createMistake({
+          en: `${en} both have clientPort=${clientPort}`,
+          zh: `${zh} 都写着 clientPort=${clientPort}`,
+        });
       const shared = (["dataDir", "dataLogDir"] as const).find((key) => other.config[key] === config[key]);
-      if (shared !== undefined) return createMistake(`${en} have the same ${shared}`, `${zh} 的 ${shared} 相同`);
-      if (other.id === id) return createMistake(`${en}: both have ${id} in their myid`, `${zh} 的 myid 都是 ${id}`);
+      if (shared !== undefined)
+        return createMistake({ en: `${en} have the same ${shared}`, zh: `${zh} 的 ${shared} 相同` });
+      if (other.id === id)
+        return createMistake({ en: `${en}: both have ${id} in their myid`, zh: `${zh} 的 myid 都是 ${id}` });
     }
     servers.push(server);
   }

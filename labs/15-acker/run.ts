@@ -1,5 +1,6 @@
 /** Runs a word count past the student's acker, and holds each answer against what has really happened. */
 import { inspect } from "node:util";
+import type { Text } from "storm-lab/lab";
 import type { Label, RunEvent, Violation } from "../../src/teaching/checker/index.ts";
 import type { Answer, Message } from "./solution/acker.ts";
 import { createEnvelopes, type Envelope, type Scenario, type Sentence } from "./word-count.ts";
@@ -60,16 +61,14 @@ export class AckerRun {
     const [root] = this.#ledger.keys();
     if (broken !== null || root === undefined) return broken;
     return this.#truths.get(root)?.received.some(({ kind }) => kind === "init") === false
-      ? createViolation(
-          "empty",
-          `${root} never got its init, and is still in the ledger after three ticks.`,
-          `${root} 一直没等到 init，三次 tick 之后还留在 ledger 里。`,
-        )
-      : createViolation(
-          "empty",
-          `${root} is still in the ledger, though three ticks have passed since you made its entry.`,
-          `${root} 的记录建立之后已经过了三次 tick，它还留在 ledger 里。`,
-        );
+      ? createViolation("empty", {
+          en: `${root} never got its init, and is still in the ledger after three ticks.`,
+          zh: `${root} 一直没等到 init，三次 tick 之后还留在 ledger 里。`,
+        })
+      : createViolation("empty", {
+          en: `${root} is still in the ledger, though three ticks have passed since you made its entry.`,
+          zh: `${root} 的记录建立之后已经过了三次 tick，它还留在 ledger 里。`,
+        });
   }
 
   #tick(): Violation | null {
@@ -82,11 +81,10 @@ export class AckerRun {
       if (before.has(root) && !this.#ledger.has(root)) truth.droppedAt ??= truth.ticks;
     }
     if (answer === null) return null;
-    return createViolation(
-      "once",
-      "A tick names no sentence, so return null: the spout has a clock of its own.",
-      "tick 不针对任何句子，请返回 null：spout 有自己的时钟。",
-    );
+    return createViolation("once", {
+      en: "A tick names no sentence, so return null: the spout has a clock of its own.",
+      zh: "tick 不针对任何句子，请返回 null：spout 有自己的时钟。",
+    });
   }
 
   #deliver(index: number, isLost: boolean): Violation | null {
@@ -114,62 +112,54 @@ export class AckerRun {
     if (say !== "ack" && say !== "fail") {
       const got = inspect(answer, { breakLength: Number.POSITIVE_INFINITY });
       const form = '{ spout, say: "ack" }';
-      return createViolation(
-        "once",
-        `You return ${got}, but an answer looks like ${form}.`,
-        `你返回了 ${got}，但回答应该形如 ${form}。`,
-      );
+      return createViolation("once", {
+        en: `You return ${got}, but an answer looks like ${form}.`,
+        zh: `你返回了 ${got}，但回答应该形如 ${form}。`,
+      });
     }
     if (answer.spout !== spout) {
       const en = `You answer spout ${inspect(answer.spout)} about ${root}`;
       const zh = `你把 ${root} 的结果告诉了 spout ${inspect(answer.spout)}`;
       return truth.received.some(({ kind }) => kind === "init")
-        ? createViolation(
-            "once",
-            `${en}, but its init named spout ${spout}.`,
-            `${zh}，但它的 init 里写的是 spout ${spout}。`,
-          )
-        : createViolation(
-            "once",
-            `${en} before its init has said which spout waits.`,
-            `${zh}，可 init 还没到，你还不知道是哪个 spout 在等。`,
-          );
+        ? createViolation("once", {
+            en: `${en}, but its init named spout ${spout}.`,
+            zh: `${zh}，但它的 init 里写的是 spout ${spout}。`,
+          })
+        : createViolation("once", {
+            en: `${en} before its init has said which spout waits.`,
+            zh: `${zh}，可 init 还没到，你还不知道是哪个 spout 在等。`,
+          });
     }
     this.#onEvent({ kind: "message", from: "acker", to: `spout${spout}`, text: `${say} ${root}` });
     const open = tuples.find(({ id }) => !truth.done.has(id));
     if (say === "ack" && truth.hasFailed)
-      return createViolation(
-        "processed",
-        `You ack ${root}, but a bolt has failed one of its tuples.`,
-        `你 ack 了 ${root}，但 bolt 处理它的一个 tuple 时失败了。`,
-      );
+      return createViolation("processed", {
+        en: `You ack ${root}, but a bolt has failed one of its tuples.`,
+        zh: `你 ack 了 ${root}，但 bolt 处理它的一个 tuple 时失败了。`,
+      });
     if (say === "ack" && open?.text === "")
-      return createViolation(
-        "processed",
-        `You ack ${root} before split has got it.`,
-        `split 还没收到 ${root}，你就 ack 了它。`,
-      );
+      return createViolation("processed", {
+        en: `You ack ${root} before split has got it.`,
+        zh: `split 还没收到 ${root}，你就 ack 了它。`,
+      });
     if (say === "ack" && open !== undefined)
-      return createViolation(
-        "processed",
-        `You ack ${root}, but its word "${open.text}" is not counted yet.`,
-        `你 ack 了 ${root}，但它的单词 “${open.text}” 还没有被计数。`,
-      );
+      return createViolation("processed", {
+        en: `You ack ${root}, but its word "${open.text}" is not counted yet.`,
+        zh: `你 ack 了 ${root}，但它的单词 “${open.text}” 还没有被计数。`,
+      });
     if (say === "fail" && !truth.hasFailed)
-      return createViolation(
-        "once",
-        `You fail ${root}, but no bolt has failed a tuple of it.`,
-        `你 fail 了 ${root}，但没有 bolt fail 过它的 tuple。`,
-      );
+      return createViolation("once", {
+        en: `You fail ${root}, but no bolt has failed a tuple of it.`,
+        zh: `你 fail 了 ${root}，但没有 bolt fail 过它的 tuple。`,
+      });
     if (truth.outcome !== null)
-      return createViolation("once", `You answer about ${root} a second time.`, `你第二次回答了 ${root}。`);
+      return createViolation("once", { en: `You answer about ${root} a second time.`, zh: `你第二次回答了 ${root}。` });
     truth.outcome = say;
     if (!this.#ledger.has(root)) return null;
-    return createViolation(
-      "empty",
-      `You have answered about ${root}, but it stays in the ledger.`,
-      `你已经回答了 ${root}，但它还留在 ledger 里。`,
-    );
+    return createViolation("empty", {
+      en: `You have answered about ${root}, but it stays in the ledger.`,
+      zh: `你已经回答了 ${root}，但它还留在 ledger 里。`,
+    });
   }
 }
 
@@ -185,37 +175,37 @@ function checkMissingAnswer({
   const hasFail = kinds.includes("fail");
   if (outcome !== null || ticks >= ticksMax || !kinds.includes("init") || !(hasFail || received.length > tuples.length))
     return null;
-  const createUnanswered = (en: string, zh: string) => createViolation("answered", en, zh);
+  const createUnanswered = (sentence: Text) => createViolation("answered", sentence);
   if (droppedAt !== null)
-    return createUnanswered(
-      `You forgot ${root} at its tick number ${droppedAt}, but it has time until the third.`,
-      `你在第 ${droppedAt} 次 tick 时就忘掉了 ${root}，但它可以等到第三次。`,
-    );
+    return createUnanswered({
+      en: `You forgot ${root} at its tick number ${droppedAt}, but it has time until the third.`,
+      zh: `你在第 ${droppedAt} 次 tick 时就忘掉了 ${root}，但它可以等到第三次。`,
+    });
   if (hasFail)
     return kinds.at(-1) === "init"
-      ? createUnanswered(
-          `The fail of ${root} came before its init, and the spout never hears of it.`,
-          `${root} 的 fail 比 init 先到，spout 一直没有得到通知。`,
-        )
-      : createUnanswered(
-          `A bolt has failed a tuple of ${root}, and you do not tell the spout.`,
-          `bolt 处理 ${root} 的一个 tuple 时失败了，你却没有告诉 spout。`,
-        );
+      ? createUnanswered({
+          en: `The fail of ${root} came before its init, and the spout never hears of it.`,
+          zh: `${root} 的 fail 比 init 先到，spout 一直没有得到通知。`,
+        })
+      : createUnanswered({
+          en: `A bolt has failed a tuple of ${root}, and you do not tell the spout.`,
+          zh: `bolt 处理 ${root} 的一个 tuple 时失败了，你却没有告诉 spout。`,
+        });
   const sum = `${received.map((message) => ("xor" in message ? message.xor : 0)).join(" ^ ")} = 0`;
   if (kinds.at(-1) === "init")
-    return createUnanswered(
-      `The init of ${root} came last and completed it (${sum}), but you do not ack.`,
-      `${root} 的 init 最后才到，这时它已经完成（${sum}），你却没有 ack。`,
-    );
+    return createUnanswered({
+      en: `The init of ${root} came last and completed it (${sum}), but you do not ack.`,
+      zh: `${root} 的 init 最后才到，这时它已经完成（${sum}），你却没有 ack。`,
+    });
   if (kinds[0] !== "init")
-    return createUnanswered(
-      `An ack of ${root} came before its init and was not kept: ${sum}, but you do not ack.`,
-      `${root} 的一个 ack 比 init 先到，没有被记住：${sum}，你却没有 ack。`,
-    );
-  return createUnanswered(
-    `${root} is complete, since ${sum}, but you do not ack.`,
-    `${root} 已经完成，因为 ${sum}，你却没有 ack。`,
-  );
+    return createUnanswered({
+      en: `An ack of ${root} came before its init and was not kept: ${sum}, but you do not ack.`,
+      zh: `${root} 的一个 ack 比 init 先到，没有被记住：${sum}，你却没有 ack。`,
+    });
+  return createUnanswered({
+    en: `${root} is complete, since ${sum}, but you do not ack.`,
+    zh: `${root} 已经完成，因为 ${sum}，你却没有 ack。`,
+  });
 }
 
 function describeMessage({ root }: Sentence, carries: Envelope["carries"]): Label {
@@ -225,6 +215,6 @@ function describeMessage({ root }: Sentence, carries: Envelope["carries"]): Labe
   return { en: `word "${text}" of ${root}, id ${id}`, zh: `${root} 的单词 “${text}”，id ${id}` };
 }
 
-function createViolation(promise: "processed" | "answered" | "once" | "empty", en: string, zh: string): Violation {
-  return { promise, sentence: { en, zh }, at: "acker" };
+function createViolation(promise: "processed" | "answered" | "once" | "empty", sentence: Text): Violation {
+  return { promise, sentence, at: "acker" };
 }

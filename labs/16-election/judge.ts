@@ -1,4 +1,6 @@
 /** Says in one sentence why an election has gone wrong, from the votes that the servers have really got. This code is pure. */
+
+import type { Text } from "storm-lab/lab";
 import type { Violation } from "../../src/teaching/checker/index.ts";
 import type { Candidate, Server, Vote } from "./solution/election.ts";
 
@@ -18,15 +20,12 @@ export interface Leadership {
   readonly received: readonly Vote[];
 }
 
-export type Bilingual = readonly [en: string, zh: string];
-
 export function createViolation(
   promise: "single" | "newest" | "elected" | "honest",
   at: number,
-  en: string,
-  zh: string,
+  sentence: Text,
 ): Violation {
-  return { promise, at: `zk${at}`, sentence: { en, zh } };
+  return { promise, at: `zk${at}`, sentence };
 }
 
 export function findBest(members: readonly Member[]): Member {
@@ -34,14 +33,14 @@ export function findBest(members: readonly Member[]): Member {
 }
 
 /** Returns the words for a server that has changed to a worse choice within an epoch, and null for any other change. */
-export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote): Bilingual | null {
+export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote): Text | null {
   const old = before.choice;
   if (epoch !== before.epoch || choice.zxid > old.zxid || (choice.zxid === old.zxid && choice.id >= old.id))
     return null;
-  return [
-    `zk${from} gave up zk${old.id} (zxid ${old.zxid}) for zk${choice.id} (zxid ${choice.zxid}), which is worse`,
-    `zk${from} 放弃了 zk${old.id}（zxid ${old.zxid}），改投更差的 zk${choice.id}（zxid ${choice.zxid}）`,
-  ];
+  return {
+    en: `zk${from} gave up zk${old.id} (zxid ${old.zxid}) for zk${choice.id} (zxid ${choice.zxid}), which is worse`,
+    zh: `zk${from} 放弃了 zk${old.id}（zxid ${old.zxid}），改投更差的 zk${choice.id}（zxid ${choice.zxid}）`,
+  };
 }
 
 /** Two servers lead in one epoch. `worseChoice` is the run's first one, which is an earlier mistake than any about final votes. */
@@ -49,7 +48,7 @@ export function explainTwoLeaders(
   first: Leadership,
   second: Leadership,
   servers: number,
-  worseChoice: Bilingual | null,
+  worseChoice: Text | null,
 ): Violation {
   const a = `zk${first.leader}`;
   const b = `zk${second.leader}`;
@@ -58,25 +57,23 @@ export function explainTwoLeaders(
     listVoters(reign, (vote) => vote.epoch === epoch && (vote.isFinal || !isFinal));
   const findSharedVoter = (isFinal: boolean) =>
     getVoters(first, isFinal).find((id) => getVoters(second, isFinal).includes(id));
-  const [en, zh] =
+  const { en, zh } =
     checkQuorum(second, servers) ??
     checkQuorum(first, servers) ??
     worseChoice ??
     (findSharedVoter(true) === undefined
-      ? [
-          `zk${findSharedVoter(false)} voted for one, then for the other, and a vote that was not final was counted`,
-          `zk${findSharedVoter(false)} 先后投了它们两个，其中一票不是最终票，却也被算上了`,
-        ]
-      : [
-          `zk${findSharedVoter(true)} changed a vote that was final`,
-          `zk${findSharedVoter(true)} 改掉了已经投出的最终票`,
-        ]);
-  return createViolation(
-    "single",
-    second.leader,
-    `${a} and ${b} both lead in epoch ${epoch}: ${en}.`,
-    `${a} 和 ${b} 都成了 epoch ${epoch} 的 leader：${zh}。`,
-  );
+      ? {
+          en: `zk${findSharedVoter(false)} voted for one, then for the other, and a vote that was not final was counted`,
+          zh: `zk${findSharedVoter(false)} 先后投了它们两个，其中一票不是最终票，却也被算上了`,
+        }
+      : {
+          en: `zk${findSharedVoter(true)} changed a vote that was final`,
+          zh: `zk${findSharedVoter(true)} 改掉了已经投出的最终票`,
+        });
+  return createViolation("single", second.leader, {
+    en: `${a} and ${b} both lead in epoch ${epoch}: ${en}.`,
+    zh: `${a} 和 ${b} 都成了 epoch ${epoch} 的 leader：${zh}。`,
+  });
 }
 
 /** A write that a majority has was confirmed to its client. Null: the leader has all such writes. */
@@ -84,87 +81,79 @@ export function checkStaleLeader(reign: Leadership, zxids: readonly number[]): V
   const { leader } = reign;
   const confirmed = zxids.toSorted((a, b) => a - b)[(zxids.length - 1) / 2] ?? 0;
   if ((zxids[leader - 1] ?? 0) >= confirmed) return null;
-  const [en, zh] = checkQuorum(reign, zxids.length) ?? [
-    "a server with a higher zxid voted for it",
-    "zxid 更大的服务器投了它",
-  ];
-  return createViolation(
-    "newest",
-    leader,
-    `zk${leader} leads without write ${confirmed}, which a majority has: ${en}.`,
-    `zk${leader} 成了 leader，却缺少第 ${confirmed} 次写入（过半数服务器都已有它）：${zh}。`,
-  );
+  const { en, zh } = checkQuorum(reign, zxids.length) ?? {
+    en: "a server with a higher zxid voted for it",
+    zh: "zxid 更大的服务器投了它",
+  };
+  return createViolation("newest", leader, {
+    en: `zk${leader} leads without write ${confirmed}, which a majority has: ${en}.`,
+    zh: `zk${leader} 成了 leader，却缺少第 ${confirmed} 次写入（过半数服务器都已有它）：${zh}。`,
+  });
 }
 
 /** These servers are a majority and can talk. All their votes have arrived. */
 export function explainNoLeader(members: readonly Member[], servers: number): Violation {
   const best = findBest(members);
-  const createNoLeader = ({ id }: Member, en: string, zh: string) =>
-    createViolation("elected", id, `Nobody leads: ${en}.`, `没有选出 leader：${zh}。`);
+  const createNoLeader = ({ id }: Member, { en, zh }: Text) =>
+    createViolation("elected", id, { en: `Nobody leads: ${en}.`, zh: `没有选出 leader：${zh}。` });
   const { epoch } = best.me;
   for (const member of members.toSorted((a, b) => a.me.choice.zxid - b.me.choice.zxid)) {
     const name = `zk${member.id}`;
     const { choice, isFinal, epoch: own } = member.me;
     if (own < epoch)
-      return createNoLeader(
-        member,
-        `${name} stays in epoch ${own}, though it has got a vote of epoch ${epoch}`,
-        `${name} 收到了 epoch ${epoch} 的选票，却还停在 epoch ${own}`,
-      );
+      return createNoLeader(member, {
+        en: `${name} stays in epoch ${own}, though it has got a vote of epoch ${epoch}`,
+        zh: `${name} 收到了 epoch ${epoch} 的选票，却还停在 epoch ${own}`,
+      });
     if (choice.id === best.id) continue;
     if (!members.some(({ id }) => id === choice.id))
-      return createNoLeader(
-        member,
-        `in epoch ${epoch}, me.choice of ${name} is zk${choice.id}, which is gone: some server has kept its choice of an earlier epoch`,
-        `到了 epoch ${epoch}，${name} 的 me.choice 还是已经不在的 zk${choice.id}：有服务器进入新的 epoch 时没有重置 me.choice`,
-      );
+      return createNoLeader(member, {
+        en: `in epoch ${epoch}, me.choice of ${name} is zk${choice.id}, which is gone: some server has kept its choice of an earlier epoch`,
+        zh: `到了 epoch ${epoch}，${name} 的 me.choice 还是已经不在的 zk${choice.id}：有服务器进入新的 epoch 时没有重置 me.choice`,
+      });
     if (
       isFinal &&
       listVoters({ leader: choice.id, received: member.received }, (vote) => vote.epoch === epoch).length <= servers / 2
     )
-      return createNoLeader(
-        member,
-        `the vote of ${name} is final, though no majority shares it in epoch ${epoch}`,
-        `在 epoch ${epoch} 里没有过半数和 ${name} 投得一样，它的票却已经是最终票`,
-      );
+      return createNoLeader(member, {
+        en: `the vote of ${name} is final, though no majority shares it in epoch ${epoch}`,
+        zh: `在 epoch ${epoch} 里没有过半数和 ${name} 投得一样，它的票却已经是最终票`,
+      });
     if (choice.zxid === best.zxid)
-      return createNoLeader(
-        member,
-        `zk${choice.id} and zk${best.id} have the same zxid, and ${name} does not take the higher id`,
-        `zk${choice.id} 和 zk${best.id} 的 zxid 相同，${name} 没有改投 id 更大的那个`,
-      );
-    return createNoLeader(
-      member,
-      `${name} votes for zk${choice.id}, though it has heard of zk${best.id} with a higher zxid`,
-      `${name} 已经知道 zk${best.id} 的 zxid 更大，却还投 zk${choice.id}`,
-    );
+      return createNoLeader(member, {
+        en: `zk${choice.id} and zk${best.id} have the same zxid, and ${name} does not take the higher id`,
+        zh: `zk${choice.id} 和 zk${best.id} 的 zxid 相同，${name} 没有改投 id 更大的那个`,
+      });
+    return createNoLeader(member, {
+      en: `${name} votes for zk${choice.id}, though it has heard of zk${best.id} with a higher zxid`,
+      zh: `${name} 已经知道 zk${best.id} 的 zxid 更大，却还投 zk${choice.id}`,
+    });
   }
   const count = members.length;
   let remark = { en: " (no vote is final)", zh: "（没有一张是最终票）" };
   if (members.every(({ me }) => me.isFinal)) remark = { en: "", zh: "" };
   else if (members.some(({ me }) => me.isFinal)) remark = { en: " (not all votes are final)", zh: "（不全是最终票）" };
   const { en, zh } = remark;
-  return createNoLeader(
-    best,
-    `${count} of ${servers} servers vote for zk${best.id}${en}, but it does not return true`,
-    `${servers} 个服务器中有 ${count} 个投 zk${best.id}${zh}，它却没有返回 true`,
-  );
+  return createNoLeader(best, {
+    en: `${count} of ${servers} servers vote for zk${best.id}${en}, but it does not return true`,
+    zh: `${servers} 个服务器中有 ${count} 个投 zk${best.id}${zh}，它却没有返回 true`,
+  });
 }
 
 /** Null: a majority has voted for the leader in its epoch. */
-function checkQuorum(reign: Leadership, servers: number): Bilingual | null {
+function checkQuorum(reign: Leadership, servers: number): Text | null {
   const { leader, vote } = reign;
   const name = `zk${leader}`;
   if (vote.choice.id !== leader)
-    return [`${name} itself votes for zk${vote.choice.id}`, `${name} 自己投的是 zk${vote.choice.id}`];
+    return { en: `${name} itself votes for zk${vote.choice.id}`, zh: `${name} 自己投的是 zk${vote.choice.id}` };
   const count = listVoters(reign, ({ epoch }) => epoch === vote.epoch).length;
   if (count > servers / 2) return null;
   return listVoters(reign, () => true).length > servers / 2
-    ? [`${name} has counted a vote of another epoch`, `${name} 把别的 epoch 的票也算上了`]
-    : [
-        `${name} has ${count} of ${servers} votes, which is no majority`,
-        `${name} 只有 ${servers} 票中的 ${count} 票，没有过半`,
-      ];
+    ? { en: `${name} has counted a vote of another epoch`, zh: `${name} 把别的 epoch 的票也算上了` }
+    : {
+        en: `${name} has ${count} of ${servers} votes, which is no majority`,
+        zh: `${name} 只有 ${servers} 票中的 ${count} 票，没有过半`,
+      };
 }
 
 export function listVoters(

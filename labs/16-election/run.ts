@@ -3,9 +3,9 @@
  * follows it: a final vote stands for a follower's promise.
  */
 import { inspect } from "node:util";
+import type { Text } from "storm-lab/lab";
 import type { Label, RunEvent, Violation } from "../../src/teaching/checker/index.ts";
 import {
-  type Bilingual,
   checkStaleLeader,
   createViolation,
   describeWorseChoice,
@@ -32,7 +32,7 @@ export class ElectionRun {
   readonly #reigns = new Map<number, Leadership>();
   #inFlight: { readonly to: number; readonly vote: Vote; readonly sent: number }[] = [];
   #eventCount = 0;
-  #worseChoice: Bilingual | null = null;
+  #worseChoice: Text | null = null;
   #broken: Violation | null = null;
 
   constructor(
@@ -62,9 +62,9 @@ export class ElectionRun {
     const { steps, isolated, hasEpochs } = this.#scenario;
     for (const member of this.#members) {
       const { id, zxid, isUp } = member;
-      const [en, zh] = isolated.includes(id) ? [", behind a cut", "，在断网的另一侧"] : ["", ""];
-      if (isUp) this.#addNote("start", id, `zxid ${zxid}${en}`, `zxid ${zxid}${zh}`);
-      else this.#addNote("death", id, `zxid ${zxid}, dead`, `zxid ${zxid}，已死`);
+      const { en, zh } = isolated.includes(id) ? { en: ", behind a cut", zh: "，在断网的另一侧" } : { en: "", zh: "" };
+      if (isUp) this.#addNote("start", id, { en: `zxid ${zxid}${en}`, zh: `zxid ${zxid}${zh}` });
+      else this.#addNote("death", id, { en: `zxid ${zxid}, dead`, zh: `zxid ${zxid}，已死` });
     }
     for (const member of this.#members) if (member.isUp) this.#begin(member, 1);
     for (const step of steps) if (this.#broken === null) this.#take(step);
@@ -95,12 +95,12 @@ export class ElectionRun {
       // The epoch is on the disk, so a server never votes in one epoch in two lives.
       const epoch = member.me.epoch + 1;
       member.isUp = true;
-      this.#addNote("start", member.id, `starts again, in epoch ${epoch}`, `重新启动，进入 epoch ${epoch}`);
+      this.#addNote("start", member.id, { en: `starts again, in epoch ${epoch}`, zh: `重新启动，进入 epoch ${epoch}` });
       this.#begin(member, epoch);
     } else if (member?.isUp === true && step[0] === "death") {
       member.isUp = false;
       this.#inFlight = this.#inFlight.filter(({ to }) => to !== member.id);
-      this.#addNote("death", member.id, "dies", "死了");
+      this.#addNote("death", member.id, { en: "dies", zh: "死了" });
     } else if (member?.isUp === true && step[0] === "timeout") this.#handleTimeout(member, member.me.epoch + 1);
   }
 
@@ -109,7 +109,7 @@ export class ElectionRun {
   }
 
   #handleTimeout(member: Member, epoch: number): void {
-    this.#addNote("note", member.id, `timeout: begins epoch ${epoch}`, `超时：开始 epoch ${epoch}`);
+    this.#addNote("note", member.id, { en: `timeout: begins epoch ${epoch}`, zh: `超时：开始 epoch ${epoch}` });
     this.#begin(member, epoch);
   }
 
@@ -124,7 +124,13 @@ export class ElectionRun {
     const [post] = this.#inFlight.splice(index, 1);
     if (post === undefined) return;
     const { to, vote, sent } = post;
-    this.#onEvent({ kind, from: `zk${vote.from}`, to: `zk${to}`, sent, text: this.#describeVote(vote, "for ", "投 ") });
+    this.#onEvent({
+      kind,
+      from: `zk${vote.from}`,
+      to: `zk${to}`,
+      sent,
+      text: this.#describeVote(vote, { en: "for ", zh: "投 " }),
+    });
     if (kind === "message") this.#handle(this.#members[to - 1] as Member, vote, false);
   }
 
@@ -146,7 +152,7 @@ export class ElectionRun {
     }
     const vote = getVote(member);
     if (hasChanged)
-      this.#onEvent({ kind: "note", at: `zk${id}`, text: this.#describeVote(vote, "now for ", "现在投 ") });
+      this.#onEvent({ kind: "note", at: `zk${id}`, text: this.#describeVote(vote, { en: "now for ", zh: "现在投 " }) });
     const { isolated } = this.#scenario;
     for (const { id: to, isUp } of hasChanged || isNew ? this.#members : [])
       if (to !== id && isUp && isolated.includes(to) === isolated.includes(id))
@@ -157,12 +163,10 @@ export class ElectionRun {
     const voters = listVoters(reign, ({ epoch }) => epoch === vote.epoch)
       .map((voter) => `zk${voter}`)
       .join(" ");
-    this.#addNote(
-      "note",
-      id,
-      `LEADS in epoch ${vote.epoch} (votes: ${voters})`,
-      `成为 epoch ${vote.epoch} 的 LEADER（得票：${voters}）`,
-    );
+    this.#addNote("note", id, {
+      en: `LEADS in epoch ${vote.epoch} (votes: ${voters})`,
+      zh: `成为 epoch ${vote.epoch} 的 LEADER（得票：${voters}）`,
+    });
     this.#reigns.set(vote.epoch, reign);
     this.#broken =
       other === undefined
@@ -175,23 +179,24 @@ export class ElectionRun {
     if (choice?.zxid === undefined || this.#scenario.zxids[choice.id - 1] !== choice.zxid) {
       const got = inspect(choice, { breakLength: Number.POSITIVE_INFINITY });
       const en = `zk${id} chooses ${got}, but a choice is the id and the zxid of one server.`;
-      return createViolation("honest", id, en, `zk${id} 选了 ${got}，但 choice 应该是同一个服务器的 id 和 zxid。`);
+      return createViolation("honest", id, {
+        en,
+        zh: `zk${id} 选了 ${got}，但 choice 应该是同一个服务器的 id 和 zxid。`,
+      });
     }
     if (epoch !== before.epoch && !(epoch === received.at(-1)?.epoch && me.epoch > before.epoch)) {
       const en = `zk${id} goes from epoch ${before.epoch} to ${epoch}, but it may only take a newer epoch from a vote.`;
-      return createViolation(
-        "honest",
-        id,
+      return createViolation("honest", id, {
         en,
-        `zk${id} 从 epoch ${before.epoch} 变到了 ${epoch}，但它只能采用选票里更新的 epoch。`,
-      );
+        zh: `zk${id} 从 epoch ${before.epoch} 变到了 ${epoch}，但它只能采用选票里更新的 epoch。`,
+      });
     }
     if (changes <= changesMax) return null;
     const en = `zk${id} changes its vote again and again: take a choice only if it is better.`;
-    return createViolation("elected", id, en, `zk${id} 不停地改票：只有更好的候选人才值得改投。`);
+    return createViolation("elected", id, { en, zh: `zk${id} 不停地改票：只有更好的候选人才值得改投。` });
   }
 
-  #describeVote({ choice, isFinal, epoch }: Vote, en: string, zh: string): Label {
+  #describeVote({ choice, isFinal, epoch }: Vote, { en, zh }: Text): Label {
     const name = `zk${choice.id}`;
     const more = this.#scenario.hasEpochs ? `epoch ${epoch}` : `zxid ${choice.zxid}`;
     return {
@@ -200,8 +205,8 @@ export class ElectionRun {
     };
   }
 
-  #addNote(kind: "note" | "death" | "start", id: number, en: string, zh: string): void {
-    this.#onEvent({ kind, at: `zk${id}`, text: { en, zh } });
+  #addNote(kind: "note" | "death" | "start", id: number, text: Text): void {
+    this.#onEvent({ kind, at: `zk${id}`, text });
   }
 }
 

@@ -1,6 +1,6 @@
 /** Calls a student's scheduler while a small cluster changes, and judges each answer. */
 import { inspect } from "node:util";
-import { pluralize } from "../../src/platform/base/index.ts";
+import type { Text } from "storm-lab/lab";
 import { findOutputProblem, type SchedulerInput, type SchedulerOutput } from "../../src/storm/scheduler/index.ts";
 import { type RunEvent, type Violation, violation } from "../../src/teaching/checker/index.ts";
 
@@ -36,7 +36,7 @@ export function runRounds(schedule: Schedule, { nodes, rounds }: Scenario, onEve
     onEvent({
       kind: "note",
       at: id,
-      text: { en: `has ${pluralize(count, "slot")}`, zh: `有 ${count} 个 slot` },
+      text: { en: `has ${count} slot${count === 1 ? "" : "s"}`, zh: `有 ${count} 个 slot` },
     });
     return { id, host: id, slots: Array.from({ length: count }, (_, port) => `${id}:${6700 + port}`) };
   });
@@ -53,12 +53,10 @@ export function runRounds(schedule: Schedule, { nodes, rounds }: Scenario, onEve
     if (impossible !== null) {
       const shown = inspect(returned, { breakLength: Number.POSITIVE_INFINITY, depth: 1 }).slice(0, 200);
       onEvent({ kind: "note", at: "nimbus", text: { en: `you return ${shown}`, zh: `你返回 ${shown}` } });
-      return violation(
-        "possible",
-        "nimbus",
-        `nimbus cannot do that: ${impossible.en}.`,
-        `nimbus 做不到：${impossible.zh}。`,
-      );
+      return violation("possible", "nimbus", {
+        en: `nimbus cannot do that: ${impossible.en}.`,
+        zh: `nimbus 做不到：${impossible.zh}。`,
+      });
     }
     const answer = returned as SchedulerOutput;
     for (const topology of cluster.topologies) applyAssignment(topology, answer[topology.id] ?? [], onEvent);
@@ -103,13 +101,13 @@ function change(cluster: Cluster, [kind, number]: Change, onEvent: RunListener):
 }
 
 function applyAssignment(topology: Topology, slots: readonly string[], onEvent: RunListener): void {
-  const sendCommand = (slot: string, en: string, zh: string) => {
+  const sendCommand = (slot: string, { en, zh }: Text) => {
     const [to = "", port] = slot.split(":");
     const text = { en: `${en} ${topology.id} on ${port}`, zh: `在 ${port} ${zh} ${topology.id}` };
     onEvent({ kind: "message", from: "nimbus", to, text });
   };
-  for (const slot of topology.slots) if (!slots.includes(slot)) sendCommand(slot, "stop", "停止");
-  for (const slot of slots) if (!topology.slots.includes(slot)) sendCommand(slot, "start", "启动");
+  for (const slot of topology.slots) if (!slots.includes(slot)) sendCommand(slot, { en: "stop", zh: "停止" });
+  for (const slot of slots) if (!topology.slots.includes(slot)) sendCommand(slot, { en: "start", zh: "启动" });
   topology.slots = [...slots];
 }
 
@@ -117,15 +115,13 @@ function checkNoMoves({ supervisors, topologies }: SchedulerInput, answer: Sched
   for (const { id, slots } of topologies) {
     const slot = slots.find((each) => !answer[id]?.includes(each));
     if (slot === undefined) continue;
-    const [en, zh] = supervisors.some((supervisor) => supervisor.slots.includes(slot))
-      ? ["it could stay", "它本来可以留在原处"]
-      : ["only its supervisor has died", "死的只是它的 supervisor"];
-    return violation(
-      "stays",
-      getNode(slot),
-      `You stop the worker of ${id} on ${slot}, but ${en}.`,
-      `你停掉了 ${id} 在 ${slot} 的 worker，可是${zh}。`,
-    );
+    const { en, zh } = supervisors.some((supervisor) => supervisor.slots.includes(slot))
+      ? { en: "it could stay", zh: "它本来可以留在原处" }
+      : { en: "only its supervisor has died", zh: "死的只是它的 supervisor" };
+    return violation("stays", getNode(slot), {
+      en: `You stop the worker of ${id} on ${slot}, but ${en}.`,
+      zh: `你停掉了 ${id} 在 ${slot} 的 worker，可是${zh}。`,
+    });
   }
   return null;
 }
@@ -137,19 +133,15 @@ function checkEnoughSlots({ supervisors, topologies }: SchedulerInput, answer: S
   const greedy = topologies.find(({ id, slots }) => countSlots(id) > Math.max(1, slots.length));
   for (const { id, numWorkers } of topologies) {
     if (countSlots(id) < numWorkers && free !== undefined)
-      return violation(
-        "enough",
-        getNode(free),
-        `${id} gets ${countSlots(id)} of its ${numWorkers} slots, but ${free} is free.`,
-        `${id} 想要 ${numWorkers} 个 slot，只得到 ${countSlots(id)} 个，而 ${free} 还空着。`,
-      );
+      return violation("enough", getNode(free), {
+        en: `${id} gets ${countSlots(id)} of its ${numWorkers} slots, but ${free} is free.`,
+        zh: `${id} 想要 ${numWorkers} 个 slot，只得到 ${countSlots(id)} 个，而 ${free} 还空着。`,
+      });
     if (countSlots(id) === 0 && greedy !== undefined)
-      return violation(
-        "everyone",
-        "nimbus",
-        `${id} gets no slot and cannot run, but ${greedy.id} gets ${countSlots(greedy.id)} and could run in one.`,
-        `${id} 没有 slot，无法运行；${greedy.id} 却得到了 ${countSlots(greedy.id)} 个，其实一个就能运行。`,
-      );
+      return violation("everyone", "nimbus", {
+        en: `${id} gets no slot and cannot run, but ${greedy.id} gets ${countSlots(greedy.id)} and could run in one.`,
+        zh: `${id} 没有 slot，无法运行；${greedy.id} 却得到了 ${countSlots(greedy.id)} 个，其实一个就能运行。`,
+      });
   }
   return null;
 }
@@ -170,12 +162,10 @@ function checkBalance({ supervisors, topologies }: SchedulerInput, answer: Sched
   for (const busy of loads) {
     const idle = loads.find(({ load, isFull }) => !isFull && load + 1 < busy.load);
     if (busy.hasNew && idle !== undefined)
-      return violation(
-        "even",
-        busy.id,
-        `You fill ${busy.id} up to ${busy.load} workers, but ${idle.id} has ${idle.load}, and a free slot.`,
-        `你让 ${busy.id} 有了 ${busy.load} 个 worker，而 ${idle.id} 只有 ${idle.load} 个，还有空闲的 slot。`,
-      );
+      return violation("even", busy.id, {
+        en: `You fill ${busy.id} up to ${busy.load} workers, but ${idle.id} has ${idle.load}, and a free slot.`,
+        zh: `你让 ${busy.id} 有了 ${busy.load} 个 worker，而 ${idle.id} 只有 ${idle.load} 个，还有空闲的 slot。`,
+      });
   }
   return null;
 }

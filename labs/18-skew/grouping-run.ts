@@ -1,5 +1,6 @@
 /** Two senders group a text by the student's function. A few single words come first, since they make the shortest failures. */
 import { inspect } from "node:util";
+import type { Text } from "storm-lab/lab";
 import { type RunEvent, type Violation, violation } from "../../src/teaching/checker/index.ts";
 
 export type Grouping = (tasks: number, frequent: { word: string; share: number }[]) => unknown;
@@ -85,19 +86,20 @@ export class GroupingRun {
     const { choose, starts = 0 } = this.#senders[sender] ?? {};
     const { tasks } = this.#scenario;
     if (typeof choose !== "function")
-      return violation(
-        "task",
-        "split1",
-        "grouping must return a function: (word) => task.",
-        "grouping 必须返回一个函数：(word) => task。",
-      );
+      return violation("task", "split1", {
+        en: "grouping must return a function: (word) => task.",
+        zh: "grouping 必须返回一个函数：(word) => task。",
+      });
     const task: number = choose(word);
     if (!Number.isInteger(task) || task < 0 || task >= tasks) {
       const shown = inspect(task).slice(0, 40);
       const at = `split${sender + 1}`;
       this.#onEvent({ kind: "note", at, text: `"${word}": ${shown}` });
       const en = `You return ${shown} for "${word}", but a task is a whole number from 0 to ${tasks - 1}.`;
-      return violation("task", at, en, `你为 "${word}" 返回了 ${shown}，可是 task 必须是 0 到 ${tasks - 1} 的整数。`);
+      return violation("task", at, {
+        en,
+        zh: `你为 "${word}" 返回了 ${shown}，可是 task 必须是 0 到 ${tasks - 1} 的整数。`,
+      });
     }
     const before = this.#sent.get(word);
     const now = { sender, task, starts };
@@ -129,17 +131,15 @@ export class GroupingRun {
     const task = loads.indexOf(most);
     const words = on(task).map(([word]) => `"${word}"`);
     const { en, zh } = explainOverload(words, sumOn(task) > limit);
-    return violation(
-      "even",
-      `task${task}`,
-      `task${task} is the bottleneck, with ${formatPercent(most)} of the text where ${formatPercent(limit)} is allowed: ${en}.`,
-      `task${task} 是瓶颈，它分到了文本的 ${formatPercent(most)}，最多允许 ${formatPercent(limit)}：${zh}。`,
-    );
+    return violation("even", `task${task}`, {
+      en: `task${task} is the bottleneck, with ${formatPercent(most)} of the text where ${formatPercent(limit)} is allowed: ${en}.`,
+      zh: `task${task} 是瓶颈，它分到了文本的 ${formatPercent(most)}，最多允许 ${formatPercent(limit)}：${zh}。`,
+    });
   }
 }
 
 /** `words`: the frequent words of the task. `areTooMany`: these alone overload it. */
-function explainOverload(words: readonly string[], areTooMany: boolean): { en: string; zh: string } {
+function explainOverload(words: readonly string[], areTooMany: boolean): Text {
   if (words.length === 0) return { en: "too many rare words go there", zh: "发到那里的低频词太多了" };
   if (areTooMany)
     return { en: `the frequent words ${words.join(", ")} meet there`, zh: `高频词 ${words.join("、")} 挤在了一起` };
@@ -151,15 +151,13 @@ function explainOverload(words: readonly string[], areTooMany: boolean): { en: s
 
 function explainSplitWord(word: string, before: Sent, now: Sent): Violation {
   const { en, zh } = explainChange(before, now);
-  return violation(
-    "place",
-    `task${now.task}`,
-    `"${word}" is counted in task${before.task} and in task${now.task}: ${en}.`,
-    `"${word}" 在 task${before.task} 和 task${now.task} 两处计数：${zh}。`,
-  );
+  return violation("place", `task${now.task}`, {
+    en: `"${word}" is counted in task${before.task} and in task${now.task}: ${en}.`,
+    zh: `"${word}" 在 task${before.task} 和 task${now.task} 两处计数：${zh}。`,
+  });
 }
 
-function explainChange(before: Sent, now: Sent): { en: string; zh: string } {
+function explainChange(before: Sent, now: Sent): Text {
   if (before.sender !== now.sender)
     return { en: "the two senders disagree, and they share no memory", zh: "两个发送方选得不一样，而它们不共享内存" };
   if (before.starts !== now.starts)

@@ -1,6 +1,6 @@
 /** Lab 18: the student writes a grouping for a text in which a few words are half of all. */
 
-import type { Action, Check, ClusterLab, Evidence } from "storm-lab/lab";
+import type { Action, Check, ClusterLab, Evidence, Text } from "storm-lab/lab";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
 import { countTuples, type Reader, readFlow } from "../03-groupings/flow.ts";
 import { overloadMax, textLength } from "./grouping-run.ts";
@@ -78,23 +78,23 @@ function createBoltsCheck(
 ): Check {
   return async ({ cluster }) => {
     const where = "storm-lab open";
-    const fail = (en: string, zh: string) => ({ met: false, expected, seen: { en, zh }, where });
+    const fail = (seen: Text) => ({ met: false, expected, seen, where });
     const flow = await readFlow(cluster, topology);
-    if (flow === null) return fail("no topology skew runs", "没有名为 skew 的 topology 在运行");
+    if (flow === null) return fail({ en: "no topology skew runs", zh: "没有名为 skew 的 topology 在运行" });
     const readers = names.flatMap((name) => flow.readers.filter(({ bolt }) => bolt === name));
     const got = readers.length < names.length ? 0 : Math.min(...readers.map(countTuples));
     if (got < textLength)
-      return fail(`${got} of ${textLength} words are counted`, `${textLength} 个词中数了 ${got} 个`);
+      return fail({ en: `${got} of ${textLength} words are counted`, zh: `${textLength} 个词中数了 ${got} 个` });
     const bolts = readers.map(summarizeCounts);
     const judged = judge(bolts);
     const en = bolts.map(({ en }) => en).join("; ");
     const zh = bolts.map(({ zh }) => zh).join("；");
-    if (judged.met) return { ...fail(en, zh), ...judged };
+    if (judged.met) return { ...fail({ en, zh }), ...judged };
     const [first = ""] = names;
-    const wrong = fail(
-      `${en}. ${first} is uneven or splits a word. Have you submitted your newest code?`,
-      `${zh}。${first} 不均匀，或把一个词分到了两处。你提交最新的代码了吗？`,
-    );
+    const wrong = fail({
+      en: `${en}. ${first} is uneven or splits a word. Have you submitted your newest code?`,
+      zh: `${zh}。${first} 不均匀，或把一个词分到了两处。你提交最新的代码了吗？`,
+    });
     return { ...wrong, ...judged };
   };
 }

@@ -1,4 +1,6 @@
 /** Sends batches to the student's sink, lets its worker die between any two operations, and compares the counts with the truth. */
+
+import type { Text } from "storm-lab/lab";
 import { type RunEvent, type Violation, violation } from "../../src/teaching/checker/index.ts";
 
 interface Store {
@@ -53,12 +55,10 @@ export function runBatches(
       const end = runAttempt(sink, { txid, words }, mishap, { stored, history, onEvent: report });
       if (end === "acked") break;
       if (end === "silent")
-        return violation(
-          "acks",
-          "sink",
-          `You return from batch ${txid} without ack(), so no further batch comes.`,
-          `处理批次 ${txid} 时你没有调用 ack() 就返回了，后面的批次不会再来。`,
-        );
+        return violation("acks", "sink", {
+          en: `You return from batch ${txid} without ack(), so no further batch comes.`,
+          zh: `处理批次 ${txid} 时你没有调用 ack() 就返回了，后面的批次不会再来。`,
+        });
       history.hasGrown ||= mishap?.more.length !== 0;
       words = [...words, ...(mishap?.more ?? [])];
     }
@@ -140,51 +140,45 @@ interface Mismatch {
 function explainWrongCount(wrong: Mismatch, story: BatchHistory): Violation {
   const { word, count, right } = wrong;
   if (typeof count !== "number")
-    return violation(
-      "counts",
-      "store",
-      `The entry of "${word}" has no number in its field count.`,
-      `"${word}" 这一项的 count 字段不是数字。`,
-    );
-  const [en, zh] = describeReason(wrong, count > right, story);
-  return violation(
-    "counts",
-    "store",
-    `The store has ${count} for "${word}", but the truth is ${right}: ${en}.`,
-    `存储里 "${word}" 是 ${count}，正确的是 ${right}：${zh}。`,
-  );
+    return violation("counts", "store", {
+      en: `The entry of "${word}" has no number in its field count.`,
+      zh: `"${word}" 这一项的 count 字段不是数字。`,
+    });
+  const { en, zh } = describeReason(wrong, count > right, story);
+  return violation("counts", "store", {
+    en: `The store has ${count} for "${word}", but the truth is ${right}: ${en}.`,
+    zh: `存储里 "${word}" 是 ${count}，正确的是 ${right}：${zh}。`,
+  });
 }
 
-function describeReason(
-  { txid, isTwice }: Mismatch,
-  isMore: boolean,
-  story: BatchHistory,
-): readonly [en: string, zh: string] {
-  if (story.diedAfterAck) return [`you acked batch ${txid} before it was stored`, `批次 ${txid} 还没存好，你就 ack 了`];
+function describeReason({ txid, isTwice }: Mismatch, isMore: boolean, story: BatchHistory): Text {
+  if (story.diedAfterAck)
+    return { en: `you acked batch ${txid} before it was stored`, zh: `批次 ${txid} 还没存好，你就 ack 了` };
   if (story.tries === 1)
     return isTwice && !isMore
-      ? [`the word comes more than once in batch ${txid}`, `这个词在批次 ${txid} 里不止出现一次`]
-      : [`batch ${txid} came only once, and is added wrongly`, `批次 ${txid} 只来了一次，却加错了`];
+      ? { en: `the word comes more than once in batch ${txid}`, zh: `这个词在批次 ${txid} 里不止出现一次` }
+      : { en: `batch ${txid} came only once, and is added wrongly`, zh: `批次 ${txid} 只来了一次，却加错了` };
   if (story.hasDied && story.hasMark)
-    return [
-      "your mark and this count are two writes, and the worker died between them",
-      "你的标记和这个计数是两次写入，worker 死在了两者之间",
-    ];
+    return {
+      en: "your mark and this count are two writes, and the worker died between them",
+      zh: "你的标记和这个计数是两次写入，worker 死在了两者之间",
+    };
   if (isMore && story.tries > 2)
-    return [
-      `batch ${txid} came ${story.tries} times, and an earlier replay has overwritten what you need to undo it`,
-      `批次 ${txid} 来了 ${story.tries} 次，前一次重发时你改掉了撤销它所需的旧值`,
-    ];
-  if (isMore) return [`batch ${txid} came again, and you added it again`, `批次 ${txid} 重发了，你又加了一遍`];
+    return {
+      en: `batch ${txid} came ${story.tries} times, and an earlier replay has overwritten what you need to undo it`,
+      zh: `批次 ${txid} 来了 ${story.tries} 次，前一次重发时你改掉了撤销它所需的旧值`,
+    };
+  if (isMore)
+    return { en: `batch ${txid} came again, and you added it again`, zh: `批次 ${txid} 重发了，你又加了一遍` };
   return story.hasGrown
-    ? [
-        `batch ${txid} came again with more words, and you skipped them`,
-        `批次 ${txid} 重发时多了几个词，你把它们跳过了`,
-      ]
-    : [
-        `batch ${txid} came again, and you skipped what was not stored yet`,
-        `批次 ${txid} 重发了，你跳过了还没存下的部分`,
-      ];
+    ? {
+        en: `batch ${txid} came again with more words, and you skipped them`,
+        zh: `批次 ${txid} 重发时多了几个词，你把它们跳过了`,
+      }
+    : {
+        en: `batch ${txid} came again, and you skipped what was not stored yet`,
+        zh: `批次 ${txid} 重发了，你跳过了还没存下的部分`,
+      };
 }
 
 function formatEntry(json: string | undefined): string {

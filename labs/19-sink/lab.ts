@@ -1,6 +1,6 @@
 /** Lab 19: the student writes a sink that counts exactly once, first under simulated crashes, then under real ones. */
 
-import type { Action, CheckContext, ClusterLab, Evidence } from "storm-lab/lab";
+import type { Action, CheckContext, ClusterLab, Evidence, Text } from "storm-lab/lab";
 import { createPartSteps } from "../../src/teaching/checker/index.ts";
 import { mistakes } from "./mistakes.ts";
 import { sinkPart } from "./part.ts";
@@ -38,23 +38,23 @@ async function checkCountsTrue({ cluster }: CheckContext): Promise<Evidence> {
     en: `the worker is killed, and each word is counted ${truth} times`,
     zh: `worker 被杀掉过，而每个词正好数了 ${truth} 次`,
   };
-  const fail = (en: string, zh: string) => ({ met: false, expected, seen: { en, zh }, where: "storm-lab logs sink" });
+  const fail = (seen: Text) => ({ met: false, expected, seen, where: "storm-lab logs sink" });
   const running = await cluster.findTopology(topology);
-  if (running === null) return fail("no topology sink runs", "没有名为 sink 的 topology 在运行");
+  if (running === null) return fail({ en: "no topology sink runs", zh: "没有名为 sink 的 topology 在运行" });
   const { acked = [], deaths = [], counts = [] } = (await cluster.readPublished(running.id))[0]?.results ?? {};
   const done = Number(acked[0] ?? 0);
   const killed = Number(deaths[0] ?? 0);
   if (done < textLength)
-    return fail(`${done} of ${textLength} words are acked`, `${textLength} 个词中 ack 了 ${done} 个`);
+    return fail({ en: `${done} of ${textLength} words are acked`, zh: `${textLength} 个词中 ack 了 ${done} 个` });
   const found = Object.entries(counts[0] ?? {});
   const summary = found.map(([word, count]) => `${word} ${count}`).join(", ");
   const met = killed > 0 && found.length > 0 && found.every(([, count]) => count === truth);
   const en = `the worker was killed ${killed} times; ${summary}`;
   const zh = `worker 被杀掉了 ${killed} 次；${summary}`;
-  if (met) return { ...fail(en, zh), met };
+  if (met) return { ...fail({ en, zh }), met };
   const again = `storm-lab kill ${topology} -w 0`;
-  return fail(
-    `${en}. The run is over, and ${truth} is right. Mend the sink, type ${again} and submit again.`,
-    `${zh}。运行已经结束，正确的是 ${truth}。请修改 sink，输入 ${again}，再重新提交。`,
-  );
+  return fail({
+    en: `${en}. The run is over, and ${truth} is right. Mend the sink, type ${again} and submit again.`,
+    zh: `${zh}。运行已经结束，正确的是 ${truth}。请修改 sink，输入 ${again}，再重新提交。`,
+  });
 }

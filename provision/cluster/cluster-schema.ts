@@ -23,58 +23,60 @@ export interface SchemaIssue {
   readonly message: Text;
 }
 
-const mapping = encodeMessage("must be a mapping of keys to values", "必须是键值对");
+const mapping = encodeMessage({ en: "must be a mapping of keys to values", zh: "必须是键值对" });
 
 const highestPort = 65_535 - portsInBlock;
 
 /** The name becomes a folder, and a part of titles. */
 const name = z
-  .string(encodeMessage("must be a string", "必须是文本"))
+  .string(encodeMessage({ en: "must be a string", zh: "必须是文本" }))
   .regex(
     /^[a-z0-9][a-z0-9-]{0,31}$/,
-    encodeMessage(
-      "must be 1 to 32 of a-z, 0-9 and -, and begin with a letter or digit",
-      "必须是 1 到 32 个字符，只用 a-z、0-9 和 -，并以字母或数字开头",
-    ),
+    encodeMessage({
+      en: "must be 1 to 32 of a-z, 0-9 and -, and begin with a letter or digit",
+      zh: "必须是 1 到 32 个字符，只用 a-z、0-9 和 -，并以字母或数字开头",
+    }),
   )
   .describe("The name of the cluster and of its folder.");
 
 /** A program that gets it as an argument must not take it for an option, or for two words. */
 const safeArgument = (message: string) => z.string(message).regex(/^[\w.:~/@%+][\w.:~/@%+-]*$/, message);
-const hostName = safeArgument(encodeMessage("must be the name or address of a host", "必须是主机名或地址"));
+const hostName = safeArgument(encodeMessage({ en: "must be the name or address of a host", zh: "必须是主机名或地址" }));
 
-const memorySize = encodeMessage("must be a size such as 512m or 2g", "必须是大小，例如 512m 或 2g");
-const processors = encodeMessage("must be a number from 0.1", "必须是不小于 0.1 的数字");
-const mountList = encodeMessage(
-  "must be a list of folders such as ./data:/data or /srv/texts:/texts:ro, without ~",
-  "必须是文件夹的列表，例如 ./data:/data 或 /srv/texts:/texts:ro，不能用 ~",
-);
+const memorySize = encodeMessage({ en: "must be a size such as 512m or 2g", zh: "必须是大小，例如 512m 或 2g" });
+const processors = encodeMessage({ en: "must be a number from 0.1", zh: "必须是不小于 0.1 的数字" });
+const mountList = encodeMessage({
+  en: "must be a list of folders such as ./data:/data or /srv/texts:/texts:ro, without ~",
+  zh: "必须是文件夹的列表，例如 ./data:/data 或 /srv/texts:/texts:ro，不能用 ~",
+});
 
-const serverAddress = encodeMessage(
-  "must be a list of servers, host:port each",
-  "必须是服务器的列表，每个写成 主机:端口",
-);
+const serverAddress = encodeMessage({
+  en: "must be a list of servers, host:port each",
+  zh: "必须是服务器的列表，每个写成 主机:端口",
+});
 
 const sshHost = z.union([
   hostName.transform((host) => ({ host })),
   z.strictObject(
     {
       host: hostName.describe("The name or address of the host. All machines must know it by this name."),
-      user: safeArgument(encodeMessage("must be the name of a user", "必须是用户名")).optional(),
+      user: safeArgument(encodeMessage({ en: "must be the name of a user", zh: "必须是用户名" })).optional(),
       port: integer(1, 65_535).optional(),
-      identityFile: safeArgument(encodeMessage("must be the path of a private key", "必须是私钥文件的路径")).optional(),
+      identityFile: safeArgument(
+        encodeMessage({ en: "must be the path of a private key", zh: "必须是私钥文件的路径" }),
+      ).optional(),
       proxyJump: hostName.optional(),
     },
     { error: formatObjectIssue },
   ),
 ]);
 
-const allowSourceMessage = encodeMessage(`must be ${allowSourceRule.en}`, `必须是${allowSourceRule.zh}`);
+const allowSourceMessage = encodeMessage({ en: `must be ${allowSourceRule.en}`, zh: `必须是${allowSourceRule.zh}` });
 const allowSource = z.string(allowSourceMessage).refine(isAllowSource, allowSourceMessage);
-const serviceList = encodeMessage(
-  `must be a list of: ${serviceNames.join(", ")}`,
-  `必须是列表，可以写：${serviceNames.join("、")}`,
-);
+const serviceList = encodeMessage({
+  en: `must be a list of: ${serviceNames.join(", ")}`,
+  zh: `必须是列表，可以写：${serviceNames.join("、")}`,
+});
 
 /** A source alone stands for an entry without services. A union would hide which part of an entry is wrong. */
 const allowEntry = z.preprocess(
@@ -90,25 +92,28 @@ const schema = z.strictObject(
     name: name.default(defaultSpec.name),
     target: z
       .enum(["processes", "ssh", "containers"], {
-        error: encodeMessage('must be "processes", "ssh" or "containers"', "必须是 processes、ssh 或 containers"),
+        error: encodeMessage({
+          en: 'must be "processes", "ssh" or "containers"',
+          zh: "必须是 processes、ssh 或 containers",
+        }),
       })
       .default(defaultSpec.target)
       .describe("Where the daemons run: as processes on this machine, on hosts over SSH, or in containers."),
     engine: z
       .enum(["storm-lab", "apache-storm"], {
-        error: encodeMessage('must be "storm-lab" or "apache-storm"', "必须是 storm-lab 或 apache-storm"),
+        error: encodeMessage({ en: 'must be "storm-lab" or "apache-storm"', zh: "必须是 storm-lab 或 apache-storm" }),
       })
       .default(defaultSpec.engine)
       .describe("Which nimbus, supervisors and workers run: storm-lab's own, or Apache Storm's."),
     hosts: z
-      .array(sshHost, encodeMessage("must be a list of hosts", "必须是主机的列表"))
+      .array(sshHost, encodeMessage({ en: "must be a list of hosts", zh: "必须是主机的列表" }))
       .default([])
       .describe("The names or addresses of node1, node2 …, for the target ssh."),
     home: z
-      .string(encodeMessage("must be a path", "必须是路径"))
+      .string(encodeMessage({ en: "must be a path", zh: "必须是路径" }))
       .regex(
         /^(\/[\w.-]+)+$/,
-        encodeMessage("must be an absolute path of plain letters", "必须是只含普通字符的绝对路径"),
+        encodeMessage({ en: "must be an absolute path of plain letters", zh: "必须是只含普通字符的绝对路径" }),
       )
       .default(defaultSpec.home)
       .describe("The folder for storm-lab and its clusters on hosts and in containers."),
@@ -123,7 +128,7 @@ const schema = z.strictObject(
         .min(0.1, processors)
         .optional()
         .describe("The processors of each node. 0.5 is half of one."),
-      image: safeArgument(encodeMessage("must be the name of an image", "必须是镜像的名字"))
+      image: safeArgument(encodeMessage({ en: "must be the name of an image", zh: "必须是镜像的名字" }))
         .optional()
         .describe("An image that the engine has, with bash and glibc. Without it, storm-lab makes one."),
       mounts: z
@@ -134,22 +139,25 @@ const schema = z.strictObject(
       .default({})
       .describe("The container of each node, for the target containers."),
     allow: z
-      .array(allowEntry, encodeMessage("must be a list", "必须是列表"))
+      .array(allowEntry, encodeMessage({ en: "must be a list", zh: "必须是列表" }))
       .default([])
       .describe(
         "Who may connect besides the cluster's hosts: names, addresses, ranges or all. With services, only to these.",
       ),
     pace: z
-      .enum(["classroom", "storm"], encodeMessage('must be "classroom" or "storm"', "必须是 classroom 或 storm"))
+      .enum(
+        ["classroom", "storm"],
+        encodeMessage({ en: 'must be "classroom" or "storm"', zh: "必须是 classroom 或 storm" }),
+      )
       .default(defaultSpec.pace)
       .describe("classroom: dead processes are replaced within seconds. storm: Storm's own timeouts."),
     ports: z
       .union(
         [z.literal("classic"), integer(1024, highestPort)],
-        encodeMessage(
-          `must be "classic", or a number from 1024 to ${highestPort}`,
-          `必须是 classic，或 1024 到 ${highestPort} 之间的数字`,
-        ),
+        encodeMessage({
+          en: `must be "classic", or a number from 1024 to ${highestPort}`,
+          zh: `必须是 classic，或 1024 到 ${highestPort} 之间的数字`,
+        }),
       )
       .default(defaultSpec.ports)
       .describe(
@@ -159,7 +167,7 @@ const schema = z.strictObject(
       servers: integerWithDefault(1, 9, defaultSpec.zookeeper.servers, "ZooKeeper servers: 1, 3 or 5."),
       engine: z
         .enum(["storm-lab", "apache"], {
-          error: encodeMessage('must be "storm-lab" or "apache"', "必须是 storm-lab 或 apache"),
+          error: encodeMessage({ en: 'must be "storm-lab" or "apache"', zh: "必须是 storm-lab 或 apache" }),
         })
         .default(defaultSpec.zookeeper.engine)
         .describe("Which ZooKeeper runs: storm-lab's own, or Apache ZooKeeper."),
@@ -191,7 +199,7 @@ const schema = z.strictObject(
       count: integerWithDefault(0, 5, defaultSpec.ui.count, "The number of UI servers. They run on the first nodes."),
     }).default(defaultSpec.ui),
     prometheus: z
-      .enum(["file", "server"], encodeMessage('must be "file" or "server"', "必须是 file 或 server"))
+      .enum(["file", "server"], encodeMessage({ en: 'must be "file" or "server"', zh: "必须是 file 或 server" }))
       .optional()
       .describe("file: write files for Prometheus and Grafana. server: also run this machine's Prometheus."),
     apache: section({
@@ -200,10 +208,10 @@ const schema = z.strictObject(
       ),
       zookeeper: softwareSource(defaultSpec.apache.zookeeper)
         .refine((source) => !/(?:^|zookeeper-)3\.9\.3(?!\d)/.test(source), {
-          error: encodeMessage(
-            "must not be 3.9.3, which can lose data: write 3.9.7",
-            "不能是 3.9.3，它可能丢失数据：请写 3.9.7",
-          ),
+          error: encodeMessage({
+            en: "must not be 3.9.3, which can lose data: write 3.9.7",
+            zh: "不能是 3.9.3，它可能丢失数据：请写 3.9.7",
+          }),
         })
         .describe("Apache ZooKeeper, likewise."),
     })
@@ -269,10 +277,10 @@ export function buildClusterJsonSchema(): unknown {
 }
 
 function softwareSource(byDefault: string) {
-  const error = encodeMessage(
-    "must be a version such as 2.8.3, the path or URL of a .tar.gz, or an absolute folder",
-    "必须是版本号（例如 2.8.3）、.tar.gz 的路径或 URL，或文件夹的绝对路径",
-  );
+  const error = encodeMessage({
+    en: "must be a version such as 2.8.3, the path or URL of a .tar.gz, or an absolute folder",
+    zh: "必须是版本号（例如 2.8.3）、.tar.gz 的路径或 URL，或文件夹的绝对路径",
+  });
   return z
     .string(error)
     .regex(new RegExp(`${versionPattern.source}|^(?:https?:/)?/[\\w./:%+-]+$`), error)
@@ -280,7 +288,10 @@ function softwareSource(byDefault: string) {
 }
 
 function integer(min: number, max: number) {
-  const error = encodeMessage(`must be a whole number from ${min} to ${max}`, `必须是 ${min} 到 ${max} 的整数`);
+  const error = encodeMessage({
+    en: `must be a whole number from ${min} to ${max}`,
+    zh: `必须是 ${min} 到 ${max} 的整数`,
+  });
   return z.int({ error }).min(min, { error }).max(max, { error });
 }
 
@@ -295,11 +306,10 @@ function section<T extends z.ZodRawShape>(shape: T) {
 function formatObjectIssue(issue: { readonly code?: string; readonly keys?: readonly string[] }): string {
   if (issue.code !== "unrecognized_keys") return mapping;
   const keys = (issue.keys ?? []).map((key) => `"${key}"`).join(", ");
-  return encodeMessage(`has the unknown key ${keys}`, `里有未知的键 ${keys}`);
+  return encodeMessage({ en: `has the unknown key ${keys}`, zh: `里有未知的键 ${keys}` });
 }
 
 /** Joins both languages in one string, since zod's messages are strings. */
-function encodeMessage(en: string, zh: string): string {
-  const text: Text = { en, zh };
+function encodeMessage(text: Text): string {
   return JSON.stringify(text);
 }

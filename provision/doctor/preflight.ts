@@ -114,13 +114,13 @@ async function preflightError(finding: Finding, others: number, file: string): P
   const toText = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
   const { en: fix, zh: fixZh } = toText("fix");
   const seeAll = `storm-lab doctor ${quoteTypedArg(file)}`;
-  const [more, moreZh] =
-    others === 0 ? ["", ""] : [`; ${others} more: ${seeAll}`, `；还有 ${others} 个问题：${seeAll}`];
+  const more =
+    others === 0 ? { en: "", zh: "" } : { en: `; ${others} more: ${seeAll}`, zh: `；还有 ${others} 个问题：${seeAll}` };
   return new StormLabError({
     code: finding.code,
     what: toText("what"),
     why: toText("why"),
-    hint: { en: `${fix}${more}`, zh: `${fixZh}${moreZh}`, commands: others === 0 ? [] : [seeAll] },
+    hint: { en: `${fix}${more.en}`, zh: `${fixZh}${more.zh}`, commands: others === 0 ? [] : [seeAll] },
     exitCode: exitCodes.preflight,
   });
 }

@@ -211,15 +211,16 @@ function stop(process: ManagedProcess, why: Text): Action {
 
 export function verifyText({ spec }: ClusterLayout): Text {
   const { zookeeper, supervisors, drpc, ui } = spec;
-  const [servers, serversInChinese] =
+  const servers =
     zookeeper.servers === 1
-      ? ["the ZooKeeper server serves", "ZooKeeper 服务器可用"]
-      : ["a majority of the ZooKeeper servers serves", "多数 ZooKeeper 服务器可用"];
-  const [calls, callsInChinese] = drpc.count === 0 ? ["", ""] : [", DRPC takes calls", "，DRPC 可以调用"];
-  const [shown, shownInChinese] = ui.count === 0 ? ["", ""] : [", the UI answers", "，UI 有应答"];
+      ? { en: "the ZooKeeper server serves", zh: "ZooKeeper 服务器可用" }
+      : { en: "a majority of the ZooKeeper servers serves", zh: "多数 ZooKeeper 服务器可用" };
+  const registered = pluralize(supervisors.count, "supervisor is", "supervisors are");
+  const calls = drpc.count === 0 ? { en: "", zh: "" } : { en: ", DRPC takes calls", zh: "，DRPC 可以调用" };
+  const shown = ui.count === 0 ? { en: "", zh: "" } : { en: ", the UI answers", zh: "，UI 有应答" };
   return {
-    en: `wait until ${servers}, nimbus leads, ${pluralize(supervisors.count, "supervisor is", "supervisors are")} there${calls}${shown}`,
-    zh: `等待：${serversInChinese}，nimbus 选出 leader，${supervisors.count} 个 supervisor 就位${callsInChinese}${shownInChinese}`,
+    en: `wait until ${servers.en}, nimbus leads, ${registered} there${calls.en}${shown.en}`,
+    zh: `等待：${servers.zh}，nimbus 选出 leader，${supervisors.count} 个 supervisor 就位${calls.zh}${shown.zh}`,
   };
 }
 

@@ -43,7 +43,7 @@ function explainCode(context: CommandContext, entries: Explanations, query: stri
   if (known === undefined) {
     throw explainUnknownError(query);
   }
-  const hintLabel = context.globals.language === "zh" ? "办法" : "try ";
+  const hintLabel = { en: "try ", zh: "办法" }[context.globals.language];
   printResult(context, { code, ...known }, `${code}\n\n${known.meaning}\n\n${hintLabel} ${known.hint}\n`);
 }
 

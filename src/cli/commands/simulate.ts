@@ -162,10 +162,9 @@ async function runFullSimulation(
   simulation: Simulation,
   seed: number,
 ): Promise<number> {
-  const { formatEventLine, faultKinds, formatSavedRun, simulate, slotPorts, timelineMessages } = simulation;
+  const { formatEventLine, faultKinds, formatSavedRun, simulate, slotPorts } = simulation;
   const { globals, stdout, interrupted: signal } = context;
   const { output, language } = globals;
-  const messages = timelineMessages[language];
   const nodes = options.nodes;
   // One slot stays free, so that a topology can move to it.
   const topologiesHere = Math.min(topologiesMax, nodes * slotPorts.length - 1);
@@ -181,7 +180,7 @@ async function runFullSimulation(
   const events: SimulationEvent[] = [];
   const onEvent = (event: SimulationEvent) => {
     events.push(event);
-    if (output === "text") stdout.write(`${formatEventLine(event, messages)}\n`);
+    if (output === "text") stdout.write(`${formatEventLine(event, language)}\n`);
     else if (output === "ndjson") stdout.write(`${JSON.stringify(event)}\n`);
   };
   // A repeated run replaces the file of the earlier one.
@@ -192,7 +191,7 @@ async function runFullSimulation(
   else printReport(context, report, simulation);
   if (options.save !== undefined) {
     const { fs } = context.openRuntime({ name: "simulate" });
-    await fs.writeFile(options.save, new TextEncoder().encode(formatSavedRun(run, events, messages)));
+    await fs.writeFile(options.save, new TextEncoder().encode(formatSavedRun(run, events, language)));
   }
   return report.well ? exitCodes.done : exitCodes.bug;
 }
@@ -200,13 +199,12 @@ async function runFullSimulation(
 function printReport(
   context: CommandContext,
   report: SimulationReport,
-  { checkLine, timelineMessages }: Simulation,
+  { describeCheck, describeVerdict }: Simulation,
 ): void {
   const { stdout, globals } = context;
-  const messages = timelineMessages[globals.language];
-  stdout.write(`\n${messages.verdict(report)}\n`);
+  stdout.write(`\n${describeVerdict(report)[globals.language]}\n`);
   for (const check of report.checks)
-    stdout.write(`${renderStatusMark(context, check.holds)} ${checkLine(check, messages)}\n`);
+    stdout.write(`${renderStatusMark(context, check.holds)} ${describeCheck(check)[globals.language]}\n`);
   for (const what of report.violations) stdout.write(`${renderStatusMark(context, false)} ${what}\n`);
 }
 

@@ -1,5 +1,6 @@
 /** Explains why no leader was found, for the person who has to repair it. */
 import { defineError, exitCodes, getErrorMessage, isStormLabError, suggest } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 export interface SeedFailure {
   /** The seed as `host:port`. */
@@ -7,11 +8,6 @@ export interface SeedFailure {
   /** The leader that this seed names, if it answered: `host:port` as it is registered, and as it is reached from here. */
   readonly leader: { readonly name: string; readonly address: string } | null;
   readonly error: unknown;
-}
-
-interface BilingualText {
-  readonly en: string;
-  readonly zh: string;
 }
 
 /** Storm throws NimbusLeaderNotFoundException here. */
@@ -35,17 +31,17 @@ export const leaderNotFoundError = defineError({
   retriable: true,
   describe: (hosts: readonly string[], failures: readonly SeedFailure[]) => {
     const lost = findLostLeader(failures);
-    const [more, moreInChinese] =
+    const more =
       lost === null
-        ? ["", ""]
-        : [
-            `: the leader ${lost} does not answer, and there is no new one yet`,
-            `：原来的 leader ${lost} 没有应答，新的 leader 还没有选出`,
-          ];
+        ? { en: "", zh: "" }
+        : {
+            en: `: the leader ${lost} does not answer, and there is no new one yet`,
+            zh: `：原来的 leader ${lost} 没有应答，新的 leader 还没有选出`,
+          };
     return {
       what: {
-        en: `Could not find leader nimbus from seed hosts [${hosts.join(", ")}]${more}`,
-        zh: `在 nimbus.seeds [${hosts.join(", ")}] 里找不到 nimbus leader${moreInChinese}`,
+        en: `Could not find leader nimbus from seed hosts [${hosts.join(", ")}]${more.en}`,
+        zh: `在 nimbus.seeds [${hosts.join(", ")}] 里找不到 nimbus leader${more.zh}`,
       },
       why: {
         en: failures.map((failure) => describeFailure(failure).en).join("; "),
@@ -63,7 +59,7 @@ function findLostLeader(failures: readonly SeedFailure[]): string | null {
   return failures.find(({ seed, leader }) => leader === null && reportedLeaders.has(seed))?.seed ?? null;
 }
 
-function buildHint(failures: readonly SeedFailure[], lost: string | null): BilingualText {
+function buildHint(failures: readonly SeedFailure[], lost: string | null): Text {
   if (lost !== null)
     return {
       en: "try again soon: a new one is elected after storm.zookeeper.session.timeout",
@@ -89,7 +85,7 @@ function buildHint(failures: readonly SeedFailure[], lost: string | null): Bilin
   );
 }
 
-function describeFailure({ seed, leader, error }: SeedFailure): BilingualText {
+function describeFailure({ seed, leader, error }: SeedFailure): Text {
   const detail = describeError(error);
   if (leader !== null)
     return {

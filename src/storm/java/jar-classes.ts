@@ -9,6 +9,7 @@ import {
   zipHeaderBytesMax,
   zipTailBytes,
 } from "../../platform/base/zip-archive.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { FileHandle, FileSystem } from "../../runtime/index.ts";
 import { jarError } from "./jar-errors.ts";
 
@@ -103,11 +104,7 @@ async function read(file: FileHandle, from: number, to: number): Promise<Buffer>
   return bytes.subarray(0, have);
 }
 
-function invalidJarError(
-  path: string,
-  why: { readonly en: string; readonly zh: string },
-  cause?: unknown,
-): StormLabError {
+function invalidJarError(path: string, why: Text, cause?: unknown): StormLabError {
   return jarError({
     what: { en: `${path} is not a jar`, zh: `${path} 不是 jar` },
     why,

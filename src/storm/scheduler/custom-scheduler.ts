@@ -87,8 +87,10 @@ export function findOutputProblem({ supervisors, topologies }: SchedulerInput, a
       }
       const owner = owners.get(slot);
       if (owner !== undefined) {
-        const [en, zh] =
-          owner === id ? [`to ${id}`, `两次都给了 ${id}`] : [`to ${owner} and to ${id}`, `给了 ${owner}，又给了 ${id}`];
+        const { en, zh } =
+          owner === id
+            ? { en: `to ${id}`, zh: `两次都给了 ${id}` }
+            : { en: `to ${owner} and to ${id}`, zh: `给了 ${owner}，又给了 ${id}` };
         return { en: `slot ${slot} is given twice, ${en}`, zh: `slot ${slot} 分了两次：${zh}` };
       }
       owners.set(slot, id);

@@ -3,6 +3,7 @@
  * hash in java-hash.ts, so they reach the same task. Decision 088 has the rule.
  */
 import { defineError, exitCodes, readTaggedJson } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 /** Stands for a key in a `Map` or a `Set`. */
 export type MapKey = string | number;
@@ -115,7 +116,7 @@ const invalidKeyError = defineError({
     zh: "请用字符串、数字、列表、普通对象、Map、Set、Date 或字节来构成 key",
   },
   exitCode: exitCodes.refused,
-  describe: (part: { readonly en: string; readonly zh: string }) => ({
+  describe: (part: Text) => ({
     what: { en: `a key holds ${part.en}`, zh: `key 里含有${part.zh}` },
     why: {
       en: "keys are compared by value, and only plain data can be compared so",

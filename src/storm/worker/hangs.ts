@@ -1,5 +1,6 @@
 /** Names a user's call that does not return: its component, its task, its method and its line. */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import { getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
 import { Constants } from "../topology/index.ts";
 import { listUserFrames } from "../user-code/index.ts";
@@ -9,7 +10,7 @@ export interface Hang {
   /** `__system` stands for the module that makes the topology. */
   readonly componentId: string;
   /** One sentence, then the user's lines of the stack. */
-  readonly text: { readonly en: string; readonly zh: string };
+  readonly text: Text;
   /** True: the call has lasted as long as `storm-lab.executor.hang.secs` allows. */
   readonly isFatal: boolean;
 }

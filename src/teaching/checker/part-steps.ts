@@ -95,25 +95,28 @@ async function runInThread(runtime: Runtime, order: CheckerRequest): Promise<Ver
   const { promise: answered, resolve: onVerdict } = Promise.withResolvers<Verdict>();
   const options = { name: "checker", heapMbMax, handlers: { onVerdict } };
   const { thread, channel } = startThread<CheckerThread, CheckerListener>(runtime, scope, options);
-  const createHangVerdict = (en: string, zh: string): Verdict => ({
-    broken: { promise: "hangs", at: "", sentence: { en, zh } },
+  const createHangVerdict = (sentence: Text): Verdict => ({
+    broken: { promise: "hangs", at: "", sentence },
     run: null,
     failed: 0,
   });
   const ended = thread.exited.then(({ isOutOfMemory, reason }) =>
     isOutOfMemory
-      ? createHangVerdict(
-          "Your code fills the memory: look for a loop that adds without end.",
-          "你的代码把内存用完了：找找哪个循环在不停地添加东西。",
-        )
-      : createHangVerdict(
-          `The runs stopped (${reason}): does your code exit, or wait for a promise?`,
-          `运行中断了（${reason}）：你的代码是不是退出了，或者在等一个 Promise？`,
-        ),
+      ? createHangVerdict({
+          en: "Your code fills the memory: look for a loop that adds without end.",
+          zh: "你的代码把内存用完了：找找哪个循环在不停地添加东西。",
+        })
+      : createHangVerdict({
+          en: `The runs stopped (${reason}): does your code exit, or wait for a promise?`,
+          zh: `运行中断了（${reason}）：你的代码是不是退出了，或者在等一个 Promise？`,
+        }),
   );
   const secs = waitMs(order.seeds) / 1000;
   const onTimeout = () =>
-    createHangVerdict(`The runs did not end in ${secs} s. Save again.`, `运行在 ${secs} 秒内没有结束。请再保存一次。`);
+    createHangVerdict({
+      en: `The runs did not end in ${secs} s. Save again.`,
+      zh: `运行在 ${secs} 秒内没有结束。请再保存一次。`,
+    });
   channel.notify.judge(order);
   return await withTimeout(runtime.timers, waitMs(order.seeds), Promise.race([answered, ended]), onTimeout);
 }

@@ -71,8 +71,8 @@ export interface Violation {
   readonly at: string;
 }
 
-export function violation(promise: string, at: string, en: string, zh: string): Violation {
-  return { promise, at, sentence: { en, zh } };
+export function violation(promise: string, at: string, sentence: Text): Violation {
+  return { promise, at, sentence };
 }
 
 /** A plain string is the same in each language. */

@@ -1,6 +1,7 @@
 /** Runs labs for students: describes them, keeps each student's progress, and checks the live cluster. */
 
-export { formatCopyCommand, pythonProgram, quoteTypedArg, textPrograms } from "../../platform/base/index.ts";
+export { formatCopyCommand, pluralize, pythonProgram, quoteTypedArg, textPrograms } from "../../platform/base/index.ts";
+export type { Text } from "../../platform/i18n/index.ts";
 export { describeScheduling } from "../../platform/i18n/storm-texts.ts";
 export { pause, type SystemFeatures, systemFeatures } from "../../runtime/index.ts";
 export { findJavaLab, findLab, type LabLanguage } from "./catalog.ts";

@@ -1,7 +1,6 @@
 /** Simulates whole clusters with their faults, and checks whether they keep their promises. */
 export { parseActions } from "./actions.ts";
 export { getTiming, slotPorts } from "./cluster-conf.ts";
-export { checkLine, formatEventLine } from "./english-messages.ts";
 export { type FaultKind, faultKinds, type SimulationEvent, type SimulationReport } from "./events.ts";
 export { Playground } from "./playground/playground.ts";
 export { formatSavedRun, replay } from "./saved-run.ts";
@@ -17,4 +16,4 @@ export { renderKeys, renderState, renderTargetPrompt, stepLines } from "./steppi
 export { type SteppingTranslator, steppingMessages } from "./stepping/pages/stepping-messages.ts";
 export { readRecord, recordText, type SceneName, sceneNames, Walk, type WalkRecord } from "./stepping/walk.ts";
 export { Student } from "./student.ts";
-export { timelineMessages } from "./timeline-messages.ts";
+export { describeCheck, describeVerdict, formatEventLine } from "./timeline-messages.ts";

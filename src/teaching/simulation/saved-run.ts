@@ -1,9 +1,10 @@
 /** A file keeps a run: its command and its timeline. Whoever has the file can repeat the run and see that it is the same. */
+
+import { type Language, languages } from "../../platform/i18n/language.ts";
 import { formatActions, parseActions } from "./actions.ts";
-import { formatEventLine, type TimelineMessages } from "./english-messages.ts";
 import { type FaultKind, faultKinds, type SimulationEvent } from "./events.ts";
 import { type SimulateOptions, simulate } from "./simulate.ts";
-import { timelineMessages } from "./timeline-messages.ts";
+import { formatEventLine } from "./timeline-messages.ts";
 
 export type Run = Pick<SimulateOptions, "nodes" | "seed" | "topologies" | "faults" | "durationMs" | "actions">;
 
@@ -14,8 +15,8 @@ export interface ReplayResult {
   readonly isSame: boolean;
 }
 
-export function formatSavedRun(run: Run, events: readonly SimulationEvent[], messages: TimelineMessages): string {
-  return `${[formatCommand(run), ...events.map((event) => formatEventLine(event, messages))].join("\n")}\n`;
+export function formatSavedRun(run: Run, events: readonly SimulationEvent[], language: Language): string {
+  return `${[formatCommand(run), ...events.map((event) => formatEventLine(event, language))].join("\n")}\n`;
 }
 
 /** Returns null when the file does not begin with a run's command. */
@@ -28,7 +29,7 @@ export async function replay(text: string, signal?: AbortSignal): Promise<Replay
   return {
     run,
     events,
-    isSame: Object.values(timelineMessages).some((messages) => formatSavedRun(run, events, messages) === text),
+    isSame: languages.some((language) => formatSavedRun(run, events, language) === text),
   };
 }
 

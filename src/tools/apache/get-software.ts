@@ -113,9 +113,9 @@ export async function install(
 /** `nodes`: the nodes that lack it; empty: this machine does. */
 export function softwareMissingError(software: ApacheSoftware, nodes: readonly string[] = []): StormLabError {
   const title = formatSoftwareTitle(software);
-  const [on, onInChinese] = nodes.length === 0 ? ["", ""] : [` on ${nodes.join(", ")}`, `${nodes.join("、")} 上`];
+  const on = nodes.length === 0 ? { en: "", zh: "" } : { en: ` on ${nodes.join(", ")}`, zh: `${nodes.join("、")} 上` };
   return apacheHomeError({
-    what: { en: `${title} is missing${on}`, zh: `${onInChinese}没有 ${title}` },
+    what: { en: `${title} is missing${on.en}`, zh: `${on.zh}没有 ${title}` },
     why: { en: `${software.home}/lib is not a folder`, zh: `${software.home}/lib 不是文件夹` },
     hint: {
       en: "name a version, or Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home",

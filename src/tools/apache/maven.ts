@@ -5,6 +5,7 @@
  * `storm`, the UI and the DRPC server.
  */
 import { apacheMavenError, escapeMarkup, type StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import { runTool, type ToolRun } from "../tool.ts";
 import { readLocalJavaFacts } from "./java.ts";
@@ -139,7 +140,7 @@ export async function runMaven(
 }
 
 /** Returns Maven's first complaint for an error, without hints that only a Java developer needs. */
-export function describeMavenFailure(run: ToolRun | null): { readonly en: string; readonly zh: string } {
+export function describeMavenFailure(run: ToolRun | null): Text {
   if (run === null) return { en: "this machine has no mvn", zh: "本机没有 mvn" };
   const complaint = /\[ERROR\] (?:.*storm-lab:software:pom:1: )?(.*?)(?: -> \[Help \d+\])?$/m.exec(run.output);
   const reason = complaint?.[1] ?? run.output;
@@ -148,14 +149,16 @@ export function describeMavenFailure(run: ToolRun | null): { readonly en: string
 
 function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormLabError {
   const title = formatSoftwareTitle(software);
-  const [first, firstZh] =
-    run === null ? ["install Maven", "安装 Maven"] : ["check the version and the network", "检查版本和网络"];
+  const first =
+    run === null
+      ? { en: "install Maven", zh: "安装 Maven" }
+      : { en: "check the version and the network", zh: "检查版本和网络" };
   return apacheMavenError({
     what: { en: `${title} could not be downloaded from Maven Central`, zh: `无法从 Maven Central 获取 ${title}` },
     why: describeMavenFailure(run),
     hint: {
-      en: `${first}, or name Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home`,
-      zh: `${firstZh}；或写出 Apache 压缩包或其文件夹的路径：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home`,
+      en: `${first.en}, or name Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home`,
+      zh: `${first.zh}；或写出 Apache 压缩包或其文件夹的路径：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home`,
     },
   });
 }

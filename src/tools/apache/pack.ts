@@ -62,9 +62,9 @@ mv "$1.new" "$1" && rm "$1.tar"`;
 
 /** `on`: the name of a host; absent: this machine. */
 export function unpackError(home: string, output: string, on?: string): StormLabError {
-  const [where, whereInChinese] = on === undefined ? ["", ""] : [` on ${on}`, `在 ${on} 上`];
+  const where = on === undefined ? { en: "", zh: "" } : { en: ` on ${on}`, zh: `在 ${on} 上` };
   return tarFailedError(
-    { en: `${home}.tar cannot be unpacked${where}`, zh: `无法${whereInChinese}解压 ${home}.tar` },
+    { en: `${home}.tar cannot be unpacked${where.en}`, zh: `无法${where.zh}解压 ${home}.tar` },
     output,
   );
 }

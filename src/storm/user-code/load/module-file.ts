@@ -16,6 +16,7 @@ import {
   verbatim,
 } from "../../../platform/base/index.ts";
 import { extname } from "../../../platform/base/paths.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import { FsError, type Runtime } from "../../../runtime/index.ts";
 import { topologyLoadError } from "../errors/code-errors.ts";
 import { missingExportError } from "../errors/missing-export.ts";
@@ -26,7 +27,7 @@ import { reportSource } from "./source-observer.ts";
 export type ModuleExports = Readonly<Record<string, unknown>>;
 
 /** The command `java` takes a name without its extension, so students type that here, too. */
-async function suggestExtension({ fs }: Runtime, path: string): Promise<{ en: string; zh: string } | null> {
+async function suggestExtension({ fs }: Runtime, path: string): Promise<Text | null> {
   for (const file of [".ts", ".js", ".java"].map((extension) => `${path}${extension}`))
     if ((await fs.stat(file).catch(() => null))?.kind === "file")
       return { en: `give the name with its extension: ${file}`, zh: `请写上扩展名：${file}` };

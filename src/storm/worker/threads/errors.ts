@@ -1,5 +1,6 @@
 /** The errors and warnings about a worker's threads. */
 import { defineError, exitCodes, type StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import type { ThreadEnd } from "../../../runtime/index.ts";
 
 const threadsKey = "storm-lab.worker.threads";
@@ -85,14 +86,14 @@ export const threadsUnusedError = defineError({
   },
 });
 
-export function describeCopiedVariable(variable: string): { en: string; zh: string } {
+export function describeCopiedVariable(variable: string): Text {
   return {
     en: `each thread gets its own copy of the variable ${variable}`,
     zh: `每个线程都会有自己的一份变量 ${variable}`,
   };
 }
 
-export function describeMainThreadCall(call: string): { en: string; zh: string } {
+export function describeMainThreadCall(call: string): Text {
   return {
     en: `the topology uses ${call}, which works only in the first thread of a process`,
     zh: `topology 使用了 ${call}，它只在进程的第一个线程里有效`,

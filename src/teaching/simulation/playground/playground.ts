@@ -1,8 +1,7 @@
 /** The playground's world takes orders from a page. It runs a simulation only as far as it is told, and answers with pictures. */
 import { defineError, must } from "../../../platform/base/index.ts";
-import { createTranslator } from "../../../platform/i18n/index.ts";
+import { createTranslator, type Language } from "../../../platform/i18n/index.ts";
 import { type Action, formatActions, parseActions } from "../actions.ts";
-import { checkLine, formatEventLine, type TimelineMessages } from "../english-messages.ts";
 import { faultKinds, type SimulationEvent, type SimulationReport } from "../events.ts";
 import { pollIntervalMs } from "../observer.ts";
 import { formatCommand, type Run } from "../saved-run.ts";
@@ -11,7 +10,7 @@ import { formatChoice } from "../stepping/choice.ts";
 import { renderState, stepLines } from "../stepping/pages/step-page.ts";
 import { steppingMessages } from "../stepping/pages/stepping-messages.ts";
 import { Walk } from "../stepping/walk.ts";
-import { timelineMessages } from "../timeline-messages.ts";
+import { describeCheck, describeVerdict, formatEventLine } from "../timeline-messages.ts";
 import { snapshotHosts } from "./host-snapshots.ts";
 import type { ClusterRequest, ClusterSnapshot, Setup, TimelineLine, WalkRequest, WalkSnapshot } from "./messages.ts";
 import { snapshotTopologies } from "./topology-snapshots.ts";
@@ -28,7 +27,7 @@ export class Playground {
 
   /** Throws SL-SIM-ACT. */
   async handleCluster(order: ClusterRequest): Promise<ClusterSnapshot> {
-    if (order.order === "open") this.#run = new PausedRun(order.setup, timelineMessages[order.language]);
+    if (order.order === "open") this.#run = new PausedRun(order.setup, order.language);
     const run = must(this.#run, "an open run");
     if (order.order === "act") await run.perform(order.action);
     else await (order.order === "step" ? run.step() : run.advanceTo(order.untilMs));
@@ -48,7 +47,7 @@ export class Playground {
 class PausedRun {
   readonly #run: Run;
   readonly #actions: Action[];
-  readonly #timelineMessages: TimelineMessages;
+  readonly #language: Language;
   readonly #simulation: Simulation;
   readonly #ended: Promise<void>;
   readonly #messages = new Map<string, [string, string]>();
@@ -58,9 +57,9 @@ class PausedRun {
   #arrived = (): void => {};
   #goOn = (): void => {};
 
-  constructor({ seed, nodes, isRandom, durationSecs, actions }: Setup, messages: TimelineMessages) {
+  constructor({ seed, nodes, isRandom, durationSecs, actions }: Setup, language: Language) {
     this.#actions = requireActions(actions, nodes);
-    this.#timelineMessages = messages;
+    this.#language = language;
     const bySeed = isRandom ? { topologies: randomTopologies, faults: faultKinds } : { topologies: 0, faults: [] };
     this.#run = { seed, nodes, ...bySeed, durationMs: durationSecs * 1000, actions: this.#actions };
     this.#simulation = new Simulation({ ...this.#run, onEvent: (event) => this.#recordEvent(event) });
@@ -133,15 +132,15 @@ class PausedRun {
 
   #recordEvent(event: SimulationEvent): void {
     const isFault = event.event === "fault" || event.event === "violation";
-    this.#lines.push({ atMs: event.atMs, text: formatEventLine(event, this.#timelineMessages), isFault });
+    this.#lines.push({ atMs: event.atMs, text: formatEventLine(event, this.#language), isFault });
   }
 
   #formatVerdict(): string[] | null {
     if (this.#report === null) return null;
     const checks = this.#report.checks.map(
-      (check) => `${check.holds ? "✓" : "✗"} ${checkLine(check, this.#timelineMessages)}`,
+      (check) => `${check.holds ? "✓" : "✗"} ${describeCheck(check)[this.#language]}`,
     );
-    return [this.#timelineMessages.verdict(this.#report), ...checks];
+    return [describeVerdict(this.#report)[this.#language], ...checks];
   }
 }
 

@@ -1,4 +1,6 @@
 /** Chooses the events of a run that show a mistake, and makes the rows of a diagram of them. This code is pure. */
+
+import type { Text } from "../../../platform/i18n/index.ts";
 import type { Run, RunEvent } from "../../checker/index.ts";
 import type { TaskEvent } from "../runner.ts";
 import type { Diagnosis } from "./diagnosis.ts";
@@ -101,7 +103,7 @@ class RowChooser {
     if (emit?.response != null) this.#addNote(emit.response.at);
   }
 
-  #describeTracking({ component, event }: Emit): { en: string; zh: string } {
+  #describeTracking({ component, event }: Emit): Text {
     const { run } = this.#diagnosis;
     if (run.nodes.find(({ id }) => id === component)?.kind !== "spout")
       return event.anchors.length > 0 ? { en: "", zh: "" } : { en: ", not anchored", zh: "，未锚定" };

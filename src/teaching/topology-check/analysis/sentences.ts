@@ -120,27 +120,35 @@ export function describeParallelMistake(
   const by = grouping !== undefined && isKeyedGrouping(grouping) ? ` (${listGroupingFields(grouping).join(", ")})` : "";
   if (cause === "key-split")
     return join(
-      `The ${grouping?.type} grouping${by} spreads tuples that belong together over the ${tasks} tasks of ${bolt}`,
-      `${grouping?.type} grouping${by} 把属于一起的 tuple 分给了 ${bolt} 的 ${tasks} 个 task`,
+      {
+        en: `The ${grouping?.type} grouping${by} spreads tuples that belong together over the ${tasks} tasks of ${bolt}`,
+        zh: `${grouping?.type} grouping${by} 把属于一起的 tuple 分给了 ${bolt} 的 ${tasks} 个 task`,
+      },
       effect,
     );
   if (cause === "order-changed")
     return join(
-      `The tuples of one key overtake each other in the ${tasks} tasks of ${bolt}, and the result depends on their order`,
-      `同一个 key 的 tuple 在 ${bolt} 的 ${tasks} 个 task 里互相超过，而结果取决于顺序`,
+      {
+        en: `The tuples of one key overtake each other in the ${tasks} tasks of ${bolt}, and the result depends on their order`,
+        zh: `同一个 key 的 tuple 在 ${bolt} 的 ${tasks} 个 task 里互相超过，而结果取决于顺序`,
+      },
       effect,
     );
   if (cause !== "shared-variable")
-    return join(`${bolt} gives another outcome in parallel`, `${bolt} 并行运行时结果不同`, effect);
+    return join({ en: `${bolt} gives another outcome in parallel`, zh: `${bolt} 并行运行时结果不同` }, effect);
   return isOneWorker
     ? join(
-        `The tasks of ${bolt} in one worker publish the same variable`,
-        `${bolt} 在同一个 worker 里的 task 发布了同一个变量`,
+        {
+          en: `The tasks of ${bolt} in one worker publish the same variable`,
+          zh: `${bolt} 在同一个 worker 里的 task 发布了同一个变量`,
+        },
         effect,
       )
     : join(
-        `${bolt} relies on a variable that tasks share only within one worker`,
-        `${bolt} 依赖的变量只在同一个 worker 内共用`,
+        {
+          en: `${bolt} relies on a variable that tasks share only within one worker`,
+          zh: `${bolt} 依赖的变量只在同一个 worker 内共用`,
+        },
         effect,
       );
 }
@@ -188,59 +196,65 @@ export function describeLoss({ cause, component, isDiverted }: Evidence, effect:
   const name = `"${component}"`;
   if (isDiverted === true)
     return join(
-      `A replay reaches ${name} after its window has closed, and nothing adds the late tuple to that window's result`,
-      `重发的 tuple 到达 ${name} 时，它的窗口已经关闭，也没有谁把这个迟到的 tuple 加进那个窗口的结果`,
+      {
+        en: `A replay reaches ${name} after its window has closed, and nothing adds the late tuple to that window's result`,
+        zh: `重发的 tuple 到达 ${name} 时，它的窗口已经关闭，也没有谁把这个迟到的 tuple 加进那个窗口的结果`,
+      },
       effect,
     );
-  const causes: Partial<Record<Cause, readonly [string, string]>> = {
-    "no-message-id": [
-      `The tuples of ${name} are not tracked, so it cannot replay a lost one`,
-      `${name} 的 tuple 没有被跟踪，丢了就无法重发`,
-    ],
-    "no-replay": [
-      `${name} does not emit a tuple again that has failed or was never acked`,
-      `${name} 没有重发失败的或没收到 ack 的 tuple`,
-    ],
-    "unanchored-emit": [
-      `${name} emits without an anchor to each of its inputs, so the spout does not hear of a loss`,
-      `${name} 发出 tuple 时没有锚定它的每个输入，spout 不知道它丢了`,
-    ],
-    "early-ack": [
-      `${name} acks a tuple before its work is done, so nobody replays it`,
-      `${name} 还没做完就 ack 了 tuple，所以没有人重发它`,
-    ],
-    "replay-ignored": [
-      `${name} leaves out a replayed tuple, although its first attempt was lost`,
-      `${name} 跳过了重发的 tuple，但它的第一次尝试已经丢了`,
-    ],
-    "late-replay": [
-      `A replay reaches ${name} after its window has closed, and is dropped and acked`,
-      `重发的 tuple 到达 ${name} 时，它的窗口已经关闭，于是它被丢弃并 ack`,
-    ],
-    "state-not-put": [
-      `${name} changes a value of its state and does not put it again, so no checkpoint saves the change`,
-      `${name} 修改了状态里的值，却没有再 put，所以没有 checkpoint 保存这次修改`,
-    ],
-    "state-in-memory": [
-      `${name} keeps its state only in memory, and it dies with its worker`,
-      `${name} 的状态只在内存里，worker 一死就没了`,
-    ],
+  const causes: Partial<Record<Cause, Text>> = {
+    "no-message-id": {
+      en: `The tuples of ${name} are not tracked, so it cannot replay a lost one`,
+      zh: `${name} 的 tuple 没有被跟踪，丢了就无法重发`,
+    },
+    "no-replay": {
+      en: `${name} does not emit a tuple again that has failed or was never acked`,
+      zh: `${name} 没有重发失败的或没收到 ack 的 tuple`,
+    },
+    "unanchored-emit": {
+      en: `${name} emits without an anchor to each of its inputs, so the spout does not hear of a loss`,
+      zh: `${name} 发出 tuple 时没有锚定它的每个输入，spout 不知道它丢了`,
+    },
+    "early-ack": {
+      en: `${name} acks a tuple before its work is done, so nobody replays it`,
+      zh: `${name} 还没做完就 ack 了 tuple，所以没有人重发它`,
+    },
+    "replay-ignored": {
+      en: `${name} leaves out a replayed tuple, although its first attempt was lost`,
+      zh: `${name} 跳过了重发的 tuple，但它的第一次尝试已经丢了`,
+    },
+    "late-replay": {
+      en: `A replay reaches ${name} after its window has closed, and is dropped and acked`,
+      zh: `重发的 tuple 到达 ${name} 时，它的窗口已经关闭，于是它被丢弃并 ack`,
+    },
+    "state-not-put": {
+      en: `${name} changes a value of its state and does not put it again, so no checkpoint saves the change`,
+      zh: `${name} 修改了状态里的值，却没有再 put，所以没有 checkpoint 保存这次修改`,
+    },
+    "state-in-memory": {
+      en: `${name} keeps its state only in memory, and it dies with its worker`,
+      zh: `${name} 的状态只在内存里，worker 一死就没了`,
+    },
   };
-  return join(...(causes[cause] ?? [`A fault changes the outcome at ${name}`, `故障改变了 ${name} 的结果`]), effect);
+  return join(
+    causes[cause] ?? { en: `A fault changes the outcome at ${name}`, zh: `故障改变了 ${name} 的结果` },
+    effect,
+  );
 }
 
 export function describeReplay(component: string, effect: Text): Text {
   return join(
-    `"${component}" takes a replayed tuple for a new one`,
-    `"${component}" 把重发的 tuple 当成了新的`,
+    { en: `"${component}" takes a replayed tuple for a new one`, zh: `"${component}" 把重发的 tuple 当成了新的` },
     effect,
   );
 }
 
 export function describeRepeat(component: string, effect: Text): Text {
   return join(
-    `"${component}" knows only in memory what it has seen, so it repeats that after its worker's death`,
-    `"${component}" 只在内存里记着它见过什么，所以 worker 死后它会重复`,
+    {
+      en: `"${component}" knows only in memory what it has seen, so it repeats that after its worker's death`,
+      zh: `"${component}" 只在内存里记着它见过什么，所以 worker 死后它会重复`,
+    },
     effect,
   );
 }
@@ -251,6 +265,6 @@ export function mentionInput({ en, zh }: Text, tuples: number): Text {
   return { en: `${en.slice(0, -1)} (input: ${first}).`, zh: `${zh.slice(0, -1)}（输入：前 ${tuples} 个 tuple）。` };
 }
 
-function join(en: string, zh: string, effect: Text): Text {
+function join({ en, zh }: Text, effect: Text): Text {
   return { en: `${en}: ${effect.en}.`, zh: `${zh}：${effect.zh}。` };
 }
