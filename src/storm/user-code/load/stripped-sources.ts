@@ -27,14 +27,22 @@ export function stripSources(sources: readonly string[]): StrippedSources {
   return stripped;
 }
 
+/** All archives share one hook, since each further hook would double the reads of other files. */
+let known: StrippedSources | undefined;
+
 /** It lasts as long as the process. */
 export function useStrippedSources(stripped: StrippedSources): void {
+  if (known === undefined) registerLoadHook();
+  known = { ...known, ...stripped };
+}
+
+function registerLoadHook(): void {
   registerHooks({
     load: (url, context, next) => {
       if (!/\.m?ts$/.test(url) || url.includes("/node_modules/")) return next(url, context);
       // Without a format, Node may strip the types to find out which one it is. `next` writes the given one into `context`.
       const original = { ...context, format: context.format };
-      const source = stripped[toKey(decodeSource(next(url, { ...context, format: "module" }).source))];
+      const source = known?.[toKey(decodeSource(next(url, { ...context, format: "module" }).source))];
       return source === undefined ? next(url, original) : { format: "module", source, shortCircuit: true };
     },
   });
