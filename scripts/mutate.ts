@@ -11,7 +11,7 @@ import { SeededRandom } from "../src/runtime/index.ts";
 import { timeouts } from "../test/kit/timeouts.ts";
 import { applyMutant, findMutants, type Mutant } from "./mutation/mutants.ts";
 import { Workspace } from "./mutation/workspace.ts";
-import { findModuleFolder, groupFiles, planTests } from "./test-plan.ts";
+import { findModuleFolder, planTests } from "./test-plan.ts";
 
 const folders: Readonly<Record<string, string>> = {
   executor: "src/storm/executor",
@@ -58,7 +58,7 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.e
 // Tests that fail without a fault would catch every fault.
 const suites: { readonly module: string; readonly files: readonly string[]; readonly durationMs: number }[] = [];
 const groups = [...new Set(faults.map(({ module }) => module))].flatMap((module) =>
-  groupFiles(quickFiles.filter((file) => isModuleTest(file, module))).map((files) => ({ module, files })),
+  listSuites(module).map((files) => ({ module, files })),
 );
 await forEachInWorkspaces(groups, async (group, workspace) => {
   const startMs = performance.now();
@@ -87,11 +87,17 @@ function drawFaults(module: string): Omit<Fault, "number">[] {
   );
 }
 
+/** Each simulation runs alone, so that the quickest can run first. */
+function listSuites(module: string): string[][] {
+  const own = quickFiles.filter((file) => isModuleTest(file, module));
+  return [...Map.groupBy(own, (file) => (file.startsWith("test/unit/") ? "unit" : file)).values()];
+}
+
 /** The scenarios run topologies in one process, so they test the executor. */
 function isModuleTest(file: string, module: string): boolean {
   return (
     findModuleFolder(file) === folders[module]?.replace(/^src\//, "") ||
-    (module === "executor" && file.startsWith("test/scenarios/"))
+    (module === "executor" && file.startsWith("test/scenarios/storm/"))
   );
 }
 

@@ -64,6 +64,8 @@ const longFiles: readonly string[] = [
   ...toTestPaths("contract", ["zookeeper/ensemble", "storm/transport/zeromq-ipc"]),
   ...toTestPaths("sim", ["extensions/connectors/file-spout", "storm/cluster-state/leader-latch"]),
   ...toTestPaths("e2e", [
+    "check-command",
+    "worker-memory",
     "api-reference",
     "package",
     "fresh-submit",
@@ -145,11 +147,12 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   return { files, enabledKinds, leftOut: set === "quick" && !isNamed ? longFiles.length : 0 };
 }
 
-/** A group is one process. The tidy tests share one, and so the parsed sources. So do the unit tests of each module. */
+/** A group is one process. The tidy tests share one. So do a module's quick unit tests, and its simulations. */
 export function groupFiles(files: readonly string[]): string[][] {
   const findGroup = (file: string) => {
     if (getKind(file) === "tidy") return "tidy";
-    return getKind(file) === "unit" && !aloneFiles.includes(file) ? findModuleFolder(file) : file;
+    const isShared = ["unit", "sim"].includes(getKind(file)) && !aloneFiles.includes(file) && !longFiles.includes(file);
+    return isShared ? `${getKind(file)}/${findModuleFolder(file)}` : file;
   };
   return [...Map.groupBy(files, findGroup).values()];
 }

@@ -1,6 +1,5 @@
 /**
- * Runs the tests and says how it went. scripts/test-plan.ts chooses the files. Each file is a process of its own, but the unit tests of a
- * module share one.
+ * Runs the tests and says how it went. scripts/test-plan.ts chooses the files. It also says which of them share a process.
  *
  *   npm test                                   the quick files that need nothing but Node
  *   npm test -- --long                         the other files that need nothing but Node

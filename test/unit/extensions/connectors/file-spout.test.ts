@@ -29,7 +29,7 @@ class Reading {
     await this.cluster.finish(this.cluster.runtime.fs.rename(`/logs/${from}`, `/logs/${to}`), "a new name");
   }
 
-  async begin(pattern: string, tasks = 1): Promise<void> {
+  async begin(pattern: string, tasks = 1, conf = {}): Promise<void> {
     const builder = new TopologyBuilder();
     builder.setSpout("lines", new FileSpout(pattern), tasks);
     const note = bolt({
@@ -45,7 +45,7 @@ class Reading {
       },
     });
     builder.setBolt("note", note).globalGrouping("lines");
-    this.#running = await this.cluster.submit(builder.createTopology());
+    this.#running = await this.cluster.submit(builder.createTopology(), conf);
   }
 
   /** Waits until everything was read. */
@@ -140,7 +140,7 @@ describe("FileSpout", () => {
 
   it("reports SL-FILES-NONE while no file matches, and reads a file that appears later", async () => {
     const reading = new Reading();
-    await reading.begin("/logs/*.txt", 2);
+    await reading.begin("/logs/*.txt", 2, { "topology.sleep.spout.wait.strategy.time.ms": 100 });
     await reading.wait(1000);
     assert.deepEqual(
       reading.cluster.errors.map(({ code }) => code),
