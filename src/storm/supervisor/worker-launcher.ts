@@ -81,7 +81,7 @@ export class WorkerLauncher {
     return new Map(this.#approved);
   }
 
-  /** The worker is recorded as approved first, so that a supervisor that dies on the way finds it again. */
+  /** The worker is recorded as approved first, so that a supervisor that dies on the way finds it again. A failed launch is undone. */
   async launch(port: number, assignment: LocalAssignment, codeDirectory: string): Promise<LaunchedWorker> {
     const { fs, log, random } = this.#runtime;
     const { supervisorId, logDir } = this.#options;
@@ -93,9 +93,11 @@ export class WorkerLauncher {
     const hasStandby = java === undefined && limitMb === null && canUseStandby(topologyConf);
     if (hasStandby) await fs.makeDirectory(artifacts);
     const standby = hasStandby ? await this.#standbys.take(port, artifacts) : null;
-    using unsent = new DisposableStack();
-    unsent.defer(() => standby?.child.signal("SIGKILL"));
     const workerId = standby?.workerId ?? createUuid(random);
+    await using undo = new AsyncDisposableStack();
+    // The caller needs the error of the launch, and a full disk may let this fail too.
+    undo.defer(() => this.cleanUp(workerId).catch(() => {}));
+    undo.defer(() => standby?.child.signal("SIGKILL"));
     await this.#approve(workerId, port);
     await this.#files.prepare(workerId, port, topologyId);
     await fs.makeDirectory(artifacts);
@@ -119,9 +121,10 @@ export class WorkerLauncher {
         output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
       }));
     if (standby !== null) new Channel<StandbyProcess, object>(child).notify.assign(topologyId);
-    unsent.move();
+    undo.defer(() => child.signal("SIGKILL"));
     if (hasStandby) this.#standbys.keepBeside(port, child);
     await this.#files.recordPid(workerId, child.pid);
+    undo.move();
     const ended = child.exited.then(({ code, signal }) => {
       this.#onExit(workerId, port, code, signal);
       const topologyName = String(topologyConf["topology.name"] ?? topologyId);
