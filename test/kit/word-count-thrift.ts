@@ -31,3 +31,10 @@ export function buildWordCountThrift(hints: { readonly split?: number; readonly 
   };
   return topologyToThrift(description, "topology.ts");
 }
+
+/** The same word count with a spout in Java, so that it needs Java workers. */
+export function buildJavaWordCountThrift(): StormTopology {
+  const topology = buildWordCountThrift();
+  const spout_object = { serialized_java: new Uint8Array(1) };
+  return { ...topology, spouts: new Map([...topology.spouts].map(([id, spout]) => [id, { ...spout, spout_object }])) };
+}

@@ -19,7 +19,7 @@ import {
   openClusterState,
 } from "../../../../src/storm/cluster-state/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
-import { startSupervisor } from "../../../../src/storm/supervisor/index.ts";
+import { type SupervisorOptions, startSupervisor } from "../../../../src/storm/supervisor/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";
 
@@ -43,6 +43,14 @@ export class SupervisorFixture {
   readonly violations: string[] = [];
   /** The conf of every topology. */
   topologyConf: Readonly<Record<string, unknown>> = {};
+  topology = buildWordCountThrift();
+  /** The texts of blobs by key. Any other blob holds its key. */
+  readonly blobs = new Map<string, string>();
+  /** True: downloads do not match their checksums. */
+  damagesDownloads = false;
+  /** What supervisors get at their next start, besides the usual. */
+  conf: Readonly<Record<string, unknown>> = {};
+  options: Partial<SupervisorOptions> = {};
   readonly #supervisors = new Map<string, SimulatedProcess>();
   readonly #client: Runtime;
   /** Supervisor ids by host. */
@@ -57,6 +65,9 @@ export class SupervisorFixture {
     });
     this.zk = new SimulatedZooKeeper(this.world, { size: zooKeepers });
     this.world.registerProgram("storm-lab", (runtime, args) => runFakeWorker(runtime, args, this.violations));
+    this.world.registerProgram("java", (runtime, args) =>
+      runFakeWorker(runtime, ["worker", ...args.slice(-5).toSpliced(2, 1)], this.violations),
+    );
     this.world.start({ host: nimbusHost, name: "nimbus", program: (runtime) => this.#serveBlobs(runtime) });
     this.#client = this.world.start({ host: "client", name: "client" }).runtime;
     const options = { servers: this.zk.servers, root: "/storm", sessionTimeoutMs: 4000, connectionTimeoutMs: 60_000 };
@@ -69,7 +80,7 @@ export class SupervisorFixture {
 
   startSupervisor(host: string): void {
     if (this.#supervisors.get(host)?.alive === true) return;
-    const program = (runtime: Runtime) => runSupervisor(runtime, host, this.zk.servers);
+    const program = (runtime: Runtime) => runSupervisor(runtime, host, this);
     this.#supervisors.set(host, this.world.start({ host, name: "supervisor", program }));
   }
 
@@ -84,8 +95,10 @@ export class SupervisorFixture {
     host?: string,
   ): { readonly process: SimulatedProcess; readonly port: number; readonly topologyId: string }[] {
     return this.world.processes
-      .filter((process) => process.name === "worker" && (host === undefined || process.host.name === host))
-      .map((process) => ({ process, ...slotByPid.get(process.pid) }))
+      .filter(
+        (process) => ["worker", "-server"].includes(process.name) && (host === undefined || process.host.name === host),
+      )
+      .map((process) => ({ process, ...slotByRuntime.get(process.runtime) }))
       .filter((worker): worker is ReturnType<SupervisorFixture["listWorkers"]>[number] => worker.port !== undefined);
   }
 
@@ -125,8 +138,8 @@ export class SupervisorFixture {
 
   #getBlob(key: string): Uint8Array {
     if (key.endsWith("stormconf.ser")) return gzipSync(JSON.stringify(this.topologyConf));
-    if (key.endsWith("stormcode.ser")) return gzipThrift(StormTopology).encode(buildWordCountThrift());
-    return new TextEncoder().encode(key);
+    if (key.endsWith("stormcode.ser")) return gzipThrift(StormTopology).encode(this.topology);
+    return new TextEncoder().encode(this.blobs.get(key) ?? key);
   }
 
   async #serveBlobs(runtime: Runtime): Promise<number> {
@@ -141,7 +154,7 @@ export class SupervisorFixture {
         beginBlobDownload: ({ key }) => {
           const bytes = this.#getBlob(key);
           const session = String(++downloads);
-          sessions.set(session, [bytes, new Uint8Array()]);
+          sessions.set(session, [this.damagesDownloads ? bytes.toReversed() : bytes, new Uint8Array()]);
           return { session, version: new BlobChecksum().update(bytes).value, data_size: bytes.length };
         },
         getBlobMeta: ({ key }) => {
@@ -159,9 +172,9 @@ export class SupervisorFixture {
   }
 }
 
-async function runSupervisor(runtime: Runtime, host: string, servers: string): Promise<number> {
+async function runSupervisor(runtime: Runtime, host: string, fixture: SupervisorFixture): Promise<number> {
   const conf = new StormConf({
-    "storm.zookeeper.servers": servers.split(","),
+    "storm.zookeeper.servers": fixture.zk.servers.split(","),
     "storm.zookeeper.session.timeout": 4000,
     "storm.zookeeper.connection.timeout": 3000,
     "storm.local.hostname": host,
@@ -175,12 +188,14 @@ async function runSupervisor(runtime: Runtime, host: string, servers: string): P
     "supervisor.worker.start.timeout.secs": 10,
     "supervisor.worker.shutdown.sleep.secs": 1,
     "storm-lab.supervisor.metrics.port": 7020,
+    ...fixture.conf,
   });
   const running = await startSupervisor({
     runtime,
     conf,
     hostName: host,
     workerArgs: [],
+    ...fixture.options,
     unpack: async ({ fs }, archive, directory) => {
       await fs.makeDirectory(`${directory}/resources`);
       await fs.writeFile(`${directory}/resources/archive`, archive);
@@ -190,8 +205,8 @@ async function runSupervisor(runtime: Runtime, host: string, servers: string): P
   return 0;
 }
 
-/** The port and topology that each process has named, by process id. */
-const slotByPid = new Map<number, { readonly port: number; readonly topologyId: string }>();
+/** The port and topology that each process has named. Its pid would not tell it from a process of another world. */
+const slotByRuntime = new WeakMap<Runtime, { readonly port: number; readonly topologyId: string }>();
 
 async function runFakeWorker(runtime: Runtime, args: readonly string[], violations: string[]): Promise<number> {
   const [role, topologyId = "", , portText, workerId = ""] = args;
@@ -200,7 +215,7 @@ async function runFakeWorker(runtime: Runtime, args: readonly string[], violatio
   const home = `/storm-local/workers/${workerId}`;
   if ((await runtime.fs.stat(home)) === null) return 0;
   const port = Number(portText);
-  slotByPid.set(pid, { port, topologyId });
+  slotByRuntime.set(runtime, { port, topologyId });
   await runtime.fs.writeFile(`${home}/pids/${pid}`, new TextEncoder().encode(runtime.processes.getIdentity(pid) ?? ""));
   try {
     await runtime.net.listen({ port }, (socket) => socket.destroy());
