@@ -9,9 +9,10 @@ import {
 } from "../../../provision/index.ts";
 import type { DownCallbacks } from "../../../provision/operations/down.ts";
 import { serveThrift } from "../../../src/network/rpc/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
 import { localize } from "../../../src/platform/i18n/index.ts";
-import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
-import type { Runtime } from "../../../src/runtime/index.ts";
+import { Nimbus, type TopologyInfo } from "../../../src/platform/wire/thrift/index.ts";
+import { type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 export class SimulatedMachine {
@@ -24,6 +25,10 @@ export class SimulatedMachine {
   readonly controller = new AbortController();
   /** False: every question is answered with no. */
   agrees = true;
+  /** What nimbus reports. */
+  topologies: readonly TopologyInfo[] = [];
+  /** The address of each supervisor by its pid. */
+  readonly #supervisors = new Map<number, string>();
 
   constructor() {
     this.world.registerProgram("storm-lab", (runtime, args) => this.#runDaemon(runtime, args));
@@ -77,6 +82,17 @@ export class SimulatedMachine {
     return this.world.finish(promise, { what: "the operation ends" });
   }
 
+  /** Also makes the file's folder. */
+  async write(path: string, text: string): Promise<void> {
+    const { fs } = this.context.runtime;
+    await this.finish(fs.makeDirectory(path.slice(0, path.lastIndexOf("/"))));
+    await this.finish(fs.writeFile(path, Buffer.from(text)));
+  }
+
+  read(path: string): Promise<string | null> {
+    return this.finish(readTextIfExists(this.context.runtime.fs, path));
+  }
+
   /** Returns the pid of each running daemon by its id. */
   async readPids(): Promise<Record<string, number>> {
     const rows = await this.finish(this.#list(this.context));
@@ -91,7 +107,7 @@ export class SimulatedMachine {
     const role = args[0] ?? "";
     const pidFile = args.at(-1) ?? "";
     if (this.crashingRoles.has(role)) return 1;
-    const context = { ...this.context, runtime };
+    const context = { ...this.context, runtime, home: pidFile.split("/clusters/")[0] ?? "" };
     const { daemons } = await loadCluster(context, "c");
     const [address] = daemons.find((daemon) => daemon.pidFile === pidFile)?.ports ?? [];
     if (address !== undefined && role === "nimbus") await this.#serveNimbus(context, address.host, address.port);
@@ -103,6 +119,7 @@ export class SimulatedMachine {
         };
         socket.handle({ data: respond, close: () => {} });
       });
+    if (address !== undefined && role === "supervisor") this.#supervisors.set(runtime.processes.pid, address.host);
     await writePidFile(runtime, pidFile);
     return new Promise(() => {});
   }
@@ -110,18 +127,33 @@ export class SimulatedMachine {
   #serveNimbus(context: ProvisionContext, host: string, port: number) {
     const getClusterInfo = async () => ({
       nimbuses: [{ host, port, uptime_secs: 1, isLeader: true, version: "2.8" }],
-      supervisors: (await this.#list(context))
-        .filter(({ role, state }) => role === "supervisor" && state === "running")
-        .map(({ id }) => ({
-          host,
-          supervisor_id: id,
+      supervisors: this.world.processes
+        .flatMap(({ pid }) => this.#supervisors.get(pid) ?? [])
+        .map((address) => ({
+          host: address,
+          supervisor_id: address,
           uptime_secs: 1,
           num_workers: 4,
           num_used_workers: 0,
           version: "2.8",
         })),
-      topologies: [],
+      topologies: this.topologies.map((info) => ({
+        ...info,
+        num_tasks: info.executors.length,
+        num_executors: info.executors.length,
+        num_workers: new Set(info.executors.map(({ port }) => port)).size,
+      })),
     });
-    return serveThrift({ runtime: context.runtime, port, service: Nimbus, handlers: { getClusterInfo } });
+    const getTopologyInfoWithOpts = ({ id }: { id: string }) =>
+      must(
+        this.topologies.find((info) => info.id === id),
+        id,
+      );
+    return serveThrift({
+      runtime: context.runtime,
+      port,
+      service: Nimbus,
+      handlers: { getClusterInfo, getTopologyInfoWithOpts },
+    });
   }
 }

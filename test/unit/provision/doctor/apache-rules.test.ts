@@ -14,6 +14,7 @@ function summarize(causes: readonly Cause[]): string {
 const alone = "dataDir=data\nclientPort=2181\n";
 const two = "server.1=a:2888:3888\nserver.2=b:2888:3888\n";
 const limits = "initLimit=10\nsyncLimit=5\n";
+const ensemble = alone + limits + two;
 
 const zooCfgs: readonly (readonly [text: string, expected: string])[] = [
   [`${alone}audit.enable=true\nreconfigEnabled=true\nauthProvider.1=a.B`, "starts"],
@@ -39,6 +40,46 @@ const zooCfgs: readonly (readonly [text: string, expected: string])[] = [
   [`${alone}electionAlg=0`, "fails election-algorithm@3"],
   [`${alone}secureClientPort=2281\nmetricsProvider.className=a.B`, "depends class-path@4 tls@3"],
   [`${alone}clientPortAddress=192.0.2.1`, "depends own-address@3"],
+  [`${alone}clientPortAddress=127.0.0.2\nadmin.serverAddress=localhost`, "starts"],
+  [Buffer.from(`\n${alone}`, "utf16le").toString(), "fails utf-16"],
+  ["dataDir=data\nclientPort=65535\nmaxClientCnxns=2147483647\nelectionAlg=3\npeerType=Observer", "starts"],
+  ["dataDir=data\nclientPort=0\nadmin.serverPort=0", "starts"],
+  ["dataDir=data\nclientPort=65536", "fails not-a-port@2"],
+  ['dataDir=data\nclientPort="2181"', "fails quoted-value@2"],
+  ["dataDir=data\nclientPort=8080", "depends admin-port@2"],
+  ["dataDir=data\nclientPort=8080\nadmin.enableServer=false", "starts"],
+  ["dataDir=data\nclientPort＝2181", "no-clients lookalike@2 key-missing"],
+  [`${alone}maxClientCnxns=2147483648`, "fails not-a-number@3"],
+  [`${alone}jvm.pause.sleep.time.ms=1s\nversion=3.9`, "fails not-a-number@3 not-a-number@4"],
+  [`${alone}syncEnabled=yes\npeerType=leader\ntickTime=0`, "fails not-a-boolean@3 peer-type@4 zero@5"],
+  [`${alone}snapCount={{ count }}\nforceSync=no # fast`, "starts template-variable-kept@3 comment-behind-value@4"],
+  [`${alone}dataLogDir=$HOME/log`, "depends template-variable-kept@3"],
+  [`${alone}dataLogDir=`, "depends empty-folder@3"],
+  [`${alone}dataLogDir="log"`, "starts quoted-value@3"],
+  [`${alone}dataLogDir=“log”`, "starts lookalike@3"],
+  [`${alone}dataLogDir=D:/log`, "starts windows-path@3"],
+  [`${alone}secureClientPortAddress=localhost`, "fails needs-key@3"],
+  [`${alone}quorum.auth.learnerRequireSasl=true`, "fails needs-key@3"],
+  [`${alone}tickTime=100\nminSessionTimeout=2000`, "starts"],
+  [`${alone}tickTime=100\nminSessionTimeout=2001`, "fails session-timeouts@4"],
+  [`${alone}dynamicConfigFile=servers.cfg`, "depends other-file@3"],
+  [`${alone}dynamicConfigFile=servers.cfg\n${two}`, "fails dynamic-and-static@4 dynamic-and-static@5"],
+  [`${alone}server.1=a:2888:3888:observer`, "fails only-observers"],
+  [`${alone}sslQuorum=true\nquorum.auth.enableSasl=true`, "starts"],
+  [`${ensemble}sslQuorum=true\nquorum.auth.enableSasl=true`, "depends tls@7 sasl@8"],
+  [`${ensemble}server.3=[::1]:2888:3888:observer;[::1]:2181`, "starts"],
+  [`${ensemble}server.c=c:2888:3888`, "fails server-id@7"],
+  [`${ensemble}server.3=c:2888`, "fails server-form@7"],
+  [`${ensemble}server.3=c:2888:3888:leader`, "fails server-form@7"],
+  [`${ensemble}server.3=c:2888:3888;client`, "fails server-form@7"],
+  [`${ensemble}server.3=c:2888:2888`, "fails server-ports@7"],
+  [`${ensemble}server.3=c:2181:3888`, "depends address-twice@7"],
+  [`${ensemble}server.3=c:2888:3888;2181;2281`, "depends tls@7"],
+  [`${ensemble}server.3=c:2888:3888|d:2888:3888`, "depends several-addresses@7"],
+  [`${ensemble}group.1=1:2\nweight.1=2`, "starts"],
+  [`${ensemble}group.1=1`, "fails groups@7"],
+  [`${ensemble}group.1=1:2\ngroup.2=2`, "fails groups@8"],
+  [`${ensemble}group.1=1:2\nweight.1=high`, "fails groups@8"],
 ];
 
 const stormYamls: readonly (readonly [text: string, expected: string])[] = [
@@ -87,6 +128,26 @@ const stormYamls: readonly (readonly [text: string, expected: string])[] = [
   ['nimbus.seeds: "a"\nui.port: "1"', "fails wrong-type@1 wrong-type@2"],
   ["storm.cluster.mode: local", "fails local-mode@1"],
   ["storm.zookeeper.root: storm", "fails root-path@1"],
+  ["storm.zookeeper.port: 65535\nnimbus.thrift.port: 65536", "fails not-a-port@2"],
+  ['storm.scheduler: ""\nstorm.zookeeper.servers: []', "fails empty-value@1 empty-value@2"],
+  ["storm.scheduler: org.apache.storm.scheduler.IsolationScheduler\nisolation.scheduler.machines: { wc: 1 }", "starts"],
+  ['storm.zookeeper.auth.scheme: digest\nstorm.zookeeper.superACL: "sasl:storm"', "starts"],
+  ['storm.zookeeper.servers: ["a,b"]', "depends not-a-host@1"],
+  ['nimbus.seeds: ["a:6627"]', "starts not-a-host@1"],
+  ["java.security.auth.login.config: jaas.conf\nui.port: 1", "depends other-file@1"],
+  ["nimbus.thrift.tls.port: 6629\nstorm.zookeeper.ssl.enable: true", "depends tls@1 tls@2"],
+  ["nimbus.thrift.tls.port: 0", "starts"],
+  ["nimbus.authorizer: org.apache.storm.security.auth.authorizer.SimpleACLAuthorizer", "starts authorizer@1"],
+  ["storm.local.dir: “data”", "starts lookalike@1"],
+  ["storm.local.dir: $HOME/storm", "starts template-variable-kept@1"],
+  ["nimbus.childopts: -javaagent:a.jar\nui.childopts: -javaagent:a.jar", "depends other-file@1"],
+  [
+    "supervisor.slots.ports: [6700, 6701]\ntopology.kryo.register: [a.B, { a.C: a.D }]\ntopology.environment: { A: b }",
+    "starts",
+  ],
+  ["supervisor.slots.ports: [6700, 6700]", "fails wrong-type@1"],
+  ["supervisor.slots.ports: [0]\nui.port: 1.5", "fails wrong-type@1 wrong-type@2"],
+  ["topology.environment: { A: 1 }\ntopology.kryo.register: [1]", "fails wrong-type@1 wrong-type@2"],
 ];
 
 describe("the doctor's rules of Apache's programs", () => {

@@ -1,0 +1,192 @@
+/** Tests a cluster on hosts from `up` to `down`, also when a host is off or another computer has made the cluster. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import {
+  addNetworkFault,
+  adoptFromFile,
+  changeAllowList,
+  createSite,
+  type DownOptions,
+  down,
+  healNetwork,
+  listClusterNames,
+  listSteps,
+  loadCluster,
+  type PlanStep,
+  readAllowList,
+  readDeployedEngine,
+  readNetworkFaults,
+  up,
+} from "../../../provision/index.ts";
+// A plan loads this module when it needs it, and virtual time would not wait for that.
+import "../../../src/storm/cluster-state/index.ts";
+import { createHosts, SimulatedHost } from "./simulated-hosts.ts";
+import { SimulatedMachine } from "./simulated-machine.ts";
+
+const file = "/course/cluster.yaml";
+const executable = "/bin/storm-lab";
+const allRoles = [["nimbus", "zookeeper"], ["supervisor"], ["supervisor"], []];
+
+/** The cluster runs on the first three of four hosts. */
+async function setUp() {
+  const machine = new SimulatedMachine();
+  const hosts = ["h1", "h2", "h3", "h4"].map((name) => new SimulatedHost(machine, name));
+  const context = { ...machine.context, executable, hosts: createHosts(hosts) };
+  const finish = machine.finish.bind(machine);
+  const steps: PlanStep[] = [];
+  const callbacks = { ...machine.callbacks, onStep: (step: PlanStep) => steps.push(step) };
+  const runUp = async (names = "h1, h2, h3", { home = "/opt/lab", acceptStateLoss = false } = {}) => {
+    const sizes = "zookeeper: {servers: 1}\nsupervisors: {count: 2}\ndrpc: {count: 0}\nui: {count: 0}\n";
+    await machine.write(file, `name: c\ntarget: ssh\nhome: ${home}\nhosts: [${names}]\n${sizes}`);
+    return finish(up(context, { name: null, file }, { acceptStateLoss }, callbacks));
+  };
+  await machine.write(executable, "version 1");
+  const { layout } = await runUp();
+  return {
+    machine,
+    hosts,
+    context,
+    finish,
+    steps,
+    layout,
+    runUp,
+    third: hosts[2] as SimulatedHost,
+    site: createSite(context, layout),
+    listRoles: () => hosts.map(({ roles }) => roles),
+    runDown: (options: DownOptions = {}) =>
+      finish(down(context, "c", { acceptStateLoss: true, ...options }, callbacks)),
+  };
+}
+
+describe("up on hosts", () => {
+  it("installs the program and a unit, starts the daemons, counts its steps, and has nothing to do afterwards", async () => {
+    const { machine, third, steps, listRoles, runUp } = await setUp();
+    assert.deepEqual([listRoles(), machine.events], [allRoles, ["create the cluster c", "done"]]);
+    assert.equal(third.program, "version 1");
+    assert.match(third.unit, /ExecStart=\/opt\/lab\/clusters\/c\/keep-running\.sh/);
+    const done = steps.filter(({ state }) => state === "done");
+    assert.deepEqual([done.at(-1)?.step, done.at(-1)?.total], [done.length, done.length]);
+    assert.deepEqual(listSteps((await runUp()).plan), []);
+  });
+
+  it("upgrades one host after the other, and asks first", async () => {
+    const { machine, third, site, finish, runUp } = await setUp();
+    const before = (await finish(site.list())).map(({ pid }) => pid);
+    await machine.write(executable, "version 2");
+    const kinds = listSteps((await runUp()).plan).map(({ action }) => action.kind);
+    assert.equal(
+      kinds.filter((kind) => kind === "install" || kind === "verify").join(" "),
+      "install verify install verify install verify",
+    );
+    assert.deepEqual([third.program, machine.events[2]], ["version 2", "confirm 4 critical"]);
+    assert.deepEqual(
+      (await finish(site.list())).filter(({ pid }) => pid === null || before.includes(pid)),
+      [],
+    );
+  });
+
+  it("clears a replaced host, also one that comes back later", async () => {
+    const { third, hosts, runUp } = await setUp();
+    third.isLost = true;
+    await assert.rejects(runUp("h1, h2, h4"), { code: "SL-STATE-LOSS" });
+    await runUp("h1, h2, h4", { acceptStateLoss: true });
+    assert.deepEqual([third.roles, hosts[3]?.roles], [["supervisor"], ["supervisor"]]);
+    third.isLost = false;
+    await runUp("h1, h2, h4", { acceptStateLoss: true });
+    assert.deepEqual([third.roles, third.program, third.unit], [[], null, ""]);
+  });
+
+  it("never separates a node from its data", async () => {
+    const { machine, listRoles, runUp } = await setUp();
+    await assert.rejects(runUp("h1, h3, h4"), /h3 is node3 of the cluster c, and cannot become node2/);
+    await assert.rejects(runUp("h1, h2, h3", { home: "/opt/other" }), { code: "SL-CLUSTER-MOVED" });
+    await runUp("h3, h2, h1");
+    assert.match(machine.events.join("\n"), /The order is: h1, h2, h3/);
+    assert.deepEqual(listRoles(), allRoles);
+  });
+
+  it("rejects with the error of a host's daemon", async () => {
+    const { machine, site, finish } = await setUp();
+    await finish(site.stop(await finish(site.list())));
+    machine.crashingRoles.add("supervisor");
+    await assert.rejects(finish(site.start((await finish(site.list())).slice(-1))), { code: "SL-DAEMON-ENDED" });
+  });
+});
+
+describe("a cluster on hosts", () => {
+  it("is learnt with its password by another computer, also while a host is off", async () => {
+    const { machine, context, third, layout, finish } = await setUp();
+    const other = { ...context, home: "/other" };
+    third.isLost = true;
+    assert.equal(await finish(adoptFromFile(other, null, file)), "c");
+    const { clientYaml } = await finish(loadCluster(other, "c"));
+    const readPassword = async (path: string) =>
+      /auth\.payload: .*/.exec((await machine.read(path)) ?? "")?.[0] ?? assert.fail(path);
+    assert.equal(await readPassword(clientYaml), await readPassword(layout.clientYaml));
+    assert.equal(await finish(readDeployedEngine(other, "c")), "storm-lab");
+  });
+
+  it("lists a lost host's daemons as lost, and says how far a command has come", async () => {
+    const { site, third, finish } = await setUp();
+    const rows = await finish(site.list());
+    third.isLost = true;
+    assert.deepEqual(await finish(site.signal(rows.slice(0, 1), "SIGSTOP")), ["zookeeper1"]);
+    await assert.rejects(finish(site.stop(rows.slice(2))), /done for supervisor1, but has failed on h3/);
+    await assert.rejects(finish(site.stop(rows.slice(3))), { code: "SL-HOST-LOST" });
+    assert.deepEqual(
+      (await finish(site.list())).map(({ state }) => state),
+      ["paused", "running", "stopped", "lost"],
+    );
+  });
+
+  it("is partitioned by firewalls until it is healed or stopped", async () => {
+    const { context, layout, hosts, third, finish, runDown } = await setUp();
+    for (const end of [() => finish(healNetwork(context, layout, null)), () => runDown({ keepData: true })]) {
+      const { isForAll, fault } = await finish(
+        addNetworkFault(context, layout, { kind: "partition", a: ["h3"], b: [], delayMs: 0 }),
+      );
+      assert.deepEqual([isForAll, hosts.map(({ blocked }) => blocked)], [true, [["h3"], ["h3"], ["h1", "h2"], []]]);
+      assert.deepEqual(
+        await finish(readNetworkFaults({ ...context, runtime: third.runtime, home: third.home }, layout)),
+        [fault],
+      );
+      await end();
+      assert.deepEqual(
+        hosts.flatMap(({ blocked }) => blocked),
+        [],
+      );
+    }
+    assert.deepEqual([third.roles, third.program], [[], "version 1"]);
+  });
+
+  it("lets somebody in only with all hosts, shuts out with any, and names the host that has missed it", async () => {
+    const { machine, context, third, finish } = await setUp();
+    const change = (isRemoval: boolean) =>
+      finish(
+        changeAllowList(context, "c", { sources: ["192.0.2.7"], services: [], isRemoval }, machine.controller.signal),
+      );
+    await change(false);
+    assert.match((await machine.read(file)) ?? "", /192\.0\.2\.7/);
+    third.isLost = true;
+    assert.deepEqual((await change(true)).lostHosts, ["h3"]);
+    await assert.rejects(change(false), { code: "SL-HOST-LOST" });
+    assert.deepEqual((await finish(readAllowList(context, "c"))).lostHosts, ["h3"]);
+    third.isLost = false;
+    const { layout, laxHosts } = await finish(readAllowList(context, "c"));
+    assert.deepEqual(layout.spec.allow, []);
+    assert.deepEqual(laxHosts, [
+      { host: "h3", sources: "192.0.2.7", command: "storm-lab allow 192.0.2.7 --remove --cluster c" },
+    ]);
+  });
+
+  for (const forget of [false, true])
+    it(`stays known after down until a lost host is ${forget ? "forgotten" : "cleared"}`, async () => {
+      const { context, third, finish, listRoles, runDown } = await setUp();
+      third.isLost = true;
+      await assert.rejects(runDown(), { code: "SL-HOST-LEFT" });
+      assert.deepEqual([listRoles().flat(), await finish(listClusterNames(context))], [["supervisor"], ["c"]]);
+      third.isLost = forget;
+      await runDown({ forget });
+      assert.deepEqual([third.program, await finish(listClusterNames(context))], [forget ? "version 1" : null, []]);
+    });
+});

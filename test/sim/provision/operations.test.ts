@@ -1,0 +1,358 @@
+/** Tests what the commands do with a cluster of processes that is up: its daemons, its file, its status and its logs. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { applyFix } from "../../../provision/doctor/apply-fix.ts";
+import {
+  addNetworkFault,
+  type ClusterRequest,
+  chooseProcessesOrComponent,
+  createSite,
+  fetchClusterStatus,
+  fetchNewestError,
+  findBusyPort,
+  healNetwork,
+  healProcesses,
+  readLogs,
+  readNetworkFaults,
+  reload,
+  requireCreatable,
+  requireOnlyCluster,
+  saveCluster,
+  up,
+  upgrade,
+  withClusterLock,
+} from "../../../provision/index.ts";
+import type { LogQuery } from "../../../provision/operations/read-logs.ts";
+import type { ExecutorStats, TopologyInfo } from "../../../src/platform/wire/thrift/index.ts";
+// A plan loads this module when it needs it, and virtual time would not wait for that.
+import "../../../src/storm/cluster-state/index.ts";
+import { SimulatedMachine } from "./simulated-machine.ts";
+
+const file = "/course/cluster.yaml";
+const text = "name: c\nzookeeper: {servers: 1}\nsupervisors: {count: 2}\ndrpc: {count: 0}\nui: {count: 0}\n";
+
+async function setUp() {
+  const machine = new SimulatedMachine();
+  const { context, callbacks } = machine;
+  const finish = machine.finish.bind(machine);
+  await machine.write(file, text);
+  const { layout } = await finish(up(context, { name: null, file }, {}, callbacks));
+  const site = createSite(context, layout);
+  const list = () => finish(site.list());
+  return {
+    machine,
+    context,
+    callbacks,
+    finish,
+    layout,
+    site,
+    list,
+    listStates: async () => (await list()).map(({ state, hasDied }) => (hasDied ? "died" : state)).join(" "),
+    choose: async (selector: string) =>
+      finish(chooseProcessesOrComponent(context.runtime, layout, await list(), selector)),
+  };
+}
+
+function buildStats(failed: number): ExecutorStats {
+  const spout = {
+    acked: new Map(),
+    failed: new Map([["600", new Map([["default", failed]])]]),
+    complete_ms_avg: new Map(),
+  };
+  return { emitted: new Map(), transferred: new Map(), rate: 1, specific: { spout } };
+}
+
+/** The topology has one worker, on port 6700 of node2. */
+async function setUpTopology() {
+  const cluster = await setUp();
+  const { machine, context, layout } = cluster;
+  const { address: host = "", folder } = layout.nodes[1] ?? {};
+  const { pid } = machine.world.start({ host: "laptop" });
+  const files = { port: "6700", topology: "wc-1-1", [`pids/${pid}`]: `${context.runtime.processes.getIdentity(pid)}` };
+  for (const [name, content] of Object.entries(files))
+    await machine.write(`${folder}/storm-local/workers/a/${name}`, content);
+  const executor = {
+    executor_info: { task_start: 1, task_end: 1 },
+    component_id: "words",
+    host,
+    port: 6700,
+    uptime_secs: 100,
+    stats: buildStats(0),
+  };
+  const info = {
+    id: "wc-1-1",
+    name: "wc",
+    status: "ACTIVE",
+    uptime_secs: 100,
+    executors: [executor],
+    errors: new Map(),
+  };
+  machine.topologies = [info];
+  const buildError = (component: string, secondsAgo: number, error = "boom", port = 6700) =>
+    new Map([
+      [
+        component,
+        [{ error, host, port, error_time_secs: Math.round(context.runtime.clock.nowMs() / 1000) - secondsAgo }],
+      ],
+    ]);
+  return { ...cluster, info, executor, buildError };
+}
+
+describe("the daemons of a cluster", () => {
+  it("are stopped, paused and killed by name, and are healed", async () => {
+    const { context, layout, site, finish, choose, list, listStates } = await setUp();
+    assert.deepEqual(await finish(site.stop(await choose("nimbus"))), ["nimbus1"]);
+    await finish(site.signal(await choose("supervisor1"), "SIGSTOP"));
+    await finish(site.signal(await choose("node3"), "SIGKILL"));
+    assert.equal(await listStates(), "running stopped paused died");
+    assert.deepEqual(await finish(healProcesses(context, layout, await list())), [
+      "supervisor1",
+      "nimbus1",
+      "supervisor2",
+    ]);
+    assert.equal(await listStates(), "running running running running");
+  });
+
+  it("are started and resumed one by one by the doctor's fixes", async () => {
+    const { context, site, finish, choose, listStates } = await setUp();
+    await finish(site.stop(await choose("supervisors")));
+    await finish(site.signal(await choose("node1"), "SIGSTOP"));
+    await finish(applyFix(context, { kind: "start", cluster: "c", process: "supervisor2" }));
+    await finish(applyFix(context, { kind: "resume", cluster: "c", process: "nimbus1" }));
+    assert.equal(await listStates(), "paused running stopped running");
+  });
+
+  it("get one SIGTERM also while paused, and SIGKILL after ten seconds", async () => {
+    const {
+      machine: { world },
+      site,
+      finish,
+      choose,
+    } = await setUp();
+    let signals = 0;
+    world.processes.find(({ name }) => name === "nimbus")?.runtime.processes.onSignal("SIGTERM", () => signals++);
+    await finish(site.signal(await choose("nimbus"), "SIGSTOP"));
+    const startMs = world.nowMs;
+    await finish(site.stop(await choose("nimbus")));
+    assert.deepEqual([signals, Math.round((world.nowMs - startMs) / 1000)], [1, 10]);
+  });
+
+  it("do not start on a port that is taken", async () => {
+    const { context, callbacks, layout, site, finish, choose, list } = await setUp();
+    assert.equal(await finish(findBusyPort(context, layout.spec)), null);
+    assert.deepEqual((await finish(findBusyPort(context, { ...layout.spec, name: "other" })))?.holder, {
+      cluster: "c",
+      daemon: "zookeeper1",
+    });
+    await finish(site.stop(await choose("nimbus")));
+    await finish(context.runtime.net.listen({ port: layout.ports.nimbus }, (socket) => socket.destroy()));
+    await assert.rejects(finish(site.start(await list())), { code: "SL-PORT-BUSY" });
+    await assert.rejects(finish(reload(context, "c", {}, callbacks)), { code: "SL-PORT-BUSY" });
+  });
+
+  it("belong to the computer that has started them, until it stops them", async () => {
+    const { machine, context, layout, site, finish, list } = await setUp();
+    const other = createSite({ ...context, hostName: "pc2" }, layout);
+    assert.equal((await finish(other.list())).length, 4, "a laptop may get a new name while they run");
+    for (const pid of Object.values(await machine.readPids())) machine.world.kill(pid);
+    for (const use of [() => other.list(), () => other.planUp(text), () => other.planDown(false)])
+      await assert.rejects(finish<unknown>(use()), { code: "SL-CLUSTER-ELSEWHERE" });
+    await finish(site.stop(await list()));
+    assert.equal((await finish(other.list())).length, 4);
+  });
+
+  it("all restart in an upgrade, which leaves edits of the file to a reload", async () => {
+    const { machine, context, callbacks, finish } = await setUp();
+    const before = Object.values(await machine.readPids());
+    const countNew = async () => Object.values(await machine.readPids()).filter((pid) => !before.includes(pid)).length;
+    await machine.write(file, text.replace("count: 2", "count: 3"));
+    await finish(upgrade(context, "c", {}, callbacks));
+    assert.equal(await countNew(), 4);
+    await finish(reload(context, "c", {}, callbacks));
+    assert.equal(await countNew(), 5);
+  });
+});
+
+describe("a cluster", () => {
+  it("takes the options of up over its file, and refuses another engine", async () => {
+    const { machine, context, callbacks, finish } = await setUp();
+    const plan = (request: Partial<ClusterRequest>) =>
+      finish(up(context, { name: null, file, ...request }, { dryRun: true }, callbacks));
+    const { spec } = (
+      await plan({
+        name: "d",
+        ports: 20_000,
+        zooKeeperServers: 3,
+        scheduler: "default",
+        prometheus: { isInstalled: false },
+      })
+    ).layout;
+    assert.deepEqual([spec.name, spec.ports, spec.zookeeper.servers, spec.prometheus], ["d", 20_000, 3, "file"]);
+    assert.equal(spec.storm["storm.scheduler"], "org.apache.storm.scheduler.DefaultScheduler");
+    for (const name of [null, "c"]) assert.deepEqual((await plan({ name, file: null })).plan.actions, []);
+    await machine.write(file, `${text}engine: apache-storm\n`);
+    await assert.rejects(plan({}), { code: "SL-CLUSTER-MOVED" });
+  });
+
+  it("is written by init without a start, and needs a name when there are several", async () => {
+    const machine = new SimulatedMachine();
+    const { context } = machine;
+    await assert.rejects(machine.finish(requireOnlyCluster(context)), { code: "SL-CLUSTER-NONE" });
+    await assert.rejects(machine.finish(requireCreatable(context, file)), { code: "SL-INIT-FOLDER" });
+    await machine.finish(saveCluster(context, { name: "c", text, path: "/c.yaml" }, false));
+    assert.deepEqual([await machine.finish(requireOnlyCluster(context)), await machine.readPids()], ["c", {}]);
+    await assert.rejects(machine.finish(requireCreatable(context, "/c.yaml")), { code: "SL-CLUSTER-FILE-EXISTS" });
+    await machine.finish(saveCluster(context, { name: "d", text: "name: d", path: null }, false));
+    await assert.rejects(machine.finish(requireOnlyCluster(context)), { code: "SL-CLUSTER-WHICH" });
+  });
+
+  it("is locked by a command as long as that lives", async () => {
+    const machine = new SimulatedMachine();
+    const { runtime, pid } = machine.world.start({ host: "laptop" });
+    void withClusterLock({ ...machine.context, runtime }, "c", () => new Promise(() => {}));
+    await machine.world.run({ forMs: 100 });
+    const change = () => machine.finish(withClusterLock(machine.context, "c", async () => "changed"));
+    await assert.rejects(change(), { code: "SL-CLUSTER-BUSY" });
+    machine.world.kill(pid);
+    assert.equal(await change(), "changed");
+  });
+
+  it("numbers its network faults, and heals one by its number", async () => {
+    const { context, layout, finish } = await setUp();
+    const cut = (node: string) =>
+      finish(addNetworkFault(context, layout, { kind: "partition", a: [node], b: [], delayMs: 0 }));
+    await assert.rejects(cut("node9"), { code: "SL-CLUSTER-TARGET" });
+    for (const node of ["node1", "node2"]) assert.equal((await cut(node)).isForAll, false);
+    await finish(healNetwork(context, layout, 1));
+    assert.deepEqual(
+      (await finish(readNetworkFaults(context, layout))).map(({ id, b }) => [id, b]),
+      [[2, ["node1", "node3"]]],
+    );
+  });
+
+  it("finds a worker by its slot or by a component that only one topology has", async () => {
+    const { machine, info, choose } = await setUpTopology();
+    for (const selector of ["node2:6700", "workers", "words", "wc/words"])
+      assert.deepEqual(
+        (await choose(selector)).map(({ id }) => id),
+        ["worker node2:6700"],
+        selector,
+      );
+    await assert.rejects(choose("split"), { code: "SL-CLUSTER-TARGET" });
+    machine.topologies = [info, { ...info, id: "other-2-1", name: "other" }];
+    await assert.rejects(choose("words"), /several topologies have a component words/);
+  });
+});
+
+describe("status", () => {
+  it("describes each role, and what is missing", async () => {
+    const { context, layout, site, finish, choose } = await setUp();
+    const read = async () =>
+      (await finish(fetchClusterStatus(context, layout))).parts.map(({ well, text }) => `${well} ${text.en}`);
+    assert.deepEqual(await read(), [
+      "true ZooKeeper: 1 of 1 serve, server 1 leads",
+      "true nimbus: 127.0.0.1:6627 leads",
+      "true supervisors: 2 of 2, 0 of 8 slots used",
+      "true processes: 4 run",
+    ]);
+    await finish(site.stop(await choose("supervisor2")));
+    assert.deepEqual((await read()).slice(2), [
+      "false supervisors: 1 of 2, 0 of 4 slots used",
+      "false processes: supervisor2 is stopped",
+    ]);
+  });
+
+  it("tells a topology's present problems from a start and from past ones", async () => {
+    const { machine, context, layout, finish, info, executor, buildError } = await setUpTopology();
+    const noSlot = { en: "Not enough slots", zh: "slot 不够", lacksSlots: true, isWithheld: false };
+    const dead = [{ ...executor, port: 6701 }];
+    const cases: [change: Partial<TopologyInfo>, well: boolean, text: RegExp][] = [
+      [{}, true, /^$/],
+      [{ executors: dead, uptime_secs: 29 }, true, /^wc: its workers are starting$/],
+      [{ executors: dead, uptime_secs: 30 }, false, /^wc: no worker lives on [\d.]+:6701$/],
+      [{ executors: dead, status: "KILLED" }, true, /^$/],
+      [
+        { executors: [], uptime_secs: 1, sched_status: noSlot.en, sched_detail: noSlot },
+        false,
+        /no worker \(Not enough slots\)$/,
+      ],
+      [{ executors: [{ ...executor, stats: buildStats(5) }] }, false, /tuples of words fail or time out/],
+      [{ errors: buildError("words", 2) }, false, /^wc: words failed \d s ago: boom$/],
+      [{ errors: buildError("words", 90) }, true, /^wc: words has recovered/],
+      [{ errors: buildError("__system", 2) }, true, /^$/],
+      [{ errors: buildError("__system", 90, "boom", 6701), executors: dead }, false, /6701 died \d+ s ago: boom$/],
+      [{ errors: buildError("__system", 90, "SL-MEMORY-LOW 80 %") }, false, /6700 warned/],
+      [{ errors: buildError("__system", 90, "SL-MEMORY-FULL 100 %") }, false, /6700 died/],
+    ];
+    for (const [change, expectedWell, expected] of cases) {
+      machine.topologies = [{ ...info, ...change }];
+      const { well, parts } = await finish(fetchClusterStatus(context, layout));
+      assert.match(
+        parts
+          .slice(4)
+          .map(({ text }) => text.en)
+          .join("\n"),
+        expected,
+      );
+      assert.equal(well, expectedWell, String(expected));
+    }
+  });
+
+  it("finds the newest error of the named topologies", async () => {
+    const { machine, context, layout, finish, info, buildError } = await setUpTopology();
+    machine.topologies = [{ ...info, errors: new Map([...buildError("split", 9), ...buildError("words", 2)]) }];
+    assert.equal(await finish(fetchNewestError(context, layout, ["wc"])), "words: boom");
+    assert.equal(await finish(fetchNewestError(context, layout, ["other"])), null);
+  });
+});
+
+describe("logs", () => {
+  const formatLine = (second: number, level = "INFO") => `2026-01-01 00:00:0${second}.000 [${level}] line ${second}\n`;
+
+  /** Returns the number of each line. */
+  async function read({ machine, context, layout }: Awaited<ReturnType<typeof setUp>>, query: Partial<LogQuery>) {
+    let numbers = "";
+    await readLogs(
+      context,
+      layout,
+      { count: 10, follow: false, signal: machine.controller.signal, ...query },
+      ({ entry }) => {
+        numbers += entry.text.at(-1);
+      },
+    );
+    return numbers;
+  }
+
+  it("are merged by time, and are selected by source, level, pattern and count", async () => {
+    const cluster = await setUp();
+    const [zooKeeper = "", nimbus = ""] = cluster.layout.daemons.map(({ outputFile }) => outputFile);
+    await cluster.machine.write(zooKeeper, formatLine(1) + formatLine(3, "ERROR"));
+    await cluster.machine.write(nimbus, formatLine(2, "WARN") + formatLine(4));
+    for (const [query, expected] of [
+      [{}, "1234"],
+      [{ count: 3 }, "234"],
+      [{ source: "nimbus" }, "24"],
+      [{ level: "warn" }, "23"],
+      [{ grep: "line [14]" }, "14"],
+    ] as const)
+      assert.equal(await cluster.finish(read(cluster, query)), expected);
+    await assert.rejects(cluster.finish(read(cluster, { source: "wc" })), { code: "SL-CLUSTER-TARGET" });
+  });
+
+  it("wait for a new topology's first worker, and follow further ones until the cluster is removed", async () => {
+    const cluster = await setUpTopology();
+    const { machine, layout, info, finish } = cluster;
+    machine.topologies = [{ ...info, uptime_secs: 1 }];
+    const reading = read(cluster, { source: "wc", follow: true });
+    await machine.world.run({ forMs: 1000 });
+    for (const number of [1, 2]) {
+      await machine.write(
+        `${layout.folder}/node2/logs/workers-artifacts/wc-1-1/670${number}/worker.log`,
+        formatLine(number),
+      );
+      await machine.world.run({ forMs: 2000 });
+    }
+    await finish(machine.context.runtime.fs.remove(layout.folder));
+    assert.equal(await finish(reading), "12");
+  });
+});

@@ -1,0 +1,109 @@
+/** Hosts beside a simulated machine. They run the real `storm-lab node`. They have no shell, so they know each script by a word. */
+import { createHash } from "node:crypto";
+import { hostLostError } from "../../../provision/hosts/ssh/errors.ts";
+import {
+  type ClusterSpec,
+  type Host,
+  type Hosts,
+  type RunOptions,
+  type RunResult,
+  serveNode,
+} from "../../../provision/index.ts";
+import { must, writeJson } from "../../../src/platform/base/index.ts";
+import { type Runtime, readTextIfExists } from "../../../src/runtime/index.ts";
+import type { SimulatedMachine } from "./simulated-machine.ts";
+
+export class SimulatedHost implements Host {
+  readonly name: string;
+  readonly address: string;
+  readonly home = "/opt/lab";
+  readonly runtime: Runtime;
+  isLost = false;
+  /** The text of the installed executable. */
+  program: string | null = null;
+  /** The text of the systemd unit. */
+  unit = "";
+  /** The hosts that its firewall cuts off. */
+  blocked: readonly string[] = [];
+  readonly #machine: SimulatedMachine;
+
+  constructor(machine: SimulatedMachine, name: string) {
+    this.#machine = machine;
+    this.name = name;
+    this.address = name;
+    this.runtime = machine.world.start({ host: name, name: "sshd" }).runtime;
+  }
+
+  /** The roles of its running daemons. */
+  get roles(): string[] {
+    return this.#machine.world.processes
+      .flatMap(({ host, name }) => (host.name === this.name && name !== "sshd" ? name : []))
+      .sort();
+  }
+
+  async run([, , script = "", , ...args]: readonly string[], options: RunOptions = {}): Promise<RunResult> {
+    const stdout = await this.#runScript(script, args, options);
+    return { code: stdout === null ? 1 : 0, stdout: stdout ?? "", stderr: "" };
+  }
+
+  async upload(local: string): Promise<void> {
+    this.program = await readTextIfExists(this.#machine.context.runtime.fs, local);
+  }
+
+  openShell(): Promise<never> {
+    return Promise.reject(new Error("a simulated host has no shell"));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {}
+
+  /** Returns the script's output. Null: it has failed, or is unknown. */
+  async #runScript(script: string, [first = "", ...rest]: readonly string[], { input = "", onLine }: RunOptions) {
+    const { runtime, home, program } = this;
+    if (script.includes("sha256sum")) return program && createHash("sha256").update(program).digest("hex");
+    if (script.includes("is-enabled")) return this.unit;
+    if (script.includes("SQLite")) return "";
+    if (script.includes("boot_id")) return this.name;
+    if (script.includes("for file; do cat")) {
+      const texts = await Promise.all(rest.map((path) => readTextIfExists(runtime.fs, path)));
+      return texts.includes(null) ? null : `${texts.join("\0")}\0`;
+    }
+    if (script.endsWith('"$program" node') && program !== null) {
+      const context = { ...this.#machine.context, runtime, home };
+      const interrupted = this.#machine.controller.signal;
+      await serveNode(
+        { context, interrupted, write: (line) => onLine?.(writeJson(line)), examine: async () => null },
+        input,
+      );
+    } else if (script.includes("$program")) return program && "";
+    else if (script.includes("daemon-reload")) this.unit = input;
+    else if (script.includes("iptables")) this.blocked = rest;
+    else if (script.includes("rmdir")) this.program = null;
+    else if (script.includes("cat >")) await runtime.fs.writeFile(first, Buffer.from(input));
+    else return null;
+    return "";
+  }
+}
+
+export function createHosts(all: readonly SimulatedHost[]): Hosts {
+  const find = (spec: ClusterSpec, number: number) =>
+    must(
+      all.find(({ name }) => name === spec.hosts[number - 1]?.host),
+      `host ${number}`,
+    );
+  const doNothing = async () => {};
+  return {
+    async getHost(spec, number) {
+      const host = find(spec, number);
+      if (host.isLost) throw hostLostError(host.name, new Error("it is off"));
+      return host;
+    },
+    resolveAddress: async (spec, number) => find(spec, number).address,
+    connect: async () => null,
+    enter: async () => false,
+    findMissing: async () => [],
+    make: doNothing,
+    wake: doNothing,
+    drop: doNothing,
+    release: doNothing,
+  };
+}
