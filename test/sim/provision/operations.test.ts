@@ -1,7 +1,7 @@
 /** Tests what the commands do with a cluster of processes that is up: its daemons, its file, its status and its logs. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { applyFix } from "../../../provision/doctor/apply-fix.ts";
+import { applyFix, examineAll } from "../../../provision/doctor/index.ts";
 import {
   addNetworkFault,
   type ClusterRequest,
@@ -26,6 +26,8 @@ import type { LogQuery } from "../../../provision/operations/read-logs.ts";
 import type { ExecutorStats, TopologyInfo } from "../../../src/platform/wire/thrift/index.ts";
 // A plan loads this module when it needs it, and virtual time would not wait for that.
 import "../../../src/storm/cluster-state/index.ts";
+import { loadZooKeeperServer } from "../../../src/zookeeper/index.ts";
+import { machine as goodMachine } from "../../unit/provision/doctor/good-facts.ts";
 import { SimulatedMachine } from "./simulated-machine.ts";
 
 const file = "/course/cluster.yaml";
@@ -354,5 +356,39 @@ describe("logs", () => {
     }
     await finish(machine.context.runtime.fs.remove(layout.folder));
     assert.equal(await finish(reading), "12");
+  });
+});
+
+describe("the doctor", () => {
+  it("finds stopped daemons, taken ports, broken files, and what removed daemons and clusters have left", async () => {
+    await loadZooKeeperServer();
+    const { machine, context, layout, site, finish, choose } = await setUp();
+    const commands = ["storm-lab nimbus /labs/clusters/c/node1"];
+    const system = {
+      resolveAddress: async (name: string) => name,
+      hasAddress: () => true,
+      readFreeBytes: async () => null,
+      readSystemFacts: async () => goodMachine,
+      isAdminServer: async () => false,
+      listProcesses: () => commands.map((command, pid) => ({ pid, command })),
+    };
+    const examine = async (name = "c") => (await finish(examineAll(context, system, name, false))).findings;
+    await assert.rejects(examine("other"), { code: "SL-CLUSTER-NONE" });
+    await finish(site.signal(await choose("zookeeper"), "SIGKILL"));
+    await finish(context.runtime.net.listen({ port: 2181 }, (socket) => socket.destroy()));
+    await machine.write(`${layout.folder}/run/supervisor9.pid`, "999\n");
+    await machine.write("/labs/clusters/broken/cluster.yaml", "supervisors: many");
+    commands.push("storm-lab nimbus /labs/clusters/removed/node1", "less /labs/clusters/removed/cluster.yaml");
+    const findings = await examine();
+    assert.deepEqual(findings.map(({ code }) => code.replace("SL-DOCTOR-", "")).sort(), [
+      "CLUSTER-FILE",
+      "PID-FILE",
+      "PORT",
+      "PROCESS-LEFT",
+      "STOPPED",
+      "ZK-AWAY",
+    ]);
+    for (const { safe } of findings) if (safe?.kind === "remove-pid-file") await finish(applyFix(context, safe));
+    assert.equal(await machine.read(`${layout.folder}/run/supervisor9.pid`), null);
   });
 });
