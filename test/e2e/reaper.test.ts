@@ -21,9 +21,9 @@ it("ends the daemons of a killed run, removes its folders, and spares other runs
     env: { STORM_LAB_TEST_RUN: undefined },
   });
   const [, daemon = "", folder = ""] = await run.waitForLine(/^(\d+) (.+)$/, timeouts.process);
-  const isRunning = async (pid: string | number) => (await readTextOrEmpty(`/proc/${pid}/cmdline`)) !== "";
-  assert.deepEqual([await isRunning(daemon), existsSync(folder)], [true, true]);
+  const isRunning = (pid: string | number) => readTextOrEmpty(`/proc/${pid}/cmdline`) !== "";
+  assert.deepEqual([isRunning(daemon), existsSync(folder)], [true, true]);
   run.signal("SIGKILL");
   await eventually(async () => (existsSync(folder) ? undefined : true), timeouts.process, "the folder to be removed");
-  assert.deepEqual([await isRunning(daemon), await isRunning(other.pid)], [false, true]);
+  assert.deepEqual([isRunning(daemon), isRunning(other.pid)], [false, true]);
 });

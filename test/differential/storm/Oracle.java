@@ -6,6 +6,7 @@ import java.io.FileOutputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -43,6 +44,7 @@ public final class Oracle {
         Configurator.setRootLevel(Level.WARN);
         // Each ShellBolt logs a long error when its topology is killed, which would hide all others. An earlier error reaches its run.
         Configurator.setLevel("org.apache.storm.task.ShellBolt", Level.OFF);
+        Runtime.getRuntime().addShutdownHook(new Thread(Oracle::explainExit));
         int runs = Integer.parseInt(args[0]);
         // A slot needs some seconds to become free again, and a run through the bridge takes two.
         LocalCluster.Builder builder = new LocalCluster.Builder().withSupervisors(1).withPortsPerSupervisor(runs * 6);
@@ -64,6 +66,15 @@ public final class Oracle {
             pool.execute(() -> responses.println(oracle.respond(request)));
         }
         Runtime.getRuntime().halt(0);
+    }
+
+    /** Storm ends the whole process when one of its threads fails. Its own hooks would then bury the cause under further errors. */
+    private static void explainExit() {
+        Thread.getAllStackTraces().forEach((thread, frames) -> {
+            String stack = Arrays.toString(frames);
+            if (stack.contains("Runtime.exit")) System.err.println(thread.getName() + " ends the process: " + stack);
+        });
+        Runtime.getRuntime().halt(1);
     }
 
     private String respond(JsonNode request) {

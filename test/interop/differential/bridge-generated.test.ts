@@ -1,6 +1,6 @@
 /** Runs the same TypeScript on storm-lab and, through the bridge, on Apache Storm. test/differential/README.md explains it. */
 import assert from "node:assert/strict";
-import { after, before, describe, it } from "node:test";
+import { after, before, describe, it, type TestContext } from "node:test";
 import type { AcksDescription, AcksResult } from "../../differential/acks/description.ts";
 import { Bridge, bridgeRuns } from "../../differential/bridge/bridge.ts";
 import { lateFail, secondAnswers } from "../../differential/bridge/examples.ts";
@@ -15,12 +15,32 @@ import { interopSkipped } from "../interop.ts";
 /** A topology costs seconds of processor time here, so the soak has fewer seeds than for Java. */
 const seedsMax = 500;
 
+/** Each batch of seeds has a Storm of its own. So one that ends its process does not take the outcomes of the others with it. */
+const batchSize = 50;
+const [firstBatch = [], ...furtherBatches] = Map.groupBy(generateBridgeSeeds(), (_, index) =>
+  Math.floor(index / batchSize),
+).values();
+
 function* generateBridgeSeeds(): Generator<number> {
   let count = 0;
   for (const seed of generateSeeds({ smoke: 12 })) {
     yield seed;
     if (++count === seedsMax) return;
   }
+}
+
+async function startSide(stack: AsyncDisposableStack): Promise<StormSide> {
+  const oracle = stack.use(await Oracle.start(bridgeRuns));
+  return createBridgeSide(stack.use(await Bridge.open(oracle, "acks-topology.ts")));
+}
+
+async function assertAgreement(t: TestContext, side: StormSide, seeds: readonly number[]): Promise<void> {
+  const found: string[] = [];
+  const result = await searchDifferences(side, bridgeSuite, seeds.values(), (seed, { unexplained }) =>
+    found.push(`npm run differential -- bridge --shrink ${seed}\n${formatMismatches(unexplained)}`),
+  );
+  t.diagnostic(`bridge, from seed ${seeds[0]}: ${formatSearchResult(result)}`);
+  assert.equal(found.join("\n"), "");
 }
 
 describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
@@ -30,8 +50,7 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
     Promise.all([runOnStormLab(bridgeSuite, description), side.run(bridgeSuite, description)]);
 
   before(async () => {
-    const oracle = stack.use(await Oracle.start(bridgeRuns));
-    side = createBridgeSide(stack.use(await Bridge.open(oracle, "acks-topology.ts")));
+    side = await startSide(stack);
   });
   after(() => stack.disposeAsync());
 
@@ -50,12 +69,12 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
     assertEvery(allowed, (id) => differences.some((difference) => difference.id === id));
   });
 
-  it("agrees with storm-lab on generated topologies, and holds no tuple at the end", async (t) => {
-    const found: string[] = [];
-    const result = await searchDifferences(side, bridgeSuite, generateBridgeSeeds(), (seed, { unexplained }) =>
-      found.push(`npm run differential -- bridge --shrink ${seed}\n${formatMismatches(unexplained)}`),
-    );
-    t.diagnostic(`bridge: ${formatSearchResult(result)}`);
-    assert.equal(found.join("\n"), "");
-  });
+  it("agrees with storm-lab on generated topologies, and holds no tuple at the end", (t) =>
+    assertAgreement(t, side, firstBatch));
 });
+
+for (const seeds of furtherBatches)
+  it(`TypeScript on Apache Storm agrees with storm-lab from seed ${seeds[0]}`, { skip: interopSkipped }, async (t) => {
+    await using stack = new AsyncDisposableStack();
+    await assertAgreement(t, await startSide(stack), seeds);
+  });
