@@ -89,7 +89,7 @@ export {
   type Timer,
   type Timers,
 } from "./runtime.ts";
-export { Scope } from "./scope.ts";
+export { type RunningDaemon, Scope } from "./scope.ts";
 export { findProgram, isOnPath, listPathFolders, listProgramFiles } from "./search-path.ts";
 export { diskFullPrefix, toShortageError } from "./shortage.ts";
 export { type SystemFeatures, systemFeatures } from "./system-features.ts";

@@ -1,6 +1,14 @@
 /** A scope owns resources, timers and background tasks, and ends them together. Trio's nurseries and Go's errgroup are the models. */
 import type { Runtime, Timer, Timers } from "./runtime.ts";
 
+/** What the start of a daemon returns. */
+export interface RunningDaemon {
+  /** Resolves after `stop`. Rejects when the daemon cannot go on; it has closed everything by then. */
+  readonly ended: Promise<void>;
+  /** Idempotent. */
+  stop(): Promise<void>;
+}
+
 /**
  * Closing has three steps. The signal is aborted and the timers are cancelled, at once. The resources are closed, the last one first.
  * Then the tasks are awaited; so a task must end when the signal is aborted, or when the resource that it waits for is closed.

@@ -1,9 +1,10 @@
 /** Runs a daemon in the foreground, until Ctrl-C or SIGTERM, or until it cannot go on. */
 
 import { existsSync } from "node:fs";
-import { findAllowList, type Runtime, releaseMemory, waitForAbort } from "../../runtime/index.ts";
+import { findAllowList, type RunningDaemon, type Runtime, releaseMemory } from "../../runtime/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
 import type { CommandContext } from "../command.ts";
+import { unlessInterrupted } from "./interrupted-start.ts";
 import type { PidFileInput } from "./pid-file.ts";
 import { withPidFile } from "./pid-file.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
@@ -11,12 +12,9 @@ import type { ConfInput } from "./storm-conf.ts";
 import { listDaemonConfFiles, parseConfSource, readConf } from "./storm-conf.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 
-interface RunningDaemon {
+interface ListeningDaemon extends RunningDaemon {
   /** The ports that it listens on. They matter if it has chosen them itself. */
   readonly ports?: Readonly<Record<string, number>>;
-  /** Rejects when the daemon cannot go on. */
-  readonly ended: Promise<void>;
-  stop(): Promise<void>;
 }
 
 /** These daemons also work with Apache Storm, which honours keys that storm-lab's own engine does not. */
@@ -26,7 +24,7 @@ export async function runDaemon(
   context: CommandContext,
   input: ConfInput & PidFileInput & { readonly options: { readonly standalone?: boolean } },
   name: string,
-  start: (runtime: Runtime, conf: StormConf) => Promise<RunningDaemon>,
+  start: (runtime: Runtime, conf: StormConf, signal: AbortSignal) => Promise<ListeningDaemon>,
   /** Each is `key=value`. They override storm.yaml, and the user's `-c` overrides them. */
   presets: readonly string[] = [],
 ): Promise<void> {
@@ -45,12 +43,13 @@ export async function runDaemon(
       role,
       apacheCompatibleDaemons.has(name) ? `${name}.` : "",
     );
-    const running = await start(runtime, conf);
+    const running = await unlessInterrupted(context, start(runtime, conf, context.interrupted));
+    if (running === null) return;
     const data = { daemon: name, pid: runtime.processes.pid, ...running.ports };
     printResult(context, data, `${getCommandTranslator(context)("daemonRuns", { name })}\n`);
     releaseMemoryWhenIdle(runtime, releaseMemory, false);
     try {
-      await Promise.race([running.ended, waitForAbort(context.interrupted)]);
+      await running.ended;
     } finally {
       await running.stop();
     }

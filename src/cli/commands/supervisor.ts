@@ -28,10 +28,11 @@ export const supervisorCommand = defineCommand({
       import("../../storm/conf/index.ts"),
       import("../../storm/java/daemon/index.ts"),
     ]);
-    return runDaemon(context, input, "supervisor", (runtime, conf) =>
+    return runDaemon(context, input, "supervisor", (runtime, conf, signal) =>
       startSupervisor({
         runtime,
         conf,
+        signal,
         hostName: hostname(),
         system: thisSystem,
         workerArgs: buildWorkerArgs(input, isSecretKey),

@@ -3,7 +3,7 @@
  * and taken over from the session of this process's predecessor.
  */
 import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
-import type { Runtime, Timer } from "../../runtime/index.ts";
+import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
 import type { ZooKeeperClient, ZooKeeperSession } from "../../zookeeper/index.ts";
 import { stateContendedError } from "./state-errors.ts";
 import { getParentPath, isSame, type Znodes } from "./znodes.ts";
@@ -62,16 +62,18 @@ interface PersistentNodeOptions {
 export class PersistentNode {
   readonly #runtime: Runtime;
   readonly #keeping: PersistentNodeOptions;
+  readonly #scope: Scope;
   #timer: Timer | null = null;
   #writing: Promise<void> | null = null;
-  #stopped = false;
   #inTrouble = false;
 
   constructor(runtime: Runtime, keeping: PersistentNodeOptions) {
     this.#runtime = runtime;
     this.#keeping = keeping;
+    this.#scope = new Scope(runtime);
   }
 
+  /** A write that fails is logged and repeated. */
   refreshSoon(): void {
     this.refresh().catch(() => undefined);
   }
@@ -80,7 +82,7 @@ export class PersistentNode {
   async refresh(): Promise<void> {
     // A write under way may hold the older value, or belong to the session before.
     while (this.#writing !== null) await this.#writing.catch(() => undefined);
-    if (this.#stopped) return;
+    if (this.#scope.signal.aborted) return;
     const writing = this.#write();
     this.#writing = writing;
     try {
@@ -100,8 +102,7 @@ export class PersistentNode {
   }
 
   stop(): void {
-    this.#stopped = true;
-    this.#timer?.cancel();
+    void this.#scope.close();
   }
 
   async #write(): Promise<void> {
@@ -112,13 +113,13 @@ export class PersistentNode {
       this.#inTrouble = false;
     } catch (error) {
       nextMs = Math.min(nextMs, troubleMs);
-      if (!this.#inTrouble && !this.#stopped) {
+      if (!this.#inTrouble && !this.#scope.signal.aborted) {
         this.#runtime.log.warn(`Could not write ${this.#keeping.path}: ${getErrorMessage(error)}`);
       }
       this.#inTrouble = true;
       throw error;
     } finally {
-      if (!this.#stopped) this.#timer = this.#runtime.timers.after(nextMs, () => this.refreshSoon());
+      this.#timer = this.#scope.after(nextMs, () => this.refreshSoon());
     }
   }
 }

@@ -3,7 +3,7 @@
  * so a lost watch costs time and nothing else: the interval, and the time for which `ZnodeCache` keeps a value.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
-import type { Runtime, Timer } from "../../runtime/index.ts";
+import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
 
 export interface ZnodeWatcherOptions<T> {
   /** The name of the data in the log, such as `assignments`. */
@@ -13,6 +13,8 @@ export interface ZnodeWatcherOptions<T> {
   readonly pollMs: number;
   /** Gets every reading, changed or not. The next reading waits for the returned promise. */
   readonly onValue: (value: T) => void | Promise<void>;
+  /** Stops the watcher. */
+  readonly signal?: AbortSignal;
 }
 
 export interface ZnodeWatcher {
@@ -36,26 +38,26 @@ class PollingWatcher<T> implements ZnodeWatcher {
   readonly #options: ZnodeWatcherOptions<T>;
   /** All reads share this function, so that the client sets the watch once. */
   readonly #watch = () => this.refresh();
+  readonly #scope: Scope;
   #timer: Timer | null = null;
   #reading = false;
   #again = false;
-  #stopped = false;
   #inTrouble = false;
 
   constructor(runtime: Runtime, options: ZnodeWatcherOptions<T>) {
     this.#runtime = runtime;
     this.#options = options;
+    this.#scope = new Scope(runtime, options.signal);
   }
 
   refresh(): void {
-    if (this.#stopped) return;
     this.#again = this.#reading;
-    if (!this.#reading) void this.#read();
+    if (!this.#reading) this.#scope.spawn(() => this.#read());
   }
 
   stop(): void {
-    this.#stopped = true;
-    this.#timer?.cancel();
+    // A read that is under way ends with the ZooKeeper client, which the owner closes later.
+    void this.#scope.close();
   }
 
   async #read(): Promise<void> {
@@ -64,7 +66,7 @@ class PollingWatcher<T> implements ZnodeWatcher {
     let nextMs = this.#options.pollMs;
     try {
       const value = await this.#options.read(this.#watch);
-      if (this.#stopped) return;
+      if (this.#scope.signal.aborted) return;
       this.#inTrouble = false;
       await this.#options.onValue(value);
     } catch (error) {
@@ -73,13 +75,12 @@ class PollingWatcher<T> implements ZnodeWatcher {
     } finally {
       this.#reading = false;
     }
-    if (this.#stopped) return;
     if (this.#again) this.refresh();
-    else this.#timer = this.#runtime.timers.after(nextMs, this.#watch);
+    else this.#timer = this.#scope.after(nextMs, this.#watch);
   }
 
   #logFailure(error: unknown): void {
-    if (this.#inTrouble || this.#stopped) return;
+    if (this.#inTrouble || this.#scope.signal.aborted) return;
     this.#inTrouble = true;
     this.#runtime.log.warn(`Could not follow ${this.#options.name}: ${getErrorMessage(error)}`);
   }

@@ -4,4 +4,4 @@ export { checkHealth, type HealthFault } from "./health-check.ts";
 export { killWorkers } from "./kill-workers.ts";
 export { readSupervisorSettings, type SupervisorSettings } from "./settings.ts";
 export type { StandbyProcess } from "./standby-workers.ts";
-export { type RunningDaemon, type SupervisorOptions, startSupervisor } from "./supervisor.ts";
+export { type SupervisorOptions, startSupervisor } from "./supervisor.ts";

@@ -38,14 +38,14 @@ export class NodeHealth {
   }
 
   /** Runs the scripts of `storm.health.check.dir`. Never rejects. */
-  async runScripts(): Promise<void> {
+  async runScripts(signal: AbortSignal): Promise<void> {
     const { log } = this.#runtime;
     const { healthCheckDir: directory, healthCheckTimeoutMs: timeoutMs } = this.#settings;
-    const faults = await checkHealth(this.#runtime, { directory, timeoutMs }).catch((error: unknown) => {
+    const faults = await checkHealth(this.#runtime, { directory, timeoutMs, signal }).catch((error: unknown) => {
       log.warn(`The supervisor healthchecks could not run: ${getErrorMessage(error)}`);
       return null;
     });
-    if (faults === null) return;
+    if (faults === null || signal.aborted) return;
     for (const { script, why } of faults)
       log.error(`The supervisor healthchecks failed: ${script}: ${why}; ending all workers`);
     const problem = faults[0] === undefined ? null : `the health check ${faults[0].script} failed: ${faults[0].why}`;

@@ -1,7 +1,7 @@
 /** One slot of a supervisor: it compares what should run with what runs, and takes the steps in between. */
 import { assertNever, getErrorMessage } from "../../platform/base/index.ts";
 import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
-import { type Clock, type Runtime, toShortageError } from "../../runtime/index.ts";
+import { type Clock, type Runtime, type Scope, toShortageError } from "../../runtime/index.ts";
 import type { HangReport } from "../cluster-state/index.ts";
 import { javaStartSecs } from "../conf/index.ts";
 import { type CodeStore, downloadFailure } from "./code-store.ts";
@@ -20,6 +20,8 @@ import type { WorkerLauncher } from "./worker-launcher.ts";
 
 export interface SlotContext {
   readonly runtime: Runtime;
+  /** The supervisor's scope. No step begins once it is closing; the worker goes on. */
+  readonly scope: Scope;
   /** Skips pauses of the supervisor: its workers may have been paused with it. */
   readonly clock: Clock;
   readonly code: CodeStore;
@@ -32,7 +34,7 @@ export interface SlotContext {
   readonly workerTimeoutMs: number;
   /** Gets the errors of downloads and launches. A full disk shows in them. */
   readonly onError: (error: unknown) => void;
-  /** Is told when a worker of this slot has ended. */
+  /** Called when a worker of this slot has ended. */
   readonly ended: (topologyId: string, port: number) => void;
   /** Gets the errors that a worker cannot report itself: a call that does not return, a start that has failed, and a full heap. */
   readonly reportError: (topologyId: string, port: number, report: HangReport) => void;
@@ -85,7 +87,6 @@ export class Slot {
   #timeout: { readonly workerId: string; readonly ms: number } | null = null;
   #stepping: Promise<void> | null = null;
   #again = false;
-  #stopped = false;
 
   constructor(port: number, context: SlotContext) {
     this.port = port;
@@ -128,14 +129,12 @@ export class Slot {
     return this.#stepping;
   }
 
-  /** No step begins after this. The worker goes on. */
-  async stop(): Promise<void> {
-    this.#stopped = true;
+  async waitUntilIdle(): Promise<void> {
     await this.#stepping;
   }
 
   async #run(): Promise<void> {
-    for (let steps = 0; this.#again && !this.#stopped && steps < stepsMax; steps++) {
+    for (let steps = 0; this.#again && !this.#context.scope.signal.aborted && steps < stepsMax; steps++) {
       this.#again = false;
       try {
         await this.#stepOnce();
@@ -257,7 +256,7 @@ export class Slot {
     const { runtime, launcher } = this.#context;
     switch (action.do) {
       case "fetch code":
-        return this.#fetch(action.assignment.topology_id);
+        return this.#context.scope.spawn(() => this.#fetch(action.assignment.topology_id));
       case "launch":
         return this.#launch(action.assignment);
       case "terminate":
@@ -292,14 +291,15 @@ export class Slot {
       this.#context.counts.launched++;
       const launched = { ended: false };
       this.#launched = launched;
-      ended
-        .then((error) => {
+      // The worker may outlive the supervisor, so the scope must not wait for its end.
+      void ended.then((error) =>
+        this.#context.scope.spawn(() => {
           launched.ended = true;
           if (error !== null)
             this.#context.reportError(assignment.topology_id, this.port, { componentId: "__system", error });
           return this.step();
-        })
-        .catch(() => {});
+        }),
+      );
       const sinceMs = clock.monotonicMs();
       this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     } catch (error) {
@@ -312,15 +312,15 @@ export class Slot {
   /** Downloads while the slot takes further steps: it may get another topology meanwhile. */
   async #fetch(topologyId: string): Promise<void> {
     const { runtime, code } = this.#context;
-    code
-      .fetch(topologyId)
-      .catch((error: unknown) => {
-        this.#context.onError(error);
-        this.#recordFailure(topologyId);
-        runtime.log.warn(downloadFailure(topologyId, error));
-      })
-      .then(() => this.step())
-      .catch(() => {});
+    try {
+      await code.fetch(topologyId);
+    } catch (error) {
+      this.#context.scope.signal.throwIfAborted();
+      this.#context.onError(error);
+      this.#recordFailure(topologyId);
+      runtime.log.warn(downloadFailure(topologyId, error));
+    }
+    await this.step();
   }
 
   #recordFailure(topologyId: string): void {

@@ -3,7 +3,7 @@
  * The process loads storm-lab, and waits for a topology's id. It ends when the supervisor ends before that. Decision 078 says why.
  */
 import { getErrorMessage } from "../../platform/base/index.ts";
-import type { Child, Runtime, SpawnOptions, Timer } from "../../runtime/index.ts";
+import { type Child, type Runtime, Scope, type SpawnOptions, type Timer } from "../../runtime/index.ts";
 import { createUuid } from "../cluster-state/index.ts";
 
 /** Returns the command of a worker that waits for its topology's id. */
@@ -38,13 +38,15 @@ export class StandbyWorkers {
   readonly #standbys = new Map<number, Promise<Standby | null>>();
   /** Each port has one timer, for the next start or end of its standby. */
   readonly #timers = new Map<number, Timer>();
-  #isClosed = false;
+  readonly #scope: Scope;
 
   /** `folder` holds their output. It must be on the file system of the workers' logs. */
   constructor(runtime: Runtime, folder: string, buildCommand: BuildCommand) {
     this.#runtime = runtime;
     this.#folder = folder;
     this.#buildCommand = buildCommand;
+    this.#scope = new Scope(runtime);
+    this.#scope.defer(() => Promise.all([...this.#standbys.keys()].map((port) => this.#discard(port))));
   }
 
   /** Gives the slot a standby for as long as `worker` runs, and a little longer. */
@@ -53,7 +55,7 @@ export class StandbyWorkers {
       if (!this.#standbys.has(port)) this.#standbys.set(port, this.#start(port));
     });
     void worker.exited.then(() => {
-      if (this.#timers.get(port) === start) this.#schedule(port, keptMs, () => void this.#discard(port));
+      if (this.#timers.get(port) === start) this.#schedule(port, keptMs, () => this.#discard(port));
     });
   }
 
@@ -80,16 +82,13 @@ export class StandbyWorkers {
   }
 
   /** Ends all standbys. */
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    for (const timer of this.#timers.values()) timer.cancel();
-    await Promise.all([...this.#standbys.keys()].map((port) => this.#discard(port)));
+  close(): Promise<void> {
+    return this.#scope.close();
   }
 
-  #schedule(port: number, delayMs: number, action: () => void): Timer | null {
-    if (this.#isClosed) return null;
+  #schedule(port: number, delayMs: number, action: () => unknown): Timer {
     this.#timers.get(port)?.cancel();
-    const timer = this.#runtime.timers.after(delayMs, action);
+    const timer = this.#scope.after(delayMs, action);
     this.#timers.set(port, timer);
     return timer;
   }

@@ -11,7 +11,7 @@ import {
   type SupervisorInfo,
   Supervisor as SupervisorService,
 } from "../../platform/wire/thrift/index.ts";
-import { listenHost, RunningClock, type Runtime, Scope, waitFor } from "../../runtime/index.ts";
+import { listenHost, RunningClock, type RunningDaemon, type Runtime, Scope, waitFor } from "../../runtime/index.ts";
 import { NimbusClient } from "../client/index.ts";
 import {
   type ClusterState,
@@ -57,20 +57,16 @@ export interface SupervisorOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface RunningDaemon {
-  /** Rejects when the supervisor cannot go on. */
-  readonly ended: Promise<void>;
-  /** Stops in good order. The workers go on, as with Storm's supervisor. */
-  stop(): Promise<void>;
-}
-
 /** Storm's key in LocalState. */
 const assignmentsKey = "local-assignments";
 const healthCheckMs = 30_000;
 const diskProbeMs = 5000;
 const retryMs = 1000;
 
-/** Resolves when the slots of its previous process are taken over. ZooKeeper and nimbus may still be absent. */
+/**
+ * Resolves when the slots of its previous process are taken over. ZooKeeper and nimbus may still be absent.
+ * The workers go on after `stop`, as with Storm's supervisor.
+ */
 export async function startSupervisor(options: SupervisorOptions): Promise<RunningDaemon> {
   const scope = new Scope(options.runtime, options.signal);
   await scope.start(() => new SupervisorDaemon(scope, options).start());
@@ -133,7 +129,7 @@ class SupervisorDaemon {
     const scope = this.#scope;
     scope.every(monitorMs, () => this.#monitor());
     scope.every(workerHeartbeatMs, () => this.#beats.send(this.#id, this.#slots.values()));
-    scope.every(healthCheckMs, () => this.#health.runScripts());
+    scope.every(healthCheckMs, () => this.#health.runScripts(scope.signal));
     scope.every(diskProbeMs, () => this.#health.probeDisk());
     scope.every(healthCheckMs, () => this.#findJava());
     scope.every(updateBlobMs, () => this.#refreshCode());
@@ -152,10 +148,11 @@ class SupervisorDaemon {
       state: this.#state,
     });
     this.#scope.use(launcher);
-    this.#scope.defer(() => Promise.all([...this.#slots.values()].map((slot) => slot.stop())));
+    this.#scope.defer(() => Promise.all([...this.#slots.values()].map((slot) => slot.waitUntilIdle())));
     this.#javaRoutes = this.#scope.use(new JavaRoutes({ runtime: this.#runtime, code: this.#code, launcher }));
     const context: SlotContext = {
       runtime: this.#runtime,
+      scope: this.#scope,
       clock: new RunningClock(this.#runtime.clock, this.#settings.monitorMs),
       code: this.#code,
       launcher,
@@ -271,11 +268,11 @@ class SupervisorDaemon {
     this.#registration = this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#buildInfo());
     this.#watcher = watchZnodes(this.#runtime, {
       name: "assignments",
+      signal,
       pollMs: this.#settings.monitorMs,
       read: (watch) => this.#readAssignments(watch),
       onValue: (assignments) => this.#onAssignments(assignments),
     });
-    this.#scope.own(this.#watcher, (watcher) => watcher.stop());
   }
 
   async #readAssignments(watch: () => void): Promise<Map<string, Assignment>> {
@@ -306,7 +303,7 @@ class SupervisorDaemon {
     for (const slot of this.#slots.values()) void slot.step();
   }
 
-  #monitor(): void {
+  async #monitor(): Promise<void> {
     this.#stepAll();
     if (this.#watcher === null) return;
     const workers = [...this.#slots.values()].flatMap(({ worker }) => worker ?? []);
@@ -316,7 +313,7 @@ class SupervisorDaemon {
       if (desired !== null) used.add(desired.topology_id);
       if (worker !== null) used.add(worker.assignment.topology_id);
     }
-    this.#code
+    await this.#code
       .keepOnly(used)
       .catch((error: unknown) => this.#runtime.log.warn(`Cleaning up: ${getErrorMessage(error)}`));
   }
