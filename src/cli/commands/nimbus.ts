@@ -30,8 +30,8 @@ export const nimbusCommand = defineCommand({
   run: async (context, input) => {
     if (input.options.apache !== undefined) return execApacheDaemon(context, input, "nimbus", input.options.apache);
     const { startNimbus } = await import("../../storm/nimbus/index.ts");
-    return runDaemon(context, input, "nimbus", (runtime, conf) =>
-      startNimbus({ runtime, conf, hostName: hostname(), user: getUserName() }),
+    return runDaemon(context, input, "nimbus", (runtime, conf, signal) =>
+      startNimbus({ runtime, conf, signal, hostName: hostname(), user: getUserName() }),
     );
   },
 });

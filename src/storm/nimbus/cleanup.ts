@@ -4,7 +4,7 @@
  */
 
 import { getErrorMessage } from "../../platform/base/index.ts";
-import type { Timer } from "../../runtime/index.ts";
+import { Scope } from "../../runtime/index.ts";
 import { getTopologyBlobKeys } from "../cluster-state/index.ts";
 import { findBlobTopologyId } from "./blobs/blob-keys.ts";
 import type { Term } from "./leader-role.ts";
@@ -22,7 +22,7 @@ export class Cleanup {
   readonly #context: CleanupContext;
   /** When each topology was first found dead (monotonic). */
   readonly #deadSinceMs = new Map<string, number>();
-  #running = false;
+  #isSweeping = false;
 
   constructor(context: CleanupContext) {
     this.#context = context;
@@ -30,13 +30,12 @@ export class Cleanup {
 
   begin(term: Term): void {
     this.#deadSinceMs.clear();
-    const timer: Timer = this.#context.runtime.timers.every(this.#context.everyMs, () => void this.#sweep(term));
-    term.over.addEventListener("abort", () => timer.cancel(), { once: true });
+    new Scope(this.#context.runtime, term.over).every(this.#context.everyMs, () => this.#sweep(term));
   }
 
   async #sweep(term: Term): Promise<void> {
-    if (this.#running) return;
-    this.#running = true;
+    if (this.#isSweeping) return;
+    this.#isSweeping = true;
     try {
       for (const id of await this.#listDue()) {
         this.#context.runtime.log.info(`Cleaning up ${id}`);
@@ -45,7 +44,7 @@ export class Cleanup {
     } catch (error) {
       if (!term.over.aborted) this.#context.runtime.log.warn(`Could not clean up: ${getErrorMessage(error)}`);
     } finally {
-      this.#running = false;
+      this.#isSweeping = false;
     }
   }
 

@@ -24,6 +24,8 @@ export interface Term {
 
 export interface LeaderRoleOptions {
   readonly info: NimbusInfo;
+  /** Aborted when nimbus stops. */
+  readonly signal: AbortSignal;
   /** Called before this nimbus leads. Returns a reason against it in words, or null. */
   readonly prepare: () => Promise<string | null>;
   readonly begun: (term: Term) => void;
@@ -43,7 +45,6 @@ export class LeaderRole {
   readonly #queue = new SerialQueue();
   #latch: LeaderLatch | null = null;
   #current: { readonly term: Term; readonly leadership: Leadership } | null = null;
-  #stopped = false;
   #isBack = false;
 
   constructor(runtime: Runtime, state: ClusterState, options: LeaderRoleOptions) {
@@ -100,7 +101,6 @@ export class LeaderRole {
 
   /** Leaves the line. */
   async stop(): Promise<void> {
-    this.#stopped = true;
     await this.#latch?.close();
   }
 
@@ -109,7 +109,7 @@ export class LeaderRole {
     const { host, port } = this.#options.info;
     this.#runtime.log.info(`${host}:${port} gained leadership, checking whether it has all topologies' code`);
     const objection = await this.#findObjection();
-    if (leadership.lost.aborted || this.#stopped) {
+    if (leadership.lost.aborted || this.#options.signal.aborted) {
       this.#options.ended();
       return;
     }
@@ -139,7 +139,7 @@ export class LeaderRole {
   #onLeadershipLost(term: Term): void {
     if (this.#current?.term !== term) return;
     this.#current = null;
-    if (!this.#stopped)
+    if (!this.#options.signal.aborted)
       this.#runtime.log.info(`${this.#options.info.host}:${this.#options.info.port} lost leadership.`);
     this.#options.ended();
   }

@@ -22,6 +22,8 @@ export interface NimbusOptions {
   readonly hostName: string;
   /** The owner of all topologies. Security is off, so everybody is the user that nimbus runs as. */
   readonly user: string;
+  /** Stops nimbus, also while it starts. */
+  readonly signal?: AbortSignal;
 }
 
 export interface NimbusContext {

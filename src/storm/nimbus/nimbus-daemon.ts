@@ -5,7 +5,7 @@
 
 import type { MetricFamily } from "../../network/metrics/index.ts";
 import { defineError, exitCodes, getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import type { Runtime, Scope } from "../../runtime/index.ts";
 import {
   formatNimbusInfo,
   getTopologyBlobKeys,
@@ -44,16 +44,17 @@ export class NimbusDaemon {
   readonly #blobService: BlobService;
   readonly #cleanup: Cleanup;
   readonly #reading: ClusterCollector;
-  readonly #stopping = Promise.withResolvers<void>();
-  #stopped = false;
+  readonly #scope: Scope;
 
-  constructor(options: NimbusOptions, settings: NimbusSettings, info: NimbusInfo) {
+  constructor(scope: Scope, options: NimbusOptions, settings: NimbusSettings, info: NimbusInfo) {
     const { runtime, conf } = options;
+    this.#scope = scope;
     this.#runtime = runtime;
     this.#servers = getConnectString(conf);
-    const state = openClusterState(runtime, getZooKeeperSettings(conf));
+    const state = scope.use(openClusterState(runtime, getZooKeeperSettings(conf)));
     const leader = new LeaderRole(runtime, state, {
       info,
+      signal: scope.signal,
       stepBackMs: settings.codeSyncMs,
       prepare: () => this.#prepare(),
       begun: (term) => this.#begin(term),
@@ -84,35 +85,24 @@ export class NimbusDaemon {
     return this.#reading.collectFamilies();
   }
 
-  /**
-   * Runs until it is stopped or cannot go on. Then it calls `closeListeners` first. So a client sees a closed connection and tries another
-   * nimbus, where it would otherwise get the error of a closed ZooKeeper client.
-   */
-  async run(readiness: Readiness, closeListeners: () => Promise<void>): Promise<void> {
-    const failed = this.#waitForConnectionFailure();
-    const inboxTimer = this.#runtime.timers.every(this.#context.settings.inboxCleanMs, () => void this.#cleanInbox());
-    try {
-      await Promise.race([this.#start(readiness), failed, this.#stopping.promise]);
-      await Promise.race([failed, this.#stopping.promise]);
-    } finally {
-      this.#stopped = true;
-      inboxTimer.cancel();
-      // A listener ends its connections at once. The next leader need not wait until their clients are gone.
-      await Promise.all([closeListeners(), this.#close()]);
-    }
+  /** Joins the cluster in the background. The scope fails when nimbus cannot go on. */
+  start(readiness: Readiness): void {
+    const scope = this.#scope;
+    scope.defer(() => this.#close());
+    scope.defer(() => this.#push.stop());
+    this.#context.state.onConnection((connection) => {
+      this.#runtime.log.info(`Zookeeper connection state has changed to ${connection}`);
+      if (connection === "failed") scope.fail(zooKeeperRefusedError(this.#servers));
+    });
+    scope.every(this.#context.settings.inboxCleanMs, () => this.#cleanInbox());
+    scope.spawn(() => this.#join(readiness));
   }
 
-  async stop(): Promise<void> {
-    if (!this.#stopped) this.#runtime.log.info("Shutting down master");
-    this.#stopped = true;
-    this.#stopping.resolve();
-  }
-
-  async #start(readiness: Readiness): Promise<void> {
+  async #join(readiness: Readiness): Promise<void> {
     await this.#waitForZooKeeper();
-    if (this.#stopped) return;
     this.#context.heartbeats.recordStart();
     await this.#context.blobs.load();
+    this.#scope.signal.throwIfAborted();
     const { host, port, tlsPort } = this.#context.info;
     const uptime_secs = nowSecs(this.#context);
     const summary = { host, port, uptime_secs, isLeader: false, version: stormVersion, tlsPort };
@@ -125,20 +115,19 @@ export class NimbusDaemon {
       ...createWorkerCalls(this.#context),
       ...this.#blobService.calls,
     });
-    if (this.#stopped) return;
     this.#context.leader.start();
     this.#startWatching();
   }
 
   /** Waits for ZooKeeper, since the daemons of a cluster may start in any order. */
   async #waitForZooKeeper(): Promise<void> {
-    for (let attempt = 1; !this.#stopped; attempt++) {
+    for (let attempt = 1; ; attempt++) {
       try {
         await this.#context.state.makeBaseNodes();
         await this.#context.state.takeOver();
         return;
       } catch (error) {
-        if (!isStormLabError(error) || !error.retriable || this.#stopped) throw error;
+        if (!isStormLabError(error) || !error.retriable || this.#scope.signal.aborted) throw error;
         this.#runtime.log.warn(`Waiting for ZooKeeper at ${this.#servers} (try ${attempt}): ${getErrorMessage(error)}`);
       }
     }
@@ -182,7 +171,7 @@ export class NimbusDaemon {
     this.#context.actions.begin(term).catch((error: unknown) => {
       if (term.over.aborted) return;
       this.#runtime.log.warn(`Could not arm the delays of the leader before: ${getErrorMessage(error)}`);
-      this.#runtime.timers.after(retryMs, () => {
+      this.#scope.after(retryMs, () => {
         if (!term.over.aborted) this.#armDelays(term);
       });
     });
@@ -190,7 +179,7 @@ export class NimbusDaemon {
 
   /** Copies the other nimbuses' blobs while this one does not lead. */
   #startWatching(): void {
-    if (!this.#stopped && this.#context.leader.term === null) this.#sync.start();
+    if (!this.#scope.signal.aborted && this.#context.leader.term === null) this.#sync.start();
   }
 
   async #cleanInbox(): Promise<void> {
@@ -201,18 +190,8 @@ export class NimbusDaemon {
     }
   }
 
-  #waitForConnectionFailure(): Promise<never> {
-    return new Promise((_, reject) => {
-      this.#context.state.onConnection((connection) => {
-        this.#runtime.log.info(`Zookeeper connection state has changed to ${connection}`);
-        if (connection === "failed") reject(zooKeeperRefusedError(this.#servers));
-      });
-    });
-  }
-
   /** Calls that wait for ZooKeeper end when the connection closes, so they are awaited after that. */
   async #close(): Promise<void> {
-    this.#push.stop();
     const parts = [this.#context.leader, this.#sync, this.#blobService, this.#context.inbox];
     const stopped = Promise.allSettled(parts.map((part) => part.stop()));
     await this.#context.state.close();

@@ -7,7 +7,7 @@ import { servePages } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import { serveThrift } from "../../network/rpc/index.ts";
 import { Nimbus } from "../../platform/wire/thrift/index.ts";
-import { listenHost } from "../../runtime/index.ts";
+import { listenHost, type RunningDaemon, Scope } from "../../runtime/index.ts";
 import { stormVersion } from "../cluster-state/index.ts";
 import { countCalls } from "./metrics/call-counts.ts";
 import type { NimbusOptions } from "./nimbus-context.ts";
@@ -15,24 +15,27 @@ import { NimbusDaemon } from "./nimbus-daemon.ts";
 import { Readiness } from "./readiness.ts";
 import { readSettings } from "./settings.ts";
 
-export interface RunningNimbus {
+export interface RunningNimbus extends RunningDaemon {
   /** The port that it listens on. */
   readonly port: number;
   /** True while it leads, as far as ZooKeeper has confirmed. */
   readonly leads: boolean;
-  /** Rejects when it cannot go on; resolves after `stop`. */
-  readonly ended: Promise<void>;
-  stop(): Promise<void>;
 }
 
 /**
  * Resolves when it listens. It answers calls and joins the line for leadership as soon as ZooKeeper is there, however long that takes.
  * Throws SL-RPC-LISTEN and SL-HTTP-LISTEN.
  */
-export async function startNimbus(options: NimbusOptions): Promise<RunningNimbus> {
+export function startNimbus(options: NimbusOptions): Promise<RunningNimbus> {
+  const scope = new Scope(options.runtime, options.signal);
+  return scope.start(() => openNimbus(scope, options));
+}
+
+async function openNimbus(scope: Scope, options: NimbusOptions): Promise<RunningNimbus> {
   const { runtime, conf } = options;
   const settings = readSettings(conf);
   const readiness = new Readiness(runtime, settings.connectionTimeoutMs);
+  scope.use(readiness);
   const own = conf.get("storm.local.hostname");
   const host = typeof own === "string" ? own : options.hostName;
   const listened = typeof own === "string" ? listenHost(own) : null;
@@ -45,38 +48,28 @@ export async function startNimbus(options: NimbusOptions): Promise<RunningNimbus
     handlers: calls.handlers,
     limits: { maxFrameBytes: settings.maxFrameBytes },
   });
+  scope.use(server);
   const info = { host, port: server.port, tlsPort: 0 };
   runtime.log.info(`Starting nimbus server for storm version '${stormVersion}' at ${info.host}:${info.port}`);
-  const opened: AsyncDisposable[] = [server];
-  const close = async () => void (await Promise.all(opened.map((listener) => listener[Symbol.asyncDispose]())));
   let daemon: NimbusDaemon | null = null;
-  try {
-    if (settings.metrics !== null) {
-      const page = createMetricsPage(runtime, async () => [
-        calls.family(),
-        ...((await daemon?.collectFamilies()) ?? []),
-      ]);
-      opened.push(await servePages(runtime, { name: "Nimbus' metrics", ...settings.metrics }, { "/metrics": page }));
-    }
-    daemon = new NimbusDaemon(options, settings, info);
-  } catch (error) {
-    await close();
-    throw error;
+  if (settings.metrics !== null) {
+    const page = createMetricsPage(runtime, async () => [calls.family(), ...((await daemon?.collectFamilies()) ?? [])]);
+    scope.use(await servePages(runtime, { name: "Nimbus' metrics", ...settings.metrics }, { "/metrics": page }));
   }
-  return toRunningNimbus(daemon, server.port, daemon.run(readiness, close));
-}
-
-function toRunningNimbus(daemon: NimbusDaemon, port: number, ended: Promise<void>): RunningNimbus {
-  ended.catch(() => undefined);
+  daemon = new NimbusDaemon(scope, options, settings, info);
+  daemon.start(readiness);
+  scope.defer(() => {
+    runtime.log.info("Shutting down master");
+    // The connections end first, so that clients try another nimbus instead of getting the error of a closed ZooKeeper client. The end
+    // is awaited last, since the next leader need not wait until the clients are gone.
+    void server.close();
+  });
   return {
-    port,
+    port: server.port,
     get leads() {
       return daemon.leads;
     },
-    ended,
-    async stop() {
-      await daemon.stop();
-      await ended;
-    },
+    ended: scope.ended,
+    stop: () => scope.close(),
   };
 }

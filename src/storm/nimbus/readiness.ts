@@ -26,6 +26,11 @@ export class Readiness {
     this.#ready.resolve();
   }
 
+  /** Ends the calls that still wait. Their connections must be closed by now. */
+  close(): void {
+    this.#ready.resolve();
+  }
+
   /** Returns handlers for the server, before the real ones exist. */
   handlers(): Handlers<typeof Nimbus.methods> {
     const createHandler = (name: string) => (args: never, call: never) =>
