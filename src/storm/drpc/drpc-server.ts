@@ -6,9 +6,8 @@
 import { createPagesHandler, serveHttp } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
 import { type ServerLimits, serveThrift } from "../../network/rpc/index.ts";
-import { createShutdown, type Shutdown } from "../../platform/base/index.ts";
 import { DistributedRPC, DistributedRPCInvocations } from "../../platform/wire/thrift/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts";
 import type { StormConf } from "../conf/index.ts";
 import { DRPC } from "./drpc.ts";
 import { createHttpHandler } from "./http-calls.ts";
@@ -18,63 +17,61 @@ import { createClientHandlers, createInvocationHandlers } from "./thrift-calls.t
 export type DRPCPorts = Readonly<Record<"port" | "invocationsPort" | "httpPort", number>>;
 
 /** When the server stops, open calls are answered with SERVER_SHUTDOWN. */
-export interface RunningDRPC extends Shutdown {
+export interface RunningDRPC extends RunningDaemon {
   /** The ports that it listens on. */
   readonly ports: DRPCPorts;
 }
 
-/** Resolves when it listens on all its ports. Throws SL-RPC-LISTEN and SL-HTTP-LISTEN. */
-export async function startDRPC(options: {
+interface DRPCOptions {
   readonly runtime: Runtime;
   readonly conf: StormConf;
-}): Promise<RunningDRPC> {
-  const { runtime } = options;
-  const settings = readSettings(options.conf);
+  /** Stops the server, also while it starts. */
+  readonly signal?: AbortSignal;
+}
+
+/** Resolves when it listens on all its ports. Throws SL-RPC-LISTEN and SL-HTTP-LISTEN. */
+export async function startDRPC({ runtime, conf, signal }: DRPCOptions): Promise<RunningDRPC> {
+  const scope = new Scope(runtime, signal);
+  const ports = await scope.start(() => openPorts(runtime, scope, readSettings(conf)));
+  return { ports, ended: scope.ended, stop: () => scope.close() };
+}
+
+async function openPorts(runtime: Runtime, scope: Scope, settings: DRPCSettings): Promise<DRPCPorts> {
   const { requestTimeoutMs, functionWaitingMax } = settings;
-  const drpc = new DRPC(runtime, { requestTimeoutMs, functionWaitingMax, heldCharactersMax });
+  const drpc = scope.use(new DRPC(runtime, { requestTimeoutMs, functionWaitingMax, heldCharactersMax }));
   const address = settings.host === null ? {} : { host: settings.host };
   const limits: Partial<ServerLimits> = { maxFrameBytes: settings.maxFrameBytes, connectionsMax, heldBytesMax };
-  const opened: AsyncDisposable[] = [];
-  const close = async (): Promise<void> => {
+  const clients = await serveThrift({
+    runtime,
+    ...address,
+    port: settings.port,
+    service: DistributedRPC,
+    handlers: createClientHandlers(drpc),
+    limits,
+  });
+  scope.use(clients);
+  const topologies = await serveThrift({
+    runtime,
+    ...address,
+    port: settings.invocationsPort,
+    service: DistributedRPCInvocations,
+    handlers: createInvocationHandlers(drpc),
+    limits,
+  });
+  scope.use(topologies);
+  const httpPort = await openHttp(runtime, settings, drpc, scope);
+  const { port } = clients;
+  const { port: invocationsPort } = topologies;
+  runtime.log.info(
+    `Starting Distributed RPC server: calls on ${port}, topologies on ${invocationsPort}, HTTP on ${httpPort}`,
+  );
+  scope.defer(async () => {
+    runtime.log.info("Shutting down Distributed RPC server");
     drpc.close();
     // Open calls must get their answers before the connections end.
     await new Promise<void>((resolve) => runtime.timers.soon(resolve));
-    await Promise.all(opened.map((listener) => listener[Symbol.asyncDispose]()));
-  };
-  try {
-    const clients = await serveThrift({
-      runtime,
-      ...address,
-      port: settings.port,
-      service: DistributedRPC,
-      handlers: createClientHandlers(drpc),
-      limits,
-    });
-    opened.push(clients);
-    const topologies = await serveThrift({
-      runtime,
-      ...address,
-      port: settings.invocationsPort,
-      service: DistributedRPCInvocations,
-      handlers: createInvocationHandlers(drpc),
-      limits,
-    });
-    opened.push(topologies);
-    const httpPort = await openHttp(runtime, settings, drpc, opened);
-    const { port } = clients;
-    const { port: invocationsPort } = topologies;
-    runtime.log.info(
-      `Starting Distributed RPC server: calls on ${port}, topologies on ${invocationsPort}, HTTP on ${httpPort}`,
-    );
-    const stop = () => {
-      runtime.log.info("Shutting down Distributed RPC server");
-      return close();
-    };
-    return { ports: { port, invocationsPort, httpPort }, ...createShutdown(stop) };
-  } catch (error) {
-    await close();
-    throw error;
-  }
+  });
+  return { port, invocationsPort, httpPort };
 }
 
 /** Returns the port; -1: there is none. */
@@ -82,7 +79,7 @@ async function openHttp(
   runtime: Runtime,
   { host, httpPort: port, maxFrameBytes: bodyBytesMax, names }: DRPCSettings,
   drpc: DRPC,
-  opened: AsyncDisposable[],
+  scope: Scope,
 ): Promise<number> {
   if (port === null) return -1;
   const server = await serveHttp(runtime, {
@@ -100,7 +97,7 @@ async function openHttp(
       createPagesHandler(runtime, { "/metrics": createMetricsPage(runtime, () => drpc.families()) }),
     ),
   });
-  opened.push(server);
+  scope.use(server);
   return server.port;
 }
 

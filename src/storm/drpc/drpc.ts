@@ -9,7 +9,7 @@
 
 import type { MetricFamily } from "../../network/metrics/index.ts";
 import type { DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
-import type { Runtime, Timer } from "../../runtime/index.ts";
+import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
 import { CallCounts, type FunctionCounts } from "./call-counts.ts";
 import {
   type Failure,
@@ -57,11 +57,13 @@ export class DRPC {
   #lastId: number;
   #heldCharacters = 0;
   #timer: Timer | null = null;
-  #isClosed = false;
+  readonly #scope: Scope;
 
   constructor(runtime: Pick<Runtime, "clock" | "timers" | "random">, limits: DRPCLimits) {
     this.#runtime = runtime;
     this.#limits = limits;
+    this.#scope = new Scope(runtime);
+    this.#scope.defer(() => this.#timer?.cancel());
     // Storm's ids begin at 1 in each run of a server, so a late result of one run may answer a call of the next. These begin at random.
     this.#lastId = runtime.random.uint32() * idsOfALife;
   }
@@ -142,7 +144,7 @@ export class DRPC {
 
   /** Answers as soon as there are calls, or with none after `waitMs`. Whoever has waited longest comes first. */
   poll(functionName: string, max: number, waitMs: number, fetcher: Fetcher, respond: Poll["respond"]): void {
-    if (this.#isClosed) {
+    if (this.#scope.signal.aborted) {
       respond([]);
       return;
     }
@@ -193,9 +195,7 @@ export class DRPC {
 
   /** Answers everybody who waits, and takes no more calls. */
   close(): void {
-    if (this.#isClosed) return;
-    this.#isClosed = true;
-    this.#timer?.cancel();
+    void this.#scope.close();
     for (const calls of [...this.#functions.values()]) {
       for (let poll = calls.polls.peek(); poll !== null; poll = calls.polls.peek()) this.#completePoll(calls, poll, []);
     }
@@ -204,7 +204,7 @@ export class DRPC {
 
   #checkLimits(functionName: string, args: string): Failure | null {
     const { functionWaitingMax, heldCharactersMax } = this.#limits;
-    if (this.#isClosed) return shutdownError();
+    if (this.#scope.signal.aborted) return shutdownError();
     const waiting = this.#functions.get(functionName)?.waiting ?? 0;
     if (waiting >= functionWaitingMax) return queueFullError(functionName, `${waiting} of this function`);
     if (this.#heldCharacters + args.length <= heldCharactersMax || this.#requests.size === 0) return null;
