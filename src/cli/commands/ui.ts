@@ -29,6 +29,6 @@ export const uiCommand = defineCommand({
   run: async (context, input) => {
     const { startUi } = await import("../../web/ui/index.ts");
     const pageFolder = join(getPackageFolder(), "dist");
-    return runDaemon(context, input, "ui", (runtime, conf) => startUi({ runtime, conf, pageFolder }));
+    return runDaemon(context, input, "ui", (runtime, conf, signal) => startUi({ runtime, conf, signal, pageFolder }));
   },
 });

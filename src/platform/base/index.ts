@@ -81,5 +81,4 @@ export {
   shellKind,
   textPrograms,
 } from "./shell.ts";
-export { createShutdown, type Shutdown } from "./shutdown.ts";
 export { readTaggedJson } from "./tagged-json.ts";

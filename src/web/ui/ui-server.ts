@@ -5,8 +5,7 @@
 
 import { type HttpHandler, serveHttp } from "../../network/http/index.ts";
 import { createMetricsPage } from "../../network/metrics/index.ts";
-import { createShutdown, type Shutdown } from "../../platform/base/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { type RunningDaemon, type Runtime, Scope } from "../../runtime/index.ts";
 import { NimbusClient, type UiMember } from "../../storm/client/index.ts";
 import { createUuid, openClusterState } from "../../storm/cluster-state/index.ts";
 import { getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
@@ -28,7 +27,7 @@ import { readTrees } from "./tuple-trees.ts";
 import { watchTuples } from "./tuple-watch.ts";
 import { Znodes } from "./znodes.ts";
 
-export interface RunningUi extends Shutdown {
+export interface RunningUi extends RunningDaemon {
   readonly ports: Readonly<Record<"port" | "logviewerPort", number>>;
 }
 
@@ -45,6 +44,8 @@ export interface UiOptions {
   readonly conf: StormConf;
   /** The folder with the page's files. Null: there is only the API. */
   readonly pageFolder: string | null;
+  /** Stops the daemon, also while it starts. */
+  readonly signal?: AbortSignal;
 }
 
 const bodyBytesMax = 1024 * 1024;
@@ -55,15 +56,16 @@ const recentEventsMax = 500;
 const resultRowsMax = 20;
 
 /** Resolves when it listens. Throws SL-HTTP-LISTEN. */
-export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise<RunningUi> {
+export async function startUi(options: UiOptions): Promise<RunningUi> {
+  const scope = new Scope(options.runtime, options.signal);
+  const ports = await scope.start(() => openPorts(scope, options));
+  return { ports, ended: scope.ended, stop: () => scope.close() };
+}
+
+async function openPorts(scope: Scope, { runtime, conf, pageFolder }: UiOptions): Promise<RunningUi["ports"]> {
   const settings = readSettings(conf);
   const page: StaticFiles = pageFolder === null ? new Map() : await readStaticFiles(runtime, pageFolder);
-  const { served, close: closeParts } = openParts(runtime, conf, settings, page);
-  const opened: AsyncDisposable[] = [];
-  const close = async (): Promise<void> => {
-    await Promise.all(opened.map((server) => server[Symbol.asyncDispose]()));
-    await closeParts();
-  };
+  const served = openServices(runtime, scope, conf, settings, page);
   const { host, port, logviewerPort, names } = settings;
   const listen = async (
     name: string,
@@ -73,42 +75,33 @@ export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise
   ): Promise<number> => {
     const options = { name, portKey, host, port: requestedPort, bodyBytesMax, connectionsMax, headers, handler, names };
     const server = await serveHttp(runtime, { ...options, service: portKey === "ui.port" ? "ui" : "logs" });
-    opened.push(server);
-    return server.port;
+    return scope.use(server).port;
   };
-  try {
-    const ports = {
-      port: await listen("The UI", "ui.port", port, createHandler(runtime, served)),
-      logviewerPort:
-        logviewerPort === null
-          ? -1
-          : await listen("The log viewer", "logviewer.port", logviewerPort, createLogHandler(served)),
-    };
-    const cleaner = new LogCleaner(runtime, settings.cleaner, () => listNodesToClean(runtime, settings));
-    opened.push(cleaner);
-    cleaner.start();
-    runtime.log.info(`Starting ui server on ${host ?? "*"}:${ports.port}, logs on ${ports.logviewerPort}`);
-    const stop = () => {
-      runtime.log.info("Shutting down ui server");
-      return close();
-    };
-    return { ports, ...createShutdown(stop) };
-  } catch (error) {
-    await close();
-    throw error;
-  }
+  const ports = {
+    port: await listen("The UI", "ui.port", port, createHandler(runtime, served)),
+    logviewerPort:
+      logviewerPort === null
+        ? -1
+        : await listen("The log viewer", "logviewer.port", logviewerPort, createLogHandler(served)),
+  };
+  const cleaner = new LogCleaner(runtime, settings.cleaner, () => listNodesToClean(runtime, settings));
+  scope.use(cleaner).start();
+  runtime.log.info(`Starting ui server on ${host ?? "*"}:${ports.port}, logs on ${ports.logviewerPort}`);
+  scope.defer(() => runtime.log.info("Shutting down ui server"));
+  return ports;
 }
 
-interface UiParts {
-  readonly served: UiServices;
-  close(): Promise<void>;
-}
-
-function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page: StaticFiles): UiParts {
+function openServices(
+  runtime: Runtime,
+  scope: Scope,
+  conf: StormConf,
+  settings: UiSettings,
+  page: StaticFiles,
+): UiServices {
   const memory = getZooKeeperSettings(conf);
-  const state = openClusterState(runtime, memory);
-  const nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
-  const watch = new ClusterWatcher(runtime, state);
+  const state = scope.use(openClusterState(runtime, memory));
+  const nimbus = scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
+  const watch = scope.own(new ClusterWatcher(runtime, state), (watcher) => watcher.stop());
   const { servers } = memory;
   const links = logLinks({ port: settings.logviewerPort ?? settings.port, ownHost: settings.host ?? "127.0.0.1" });
   const folders = logFolders(runtime, settings);
@@ -119,9 +112,10 @@ function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page
     getUrl: ({ host, name, isDaemon }) => links.getFileLink(host, name, isDaemon),
   });
   const tuples = watchTuples(runtime, watch, (topologyId) => readTrees(logs, topologyId));
-  const curves = new CurveWatcher(runtime, nimbus.calls, watch);
-  const znodes = new Znodes(runtime, memory);
-  const drpc = createDrpcCaller(runtime, conf);
+  scope.defer(() => tuples.cancel());
+  const curves = scope.own(new CurveWatcher(runtime, nimbus.calls, watch), (watcher) => watcher.stop());
+  const znodes = scope.use(new Znodes(runtime, memory));
+  const drpc = scope.use(createDrpcCaller(runtime, conf));
   const api = new Api({
     readZnode: (path) => znodes.read(path),
     callFunction: (name, args) => drpc.call(name, args),
@@ -144,15 +138,7 @@ function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page
   });
   const events = createEventStream(runtime, watch, createUuid(runtime.random));
   const metrics = createMetricsPage(runtime, () => []);
-  return {
-    served: { api, events, metrics, page, guard: settings.guard, logs, znodes },
-    close: async () => {
-      tuples.cancel();
-      curves.stop();
-      watch.stop();
-      await Promise.all([nimbus.close(), state.close(), znodes[Symbol.asyncDispose](), drpc.close()]);
-    },
-  };
+  return { api, events, metrics, page, guard: settings.guard, logs, znodes };
 }
 
 const responseTimeoutMs = 2000;

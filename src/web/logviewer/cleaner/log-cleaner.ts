@@ -3,7 +3,7 @@
  * files of all workers. Source: LogCleaner of Storm 2.8.
  */
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { listFolderIfExists, pause, type Runtime } from "../../../runtime/index.ts";
+import { listFolderIfExists, pause, type Runtime, Scope } from "../../../runtime/index.ts";
 import { type DeletionTotals, deleteOldest, mayGoOfAll, mayGoOfWorker } from "./directory-cleaner.ts";
 import { computeSize, type Entry, listEntries, listWorkerFolders, type WorkerFolder } from "./worker-folders.ts";
 
@@ -35,8 +35,7 @@ export class LogCleaner implements AsyncDisposable {
   readonly #runtime: Runtime;
   readonly #settings: CleanerSettings;
   readonly #nodes: () => Promise<readonly CleanedNode[]>;
-  readonly #stop = new AbortController();
-  #ended: Promise<void> = Promise.resolve();
+  readonly #scope: Scope;
 
   constructor(runtime: Runtime, settings: CleanerSettings, nodes: () => Promise<readonly CleanedNode[]>) {
     this.#runtime = runtime;
@@ -45,6 +44,7 @@ export class LogCleaner implements AsyncDisposable {
       perWorkerBytesMax: Math.min(settings.perWorkerBytesMax, settings.sumBytesMax / 2),
     };
     this.#nodes = nodes;
+    this.#scope = new Scope(runtime);
   }
 
   /** Cleans now and at regular intervals. */
@@ -56,7 +56,7 @@ export class LogCleaner implements AsyncDisposable {
       `configured max total size of worker logs: ${sum} MB, max total size of worker logs per directory: ${perWorker} MB`,
     );
     if (intervalMs === null) log.warn("The interval for log cleanup is not set. Skip starting log cleanup thread.");
-    else this.#ended = this.#loop(intervalMs);
+    else this.#scope.spawn(() => this.#loop(intervalMs));
   }
 
   /** Cleans all nodes once. Never rejects. */
@@ -70,13 +70,12 @@ export class LogCleaner implements AsyncDisposable {
     return all;
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    this.#stop.abort();
-    await this.#ended;
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#scope.close();
   }
 
   async #loop(intervalMs: number): Promise<void> {
-    const { signal } = this.#stop;
+    const { signal } = this.#scope;
     while (!signal.aborted) {
       await this.run();
       await pause(this.#runtime.timers, intervalMs, signal);
@@ -103,7 +102,7 @@ export class LogCleaner implements AsyncDisposable {
   /** Removes the whole folder when it is old and its worker is dead. */
   async #removeOld(folder: WorkerFolder, node: CleanedNode, root: string): Promise<DeletionTotals> {
     const nothing: DeletionTotals = { files: 0, bytes: 0 };
-    if (this.#stop.signal.aborted || !(await this.#isOld(folder))) return nothing;
+    if (this.#scope.signal.aborted || !(await this.#isOld(folder))) return nothing;
     // Running workers are listed again for each folder, since a worker may have come back meanwhile.
     if (await this.#isAlive(folder, await node.live())) return nothing;
     const { fs, log } = this.#runtime;
@@ -141,10 +140,10 @@ export class LogCleaner implements AsyncDisposable {
     for (const folder of folders) {
       const of = `worker directory: ${folder.path} is over per-worker`;
       const quota = { bytes: perWorkerBytesMax, of, mayGo: createRule(mayGoOfWorker) };
-      done = sum(done, await deleteOldest(this.#runtime, this.#stop.signal, [folder], quota));
+      done = sum(done, await deleteOldest(this.#runtime, this.#scope.signal, [folder], quota));
     }
     const quota = { bytes: sumBytesMax, of: "log root directory is over global", mayGo: createRule(mayGoOfAll) };
-    return sum(done, await deleteOldest(this.#runtime, this.#stop.signal, folders, quota));
+    return sum(done, await deleteOldest(this.#runtime, this.#scope.signal, folders, quota));
   }
 
   /** Finds the worker by its slot, or by the id in its worker.yaml. */
