@@ -5,6 +5,7 @@ import type { RunningServer } from "../../zookeeper/index.ts";
 import type { CommandContext } from "../command.ts";
 import { type CommandInput, defineCommand } from "../define-command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
+import { unlessInterrupted } from "./interrupted-start.ts";
 import { pidFileOption, withPidFile } from "./pid-file.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
@@ -43,7 +44,8 @@ async function run(context: CommandContext, input: CommandInput<typeof zookeeper
   });
   const config = await readZooConfig(runtime, input.options.config);
   return withPidFile(runtime, input, async () => {
-    const running = await startServer(runtime, config);
+    const running = await unlessInterrupted(context, startServer(runtime, config, context.interrupted));
+    if (running === null) return;
     printStarted(context, runtime, running);
     releaseMemoryWhenIdle(runtime, releaseMemory, false);
     try {

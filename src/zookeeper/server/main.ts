@@ -14,7 +14,7 @@ import {
   suggest,
   suggestCommand,
 } from "../../platform/base/index.ts";
-import { type Runtime, systemFeatures } from "../../runtime/index.ts";
+import { type Runtime, Scope, systemFeatures } from "../../runtime/index.ts";
 import { openAdminServer } from "./admin/admin-server.ts";
 import { collectPrometheusFamilies } from "./admin/prometheus-families.ts";
 import { versionText } from "./admin/version.ts";
@@ -109,9 +109,15 @@ async function unreadableConfigError(runtime: Runtime, path: string, error: unkn
 
 /**
  * Resolves when a standalone server answers clients, or when a member of an ensemble looks for its leader. It opens ports before it touches
- * folders, so a second server that was started by mistake ends before it can change the first one's files.
+ * folders, so a second server that was started by mistake ends before it can change the first one's files. `signal` stops the server,
+ * also while it starts.
  */
-export async function startServer(runtime: Runtime, config: ZooConfig): Promise<RunningServer> {
+export function startServer(runtime: Runtime, config: ZooConfig, signal?: AbortSignal): Promise<RunningServer> {
+  const scope = new Scope(runtime, signal);
+  return scope.start(() => openServer(runtime, config, scope));
+}
+
+async function openServer(runtime: Runtime, config: ZooConfig, scope: Scope): Promise<RunningServer> {
   for (const warning of config.warnings) runtime.log.warn(warning);
   const ensemble = isEnsemble(config);
   const serverId = ensemble ? await readMyId(runtime, config) : 0;
@@ -125,44 +131,39 @@ export async function startServer(runtime: Runtime, config: ZooConfig): Promise<
   runtime.log.info(ensemble ? "Starting quorum peer" : "Starting server");
   const quorum = ensemble ? await import("./quorum/index.ts") : null;
   const configText = quorum?.formatConfigText(config) ?? null;
-  const database = new FileDatabase(runtime, { ...config, configText });
+  const database = scope.use(new FileDatabase(runtime, { ...config, configText }));
   const server = new ZooKeeperServer(runtime, config, database);
   server.serverId = serverId;
   server.ensembleLines = describeEnsemble(config, serverId, configText);
   database.onFailure((error) => server.fail(error));
-  const stops: (() => Promise<void> | void)[] = [() => server.close(), () => database.close()];
-  const stop = async (): Promise<void> => {
-    for (const each of stops.splice(0)) await each();
-  };
-  try {
-    const adminPort = await openPorts(runtime, config, server, stops);
-    await database.load();
-    stops.unshift(schedulePurge(runtime, database, config.purge));
-    let getElectionStatus: RunningServer["standing"] = () => null;
-    if (quorum === null) serveStandalone(runtime, config, server, database);
-    else {
-      const peer = new quorum.QuorumPeer({ runtime, config, myId: serverId, database, host: server });
-      server.leaderId = () => peer.leaderSid;
-      getElectionStatus = () => peer.standing;
-      const ended = peer.run().catch((error: unknown) => server.fail(error));
-      stops.unshift(() => {
-        peer.close();
-        return ended;
-      });
-    }
-    return {
-      server,
-      config,
-      clientPort: server.clientPort,
-      adminPort,
-      standing: getElectionStatus,
-      failed: server.failed,
-      stop,
-    };
-  } catch (error) {
-    await stop();
-    throw error;
+  const adminPort = await openPorts(runtime, config, server, scope);
+  scope.signal.throwIfAborted();
+  const loading = database.load();
+  // The database must not be closed while it loads.
+  scope.defer(() => Promise.allSettled([loading]));
+  await loading;
+  scope.defer(schedulePurge(runtime, database, config.purge));
+  let getElectionStatus: RunningServer["standing"] = () => null;
+  if (quorum === null) serveStandalone(runtime, config, server, database);
+  else {
+    const peer = new quorum.QuorumPeer({ runtime, config, myId: serverId, database, host: server });
+    server.leaderId = () => peer.leaderSid;
+    getElectionStatus = () => peer.standing;
+    const ended = peer.run().catch((error: unknown) => server.fail(error));
+    scope.defer(() => {
+      peer.close();
+      return ended;
+    });
   }
+  return {
+    server,
+    config,
+    clientPort: server.clientPort,
+    adminPort,
+    standing: getElectionStatus,
+    failed: server.failed,
+    stop: () => scope.close(),
+  };
 }
 
 function logLimits({ log }: Runtime, config: ZooConfig): void {
@@ -196,20 +197,16 @@ async function openPorts(
   runtime: Runtime,
   config: ZooConfig,
   server: ZooKeeperServer,
-  stops: (() => Promise<void> | void)[],
+  scope: Scope,
 ): Promise<number | null> {
   const own = config.servers.get(server.serverId) ?? [...config.servers.values()][0];
   const port = config.clientPort ?? own?.client?.port ?? null;
   if (port !== null) await server.listen(port, findClientHost(config, server.serverId));
+  scope.use(server);
   if (isEnsemble(config) && own !== undefined) await tryElectionPort(runtime, config, own);
-  if (config.metrics !== null) {
-    const metrics = await openMetrics(runtime, config.metrics, server);
-    stops.unshift(async () => void (await metrics[Symbol.asyncDispose]()));
-  }
+  if (config.metrics !== null) scope.use(await openMetrics(runtime, config.metrics, server));
   if (!config.admin.enabled) return null;
-  const admin = await openAdminServer(runtime, server, config.admin);
-  stops.unshift(async () => void (await admin[Symbol.asyncDispose]()));
-  return admin.port;
+  return scope.use(await openAdminServer(runtime, server, config.admin)).port;
 }
 
 /** Source: PrometheusMetricsProvider of 3.8. */
