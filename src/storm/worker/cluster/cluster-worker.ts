@@ -5,14 +5,13 @@
  */
 import { defineError, getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import type { Assignment, DebugOptions, LogConfig } from "../../../platform/wire/thrift/index.ts";
-import { listenHost, NetError, type Runtime, type Timer, withTimeout } from "../../../runtime/index.ts";
+import { listenHost, NetError, type Runtime, Scope, type Timer, withTimeout } from "../../../runtime/index.ts";
 import {
   type ClusterState,
   type HangReport,
   hangFile,
   NodePaths,
   openClusterState,
-  type ZnodeWatcher,
 } from "../../cluster-state/index.ts";
 import { getZooKeeperSettings, type StormConf } from "../../conf/index.ts";
 import { type ComponentFailure, type ExecutorRange, getUserCodeScope } from "../../executor/index.ts";
@@ -55,6 +54,7 @@ export class ClusterWorker {
     () => this.#worker?.conf["storm-lab.executor.hang.secs"],
   );
   readonly #runtime: Runtime;
+  readonly #scope: Scope;
   readonly #conf: StormConf;
   readonly #slot: WorkerSlot;
   readonly #loadCode: LoadCode;
@@ -69,20 +69,18 @@ export class ClusterWorker {
   readonly #firstPlacement = Promise.withResolvers<Placement>();
   #executors: readonly ExecutorRange[] = [];
   #stands: (() => Promise<boolean>) | null = null;
-  #watcher: ZnodeWatcher | null = null;
   #worker: AssignedWorker | null = null;
   #code: LoadedCode | null = null;
   #active = false;
   #debugOptions: ReadonlyMap<string, DebugOptions> = new Map();
   /** How long the worker may stay although its slot belongs to another topology, or to none. */
   #leaving: Timer | null = null;
-  #fallbackTimer: Timer | null = null;
   readonly #loaded = Promise.withResolvers<void>();
   #hasPlacement = false;
-  #over = false;
 
   constructor({ runtime, conf, slot, loadCode: load, log, portHolder, openFile, servesResults }: StartWorkerOptions) {
     this.#runtime = runtime;
+    this.#scope = new Scope(runtime);
     this.#conf = conf;
     this.#slot = slot;
     this.#loadCode = load ?? loadCode;
@@ -96,6 +94,7 @@ export class ClusterWorker {
       // Unreadable data in ZooKeeper ends no worker: it goes on with what it has read before.
       isStrict: true,
     });
+    this.#scope.use(this.#state);
     this.#heartbeats = new Heartbeats({
       runtime,
       conf,
@@ -105,6 +104,7 @@ export class ClusterWorker {
       check: () => this.#checkRegistration(),
       failed: (error) => void this.#onFatalError(error),
     });
+    this.#scope.use(this.#heartbeats);
     this.ended = this.#run();
     this.ended.catch(() => undefined);
   }
@@ -115,19 +115,18 @@ export class ClusterWorker {
   }
 
   async #run(): Promise<void> {
-    const starting = this.#start();
-    starting.catch((error: unknown) => this.#onFatalError(error));
+    // The start is no task of the scope, since it waits for user code, which may never return.
+    this.#start().catch((error: unknown) => this.#onFatalError(error));
     try {
-      await this.#end.promise;
+      await Promise.race([this.#end.promise, this.#scope.ended]);
     } finally {
-      this.#over = true;
       await this.#close();
     }
   }
 
   /** Closes spouts and bolts, as far as `supervisor.worker.shutdown.sleep.secs` allows. Idempotent. */
   async stop(): Promise<void> {
-    if (!this.#over) this.#runtime.log.info(`Shutting down worker ${this.#name}`);
+    if (!this.#scope.signal.aborted) this.#runtime.log.info(`Shutting down worker ${this.#name}`);
     this.#end.resolve();
     await this.ended.catch(() => undefined);
   }
@@ -147,9 +146,10 @@ export class ClusterWorker {
   async #start(): Promise<void> {
     const { topologyId, node, port, workerId } = this.#slot;
     const { log } = this.#runtime;
+    const { signal } = this.#scope;
     log.info(`Launching worker for ${topologyId} on ${node}:${port} with id ${workerId}`);
     this.#stands = await register(this.#runtime, this.#paths, this.#slot);
-    if (this.#over) return;
+    signal.throwIfAborted();
     const { monotonicMs } = this.#runtime.clock;
     const startMs = monotonicMs();
     this.#watchCluster();
@@ -159,12 +159,12 @@ export class ClusterWorker {
       ...this.#load(),
       this.#heartbeats.start(),
     ]);
-    if (this.#over) return;
-    this.#worker = this.#makeWorker(placement, files, code);
+    signal.throwIfAborted();
+    this.#worker = this.#scope.use(this.#makeWorker(placement, files, code));
     await this.#worker.join();
-    if (this.#over) return;
+    signal.throwIfAborted();
     await this.#worker.open();
-    if (this.#over) return;
+    signal.throwIfAborted();
     const tookMs = Math.round(monotonicMs() - startMs);
     log.info(`Worker ${workerId} for storm ${topologyId} on ${node}:${port} has finished loading in ${tookMs} ms`);
     this.#loaded.resolve();
@@ -210,7 +210,8 @@ export class ClusterWorker {
   }
 
   #watchCluster(): void {
-    this.#watcher = watchCluster({
+    watchCluster({
+      signal: this.#scope.signal,
       runtime: this.#runtime,
       conf: this.#conf,
       state: this.#state,
@@ -229,21 +230,21 @@ export class ClusterWorker {
 
   /** Asks the supervisor for the worker's executors when ZooKeeper does not answer. */
   #scheduleFallback(): void {
-    this.#fallbackTimer = this.#runtime.timers.after(supervisorFallbackMs, () => {
-      this.#useLocalAssignment().catch((error: unknown) => this.#fail(error));
-    });
+    this.#scope.after(supervisorFallbackMs, () =>
+      this.#useLocalAssignment().catch((error: unknown) => this.#fail(error)),
+    );
   }
 
   async #useLocalAssignment(): Promise<void> {
     const assignment = await this.#heartbeats.fetchLocalAssignment();
-    if (this.#hasPlacement || this.#over) return;
+    if (this.#hasPlacement) return;
     if (assignment !== null && computePlacement(assignment, this.#slot).executors.length > 0)
       this.#onAssignment(assignment);
     else this.#scheduleFallback();
   }
 
   #onAssignment(assignment: Assignment | null): void {
-    if (this.#over) return;
+    if (this.#scope.signal.aborted) return;
     const placement = assignment === null ? null : computePlacement(assignment, this.#slot);
     const executors = placement?.executors ?? [];
     const isOurs = this.#executors.length === 0 ? executors.length > 0 : hasSameExecutors(executors, this.#executors);
@@ -278,7 +279,7 @@ export class ClusterWorker {
     let delayMs = 0;
     if (isNew) delayMs = unassignedMsMax;
     else if (this.#heartbeats.isSupervisorUp) delayMs = leavingMsMax;
-    this.#leaving = this.#runtime.timers.after(delayMs, () => {
+    this.#leaving = this.#scope.after(delayMs, () => {
       this.#runtime.log.info(`The slot is not assigned to this worker: ${this.#name} ends`);
       this.#end.resolve();
     });
@@ -341,16 +342,17 @@ export class ClusterWorker {
     });
   }
 
-  /** No component is to blame, so nobody has told of it yet. */
+  /** Ends the worker for an error that is no component's, and reports it as an error of `__system`. */
   async #onFatalError(thrown: unknown): Promise<void> {
     const error = thrown instanceof NetError ? await this.#portError(thrown) : thrown;
     const isWanted = !isStormLabError(error) || error.code !== "SL-WORKER-UNWANTED";
-    if (isWanted && !this.#over) await this.#writeError(Constants.SYSTEM_COMPONENT_ID, formatError(error));
+    if (isWanted && !this.#scope.signal.aborted)
+      await this.#writeError(Constants.SYSTEM_COMPONENT_ID, formatError(error));
     this.#fail(error);
   }
 
   #fail(error: unknown): void {
-    if (this.#over) return;
+    if (this.#scope.signal.aborted) return;
     const lines = isStormLabError(error)
       ? [error.message, error.why, error.hint, ...error.trace]
       : [getErrorMessage(error)];
@@ -369,24 +371,13 @@ export class ClusterWorker {
   async #close(): Promise<void> {
     const runtime = this.#runtime;
     const limitMs = this.#conf.getNumber("supervisor.worker.shutdown.sleep.secs") * 1000;
-    await withTimeout(runtime.timers, limitMs, this.#closeParts(), () =>
+    const closed = this.#scope.close().catch((error: unknown) => {
+      runtime.log.warn(`A part of the worker failed while it was closed: ${getErrorMessage(error)}`);
+    });
+    await withTimeout(runtime.timers, limitMs, closed, () =>
       runtime.log.warn(`Forcing the end of worker ${this.#name}: its parts were not closed in time`),
     );
     runtime.log.info(`Shut down worker ${this.#name}`);
-  }
-
-  async #closeParts(): Promise<void> {
-    this.#leaving?.cancel();
-    this.#fallbackTimer?.cancel();
-    this.#watcher?.stop();
-    const closers = [() => this.#worker?.stop(), () => this.#heartbeats.stop(), () => this.#state.close()];
-    for (const close of closers) {
-      try {
-        await close();
-      } catch (error) {
-        this.#runtime.log.warn(`A part of the worker failed while it was closed: ${getErrorMessage(error)}`);
-      }
-    }
   }
 }
 

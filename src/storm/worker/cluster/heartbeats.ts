@@ -6,7 +6,7 @@
 import { connectThrift, type ThriftClient } from "../../../network/rpc/index.ts";
 import { getErrorMessage } from "../../../platform/base/index.ts";
 import { type Assignment, LSWorkerHeartbeat, Supervisor } from "../../../platform/wire/thrift/index.ts";
-import { listenHost, type Runtime, type Timer } from "../../../runtime/index.ts";
+import { listenHost, type Runtime, Scope } from "../../../runtime/index.ts";
 import { NimbusClient } from "../../client/index.ts";
 import { LocalState, localStateKeys, type NodePaths } from "../../cluster-state/index.ts";
 import type { StormConf } from "../../conf/index.ts";
@@ -32,20 +32,21 @@ const requestTimeoutMs = 2000;
 
 export class Heartbeats {
   readonly #options: HeartbeatsOptions;
+  readonly #scope: Scope;
   readonly #file: LocalState;
   readonly #nimbus: NimbusClient;
   #supervisor: ThriftClient<typeof Supervisor.methods> | null = null;
-  #timer: Timer | null = null;
-  #beating: Promise<void> | null = null;
-  #reporting: Promise<void> | null = null;
+  #isWriting = false;
+  #isReporting = false;
   #isSupervisorUp = true;
-  #stopped = false;
 
   constructor(options: HeartbeatsOptions) {
     const { runtime, conf, paths, slot } = options;
     this.#options = options;
     this.#file = new LocalState(runtime, paths.workerHeartbeats(slot.workerId), { synced: false });
-    this.#nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
+    this.#scope = new Scope(runtime);
+    this.#nimbus = this.#scope.use(new NimbusClient({ runtime, conf, retryTimes: 0 }));
+    this.#scope.defer(() => this.#supervisor?.close());
   }
 
   /** True: the supervisor took the last heartbeat. */
@@ -70,33 +71,26 @@ export class Heartbeats {
 
   /** Resolves when the first heartbeat is written. */
   async start(): Promise<void> {
-    const { runtime, conf } = this.#options;
+    const { conf } = this.#options;
     await this.#write();
     const everyMs = conf.getNumber("worker.heartbeat.frequency.secs") * 1000;
     this.#report();
-    this.#timer = runtime.timers.every(everyMs, () => this.beat());
+    this.#scope.every(everyMs, () => this.beat());
   }
 
   /** Writes one heartbeat at a time, so a slow disk gets fewer. */
   beat(): void {
-    if (this.#beating !== null || this.#stopped) return;
-    this.#beating = this.#write()
-      .catch((error: unknown) => {
-        if (!this.#stopped) this.#options.failed(error);
-      })
-      .finally(() => {
-        this.#beating = null;
-      });
+    if (this.#isWriting) return;
+    this.#scope.spawn(async () => {
+      this.#isWriting = true;
+      await this.#write().catch(this.#options.failed);
+      this.#isWriting = false;
+    });
     this.#report();
   }
 
-  async stop(): Promise<void> {
-    this.#stopped = true;
-    this.#timer?.cancel();
-    await this.#beating;
-    await this.#supervisor?.close();
-    await this.#nimbus.close();
-    await this.#reporting;
+  close(): Promise<void> {
+    return this.#scope.close();
   }
 
   async #write(): Promise<void> {
@@ -106,9 +100,11 @@ export class Heartbeats {
   }
 
   #report(): void {
-    if (this.#reporting !== null) return;
-    this.#reporting = this.#sendToSupervisor().finally(() => {
-      this.#reporting = null;
+    if (this.#isReporting) return;
+    this.#scope.spawn(async () => {
+      this.#isReporting = true;
+      await this.#sendToSupervisor();
+      this.#isReporting = false;
     });
   }
 
@@ -122,7 +118,7 @@ export class Heartbeats {
       );
       this.#isSupervisorUp = true;
     } catch (error) {
-      if (this.#stopped) return;
+      if (this.#scope.signal.aborted) return;
       this.#logFailure("Exception when send heartbeat to local supervisor", error);
       this.#isSupervisorUp = false;
       await this.#supervisor?.close();
@@ -130,7 +126,7 @@ export class Heartbeats {
       await this.#nimbus.calls
         .sendSupervisorWorkerHeartbeat({ heatbeat: heartbeat }, { timeoutMs: requestTimeoutMs })
         .catch((other: unknown) => {
-          if (this.#stopped) return;
+          if (this.#scope.signal.aborted) return;
           this.#options.runtime.log.debug(`Exception when send heartbeat to master: ${getErrorMessage(other)}`);
           return this.#nimbus.resetLeader();
         });
@@ -153,6 +149,7 @@ export class Heartbeats {
       port,
       service: Supervisor,
       connectTimeoutMs: requestTimeoutMs,
+      signal: this.#scope.signal,
     });
     return this.#supervisor;
   }

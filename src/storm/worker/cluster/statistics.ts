@@ -1,6 +1,6 @@
 /** Writes the counters of this worker's executors to ZooKeeper every `executor.metrics.frequency.secs`. */
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import type { Runtime, Timer } from "../../../runtime/index.ts";
+import { type Runtime, Scope } from "../../../runtime/index.ts";
 import type { ClusterState } from "../../cluster-state/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { ExecutorRange, TaskCounters } from "../../executor/index.ts";
@@ -35,9 +35,8 @@ export class Statistics {
   readonly #times = new WeightedTimes();
   readonly #failing = new FailingSpouts();
   readonly #startMs: number;
-  readonly #timers: Timer[];
-  #writing: Promise<void> | null = null;
-  #stopped = false;
+  readonly #scope: Scope;
+  #isWriting = false;
 
   constructor(options: StatisticsOptions) {
     const { runtime, conf } = options;
@@ -45,35 +44,31 @@ export class Statistics {
     this.#startMs = runtime.clock.monotonicMs();
     this.#windows = new SnapshotWindows({ startMs: this.#startMs, buckets: conf.getNumber("num.stat.buckets") });
     const everyMs = conf.getNumber("executor.metrics.frequency.secs") * 1000;
-    this.#timers = [runtime.timers.every(everyMs, () => this.write())];
+    this.#scope = new Scope(runtime);
+    this.#scope.every(everyMs, () => this.#writeUnlessBusy());
     const { periodMs } = this.#windows;
-    if (everyMs > periodMs) this.#timers.push(runtime.timers.every(periodMs, () => this.#takeSnapshot()));
-    this.write();
-  }
-
-  /** Writes now, unless a write is under way. */
-  write(): void {
-    if (this.#writing !== null || this.#stopped) return;
-    this.#writing = this.#write()
-      .catch((error: unknown) => {
-        this.#options.runtime.log.error(
-          `Worker failed to write heartbeats to ZK or Pacemaker...will retry: ${getErrorMessage(error)}`,
-        );
-      })
-      .finally(() => {
-        this.#writing = null;
-      });
+    if (everyMs > periodMs) this.#scope.every(periodMs, () => this.#takeSnapshot());
+    this.#scope.spawn(() => this.#writeUnlessBusy());
   }
 
   /** A worker that ends in good order removes its statistics. */
   async stop(): Promise<void> {
-    this.#stopped = true;
-    for (const timer of this.#timers) timer.cancel();
-    await this.#writing;
+    await this.#scope.close();
     const { state, slot, runtime } = this.#options;
     await state.removeWorkerBeat(slot.topologyId, slot.node, slot.port).catch((error: unknown) => {
       runtime.log.debug(`Could not remove the worker's heartbeat: ${getErrorMessage(error)}`);
     });
+  }
+
+  async #writeUnlessBusy(): Promise<void> {
+    if (this.#isWriting) return;
+    this.#isWriting = true;
+    await this.#write().catch((error: unknown) => {
+      this.#options.runtime.log.error(
+        `Worker failed to write heartbeats to ZK or Pacemaker...will retry: ${getErrorMessage(error)}`,
+      );
+    });
+    this.#isWriting = false;
   }
 
   async #write(): Promise<void> {
