@@ -3,7 +3,7 @@
 import type { StormLabError } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import type { Runtime, Timer } from "../../runtime/index.ts";
+import { type Runtime, Scope } from "../../runtime/index.ts";
 import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { type Conf, mergeConf, stateKeys, validateConf } from "../topology/index.ts";
 import { type LoadedTopology, loadTopology } from "../user-code/index.ts";
@@ -117,26 +117,24 @@ function runHere(
       onHang: (hang) => (hang.isFatal ? running.fail(hangError(hang)) : options.onHang?.(hang)),
     },
   });
-  let memoryWatch: Timer | null = null;
-  let stopped: Promise<StormLabError | null> | null = null;
-  const stop = async (): Promise<StormLabError | null> => {
-    memoryWatch?.cancel();
-    await closeInTime(runtime, running.stop(), () => onError(closeTimeoutError(describePending())));
-    return running.lateFailure;
-  };
+  const scope = new Scope(runtime);
+  scope.defer(() => closeInTime(runtime, running.stop(), () => onError(closeTimeoutError(describePending()))));
   const describePending = (): Text =>
     running.awaited === null ? { en: "the components", zh: "组件" } : describeScope(running.awaited);
   return {
     completed: running.completed,
     // If a component fails after opening, `completed` rejects.
-    open: () => {
-      memoryWatch = running.watchMemory(memoryLimitMb);
+    open: async () => {
+      scope.own(running.watchMemory(memoryLimitMb), (watch) => watch.cancel());
       return Promise.race([running.open(), running.completed.catch(() => {})]);
     },
     describePending,
     report: (results, entriesMax) => running.gatherReport(results, entriesMax),
     fail: (error) => running.fail(error),
-    stop: () => (stopped ??= stop()),
+    stop: async () => {
+      await scope.close();
+      return running.lateFailure;
+    },
   };
 }
 
