@@ -40,21 +40,26 @@ const connectAttempts = 5;
 const connectRetryMs = 100;
 const snapshotSignature = "BenWasHere";
 
-/** Rejects with `QuorumConnectionEnded` when the leader cannot be reached in time. */
-export async function connectToLeader(options: LearnerOptions, leaderSid: number): Promise<QuorumConnection> {
+/** Rejects with `QuorumConnectionEnded` when the leader cannot be reached in time. Null: `signal` was aborted. */
+export async function connectToLeader(
+  options: LearnerOptions,
+  leaderSid: number,
+  signal: AbortSignal,
+): Promise<QuorumConnection | null> {
   const { runtime, ensemble } = options;
   const leader = ensemble.members.get(leaderSid);
   if (leader === undefined) throw new QuorumConnectionEnded(`Couldn't find the leader with id = ${leaderSid}`);
   const limitMs = ensemble.connectToLearnerMasterLimit * ensemble.tickMs;
   const deadlineMs = runtime.clock.monotonicMs() + limitMs;
-  for (let attempt = 0; ; attempt++) {
+  for (let attempt = 0; !signal.aborted; attempt++) {
     const leftMs = deadlineMs - runtime.clock.monotonicMs();
     if (leftMs <= 0) throw new QuorumConnectionEnded("initLimit exceeded on retries.");
     try {
       const socket = await runtime.net.connect({ host: leader.host, port: leader.quorumPort, timeoutMs: leftMs });
       const connection = new QuorumConnection(runtime, socket, ensemble.maxFieldBytes);
       connection.setReadTimeout(ensemble.initLimit * ensemble.tickMs);
-      return connection;
+      if (!signal.aborted) return connection;
+      connection.close("Shutting down");
     } catch (error) {
       const address = formatPeerAddress(leader.host, leader.quorumPort, true);
       const left = `remaining init limit=${Math.round(leftMs)}`;
@@ -63,8 +68,9 @@ export async function connectToLeader(options: LearnerOptions, leaderSid: number
       });
       if (attempt + 1 >= connectAttempts) throw new QuorumConnectionEnded(getErrorMessage(error));
     }
-    await pause(runtime.timers, connectRetryMs);
+    await pause(runtime.timers, connectRetryMs, signal);
   }
+  return null;
 }
 
 /** Resolves when the leader has sent UPTODATE. Clients may be served from then on. */

@@ -56,10 +56,10 @@ export class QuorumPeer {
   readonly #runtime: Runtime;
   readonly #ensemble: Ensemble;
   readonly #election: Election;
+  readonly #stop = new AbortController();
   readonly #closing = Promise.withResolvers<null>();
   #state: ServerState = "LOOKING";
   #leaderSid: number | null = null;
-  #closed = false;
   #endRole: ((reason: string) => void) | null = null;
   #lastSessionId: SessionId;
 
@@ -88,7 +88,7 @@ export class QuorumPeer {
   async run(): Promise<void> {
     await this.#election.listen();
     try {
-      while (!this.#closed) {
+      while (!this.#stop.signal.aborted) {
         const result = await this.#lookForLeader();
         if (result === null) return;
         await this.#serveAs(result);
@@ -100,7 +100,7 @@ export class QuorumPeer {
 
   /** `run` resolves when everything has ended. The database stays open. */
   close(): void {
-    this.#closed = true;
+    this.#stop.abort();
     this.#closing.resolve(null);
     this.#endRole?.("Shutting down");
   }
@@ -152,7 +152,7 @@ export class QuorumPeer {
     const learner: LearnerOptions = { runtime, ensemble: this.#ensemble, database, observer };
     let connection: QuorumConnection | null = null;
     try {
-      connection = await Promise.race([connectToLeader(learner, leaderSid), this.#closing.promise]);
+      connection = await Promise.race([connectToLeader(learner, leaderSid, this.#stop.signal), this.#closing.promise]);
       if (connection !== null) await this.#learn(learner, connection, onServing);
     } catch (error) {
       if (!(error instanceof QuorumConnectionEnded || error instanceof JuteError)) throw error;
@@ -172,7 +172,7 @@ export class QuorumPeer {
   ): Promise<void> {
     const { runtime, database, host } = this.#options;
     this.#endRole = (reason) => connection.close(reason);
-    if (this.#closed) connection.close("Shutting down");
+    if (this.#stop.signal.aborted) connection.close("Shutting down");
     const synchronised = await synchronise(learner, connection);
     database.advanceTo(getEpochStartZxid(synchronised.epoch));
     const nextSessionId = (): SessionId => this.#nextSessionId();
