@@ -1,7 +1,7 @@
 /** Finds out what a component that runs as a subprocess must know about its worker, beyond the handshake (docs/decisions/094). */
 import type { Handshake } from "../../platform/wire/multilang/index.ts";
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
-import type { Runtime } from "../../runtime/index.ts";
+import { type Runtime, stretchTimeout } from "../../runtime/index.ts";
 import { LocalState, localStateKeys, TransactionalZnodes } from "../cluster-state/index.ts";
 import { getTransactionalSettings, StormConf } from "../conf/index.ts";
 import type { WorkerIdentity } from "../executor/index.ts";
@@ -25,6 +25,12 @@ export interface ComponentWorker extends AsyncDisposable {
   readonly identity: Partial<Pick<WorkerIdentity, "host" | "port" | "tasks" | "transactional" | "components">>;
 }
 
+/**
+ * All subprocesses of a worker start at once, and keep the machine busy. If one gives up, the worker starts all of them again. So the
+ * classroom's three seconds are too few here.
+ */
+const zooKeeperTimeoutMs = 60_000;
+
 /** `hostName`: the machine's name. Throws the errors of ZooKeeper if the topology has a state. */
 export async function openComponentWorker(
   runtime: Runtime,
@@ -37,7 +43,12 @@ export async function openComponentWorker(
   // Storm's worker passes on its node's storm.yaml, below the topology's conf. A local run has no ZooKeeper that outlives it.
   if (conf["storm.cluster.mode"] !== "distributed" || conf["storm.local.dir"] === undefined)
     return { handshake, identity: { ...slot, components }, [Symbol.asyncDispose]: async () => {} };
-  const transactional = new TransactionalZnodes(runtime, getTransactionalSettings(new StormConf(addLogin(conf))));
+  const settings = getTransactionalSettings(new StormConf(addLogin(conf)));
+  const connectionTimeoutMs = Math.max(
+    settings.connectionTimeoutMs,
+    stretchTimeout(runtime.timers, zooKeeperTimeoutMs),
+  );
+  const transactional = new TransactionalZnodes(runtime, { ...settings, connectionTimeoutMs });
   const host = String(conf["storm.local.hostname"] ?? hostName);
   const hasState = components.some((each) => getStateKind({ ...conf, ...each.conf }) !== null);
   const isSavable = components.some((each) => stateKeys.kind in each.conf);
