@@ -17,6 +17,8 @@ export {
   memoryWarningFile,
   NodePaths,
   parseStormDistName,
+  savingFile,
+  savingTimeoutMs,
   stormDistFiles,
 } from "./node-paths.ts";
 export { problemKey, readProblem } from "./node-problem.ts";

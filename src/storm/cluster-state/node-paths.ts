@@ -100,6 +100,14 @@ function trimTrailingSlash(folder: string): string {
 /** A worker whose event loop is blocked writes this file into its folder. Each line is a `HangReport` as JSON. */
 export const hangFile = "hangs.jsonl";
 
+/**
+ * A worker that ends with large results writes this file into its folder, so that its supervisor waits for it. The file is empty while the
+ * worker saves them. Afterwards it holds the milliseconds that this took.
+ */
+export const savingFile = "saving-results";
+/** Published values come from user code, which may never return. */
+export const savingTimeoutMs = 60_000;
+
 /** The supervisor reports this as the component's error. */
 export interface HangReport {
   readonly componentId: string;

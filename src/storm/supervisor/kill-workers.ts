@@ -1,7 +1,7 @@
 /** Ends every worker that a node's supervisor has launched, like Storm's `kill_workers`. The supervisor itself should not run. */
 import { type Runtime, stretchTimeout, waitFor } from "../../runtime/index.ts";
 import type { SupervisorSettings } from "./settings.ts";
-import { javaShutdownSecs, WorkerFiles, type WorkerPid } from "./worker-files.ts";
+import { WorkerFiles, type WorkerPid } from "./worker-files.ts";
 
 const pollMs = 20;
 
@@ -16,16 +16,15 @@ export async function killWorkers(runtime: Runtime, settings: SupervisorSettings
 
 async function end(runtime: Runtime, files: WorkerFiles, workerId: string, shutdownMs: number): Promise<number | null> {
   const port = await files.readPort(workerId);
-  const extraMs = (await files.isJava(workerId)) ? javaShutdownSecs * 1000 : 0;
-  const deadlineMs = runtime.clock.monotonicMs() + stretchTimeout(runtime.timers, shutdownMs + extraMs);
+  const timeoutMs = stretchTimeout(runtime.timers, shutdownMs);
   let sent: "SIGTERM" | "SIGKILL" | null = null;
   await waitFor(
     runtime,
     { what: `the end of worker ${workerId}`, intervalMs: pollMs, timeoutMs: Infinity },
-    async () => {
+    async (waitedMs) => {
       const running: WorkerPid[] = await files.listRunning(workerId);
       if (running.length === 0) return true;
-      const signal = runtime.clock.monotonicMs() < deadlineMs ? "SIGTERM" : "SIGKILL";
+      const signal = waitedMs < timeoutMs + (await files.readExtraShutdownMs(workerId)) ? "SIGTERM" : "SIGKILL";
       if (signal !== sent)
         for (const { pid } of running) {
           runtime.processes.signal(pid, signal);

@@ -15,7 +15,7 @@ import {
   type SlotWorker,
 } from "./slot-state.ts";
 import { readTopologyConf } from "./topology-conf.ts";
-import { javaShutdownSecs, type WorkerFiles } from "./worker-files.ts";
+import type { WorkerFiles } from "./worker-files.ts";
 import type { WorkerLauncher } from "./worker-launcher.ts";
 
 export interface SlotContext {
@@ -166,17 +166,15 @@ export class Slot {
     if ("worker" in state && this.#seen?.cpuMs != null) await this.#reportHang(state.worker);
   }
 
-  /** A Java worker has more time to start and to end. A worker's files are read only when the ordinary time is over. */
+  /** Some workers have more time to start or to end. A worker's files are read only when the ordinary time is over. */
   async #readTimes(state: SlotState, { alive, nowMs }: SlotFacts): Promise<SlotTimes> {
     const { times, files } = this.#context;
-    const isLate =
-      (state.name === "WAITING_FOR_WORKER_START" && nowMs - state.worker.sinceMs > times.startTimeoutMs) ||
-      ("forced" in state && nowMs - state.sinceMs >= times.shutdownMs);
-    if (!alive || !isLate || !(await files.isJava(state.worker.workerId))) return times;
-    return {
-      startTimeoutMs: Math.max(times.startTimeoutMs, javaStartSecs * 1000),
-      shutdownMs: times.shutdownMs + javaShutdownSecs * 1000,
-    };
+    if (!alive) return times;
+    if ("forced" in state && nowMs - state.sinceMs >= times.shutdownMs)
+      return { ...times, shutdownMs: times.shutdownMs + (await files.readExtraShutdownMs(state.worker.workerId)) };
+    const isLate = state.name === "WAITING_FOR_WORKER_START" && nowMs - state.worker.sinceMs > times.startTimeoutMs;
+    if (!isLate || !(await files.isJava(state.worker.workerId))) return times;
+    return { ...times, startTimeoutMs: Math.max(times.startTimeoutMs, javaStartSecs * 1000) };
   }
 
   async #reportHang({ workerId, assignment }: SlotWorker): Promise<void> {

@@ -4,8 +4,8 @@
  */
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
-import { listFolderIfExists, type Runtime, readTextIfExists } from "../../runtime/index.ts";
-import { type HangReport, hangFile, LocalState } from "../cluster-state/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists, stretchTimeout } from "../../runtime/index.ts";
+import { type HangReport, hangFile, LocalState, savingFile, savingTimeoutMs } from "../cluster-state/index.ts";
 
 export interface WorkerPid {
   readonly pid: number;
@@ -99,6 +99,14 @@ export class WorkerFiles {
   /** Only a Java worker has a storm.yaml of its own. */
   async isJava(workerId: string): Promise<boolean> {
     return (await this.#runtime.fs.stat(`${this.getHome(workerId)}/storm.yaml`)) !== null;
+  }
+
+  /** Returns how much longer than supervisor.worker.shutdown.sleep.secs the worker may take to end. */
+  async readExtraShutdownMs(workerId: string): Promise<number> {
+    const { timers } = this.#runtime;
+    if (await this.isJava(workerId)) return stretchTimeout(timers, javaShutdownSecs * 1000);
+    const savedMs = await this.#readText(`${this.getHome(workerId)}/${savingFile}`);
+    return savedMs === "" ? stretchTimeout(timers, savingTimeoutMs) : Number(savedMs);
   }
 
   remove(workerId: string): Promise<void> {

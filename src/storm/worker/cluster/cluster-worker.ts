@@ -5,7 +5,7 @@
  */
 import { defineError, getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
 import type { Assignment, DebugOptions, LogConfig } from "../../../platform/wire/thrift/index.ts";
-import { listenHost, NetError, type Runtime, Scope, type Timer, withTimeout } from "../../../runtime/index.ts";
+import { listenHost, NetError, type Runtime, Scope, type Timer } from "../../../runtime/index.ts";
 import {
   type ClusterState,
   type HangReport,
@@ -25,6 +25,7 @@ import { Heartbeats } from "./heartbeats.ts";
 import { moveToHost } from "./move-to-host.ts";
 import { computePlacement, hasSameExecutors, type Placement } from "./placement.ts";
 import { getLocalHostname, register, unwantedWorkerError, type WorkerSlot } from "./registration.ts";
+import { ShutdownTimeout } from "./shutdown-timeout.ts";
 import { readTopologyFiles, type TopologyFiles } from "./topology-files.ts";
 import { watchCluster } from "./watch-cluster.ts";
 import type { WorkerLog } from "./worker-log.ts";
@@ -65,6 +66,7 @@ export class ClusterWorker {
   readonly #paths: NodePaths;
   readonly #state: ClusterState;
   readonly #heartbeats: Heartbeats;
+  readonly #shutdown: ShutdownTimeout;
   readonly #end = Promise.withResolvers<void>();
   readonly #firstPlacement = Promise.withResolvers<Placement>();
   #executors: readonly ExecutorRange[] = [];
@@ -89,6 +91,7 @@ export class ClusterWorker {
     this.#servesResults = servesResults ?? false;
     this.#portHolder = portHolder ?? (() => Promise.resolve(null));
     this.#paths = new NodePaths(conf.getString("storm.local.dir"), conf.getString("storm.log.dir"));
+    this.#shutdown = new ShutdownTimeout(runtime, this.#paths.worker(slot.workerId));
     this.#state = openClusterState(runtime, {
       ...getZooKeeperSettings(conf),
       // Unreadable data in ZooKeeper ends no worker: it goes on with what it has read before.
@@ -192,6 +195,7 @@ export class ClusterWorker {
       artifacts: this.#paths.artifacts(this.#slot.topologyId, this.#slot.port),
       openFile: this.#openFile,
       servesResults: this.#servesResults,
+      shutdown: this.#shutdown,
       directory: this.#paths.stormDist(this.#slot.topologyId),
       hangs: { hangSecs, onHang: (hang) => void this.#onThreadHang(hang) },
       resourcesDirectory: `${this.#paths.stormDist(this.#slot.topologyId)}/resources`,
@@ -374,9 +378,8 @@ export class ClusterWorker {
     const closed = this.#scope.close().catch((error: unknown) => {
       runtime.log.warn(`A part of the worker failed while it was closed: ${getErrorMessage(error)}`);
     });
-    await withTimeout(runtime.timers, limitMs, closed, () =>
-      runtime.log.warn(`Forcing the end of worker ${this.#name}: its parts were not closed in time`),
-    );
+    if (!(await this.#shutdown.wait(closed, limitMs)))
+      runtime.log.warn(`Forcing the end of worker ${this.#name}: its parts were not closed in time`);
     runtime.log.info(`Shut down worker ${this.#name}`);
   }
 }

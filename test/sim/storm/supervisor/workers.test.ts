@@ -1,7 +1,7 @@
 /** Tests how a supervisor deals with one worker: its files, its silence, its reports, and `kill_workers`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { hangFile } from "../../../../src/storm/cluster-state/index.ts";
+import { hangFile, savingFile } from "../../../../src/storm/cluster-state/index.ts";
 import { StormConf } from "../../../../src/storm/conf/index.ts";
 import { killWorkers, readSupervisorSettings } from "../../../../src/storm/supervisor/index.ts";
 import { SupervisorFixture } from "./supervisor-fixture.ts";
@@ -31,6 +31,23 @@ describe("a supervisor's worker", () => {
     await fixture.world.run({ forMs: 10_000 });
     assert.deepEqual(await fixture.finish(runtime.fs.list(workersFolder), "the folders"), []);
   });
+
+  for (const [saving, text, secs] of [
+    ["while it saves its results, for a minute at most", "", 60],
+    ["for as long as it has saved its results", "10000", 10],
+  ] as const)
+    it(`is spared ${saving}`, async () => {
+      const { fixture, worker, runtime } = await startWorker();
+      const [id] = await fixture.finish(runtime.fs.list(workersFolder), "its id");
+      worker.runtime.processes.onSignal(
+        "SIGTERM",
+        () => void runtime.fs.writeFile(`${workersFolder}/${id}/${savingFile}`, Buffer.from(text)),
+      );
+      await fixture.finish(fixture.unassign("wc-1-1"), "unassigned");
+      await fixture.world.run({ forMs: secs * 1000 });
+      assert.equal(worker.alive, true);
+      await fixture.world.until(() => !worker.alive, { what: "it is killed", deadlineMs: 3000 });
+    });
 
   it("is kept without heartbeats while it uses CPU time, and is killed when it does not", async (context) => {
     const { fixture, worker } = await startWorker();

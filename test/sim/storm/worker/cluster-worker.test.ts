@@ -5,6 +5,7 @@ import { serveThrift } from "../../../../src/network/rpc/index.ts";
 import { StormLabError } from "../../../../src/platform/base/index.ts";
 import { Supervisor, type SupervisorWorkerHeartbeat } from "../../../../src/platform/wire/thrift/index.ts";
 import type { SimulatedProcess } from "../../../../src/runtime/simulated/index.ts";
+import { WorkerFiles } from "../../../../src/storm/supervisor/worker-files.ts";
 import { TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 import type { ResultsFileContent } from "../../../../src/storm/worker/results-file.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
@@ -21,6 +22,8 @@ class Counting {
   readonly closed: string[] = [];
   /** The value that the bolt throws. */
   poison: unknown = null;
+  /** Published instead of the count. */
+  published: Map<string, number> | null = null;
   readonly fixture: WorkerFixture;
 
   constructor(items = 300, conf = {}) {
@@ -48,7 +51,7 @@ class Counting {
             if (process.alive) this.counted.push(`${process.host.name} ${tuple.getValue(0)}`);
             out.ack(tuple);
           },
-          prepare: (_collector, context) => context.publish("counted", () => this.counted.length),
+          prepare: (_collector, context) => context.publish("counted", () => this.published ?? this.counted.length),
           cleanup: () => void this.closed.push(process.host.name),
         }),
         2,
@@ -309,6 +312,28 @@ describe("a worker of a cluster", () => {
       bolts.reduce((sum, { executed }) => sum + executed, 0),
       record.emits.length,
     );
+  });
+
+  it("takes longer than the shutdown timeout to save large results, and tells its supervisor", async () => {
+    const counting = new Counting();
+    const { fixture } = counting;
+    counting.published = new Map(Array.from({ length: 10_001 }, (_, key) => [`${key}`, key]));
+    await fixture.begin(together);
+    const { running, process, workerId } = await fixture.start(1, 6700);
+    await fixture.until(() => counting.allAcked, "it has counted");
+    await fixture.world.run({ forMs: 2500 });
+    const files = new WorkerFiles(process.runtime, "storm-local");
+    const readExtraMs = () => fixture.finish(files.readExtraShutdownMs(workerId));
+    assert.equal(await readExtraMs(), 0);
+    fixture.world.setDisk("node1", { writeMs: { min: 800, max: 800 } });
+    const stopped = running.stop();
+    await fixture.world.run({ forMs: 1000 });
+    assert.equal(await readExtraMs(), 60_000);
+    await fixture.finish(stopped);
+    assert.equal(counting.closed.length, 2);
+    assert.equal(Math.round((await readExtraMs()) / 800), 3, "the time of three writes");
+    const path = `${fixture.paths.artifacts(topologyId, 6700)}/results-all.json`;
+    assert.notEqual(await fixture.finish(process.runtime.fs.stat(path)), null);
   });
 
   it("stops within the shutdown timeout while ZooKeeper is down", async () => {
