@@ -3,14 +3,14 @@ import { linkSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } f
 
 const retryMs = 100;
 /** After this many tries the user is told what the command waits for. */
-const patientTries = 20;
+const silentTries = 20;
 /** An install takes seconds, so a lock this old belongs to a machine that was switched off. */
 const abandonedMs = 10 * 60_000;
 
 /** Runs `work` while it holds the lock. Takes over the lock of a process that has ended. */
 export function withLock(path, work) {
   for (let tries = 0; !take(path); tries++) {
-    if (tries === patientTries) process.stderr.write("storm-lab: waiting for another npm command in this checkout\n");
+    if (tries === silentTries) process.stderr.write("storm-lab: waiting for another npm command in this checkout\n");
     breakAbandoned(path);
     sleep(retryMs);
   }

@@ -6,7 +6,7 @@ import { gunzipSync } from "node:zlib";
 import type { Calls } from "../../src/network/rpc/index.ts";
 import { must } from "../../src/platform/base/index.ts";
 import { gzipThrift, type Nimbus, StormTopology, type TopologySummary } from "../../src/platform/wire/thrift/index.ts";
-import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
+import { type Runtime, stretchTimeout, withTimeout } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import { getZooKeeperSettings, readStormConf } from "../../src/storm/conf/index.ts";
 import { type Conf, listAllSqliteFiles } from "../../src/storm/topology/states.ts";
@@ -82,7 +82,7 @@ export async function fetchWorkerLosses(
 
 /** Null: it has failed, or takes too long. */
 function waitForAnswer<T>({ timers }: Runtime, answer: Promise<T>): Promise<T | null> {
-  return withTimeout<T | null>(timers, answerTimeoutMs, answer, () => null).catch(() => null);
+  return withTimeout<T | null>(timers, stretchTimeout(timers, answerTimeoutMs), answer, () => null).catch(() => null);
 }
 
 async function fetchTopologies(calls: NimbusCalls): Promise<TopologyStates[]> {
@@ -104,7 +104,11 @@ async function fetchTopology(calls: NimbusCalls, { id, name }: TopologySummary):
 async function fetchPlacements(runtime: Runtime, { clientYaml }: ClusterLayout): Promise<Placement[] | null> {
   const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
   const { conf } = await readStormConf(runtime, { file: clientYaml, candidates: [], overrides: [] });
-  const options = { connectionTimeoutMs: answerTimeoutMs, skipsSlowServers: true, isStrict: true };
+  const options = {
+    connectionTimeoutMs: stretchTimeout(runtime.timers, answerTimeoutMs),
+    skipsSlowServers: true,
+    isStrict: true,
+  };
   const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), ...options });
   return waitForAnswer(runtime, readPlacements(state)).finally(() => state.close());
 }

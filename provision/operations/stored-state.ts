@@ -1,7 +1,7 @@
 /** Opens what a cluster stores in ZooKeeper, as a client on this machine. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
+import { type Runtime, stretchTimeout, withTimeout } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import {
   getTransactionalSettings,
@@ -49,12 +49,15 @@ export async function queryTransactional<T>(
   const { TransactionalZnodes } = await import("../../src/storm/cluster-state/index.ts");
   const state = new TransactionalZnodes(runtime, {
     ...getTransactionalSettings(conf),
-    connectionTimeoutMs: queryTimeoutMs,
+    connectionTimeoutMs: stretchTimeout(runtime.timers, stretchTimeout(runtime.timers, queryTimeoutMs)),
     skipsSlowServers: true,
   });
-  const answer = await withTimeout<T | null>(runtime.timers, queryTimeoutMs, query(state), () => null).catch(
+  const answer = await withTimeout<T | null>(
+    runtime.timers,
+    stretchTimeout(runtime.timers, queryTimeoutMs),
+    query(state),
     () => null,
-  );
+  ).catch(() => null);
   await state.close();
   return answer;
 }

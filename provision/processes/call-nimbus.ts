@@ -2,7 +2,7 @@
 
 import { type Calls, connectThrift } from "../../src/network/rpc/index.ts";
 import { type ClusterSummary, Nimbus, type TopologyInfo } from "../../src/platform/wire/thrift/index.ts";
-import type { Runtime } from "../../src/runtime/index.ts";
+import { type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { type ClusterLayout, listNodesWithRole, type Node } from "../cluster/layout.ts";
 
 /** A starting nimbus is asked again soon, so no answer may delay that. */
@@ -45,8 +45,8 @@ async function callNimbus<T>(runtime: Runtime, { address, nimbusPort }: Node, as
     host: address,
     port: nimbusPort,
     service: Nimbus,
-    connectTimeoutMs: responseTimeoutMs,
-    timeoutMs: responseTimeoutMs,
+    connectTimeoutMs: stretchTimeout(runtime.timers, responseTimeoutMs),
+    timeoutMs: stretchTimeout(runtime.timers, responseTimeoutMs),
   });
   return await ask(nimbus.calls);
 }

@@ -2,7 +2,7 @@
 
 import { exitCodes, type StormLabError } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import type { NetError, Runtime } from "../../src/runtime/index.ts";
+import { type NetError, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord, zkPortBusyError } from "../../src/zookeeper/index.ts";
 import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
@@ -111,7 +111,12 @@ export async function askServerRole(
   runtime: Runtime,
   { host, clientPort: port }: ServerAddress,
 ): Promise<ServerRole | null> {
-  const answer = await sendFourLetterWord(runtime, { host, port }, "srvr", responseTimeoutMs).catch(() => "");
+  const answer = await sendFourLetterWord(
+    runtime,
+    { host, port },
+    "srvr",
+    stretchTimeout(runtime.timers, responseTimeoutMs),
+  ).catch(() => "");
   const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec(answer)?.[1];
   if (mode !== undefined) return mode as ServerRole;
   // Source: AbstractFourLetterCommand of ZooKeeper 3.9.

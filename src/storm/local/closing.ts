@@ -2,14 +2,14 @@
 
 import { defineError, exitCodes } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { type Runtime, withTimeout } from "../../runtime/index.ts";
+import { type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
 
 /** How long components may take to close. */
 export const closeMsMax = 5000;
 
 /** Resolves when `closed` has settled, or when the time is over; then it calls `late`. */
 export function closeInTime(runtime: Runtime, closed: Promise<void>, late: () => void): Promise<void> {
-  return withTimeout(runtime.timers, closeMsMax, closed, late);
+  return withTimeout(runtime.timers, stretchTimeout(runtime.timers, closeMsMax), closed, late);
 }
 
 /** `who`: what has not closed within `waitedMs`. */

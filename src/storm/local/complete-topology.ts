@@ -3,7 +3,7 @@
  * Source: Storm's `Testing.completeTopology`.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
-import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
+import { createRealRuntime, type Runtime, stretchTimeout } from "../../runtime/index.ts";
 import {
   BaseRichSpout,
   type Conf,
@@ -41,7 +41,7 @@ export interface CompleteTopologyOptions {
   readonly conf?: ConfLike;
   /** Default: the real world. */
   readonly runtime?: Runtime;
-  /** The milliseconds that the run may take before SL-DEADLINE is thrown. Default: 30,000. */
+  /** The milliseconds that the run may take before SL-DEADLINE is thrown. Default: 30,000 times `STORM_LAB_TIMEOUT_FACTOR`. */
   readonly deadlineMs?: number;
 }
 
@@ -94,7 +94,12 @@ export async function completeTopology(
     sendsLastTicks: true,
   });
   try {
-    await completeWithin(runtime, running.completed, "complete-topology", options.deadlineMs ?? 30_000);
+    await completeWithin(
+      runtime,
+      running.completed,
+      "complete-topology",
+      options.deadlineMs ?? stretchTimeout(runtime.timers, 30_000),
+    );
     return { emitted: (id, stream = "default") => recorder.listEmits(id, stream), report: running.report() };
   } finally {
     await running.stop();

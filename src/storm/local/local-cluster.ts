@@ -3,7 +3,7 @@
 import { defineError, exitCodes, formatErrorLine, type StormLabError } from "../../platform/base/index.ts";
 import { dirname } from "../../platform/base/paths.ts";
 import { detectLanguage } from "../../platform/i18n/language.ts";
-import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
+import { createRealRuntime, type Runtime, stretchTimeout } from "../../runtime/index.ts";
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
 import { beginLocalRun } from "../user-code/index.ts";
 import type { TopologyReport } from "../worker/index.ts";
@@ -92,12 +92,17 @@ export class LocalCluster implements AsyncDisposable {
   }
 
   /**
-   * Waits until `exhausted()` of every spout task has returned true and nothing is pending or queued. `deadlineMs`: default 60,000. Throws
-   * SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of user code.
+   * Waits until `exhausted()` of every spout task has returned true and nothing is pending or queued. `deadlineMs`: default 60,000 times
+   * `STORM_LAB_TIMEOUT_FACTOR`. Throws SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of user code.
    */
-  async waitForCompletion(name: string, deadlineMs = 60_000): Promise<TopologyReport> {
+  async waitForCompletion(name: string, deadlineMs?: number): Promise<TopologyReport> {
     const topology = this.#getRunning(name);
-    await completeWithin(this.#runtime, topology.completed, name, deadlineMs);
+    await completeWithin(
+      this.#runtime,
+      topology.completed,
+      name,
+      deadlineMs ?? stretchTimeout(this.#runtime.timers, 60_000),
+    );
     return topology.report();
   }
 

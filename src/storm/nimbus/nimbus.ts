@@ -33,7 +33,7 @@ export function startNimbus(options: NimbusOptions): Promise<RunningNimbus> {
 
 async function openNimbus(scope: Scope, options: NimbusOptions): Promise<RunningNimbus> {
   const { runtime, conf } = options;
-  const settings = readSettings(conf);
+  const settings = readSettings(conf, runtime.timers);
   const readiness = new Readiness(runtime, settings.connectionTimeoutMs);
   scope.use(readiness);
   const own = conf.get("storm.local.hostname");

@@ -1,9 +1,10 @@
 /** Nimbus reads these settings from storm.yaml once, when it starts. Times are in ms where a timer takes them. */
+import { stretchTimeout, type Timers } from "../../runtime/index.ts";
 import { getMetricsAddress, type StormConf } from "../conf/index.ts";
 
 export type NimbusSettings = Readonly<ReturnType<typeof readSettings>>;
 
-export function readSettings(conf: StormConf) {
+export function readSettings(conf: StormConf, timers: Timers) {
   const readMs = (key: string) => conf.getNumber(key) * 1000;
   return {
     port: conf.getNumber("nimbus.thrift.port"),
@@ -14,8 +15,8 @@ export function readSettings(conf: StormConf) {
     /** How long a request waits for ZooKeeper. */
     connectionTimeoutMs: conf.getNumber("storm.zookeeper.connection.timeout"),
     monitorMs: readMs("nimbus.monitor.freq.secs"),
-    taskTimeoutSecs: conf.getNumber("nimbus.task.timeout.secs"),
-    taskLaunchSecs: conf.getNumber("nimbus.task.launch.secs"),
+    taskTimeoutSecs: stretchTimeout(timers, readMs("nimbus.task.timeout.secs")) / 1000,
+    taskLaunchSecs: stretchTimeout(timers, readMs("nimbus.task.launch.secs")) / 1000,
     codeSyncMs: readMs("nimbus.code.sync.freq.secs"),
     fileExpiryMs: readMs("nimbus.file.copy.expiration.secs"),
     inboxCleanMs: readMs("nimbus.cleanup.inbox.freq.secs"),

@@ -11,7 +11,15 @@ import {
   type SupervisorInfo,
   Supervisor as SupervisorService,
 } from "../../platform/wire/thrift/index.ts";
-import { listenHost, RunningClock, type RunningDaemon, type Runtime, Scope, waitFor } from "../../runtime/index.ts";
+import {
+  listenHost,
+  RunningClock,
+  type RunningDaemon,
+  type Runtime,
+  Scope,
+  stretchTimeout,
+  waitFor,
+} from "../../runtime/index.ts";
 import { NimbusClient } from "../client/index.ts";
 import {
   type ClusterState,
@@ -140,6 +148,7 @@ class SupervisorDaemon {
   /** Opens the slots, and takes over the workers that still run from the previous process. */
   async #openSlots(): Promise<void> {
     const { slotPorts, startTimeoutMs, workerTimeoutMs, shutdownMs } = this.#settings;
+    const { timers } = this.#runtime;
     const launcher = new WorkerLauncher(this.#runtime, this.#files, this.#localState, {
       ...this.#options,
       ...this.#settings,
@@ -157,9 +166,9 @@ class SupervisorDaemon {
       code: this.#code,
       launcher,
       files: this.#files,
-      times: { startTimeoutMs, shutdownMs },
+      times: { startTimeoutMs: stretchTimeout(timers, startTimeoutMs), shutdownMs: stretchTimeout(timers, shutdownMs) },
       counts: this.#counts,
-      workerTimeoutMs,
+      workerTimeoutMs: stretchTimeout(timers, workerTimeoutMs),
       onError: (error) => this.#health.recordError(error),
       // A killed worker leaves its last heartbeat behind, which would make it look alive.
       ended: (topologyId, port) => void this.#state.removeWorkerBeat(topologyId, this.#id, port).catch(() => {}),

@@ -2,7 +2,7 @@
 
 import { buildShellArgv, formatKillCommand, shellKind } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
-import { type Child, pause, type Runtime } from "../../runtime/index.ts";
+import { type Child, type Runtime, stretchTimeout, withTimeout } from "../../runtime/index.ts";
 import { actionFailedError, applyEdit } from "./apply-edit.ts";
 import type { OpenCluster } from "./check-context.ts";
 import type { Action, EditAction, KillAction, Lab, StartAction } from "./lab.ts";
@@ -155,12 +155,9 @@ export class ActionRunner implements AsyncDisposable {
   }
 
   /** Returns false when it takes longer. */
-  async #withTimeout(limitMs: number, promise: Promise<boolean>): Promise<boolean> {
-    const isOver = new AbortController();
-    const tooLong = pause(this.#context.runtime.timers, limitMs, isOver.signal).then(() => false);
-    const came = await Promise.race([promise, tooLong]);
-    isOver.abort();
-    return came;
+  #withTimeout(limitMs: number, promise: Promise<boolean>): Promise<boolean> {
+    const { timers } = this.#context.runtime;
+    return withTimeout(timers, stretchTimeout(timers, limitMs), promise, () => false);
   }
 }
 

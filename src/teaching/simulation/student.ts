@@ -38,7 +38,7 @@ export class Student {
   kills = 0;
   readonly #options: StudentOptions;
   readonly #client: NimbusClient;
-  #patient = true;
+  #retries = true;
   #further = 0;
   #submitting = Promise.resolve();
 
@@ -79,7 +79,7 @@ export class Student {
 
   /** From now on, failed calls are not repeated. */
   stopRetrying(): void {
-    this.#patient = false;
+    this.#retries = false;
   }
 
   async #submit(name: string): Promise<void> {
@@ -131,7 +131,7 @@ export class Student {
         const answered = AlreadyAliveException.is(error) || NotAliveException.is(error) || !mayPass(error);
         this.#unsure.add(name);
         if (answered) this.responseCount++;
-        if (answered || tries >= triesMax || !this.#patient) return "unsure";
+        if (answered || tries >= triesMax || !this.#retries) return "unsure";
         if (tries === 1) this.#options.report({ event: "asks-again", name, why: getErrorMessage(error) });
         await this.#wait(retryDelayMs);
       }

@@ -18,7 +18,7 @@ export interface SequenceSite extends AsyncDisposable {
 type Settings = Readonly<Record<string, unknown>>;
 
 /** Many clusters share the machine. A timeout that ran out for that reason alone would replay lines, or end a state in memory. */
-const patienceSecs = Math.ceil(timeouts.reaction / 1000);
+const messageTimeoutSecs = Math.ceil(timeouts.reaction / 1000);
 
 /** A block stays with this process, so the next sequence takes it again. */
 const idleBlocks: number[] = [];
@@ -49,9 +49,10 @@ export async function writeClusterFile(folder: string, settings: Settings, storm
     ui: { count: 0 },
     ...settings,
     storm: {
-      "topology.message.timeout.secs": patienceSecs,
-      "nimbus.task.timeout.secs": patienceSecs,
-      "supervisor.worker.timeout.secs": patienceSecs,
+      "topology.message.timeout.secs": messageTimeoutSecs,
+      // The daemons stretch these two by the timeout factor.
+      "nimbus.task.timeout.secs": 10,
+      "supervisor.worker.timeout.secs": 10,
       // Idle clusters would otherwise take half of the processor time.
       "topology.sleep.spout.wait.strategy.time.ms": 150,
       "nimbus.monitor.freq.secs": 3,

@@ -20,12 +20,12 @@ export async function createRedisSite(storm: Readonly<Record<string, unknown>> =
 
 /** The cluster begins with storm-lab's engine. */
 export async function createApacheSite(): Promise<SequenceSite> {
-  const patienceSecs = Math.ceil(timeouts.response / 1000);
+  const timeoutSecs = Math.ceil(timeouts.response / 1000);
   const site = await createRedisSite({
     ...parse(quickJava).storm,
-    "topology.message.timeout.secs": patienceSecs,
-    "nimbus.task.timeout.secs": patienceSecs,
-    "supervisor.worker.timeout.secs": patienceSecs,
+    "topology.message.timeout.secs": timeoutSecs,
+    "nimbus.task.timeout.secs": timeoutSecs,
+    "supervisor.worker.timeout.secs": timeoutSecs,
   });
   await shareStorm(site.home);
   return site;

@@ -6,7 +6,7 @@
 import { gunzipSync } from "node:zlib";
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../../platform/wire/thrift/index.ts";
-import { type Child, pause, type Runtime, replaceFile, withTimeout } from "../../../runtime/index.ts";
+import { type Child, pause, type Runtime, replaceFile, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { type ClusterState, NodePaths, openClusterState, stormDistFiles } from "../../cluster-state/index.ts";
@@ -277,7 +277,7 @@ export class JavaProgram {
     const { fs, timers } = this.#options.runtime;
     await fs.writeFile(`${this.#folder}/stop`, empty);
     const closed = this.#child.exited.then((): StormLabError | null => null);
-    return withTimeout(timers, closeMs, closed, () =>
+    return withTimeout(timers, stretchTimeout(timers, closeMs), closed, () =>
       closeTimeoutError({ en: "a Java spout or bolt", zh: "一个 Java 组件" }, closeMs),
     );
   }

@@ -1,7 +1,7 @@
 /** Runs one task of one component, from the handshake to the worker's end. Everything that it says in a turn leaves in one write. */
 import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
 import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
-import type { Runtime, Timer } from "../../../runtime/index.ts";
+import { type Runtime, stretchTimeout, type Timer } from "../../../runtime/index.ts";
 import { type ComponentFailure, Loop, type TaskEnvironment, type TaskMetrics } from "../../executor/index.ts";
 import type { AnyComponent, Published, StormTopology } from "../../topology/index.ts";
 import { ChildBolt } from "./child-bolt.ts";
@@ -192,7 +192,7 @@ export class ComponentProcess {
   async #close(): Promise<void> {
     const { runtime } = this.#options;
     const { promise: tooLong, resolve: giveUp } = Promise.withResolvers<void>();
-    const timer = runtime.timers.after(closeMsMax, giveUp);
+    const timer = runtime.timers.after(stretchTimeout(runtime.timers, closeMsMax), giveUp);
     const closed = this.#task.close().catch((thrown: unknown) => {
       runtime.log.warn(`a component failed while it was closed: ${getErrorMessage(thrown)}`);
     });

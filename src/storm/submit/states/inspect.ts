@@ -1,6 +1,6 @@
 /** Finds out all that a submit must know about the states of its topology: from nimbus, from ZooKeeper and from the hosts. */
 import { hiddenText, isStormLabError } from "../../../platform/base/index.ts";
-import { withTimeout } from "../../../runtime/index.ts";
+import { stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { inheritStateConf, listSources, listStates } from "../../stateful/identity/index.ts";
 import { type ComponentSpec, type Conf, countTasks, stateKeys, topologyHostKey } from "../../topology/index.ts";
 import type { StateAccess, SubmitContext } from "../context.ts";
@@ -74,7 +74,12 @@ async function tryReadRecords({ savepoints }: StateAccess, topology: RestoredTop
     if (isStormLabError(error) && error.code.startsWith("SL-ZK-")) return null;
     throw error;
   });
-  return await withTimeout(savepoints.runtime.timers, recordsTimeoutMs, reading, () => null);
+  return await withTimeout(
+    savepoints.runtime.timers,
+    stretchTimeout(savepoints.runtime.timers, recordsTimeoutMs),
+    reading,
+    () => null,
+  );
 }
 
 function findInheritedConf(

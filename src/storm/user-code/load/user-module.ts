@@ -5,7 +5,7 @@
 
 import { defineError, exitCodes, isStormLabError, quoteTypedArg, suggest } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { type Runtime, withTimeout } from "../../../runtime/index.ts";
+import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
 import { hasLocalRun, waitForLocalRun, waitForLocalRunsEnd } from "../submit/local-runs.ts";
@@ -58,9 +58,14 @@ export async function openModule({ runtime, given, receive, enough }: OpenOption
     const isProgram =
       typeof module.default !== "function" && (hasLocalRun() || (await mentionsSubmitter(runtime, imports)));
     if (isProgram) {
-      await withTimeout(runtime.timers, submissionMs, Promise.race([submitted, waitForLocalRun()]), () => {
-        throw nothingSubmittedError(given.path);
-      });
+      await withTimeout(
+        runtime.timers,
+        stretchTimeout(runtime.timers, submissionMs),
+        Promise.race([submitted, waitForLocalRun()]),
+        () => {
+          throw nothingSubmittedError(given.path);
+        },
+      );
       // A program may run its own LocalClusters as long as it likes, and submit afterwards.
       if (submissions === 0) await Promise.race([submitted, waitForLocalRunsEnd()]);
       if (submissions === 0) throw ranItselfError(given.path);

@@ -1,6 +1,6 @@
 /** One run on Java's workers: starts them, carries their tuples, kills and restarts them, and records their events. */
 import { findMax } from "../../../platform/base/index.ts";
-import { pause, type Runtime } from "../../../runtime/index.ts";
+import { pause, type Runtime, stretchTimeout } from "../../../runtime/index.ts";
 import { formatJavaException, mainFailed, readJavaException } from "../../../storm/java/program/index.ts";
 import { limits } from "../limits.ts";
 import {
@@ -126,7 +126,8 @@ export class JavaRun {
       const statuses = await this.#probe(signal);
       const nowMs = this.#now();
       const isStarting = this.#slots.some(({ isReady }) => !isReady);
-      if (isStarting && nowMs - this.#startedMs > startMsMax) throw workerLateError(startMsMax);
+      if (isStarting && nowMs - this.#startedMs > stretchTimeout(this.#options.runtime.timers, startMsMax))
+        throw workerLateError(startMsMax);
       if (isStarting) {
         wasIdle = false;
         activity = "";
@@ -208,7 +209,8 @@ export class JavaRun {
   #isExhausted(): boolean {
     const { characters, exceptions, fails, expiries } = this.#counts;
     if (this.#counts.checkpointFails >= checkpointFailsMax) return true;
-    const limitMs = runMsMax + (expiries + 1) * this.#options.messageTimeoutMs;
+    const limitMs =
+      stretchTimeout(this.#options.runtime.timers, runMsMax) + (expiries + 1) * this.#options.messageTimeoutMs;
     const isFull = characters > charactersMax || this.#events.length > limits.events;
     const failsMax = limits.failures + this.#faults.length;
     const isFailing = fails >= failsMax + (this.#hasBoltFailed ? limits.retries : 0) || expiries > failsMax;
@@ -230,7 +232,10 @@ export class JavaRun {
   async #close(signal: AbortSignal): Promise<void> {
     this.#broadcast("close");
     const isClosed = (tasks: readonly TaskStatus[]) => tasks.every((task) => task.isClosed || task.isBlocked);
-    for (const endMs = this.#now() + closeMsMax; this.#now() < endMs && this.#slots.every(({ isReady }) => isReady); )
+    for (
+      const endMs = this.#now() + stretchTimeout(this.#options.runtime.timers, closeMsMax);
+      this.#now() < endMs && this.#slots.every(({ isReady }) => isReady);
+    )
       if ((await this.#probe(signal))?.every(({ tasks }) => isClosed(tasks)) === true) return;
   }
 

@@ -1,6 +1,6 @@
 /** Runs a topology in Java for a check: in Apache Storm's own workers, each in a process of its own. Decision 081 says how. */
 import { escapeControls } from "../../../platform/base/index.ts";
-import { createTemporaryFolder, waitForAbort, withTimeout } from "../../../runtime/index.ts";
+import { createTemporaryFolder, stretchTimeout, waitForAbort, withTimeout } from "../../../runtime/index.ts";
 import {
   type BuildEvent,
   type CallRedirects,
@@ -150,7 +150,7 @@ async function captureTopology(
   const ended = Promise.race([captured.promise, java.exited, waitForAbort(signal).then(() => null)]);
   const topology = await withTimeout<Awaited<typeof ended> | "late">(
     context.runtime.timers,
-    captureMsMax,
+    stretchTimeout(context.runtime.timers, captureMsMax),
     ended,
     () => "late",
   );
