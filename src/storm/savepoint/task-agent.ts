@@ -1,6 +1,6 @@
 /** Answers the requests for a savepoint in one task, and restores one when the task opens. protocol.ts describes the exchange. */
 import { getErrorMessage } from "../../platform/base/index.ts";
-import { type Timer, withTimeout } from "../../runtime/index.ts";
+import { Scope, withTimeout } from "../../runtime/index.ts";
 import type { RestoredContent, SavepointPart, SystemContext, TaskSavepoints } from "../topology/index.ts";
 import {
   getReportsPath,
@@ -42,13 +42,13 @@ export class TaskAgent implements TaskSavepoints {
   readonly #parts: SavepointPart[] = [];
   #restore: TaskRestore | null = null;
   #session: Session | null = null;
-  #timer: Timer | null = null;
-  #isStopped = false;
+  readonly #scope: Scope;
 
   /** `isEnabled`: the task runs on a cluster, and takes part in savepoints. */
   constructor(context: SystemContext, isEnabled: boolean) {
     this.#context = context;
     this.#isEnabled = isEnabled;
+    this.#scope = new Scope(context.runtime);
   }
 
   add(part: SavepointPart): void {
@@ -71,10 +71,9 @@ export class TaskAgent implements TaskSavepoints {
     return this.#isEnabled ? this.#openEnabled(openComponent, spout) : openComponent();
   }
 
-  /** Ends the looks at ZooKeeper. */
+  /** Stops polling ZooKeeper. */
   stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    void this.#scope.close();
   }
 
   async #openEnabled(openComponent: () => void | Promise<void>, spout: SavepointPart | undefined): Promise<void> {
@@ -96,14 +95,12 @@ export class TaskAgent implements TaskSavepoints {
   }
 
   #schedulePoll(): void {
-    if (this.#isStopped) return;
     const { runtime } = this.#context;
-    this.#timer = runtime.timers.after(this.#session === null ? idlePollMs : busyPollMs, () => {
-      this.#poll()
-        .catch((error: unknown) =>
-          runtime.log.debug(`no answer to a request for a savepoint: ${getErrorMessage(error)}`),
-        )
-        .finally(() => this.#schedulePoll());
+    this.#scope.after(this.#session === null ? idlePollMs : busyPollMs, async () => {
+      await this.#poll().catch((error: unknown) =>
+        runtime.log.debug(`no answer to a request for a savepoint: ${getErrorMessage(error)}`),
+      );
+      this.#schedulePoll();
     });
   }
 
@@ -155,7 +152,7 @@ export class TaskAgent implements TaskSavepoints {
   /** Never rejects: the report has the error. */
   async #upload(session: Session): Promise<void> {
     const onEntries = (count: number): void => {
-      if (this.#session !== session || this.#isStopped) throw new Error("the savepoint was given up");
+      if (this.#session !== session || this.#scope.signal.aborted) throw new Error("the savepoint was given up");
       session.progress = { entries: session.progress.entries + count };
     };
     try {

@@ -171,12 +171,12 @@ class SupervisorDaemon {
       workerTimeoutMs: stretchTimeout(timers, workerTimeoutMs),
       onError: (error) => this.#health.recordError(error),
       // A killed worker leaves its last heartbeat behind, which would make it look alive.
-      ended: (topologyId, port) => void this.#state.removeWorkerBeat(topologyId, this.#id, port).catch(() => {}),
+      ended: (topologyId, port) => this.#spawnWrite(() => this.#state.removeWorkerBeat(topologyId, this.#id, port)),
       reportError: (topologyId, port, { componentId, error }) => {
         const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
         const info = { error, error_time_secs, host: this.#settings.host, port };
         // The error comes again while its cause lasts.
-        void this.#state.reportError(topologyId, componentId, info).catch(() => {});
+        this.#spawnWrite(() => this.#state.reportError(topologyId, componentId, info));
       },
     };
     for (const port of slotPorts) this.#slots.set(port, new Slot(port, context));
@@ -186,6 +186,14 @@ class SupervisorDaemon {
       if (slot !== undefined && this.#settings.enabled) slot.desired = assignment;
     }
     for (const [workerId, port] of await launcher.open()) await this.#adopt(workerId, port, context);
+  }
+
+  /** Makes a write to ZooKeeper that the supervisor can do without. */
+  #spawnWrite(write: () => Promise<unknown>): void {
+    const { log } = this.#runtime;
+    this.#scope.spawn(() =>
+      write().catch((error: unknown) => log.debug(`Could not write to ZooKeeper: ${getErrorMessage(error)}`)),
+    );
   }
 
   async #adopt(workerId: string, port: number, context: SlotContext): Promise<void> {
