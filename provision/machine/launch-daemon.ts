@@ -1,7 +1,7 @@
 /** Starts daemons of storm-lab on this machine. */
 
 import { dirname } from "../../src/platform/base/paths.ts";
-import { type Child, type NetError, pause, type Runtime } from "../../src/runtime/index.ts";
+import { type Child, type NetError, type Runtime, waitFor } from "../../src/runtime/index.ts";
 import { type ManagedProcess, readPidFile } from "./managed-process.ts";
 
 export interface DaemonStart {
@@ -44,14 +44,9 @@ export async function launchDaemon(
   });
   const identity = runtime.processes.getIdentity(child.pid) ?? "ended";
   let ended = false;
-  child.exited.then(() => (ended = true)).catch(() => {});
-  const deadlineMs = runtime.clock.monotonicMs() + pidFileWaitMs;
-  while (
-    !ended &&
-    runtime.clock.monotonicMs() < deadlineMs &&
-    (await readPidFile(runtime, id, pidFile))?.pid !== child.pid
-  )
-    await pause(runtime.timers, pidFilePollMs);
+  void child.exited.then(() => (ended = true));
+  const wait = { what: `the pid file of ${id}`, intervalMs: pidFilePollMs, timeoutMs: pidFileWaitMs };
+  await waitFor(runtime, wait, async () => ended || (await readPidFile(runtime, id, pidFile))?.pid === child.pid);
   return { id, pid: child.pid, identity, pidFile, outputFile, child };
 }
 

@@ -5,7 +5,7 @@
 
 import { defineError, exitCodes, formatKillCommand, suggest } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
-import { pause, type Runtime, readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
+import { type Runtime, readTextIfExists, replaceFile, waitFor } from "../../src/runtime/index.ts";
 
 export interface ManagedProcess {
   /** An id such as `nimbus1` or `worker node2:6700`. */
@@ -67,17 +67,19 @@ export async function readPidFile(runtime: Runtime, id: string, pidFile: string)
 
 /** Sends SIGTERM, and SIGKILL after `timeoutMs`. Resolves when the process has ended and its file is removed. */
 export async function endProcess(runtime: Runtime, target: ManagedProcess, timeoutMs = stopTimeoutMs): Promise<void> {
-  const deadlineMs = runtime.clock.monotonicMs() + timeoutMs;
-  let sent: "SIGTERM" | "SIGKILL" | null = null;
-  while (runtime.processes.getIdentity(target.pid) === target.identity) {
-    const signal = runtime.clock.monotonicMs() < deadlineMs ? "SIGTERM" : "SIGKILL";
-    if (sent !== signal) {
-      runtime.processes.signal(target.pid, signal);
-      // A stopped process gets SIGTERM only after it continues.
-      runtime.processes.signal(target.pid, "SIGCONT");
-      sent = signal;
-    }
-    await pause(runtime.timers, stopPollMs);
+  const { processes } = runtime;
+  const hasEnded = () => processes.getIdentity(target.pid) !== target.identity;
+  for (const signal of ["SIGTERM", "SIGKILL"] as const) {
+    if (hasEnded()) break;
+    processes.signal(target.pid, signal);
+    // A stopped process gets SIGTERM only after it continues.
+    processes.signal(target.pid, "SIGCONT");
+    const wait = {
+      what: `the end of process ${target.pid}`,
+      intervalMs: stopPollMs,
+      timeoutMs: signal === "SIGTERM" ? timeoutMs : Infinity,
+    };
+    await waitFor(runtime, wait, hasEnded);
   }
   // A restarted daemon may have written its own id meanwhile.
   const text = (await readTextIfExists(runtime.fs, getIdentityFilePath(target.pidFile))) ?? "";

@@ -1,7 +1,7 @@
 /** Carries out the steps of a migration. Each step may run again: it notices what an earlier attempt has already done. */
 
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { pause } from "../../src/runtime/index.ts";
+import { stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
 import { abandonRestore, takeSavepoint } from "../../src/storm/submit/index.ts";
 import { getSoftware, getText, isSoftwareInstalled } from "../../src/tools/index.ts";
@@ -99,16 +99,17 @@ async function waitUntilGone(
   { progress: { up }, context: { runtime } }: Migration,
   state: ClusterState,
 ): Promise<void> {
-  const sinceMs = runtime.clock.monotonicMs();
-  for (;;) {
+  // The timeout depends on the topologies' wait times, so the check has it.
+  const wait = { what: "the end of the topologies", intervalMs: pollMs, timeoutMs: Infinity };
+  await waitFor(runtime, wait, async (waitedMs) => {
     const ids = await state.listTopologyIds();
-    if (ids.length === 0) return;
+    if (ids.length === 0) return true;
     if (up.signal.aborted) throw migrationInterruptedError();
     const bases = await Promise.all(ids.map((id) => state.getStormBase(id)));
     const waits = bases.map((base) => base?.topology_action_options?.kill_options?.wait_secs ?? 0);
-    if (runtime.clock.monotonicMs() - sinceMs > Math.max(...waits) * 1000 + goneMs) throw stillRunningError(ids);
-    await pause(runtime.timers, pollMs);
-  }
+    if (waitedMs > Math.max(...waits) * 1000 + stretchTimeout(runtime.timers, goneMs)) throw stillRunningError(ids);
+    return false;
+  });
 }
 
 /** Runs between the two engines. Only ZooKeeper runs then, and Storm's data in it is deleted. */

@@ -3,7 +3,7 @@
  * same time. Each first creates its lock, `run/KIND.PID.IDENTITY.lock`, and then looks for the other's. The script gives way, and the
  * command waits. All these files are empty, and stopping only removes one, so that it works on a full disk.
  */
-import { FsError, listFolderIfExists, pause, type Runtime } from "../../src/runtime/index.ts";
+import { FsError, listFolderIfExists, type Runtime, waitFor } from "../../src/runtime/index.ts";
 import { getKeepRunningPath } from "../cluster/keep-running-script.ts";
 
 /** The script waits 20 seconds for a daemon's pid file, or longer on a busy machine. */
@@ -23,15 +23,15 @@ export class KeptDaemons {
   /** Runs `work` while the script starts nothing. */
   async withLock<T>(work: () => Promise<T>): Promise<T> {
     if (!(await this.#hasScript())) return work();
-    const { fs, processes, clock, timers } = this.#runtime;
+    const { fs, processes } = this.#runtime;
     const lock = `${this.#folder}/run/command.${processes.pid}.${processes.getIdentity(processes.pid)}.lock`;
     // The script cannot create its lock then either, and so starts nothing.
     await fs.writeFile(lock, new Uint8Array()).catch((error: unknown) => {
       if (!(error instanceof FsError)) throw error;
     });
     try {
-      const deadlineMs = clock.monotonicMs() + restartWaitMs;
-      while ((await this.#isRestarting()) && clock.monotonicMs() < deadlineMs) await pause(timers, pollMs);
+      const wait = { what: "the restart of daemons", intervalMs: pollMs, timeoutMs: restartWaitMs };
+      await waitFor(this.#runtime, wait, async () => !(await this.#isRestarting()));
       return await work();
     } finally {
       await fs.remove(lock);

@@ -2,7 +2,7 @@
 
 import { defineError, exitCodes, pluralize, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { pause, type Runtime } from "../../src/runtime/index.ts";
+import { type Runtime, waitFor } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
@@ -37,28 +37,29 @@ export async function verifyCluster(
   { started = [], checkpoint = () => {}, isUnchanged = false }: VerifyOptions = {},
 ): Promise<void> {
   const ended: LaunchedDaemon[] = [];
-  for (const one of started) one.child.exited.then(() => ended.push(one)).catch(() => {});
+  for (const one of started) void one.child.exited.then(() => ended.push(one));
   const waitMs = layout.software.length === 0 ? timeoutMs : javaTimeoutMs;
-  const deadlineMs = runtime.clock.monotonicMs() + waitMs;
+  const wait = { what: "the cluster", intervalMs: pollMs, timeoutMs: waitMs };
+  let missing = null as Text | null;
   let searchedMs = runtime.clock.monotonicMs();
-  for (;;) {
+  await waitFor(runtime, wait, async () => {
     checkpoint();
     const [first] = ended;
     if (first !== undefined) {
       await refuseLostCode(runtime, layout);
       throw await daemonExitedError(runtime, first);
     }
-    const missing = await findUnmetCondition(runtime, layout, isUnchanged);
+    missing = await findUnmetCondition(runtime, layout, isUnchanged);
     // One check can last until the cluster works, and Ctrl-C may have come meanwhile.
     checkpoint();
-    if (missing === null) return;
+    if (missing === null) return true;
     if (missing === leadingNimbus && runtime.clock.monotonicMs() - searchedMs >= lostCodeEveryMs) {
       await refuseLostCode(runtime, layout);
       searchedMs = runtime.clock.monotonicMs();
     }
-    if (runtime.clock.monotonicMs() > deadlineMs) throw startTimeoutError(missing, layout, waitMs, isUnchanged);
-    await pause(runtime.timers, pollMs);
-  }
+    return false;
+  });
+  if (missing !== null) throw startTimeoutError(missing, layout, waitMs, isUnchanged);
 }
 
 /** Throws SL-DOCTOR-CODE-LOST. */

@@ -2,7 +2,7 @@
  * Finds the workers that a node's supervisor has recorded, in the files `storm-local/workers/<worker id>/pids/<pid>` as in Storm. A file
  * contains what tells the process from a later one with the same id; Apache Storm's files are empty.
  */
-import { listFolderIfExists, pause, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists, waitFor } from "../../src/runtime/index.ts";
 import type { Node } from "../cluster/layout.ts";
 import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
 import { findApacheWorkers } from "../machine/apache-workers.ts";
@@ -56,7 +56,6 @@ export async function waitForWorkers(
   { name, folder }: Pick<Node, "name" | "folder">,
   count: number,
 ): Promise<void> {
-  const endMs = runtime.clock.monotonicMs() + launchMs;
-  while ((await findWorkers(runtime, folder, name)).length < count && runtime.clock.monotonicMs() < endMs)
-    await pause(runtime.timers, pollMs);
+  const wait = { what: `the workers of ${name}`, intervalMs: pollMs, timeoutMs: launchMs };
+  await waitFor(runtime, wait, async () => (await findWorkers(runtime, folder, name)).length >= count);
 }

@@ -1,5 +1,5 @@
 /** Creates, starts, watches and stops a ZooKeeper ensemble on this machine, outside of any cluster. */
-import { pause, type Runtime } from "../../src/runtime/index.ts";
+import { pause, type Runtime, waitFor } from "../../src/runtime/index.ts";
 import { noEnsembleError, noQuorumError, requireSame, startFailed } from "./errors.ts";
 import { writeEnsemble } from "./files.ts";
 import type { EnsembleLayout, EnsembleServer } from "./layout.ts";
@@ -109,21 +109,20 @@ async function awaitQuorum(
   servers: readonly EnsembleServer[],
   signal: AbortSignal,
 ): Promise<void> {
-  const deadlineMs = runtime.clock.monotonicMs() + quorumTimeoutMs;
-  for (;;) {
-    const states = await fetchEnsembleStatus(runtime, layout);
+  const wait = { what: "a quorum", intervalMs: quorumPollMs, timeoutMs: quorumTimeoutMs, signal };
+  let states: readonly ServerStatus[] = [];
+  const isSettled = await waitFor(runtime, wait, async () => {
+    states = await fetchEnsembleStatus(runtime, layout);
     const ended = servers.find((server) => states.some(({ id, role }) => role === "stopped" && server.id === id));
     if (ended !== undefined) throw await startFailed(runtime, ended);
     const running = states.filter(({ role }) => role !== "stopped").length;
     const serving = states.filter(({ role }) => role !== "stopped" && role !== "looking");
     const leads = serving.some(({ role }) => role === "leader" || role === "standalone");
-    if (leads && serving.length === running) return;
+    if (leads && serving.length === running) return true;
     // Less than a majority runs, so waiting cannot help. The user must start the other servers.
-    if (running <= layout.servers.length / 2) return;
-    if (signal.aborted) return;
-    if (runtime.clock.monotonicMs() > deadlineMs) throw noQuorumError(states, quorumTimeoutMs);
-    await pause(runtime.timers, quorumPollMs);
-  }
+    return running <= layout.servers.length / 2;
+  });
+  if (!isSettled && !signal.aborted) throw noQuorumError(states, quorumTimeoutMs);
 }
 
 /** Reports every change of a role until the signal aborts, or until the last server has ended. */

@@ -6,7 +6,7 @@ import {
   heartbeatStream,
   type TupleMessage,
 } from "../../../src/platform/wire/multilang/index.ts";
-import { pause, type Runtime } from "../../../src/runtime/index.ts";
+import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
 import { ComponentProcess } from "./component-process.ts";
 import { findError } from "./error-lines.ts";
@@ -30,7 +30,7 @@ export type ComponentRole = "spout" | "bolt";
 /** An interpreter first loads its libraries, so the first answer takes longer. */
 const startTimeoutFactor = 6;
 /** Storm's Python adapter creates its pid file only after it has sent its pid. */
-const pidFilePolls = 20;
+const pidFileTimeoutMs = 500;
 const pollMs = 25;
 const shownMax = 160;
 const tupleId = "1";
@@ -244,12 +244,10 @@ export class Examiner {
   }
 
   async #waitForPidFile(pid: number): Promise<void> {
-    const { fs, timers } = this.#runtime;
+    const { fs } = this.#runtime;
     const path = `${this.#pidDir}/${pid}`;
-    for (let attempt = 0; attempt < pidFilePolls; attempt++) {
-      if ((await fs.stat(path)) !== null) return;
-      await pause(timers, pollMs);
-    }
+    const wait = { what: "the pid file", intervalMs: pollMs, timeoutMs: pidFileTimeoutMs };
+    if (await waitFor(this.#runtime, wait, () => fs.stat(path))) return;
     this.#find(warning("SL-DOCTOR-SHELL-PID-FILE", { command: this.#command, pid }, path));
   }
 

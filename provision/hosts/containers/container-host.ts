@@ -2,7 +2,7 @@
  * A node in a container, with the interface of all hosts. The engine starts programs, so no process of storm-lab waits in the container.
  */
 import { exitCodes } from "../../../src/platform/base/index.ts";
-import { pause, type Runtime, waitForAbort } from "../../../src/runtime/index.ts";
+import { type Runtime, waitFor, waitForAbort } from "../../../src/runtime/index.ts";
 import type { Host, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
 import { buildShellCommand } from "../shell.ts";
@@ -134,16 +134,16 @@ export class ContainerHost implements Host {
 
   /** Whether a killed program was killed on purpose depends on its container. */
   async #exitCode(execution: Execution): Promise<number> {
-    const { clock, timers } = this.#runtime;
-    const endMs = clock.monotonicMs() + exitCodeWaitMs;
-    for (;;) {
+    const wait = { what: "an exit code", intervalMs: exitCodePollMs, timeoutMs: exitCodeWaitMs };
+    const exitCode = await waitFor(this.#runtime, wait, async () => {
       const code = await execution.exitCode();
       if (code !== null && !doubtfulCodes.includes(code)) return code;
       const container = await this.#engine.inspectContainer(this.#container).catch(() => null);
-      if (container?.State.Running !== true || clock.monotonicMs() > endMs) throw containerLostError(this.name);
-      if (code !== null) return code;
-      await pause(timers, exitCodePollMs);
-    }
+      if (container?.State.Running !== true) throw containerLostError(this.name);
+      return code;
+    });
+    if (exitCode === undefined) throw containerLostError(this.name);
+    return exitCode;
   }
 }
 

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { getErrorMessage, isStormLabError } from "../../../src/platform/base/index.ts";
 import type { Text } from "../../../src/platform/i18n/index.ts";
-import { pause, type Runtime } from "../../../src/runtime/index.ts";
+import { type Runtime, waitFor } from "../../../src/runtime/index.ts";
 import { findLocalJava, type Java, javaMin, readLocalJavaFacts } from "../../../src/tools/index.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import type { Host, MissingMachine, ProgramFile } from "../../site/host.ts";
@@ -259,15 +259,13 @@ async function endContainer(engine: Engine, id: string): Promise<void> {
  * of the last one is.
  */
 async function pollUntilFound<T>(runtime: Runtime, what: string, poll: () => Promise<T | null>): Promise<T> {
-  for (let attempts = 0; attempts < attemptsMax; attempts++) {
-    const found = await poll();
-    if (found !== null) return found;
-    if (attempts > 0) await pause(runtime.timers, pollIntervalMs);
-  }
+  const intervalMs = (waitedMs: number) => Math.min(waitedMs, pollIntervalMs);
+  const found = await waitFor(runtime, { what, intervalMs, timeoutMs: visibleTimeoutMs }, poll);
+  if (found !== undefined) return found;
   throw engineRefusedError(`${what} exists already, but is not shown`);
 }
 
-const attemptsMax = 200;
+const visibleTimeoutMs = 10_000;
 const pollIntervalMs = 50;
 
 export interface RemoveContainersOptions extends EngineAccess {

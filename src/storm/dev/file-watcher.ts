@@ -2,7 +2,7 @@
  * Notices changes of a few files by polling. Unlike the system's own notifications, that works with every editor's way to save, and on the
  * shared folders of virtual machines and WSL.
  */
-import { pause, type Runtime } from "../../runtime/index.ts";
+import { type Runtime, waitFor } from "../../runtime/index.ts";
 
 const pollMs = 50;
 /** Many files are polled less often, so that waiting costs little. */
@@ -37,19 +37,20 @@ export class FileWatcher {
 
   /** Returns the files that were written, made or removed since the last call; none when `signal` is aborted. */
   async waitForChange(signal: AbortSignal): Promise<string[]> {
-    const { timers, clock } = this.#runtime;
+    if (signal.aborted) return [];
     const changed = new Set<string>();
-    // A file that is written without end must not hold the change back.
-    for (let settling = 0; !signal.aborted; ) {
+    const intervalMs = () => (changed.size > 0 ? settleMs : Math.max(pollMs, this.#versions.size * pollMsPerFile));
+    const wait = { what: "a changed file", intervalMs, timeoutMs: Infinity, signal };
+    let settling = 0;
+    const hasSettled = await waitFor(this.#runtime, wait, async () => {
       const found = await this.#poll();
       for (const path of found) changed.add(path);
-      if (changed.size > 0 && (found.length === 0 || ++settling > 20)) {
-        this.#reportedMs = clock.nowMs();
-        return [...changed];
-      }
-      await pause(timers, changed.size > 0 ? settleMs : Math.max(pollMs, this.#versions.size * pollMsPerFile));
-    }
-    return [];
+      // A file that is written without end must not hold the change back.
+      return changed.size > 0 && (found.length === 0 || ++settling > 20);
+    });
+    if (!hasSettled) return [];
+    this.#reportedMs = this.#runtime.clock.nowMs();
+    return [...changed];
   }
 
   async #poll(): Promise<string[]> {

@@ -12,7 +12,7 @@ import {
   type StormTopology,
   type SubmitOptions,
 } from "../../platform/wire/thrift/index.ts";
-import { pause } from "../../runtime/index.ts";
+import { waitFor } from "../../runtime/index.ts";
 import { defaultBlobMeta, explainNoJava, getTopologyBlobKeys } from "../cluster-state/index.ts";
 import { redactConf } from "../conf/index.ts";
 import { type ConfObject, getConfNumber } from "./conf-values.ts";
@@ -92,9 +92,8 @@ export class Submissions {
     } catch (error) {
       if (!(error instanceof LeadLostError)) throw error;
       runtime.log.warn(`Lost the lead during the submission of ${request.name}: ${error.message}`);
-      const untilMs = runtime.clock.monotonicMs() + newTermTimeoutMs;
-      while ((leader.term ?? term) === term && runtime.clock.monotonicMs() < untilMs)
-        await pause(runtime.timers, newTermPollMs);
+      const wait = { what: "a new term", intervalMs: newTermPollMs, timeoutMs: newTermTimeoutMs };
+      await waitFor(runtime, wait, () => (leader.term ?? term) !== term);
       await this.#submitInTerm(request, await leader.require());
     }
   }
@@ -211,22 +210,21 @@ export class Submissions {
     const { runtime, blobs } = this.#context;
     const required = getConfNumber(conf, "topology.min.replication.count", 1);
     const waitSecs = getConfNumber(conf, "topology.max.replication.wait.time.sec", 60);
-    const sinceMs = runtime.clock.monotonicMs();
     const keys = Object.values(getTopologyBlobKeys(id));
-    for (;;) {
+    const timeoutMs = waitSecs < 0 ? Infinity : waitSecs * 1000;
+    const wait = { what: `copies of ${id}`, intervalMs: replicationPollMs, timeoutMs, isExact: true };
+    let reached = 0;
+    await waitFor(runtime, wait, async () => {
       const counts = await Promise.all(keys.map((key) => blobs.countReplicas(key)));
-      const reached = Math.min(...counts);
-      if (reached >= required) return;
-      if (term.over.aborted) await this.#context.leader.require();
-      if (waitSecs >= 0 && runtime.clock.monotonicMs() - sinceMs >= waitSecs * 1000) {
-        runtime.log.info(
-          `desired replication count of ${required} not achieved for ${id} but we have hit the max wait time ${waitSecs} ` +
-            `so moving on with ${reached}`,
-        );
-        return;
-      }
-      await pause(runtime.timers, replicationPollMs);
-    }
+      reached = Math.min(...counts);
+      if (reached < required && term.over.aborted) await this.#context.leader.require();
+      return reached >= required;
+    });
+    if (reached < required)
+      runtime.log.info(
+        `desired replication count of ${required} not achieved for ${id} but we have hit the max wait time ${waitSecs} ` +
+          `so moving on with ${reached}`,
+      );
   }
 
   #buildStormBase(

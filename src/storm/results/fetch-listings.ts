@@ -1,5 +1,5 @@
 /** Replaces the cut values of workers by whole ones. It fetches the listings of all workers side by side, one part after the other. */
-import { pause, type Runtime } from "../../runtime/index.ts";
+import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { ListingRequest, NodeResults, WorkerResults } from "./types.ts";
 import { mergeSaved, type SavedReport } from "./values.ts";
 
@@ -33,18 +33,23 @@ export async function completeValues(
 
 /** Returns the listings that have come whole, by slot. */
 async function fetchListings(
-  { clock, timers, random }: Runtime,
+  runtime: Runtime,
   slots: ReadonlySet<string>,
   length: number,
   ask: Ask,
 ): Promise<Map<string, string>> {
-  const id = Buffer.from(random.bytes(8)).toString("hex");
+  const id = Buffer.from(runtime.random.bytes(8)).toString("hex");
   const open = new Map([...slots].map((slot) => [slot, ""]));
   const whole = new Map<string, string>();
   for (let offset = 0; open.size > 0; offset += length) {
     const awaited = new Set(open.keys());
-    const dueMs = clock.monotonicMs() + partMsMax;
-    while (awaited.size > 0 && clock.monotonicMs() < dueMs) {
+    const wait = {
+      what: "the workers' results",
+      intervalMs: retryMs,
+      timeoutMs: partMsMax,
+      progress: () => awaited.size,
+    };
+    await waitFor(runtime, wait, async () => {
       for (const [slot, { listing }] of indexWorkers(await ask({ id, offset, length }))) {
         if (listing === undefined || !awaited.delete(slot)) continue;
         const text = `${open.get(slot)}${listing?.text ?? ""}`;
@@ -52,8 +57,8 @@ async function fetchListings(
         if (listing === null || whole.has(slot)) open.delete(slot);
         else open.set(slot, text);
       }
-      if (awaited.size > 0) await pause(timers, retryMs);
-    }
+      return awaited.size === 0;
+    });
     for (const slot of awaited) open.delete(slot);
   }
   return whole;

@@ -1,7 +1,7 @@
 /** Waits until nimbus has given a new topology its slots. */
 
 import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
-import { pause } from "../../runtime/index.ts";
+import { waitFor } from "../../runtime/index.ts";
 import type { SubmitContext } from "./context.ts";
 
 /** The maximum time until every executor has a slot. */
@@ -22,12 +22,11 @@ export async function waitForAssignment(
   { runtime, client, signal }: Omit<SubmitContext, "onEvent">,
   name: string,
 ): Promise<TopologyInfo> {
-  const startMs = runtime.clock.monotonicMs();
-  for (;;) {
-    const info = await client.calls.getTopologyInfoByName({ name });
-    const timeoutMs = (info.sched_status ?? "") === "" ? assignmentTimeoutMs : refusedWithinMs;
-    const waitedMs = runtime.clock.monotonicMs() - startMs;
-    if (info.executors.length > 0 || waitedMs >= timeoutMs || signal.aborted) return info;
-    await pause(runtime.timers, computePollMs(waitedMs));
-  }
+  const wait = { what: `the slots of ${name}`, intervalMs: computePollMs, timeoutMs: assignmentTimeoutMs, signal };
+  let info!: TopologyInfo;
+  await waitFor(runtime, wait, async (waitedMs) => {
+    info = await client.calls.getTopologyInfoByName({ name });
+    return info.executors.length > 0 || ((info.sched_status ?? "") !== "" && waitedMs >= refusedWithinMs);
+  });
+  return info;
 }

@@ -1,6 +1,6 @@
 /** Checks whether a topology's name is free. A killed topology still holds its name for a moment. */
 import { defineError, exitCodes, quoteTypedArg } from "../../platform/base/index.ts";
-import { pause } from "../../runtime/index.ts";
+import { waitFor } from "../../runtime/index.ts";
 import { computePollMs } from "./assignment.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
 
@@ -14,20 +14,20 @@ export async function requireFreeName(
   { runtime, client: { calls }, signal, onEvent }: SubmitContext<NameEvent>,
   name: string,
 ): Promise<void> {
-  const startMs = runtime.clock.monotonicMs();
+  const wait = { what: `the end of the old ${name}`, intervalMs: computePollMs, timeoutMs: goneWithinMs, signal };
   let isReported = false;
-  while (!(await calls.isTopologyNameAllowed({ name }))) {
+  const isFree = await waitFor(runtime, wait, async (waitedMs) => {
+    if (await calls.isTopologyNameAllowed({ name })) return true;
     const { topologies } = await calls.getClusterInfo();
     const old = topologies.find((topology) => topology.name === name);
-    const waitedMs = runtime.clock.monotonicMs() - startMs;
-    const isLate = waitedMs > goneWithinMs;
-    if (old?.status === "ACTIVE" || old?.status === "INACTIVE" || isLate || signal.aborted) throw nameTakenError(name);
+    if (old?.status === "ACTIVE" || old?.status === "INACTIVE") throw nameTakenError(name);
     if (!isReported && waitedMs > silentMs) {
       onEvent({ type: "waitingForName", name });
       isReported = true;
     }
-    await pause(runtime.timers, computePollMs(waitedMs));
-  }
+    return false;
+  });
+  if (!isFree) throw nameTakenError(name);
 }
 
 const nameTakenError = defineError({

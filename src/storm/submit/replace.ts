@@ -1,6 +1,6 @@
 /** Ends running topologies that new ones replace: for `submit --replace`, `dev` and `quickstart`. */
 import { NotAliveException } from "../../platform/wire/thrift/index.ts";
-import { pause, type Runtime } from "../../runtime/index.ts";
+import { type Runtime, waitFor } from "../../runtime/index.ts";
 import type { NimbusClient } from "../client/index.ts";
 import type { Conf } from "../topology/index.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
@@ -53,20 +53,21 @@ export async function killMatching(
 
 /** Kills the topologies that `filter` accepts, and waits until they are gone, for at most `timeoutMs`. Returns the names of all others. */
 export async function removeMatching(
-  { clock, timers }: Runtime,
+  runtime: Runtime,
   client: Client,
   filter: ReplaceFilter,
   timeoutMs: number,
 ): Promise<string[]> {
-  const deadlineMs = clock.monotonicMs() + timeoutMs;
-  for (;;) {
+  const wait = { what: "the end of the old topologies", intervalMs: pollIntervalMs, timeoutMs };
+  let others: string[] = [];
+  await waitFor(runtime, wait, async () => {
     const listed = await listWithMatches(client, filter);
     const old = listed.filter(({ matches }) => matches);
-    if (old.length === 0 || clock.monotonicMs() > deadlineMs)
-      return listed.flatMap(({ matches, name }) => (matches ? [] : [name]));
+    others = listed.flatMap(({ matches, name }) => (matches ? [] : [name]));
     for (const { name, isKilled } of old) if (!isKilled) await killWithoutWait(client, name);
-    await pause(timers, pollIntervalMs);
-  }
+    return old.length === 0;
+  });
+  return others;
 }
 
 /** False if the topology has ended meanwhile. */

@@ -2,7 +2,7 @@
 
 import { defineError, exitCodes, quoteTypedArg, suggestCommand, verbatim } from "../../platform/base/index.ts";
 import type { ErrorInfo, ExecutorSummary, TopologyInfo } from "../../platform/wire/thrift/index.ts";
-import { pause } from "../../runtime/index.ts";
+import { waitFor } from "../../runtime/index.ts";
 import { isSystemId } from "../topology/index.ts";
 import type { SubmitContext } from "./context.ts";
 import { reportedPrefix } from "./task-errors.ts";
@@ -23,9 +23,9 @@ export async function waitForTuples(
   { runtime, client, signal }: Omit<SubmitContext, "onEvent">,
   name: string,
 ): Promise<TupleFlow> {
-  const startMs = runtime.clock.monotonicMs();
+  const wait = { what: `the first tuples of ${name}`, intervalMs: pollMs, timeoutMs: flowTimeoutMs, signal };
   let flowingMs: number | null = null;
-  for (;;) {
+  const flow = await waitFor<TupleFlow>(runtime, wait, async () => {
     const info = await client.calls.getTopologyInfoByName({ name });
     checkStarted(info);
     const nowMs = runtime.clock.monotonicMs();
@@ -35,9 +35,9 @@ export async function waitForTuples(
     if (flowingMs !== null && nowMs - flowingMs >= confirmMs) return "flowing";
     if (flowingMs === null && haveReported && executors.every(({ uptime_secs }) => uptime_secs >= idleSecs))
       return "idle";
-    if (nowMs - startMs >= flowTimeoutMs || signal.aborted) return "unknown";
-    await pause(runtime.timers, pollMs);
-  }
+    return null;
+  });
+  return flow ?? "unknown";
 }
 
 /** Ticks and checkpoints come without any input. */

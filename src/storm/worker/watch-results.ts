@@ -1,5 +1,5 @@
 /** Watches the results that the workers of a topology save, until the topology has nothing more to do. */
-import { pause, type Runtime } from "../../runtime/index.ts";
+import { type Runtime, waitFor } from "../../runtime/index.ts";
 import { mergeReports, type TopologyReport, type WorkerReport } from "./results.ts";
 import type { WorkerProgress } from "./worker.ts";
 
@@ -30,11 +30,16 @@ const pollIntervalMs = 500;
  * Watches until the spouts are exhausted and nothing is under way. All workers must report this twice, with equal sums of sent and received
  * tuples.
  */
-export async function watchUntilFinished({ clock, timers }: Runtime, options: WatchOptions): Promise<WatchResult> {
+export async function watchUntilFinished(runtime: Runtime, options: WatchOptions): Promise<WatchResult> {
+  const { clock } = runtime;
+  const { timeoutMs, signal } = options;
   const startMs = clock.monotonicMs();
   const read = async (isWhole: boolean) =>
     (await options.readResults(isWhole)).map((text) => JSON.parse(text) as SavedResults);
-  for (let before = ""; ; await pause(timers, pollIntervalMs)) {
+  const wait = { what: "the end of the topology", intervalMs: pollIntervalMs, timeoutMs, signal };
+  let before = "";
+  let last!: Omit<WatchResult, "status">;
+  const finished = await waitFor<WatchResult>(runtime, wait, async () => {
     const results = await read(false);
     const elapsedMs = clock.monotonicMs() - startMs;
     const report = mergeSavedResults(results, elapsedMs);
@@ -46,10 +51,11 @@ export async function watchUntilFinished({ clock, timers }: Runtime, options: Wa
       return { status: "finished", report: whole, elapsedMs };
     }
     before = quiet ? now : "";
-    if (options.signal.aborted) return { status: "interrupted", report, elapsedMs };
-    if (elapsedMs > options.timeoutMs) return { status: "timedOut", report, elapsedMs };
-    options.onProgress(report, elapsedMs);
-  }
+    last = { report, elapsedMs };
+    if (!signal.aborted) options.onProgress(report, elapsedMs);
+    return null;
+  });
+  return finished ?? { status: signal.aborted ? "interrupted" : "timedOut", ...last };
 }
 
 function mergeSavedResults(results: readonly SavedResults[], elapsedMs: number): TopologyReport {

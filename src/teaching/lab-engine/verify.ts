@@ -5,7 +5,7 @@
 import { getErrorMessage } from "../../platform/base/index.ts";
 import { dirname, join } from "../../platform/base/paths.ts";
 import { languages } from "../../platform/i18n/index.ts";
-import { pause } from "../../runtime/index.ts";
+import { stretchTimeout, waitFor } from "../../runtime/index.ts";
 import { type ActionContext, ActionRunner } from "./action-runner.ts";
 import { createCheckContext } from "./check-context.ts";
 import type { Action, CheckContext, Evidence, Lab, LabStep, Mistake } from "./lab.ts";
@@ -118,16 +118,17 @@ async function waitUntilFetched(
   cluster: LabCluster,
 ): Promise<void> {
   if (cluster.layout.spec.engine !== "apache-storm") return;
-  const deadlineMs = runtime.clock.monotonicMs() + fetchedMs;
   const isFetched = async (name: string) => {
     const topology = await cluster.findTopology(name);
     return topology === null || (await cluster.listWorkers(name)).length >= topology.workersTotal;
   };
-  while (!interrupted.aborted && runtime.clock.monotonicMs() < deadlineMs) {
-    const fetched = await Promise.all(topologies.map(isFetched));
-    if (!fetched.includes(false)) return;
-    await pause(runtime.timers, pollIntervalMs, interrupted);
-  }
+  const wait = {
+    what: "the topologies' workers",
+    intervalMs: pollIntervalMs,
+    timeoutMs: fetchedMs,
+    signal: interrupted,
+  };
+  await waitFor(runtime, wait, async () => !(await Promise.all(topologies.map(isFetched))).includes(false));
 }
 
 /** Asks repeatedly until the result is as intended, for a limited time. */
@@ -139,44 +140,48 @@ async function runStage(
   isExpected: (evidence: Evidence) => boolean,
   limitMs: number,
 ): Promise<boolean> {
-  const { clock, timers } = runtime;
-  const deadlineMs = clock.monotonicMs() + limitMs;
+  const wait = { what: `step ${step.id}`, intervalMs: pollIntervalMs, timeoutMs: limitMs, signal: interrupted };
   let metPolls = 0;
-  for (;;) {
-    const evidence = await runCheck(step, given);
-    const ok = isExpected(evidence);
+  let evidence!: Evidence;
+  await waitFor(runtime, wait, async () => {
+    evidence = await runCheck(step, given);
     metPolls = evidence.met ? metPolls + 1 : 0;
-    const isOver = ok || metPolls > metPollsMax || interrupted.aborted || clock.monotonicMs() >= deadlineMs;
-    if (isOver) {
-      const { seen, isUndecided = false } = evidence;
-      onStage({ lab: lab.id, step: step.id, stage: name, ok, seen: seen.en, isUndecided });
-      return ok;
-    }
-    await pause(timers, pollIntervalMs, interrupted);
-  }
+    return isExpected(evidence) || metPolls > metPollsMax;
+  });
+  const ok = isExpected(evidence);
+  const { seen, isUndecided = false } = evidence;
+  onStage({ lab: lab.id, step: step.id, stage: name, ok, seen: seen.en, isUndecided });
+  return ok;
 }
 
 /** A student's step is done at the first check that succeeds. So one success is enough to show that the lab judges wrongly. */
 async function proveMistake(
-  { lab, runtime: { clock, timers }, interrupted, onStage }: ProofContext,
+  { lab, runtime, interrupted, onStage }: ProofContext,
   step: LabStep,
   given: () => Promise<CheckContext>,
   { name, fails, holdMs = defaultHoldMs }: Mistake,
 ): Promise<boolean> {
-  const deadlineMs = clock.monotonicMs() + (holdMs === 0 ? 0 : stageTimeoutMs);
+  const timeoutMs = holdMs === 0 ? 0 : stretchTimeout(runtime.timers, stageTimeoutMs);
+  // A report that comes just in time may still be held, so the check has the timeout.
+  const wait = {
+    what: `the report of "${name}"`,
+    intervalMs: pollIntervalMs,
+    timeoutMs: Infinity,
+    signal: interrupted,
+  };
   let sinceMs: number | null = null;
-  for (;;) {
-    const { met, seen, isUndecided = false } = await runCheck(step, given);
-    const nowMs = clock.monotonicMs();
-    sinceMs = !met && fails.test(seen.en) ? (sinceMs ?? nowMs) : null;
-    const ok = sinceMs !== null && nowMs - sinceMs >= holdMs;
-    // A report that comes just in time may still be held.
-    if (ok || met || interrupted.aborted || (sinceMs === null && nowMs >= deadlineMs)) {
-      onStage({ lab: lab.id, step: step.id, stage: `mistake "${name}"`, ok, seen: seen.en, isUndecided });
-      return ok && !interrupted.aborted;
-    }
-    await pause(timers, pollIntervalMs, interrupted);
-  }
+  let evidence!: Evidence;
+  let ok = false;
+  await waitFor(runtime, wait, async (waitedMs) => {
+    evidence = await runCheck(step, given);
+    const nowMs = runtime.clock.monotonicMs();
+    sinceMs = !evidence.met && fails.test(evidence.seen.en) ? (sinceMs ?? nowMs) : null;
+    ok = sinceMs !== null && nowMs - sinceMs >= holdMs;
+    return ok || evidence.met || (sinceMs === null && waitedMs >= timeoutMs);
+  });
+  const { seen, isUndecided = false } = evidence;
+  onStage({ lab: lab.id, step: step.id, stage: `mistake "${name}"`, ok, seen: seen.en, isUndecided });
+  return ok && !interrupted.aborted;
 }
 
 async function runCheck(step: LabStep, given: () => Promise<CheckContext>): Promise<Evidence> {

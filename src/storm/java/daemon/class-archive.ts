@@ -5,12 +5,13 @@
  */
 
 import { getErrorMessage } from "../../../platform/base/index.ts";
-import { pause, type Runtime, readTextIfExists, systemFeatures } from "../../../runtime/index.ts";
+import { pause, type Runtime, readTextIfExists, systemFeatures, waitFor } from "../../../runtime/index.ts";
 import { runTool } from "../../../tools/index.ts";
 import { identifyJava, runningClass } from "../class-sharing.ts";
 
-/** The worker gets so long to start, and then so long for its first tuples. */
-const wait = { looks: 120, lookMs: 1000, tuplesMs: 3000 } as const;
+const wait = { what: "the first worker", intervalMs: 1000, timeoutMs: 120_000 };
+/** The worker loads further classes for its first tuples. */
+const tuplesMs = 3000;
 
 /** Runs its arguments when the machine has time, and ends them when the supervisor ends. */
 const inBackground = `exec 3<&0; nice "$@" & work=$!; { read -r _ <&3; kill -9 $work; } >/dev/null 2>&1 &
@@ -49,11 +50,9 @@ export function createClassArchive(runtime: Runtime, storm: string): (javaHome: 
 async function make(runtime: Runtime, javaHome: string, storm: string, work: string): Promise<void> {
   const { fs, timers } = runtime;
   const readLoadedClasses = async () => (await readTextIfExists(fs, `${work}/loaded`)) ?? "";
-  for (let attempt = 0; !(await readLoadedClasses()).includes(runningClass); attempt++) {
-    if (attempt === wait.looks) throw new Error("the first worker has not started");
-    await pause(timers, wait.lookMs);
-  }
-  await pause(timers, wait.tuplesMs);
+  const hasStarted = await waitFor(runtime, wait, async () => (await readLoadedClasses()).includes(runningClass));
+  if (!hasStarted) throw new Error("the first worker has not started");
+  await pause(timers, tuplesMs);
   // The worker is still writing its last line.
   await fs.writeFile(`${work}/list`, Buffer.from((await readLoadedClasses()).replace(/[^\n]*$/, "")));
   const options = [`-XX:SharedClassListFile=${work}/list`, `-XX:SharedArchiveFile=${work}/archive`];

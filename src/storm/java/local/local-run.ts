@@ -6,7 +6,15 @@
 import { gunzipSync } from "node:zlib";
 import type { StormLabError } from "../../../platform/base/index.ts";
 import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../../platform/wire/thrift/index.ts";
-import { type Child, pause, type Runtime, replaceFile, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
+import {
+  type Child,
+  pause,
+  type Runtime,
+  replaceFile,
+  stretchTimeout,
+  waitFor,
+  withTimeout,
+} from "../../../runtime/index.ts";
 import { addStormLabToPath, formatLoggingFile, listUtf8Options } from "../../../tools/index.ts";
 import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
 import { type ClusterState, NodePaths, openClusterState, stormDistFiles } from "../../cluster-state/index.ts";
@@ -169,17 +177,23 @@ export class JavaProgram {
 
   /** Resolves when the program has a topology. Null: it ended without one, or its `main` did. Rejects when it failed. */
   async #findTopology(): Promise<FoundTopology | null> {
-    const { timers, clock } = this.#options.runtime;
-    for (let busyMs = clock.monotonicMs(); ; ) {
-      const found = await this.#find();
-      if (found !== null) return found;
-      if (!this.#hasReturned || (await this.#hasTopology())) busyMs = clock.monotonicMs();
-      if (this.#isOver() || clock.monotonicMs() - busyMs > idleMs) {
-        this.#throwIfFailed();
-        return null;
-      }
-      await pause(timers, pollIntervalMs);
-    }
+    let busyChecks = 0;
+    const wait = {
+      what: "the program's topology",
+      intervalMs: pollIntervalMs,
+      timeoutMs: idleMs,
+      isExact: true,
+      progress: () => busyChecks,
+    };
+    let found = null as FoundTopology | null;
+    await waitFor(this.#options.runtime, wait, async () => {
+      found = await this.#find();
+      if (found !== null) return true;
+      if (!this.#hasReturned || (await this.#hasTopology())) busyChecks++;
+      return this.#isOver();
+    });
+    if (found === null) this.#throwIfFailed();
+    return found;
   }
 
   /** Rejects with SL-JAR-FAILED if the program or a worker has failed, and with SL-JAR-NO-TUPLES if nothing was emitted. */
@@ -244,11 +258,10 @@ export class JavaProgram {
   async #sendLastTicks({ topology, conf }: TopologyCode): Promise<boolean> {
     const plan = planLastTicks(topology, conf);
     if (plan === null) return false;
-    const { fs, timers, clock } = this.#options.runtime;
+    const { fs, timers } = this.#options.runtime;
     await replaceFile(fs, `${this.#folder}/ticks`, Buffer.from(plan), ".new");
-    const deadlineMs = clock.monotonicMs() + pendingIdleMs;
-    while ((await this.#isSendingTicks()) && !this.#isOver() && clock.monotonicMs() < deadlineMs)
-      await pause(timers, pollIntervalMs);
+    const wait = { what: "the last ticks", intervalMs: pollIntervalMs, timeoutMs: pendingIdleMs };
+    await waitFor(this.#options.runtime, wait, async () => !(await this.#isSendingTicks()) || this.#isOver());
     await pause(timers, countsDelayMs);
     return true;
   }

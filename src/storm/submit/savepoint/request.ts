@@ -1,5 +1,5 @@
 /** Holds the request for a savepoint in ZooKeeper, renews it, and collects the tasks' reports. */
-import { pause } from "../../../runtime/index.ts";
+import { pause, waitFor } from "../../../runtime/index.ts";
 import {
   getReportsPath,
   getRequestPath,
@@ -76,9 +76,8 @@ export class Request {
     const { id } = this.#topology;
     if (this.#text === null || (await transactional.get(getRequestPath(id))) !== this.#text) return;
     if (this.#request.phase !== "stopped") await transactional.remove(getRequestPath(id));
-    const endMs = runtime.clock.monotonicMs() + releaseMs;
-    while ((await transactional.list(getReportsPath(id))).length > 0 && runtime.clock.monotonicMs() < endMs)
-      await pause(runtime.timers, roundMs);
+    const wait = { what: "the tasks to go on", intervalMs: roundMs, timeoutMs: releaseMs };
+    await waitFor(runtime, wait, async () => (await transactional.list(getReportsPath(id))).length === 0);
     await transactional.remove(getTopologyPath(id));
   }
 

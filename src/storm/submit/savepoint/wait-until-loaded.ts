@@ -1,7 +1,7 @@
 /** Waits until the tasks of a restored topology have loaded their states. A task that is still starting has not failed. */
 import type { Text } from "../../../platform/i18n/index.ts";
 import type { TopologyInfo } from "../../../platform/wire/thrift/index.ts";
-import { pause } from "../../../runtime/index.ts";
+import { waitFor } from "../../../runtime/index.ts";
 import { getRestorePath } from "../../savepoint/index.ts";
 import { listTaskErrors, type TaskError } from "../task-errors.ts";
 import type { SavepointContext } from "./context.ts";
@@ -24,7 +24,11 @@ export async function waitUntilLoaded(context: SavepointContext, name: string, i
   const entriesByTask = new Map<string, number>();
   let seen = "";
   let seenAtMs = runtime.clock.monotonicMs();
-  for (let pending = await transactional.list(folder); pending.length > 0; pending = await transactional.list(folder)) {
+  // The timeout depends on what the tasks report, so `findFailure` has it.
+  const wait = { what: `the state of ${name}`, intervalMs: pollMs, timeoutMs: Infinity, signal };
+  const isLoaded = await waitFor(runtime, wait, async () => {
+    const pending = await transactional.list(folder);
+    if (pending.length === 0) return true;
     const texts = await Promise.all(pending.map((task) => transactional.get(`${folder}/${task}`)));
     for (const [index, task] of pending.entries())
       if (texts[index] !== null) entriesByTask.set(task, Number(texts[index]));
@@ -34,9 +38,9 @@ export async function waitUntilLoaded(context: SavepointContext, name: string, i
     const info = await client.calls.getTopologyInfoByName({ name });
     const failure = findFailure(info, runtime.clock.monotonicMs() - seenAtMs, decodeURIComponent(pending.join(", ")));
     if (failure !== null) throw notRestoredError(name, failure);
-    await pause(runtime.timers, pollMs, signal);
-    if (signal.aborted) throw notRestoredError(name, interrupted);
-  }
+    return false;
+  });
+  if (!isLoaded) throw notRestoredError(name, interrupted);
 }
 
 /** `waitedMs`: since the last progress. Null: the tasks may still load. */
