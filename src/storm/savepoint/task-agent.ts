@@ -15,7 +15,7 @@ import {
 import { TaskRestore } from "./task-restore.ts";
 import { saveSection } from "./task-sections.ts";
 
-/** The pause between two looks at ZooKeeper: without a request, and with one. */
+/** The pause between two polls of ZooKeeper: without a request, and with one. */
 const idlePollMs = 1000;
 const busyPollMs = 100;
 /** How long a task waits for ZooKeeper when its lease has run out. */
@@ -122,7 +122,7 @@ export class TaskAgent implements TaskSavepoints {
     if (request !== null) await this.#answer(request, request.phase);
   }
 
-  /** A worker that has stood still has missed the renewals, so the task looks once more. Without an answer, the lease has expired. */
+  /** A paused worker has missed the renewals, so the task polls once more. Without an answer, the lease has expired. */
   async #hasExpired({ id, round, renewedAtMs }: Session): Promise<boolean> {
     const { transactional, topologyId, runtime } = this.#context;
     if (runtime.clock.monotonicMs() - renewedAtMs <= leaseMs) return false;

@@ -77,7 +77,7 @@ export class Slot {
   /** The failures belong to this topology. Another one starts at once in the same slot. */
   #failedTopology: string | null = null;
   #notBeforeMs = 0;
-  /** Whether the worker that this process has launched has ended. Null: the worker was found again, and its files tell. */
+  /** Whether the worker that this process has launched has ended. Null: the worker was adopted, and only its pid file shows that. */
   #launched: { ended: boolean } | null = null;
   /** The generation of the code that the worker was launched with. */
   #generation = 0;

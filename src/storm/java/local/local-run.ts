@@ -63,7 +63,7 @@ const idleMs = 5000;
 const firstTupleMs = 15_000;
 /** Tuples that are still pending may fail, and come again. Storm's time-out for them is 30 s. Executors get as long to start. */
 const pendingIdleMs = 40_000;
-/** Executors tell their counts each second, and their worker passes them on each second. */
+/** Executors report their counts each second, and their worker passes them on each second. */
 const countsDelayMs = 2500;
 /** Longer than anybody waits. This process ends the program before. */
 const ttlSecs = 10 ** 7;
@@ -224,7 +224,7 @@ export class JavaProgram {
       if (found === null && this.#hasReturned) return;
       const counted = found && (await readNumbers(found.state, found.id, found.conf, found.topology).catch(() => null));
       const report = buildReport(counted);
-      // A cluster that is closing has fewer tasks from look to look.
+      // A cluster that is closing has fewer tasks at each poll.
       if (countTasks(report) >= countTasks(this.report)) this.report = report;
       if (isEnding) {
         this.#hasLastCounts = counted !== null;

@@ -3,7 +3,7 @@ import { exitCodes, incompatibleStateError, pluralize, type StormLabError } from
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type Section, savepointRestoreError } from "../../savepoint/index.ts";
 
-/** An error shows so many characters of a key. */
+/** An error shows this many characters of a key. */
 const keyLengthMax = 80;
 
 export function missingComponentError(id: string): StormLabError {

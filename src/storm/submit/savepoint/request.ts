@@ -10,11 +10,11 @@ import {
 import type { SavepointContext } from "./context.ts";
 import { interrupted, savepointFailedError } from "./errors.ts";
 
-/** The time between two renewals. Tasks look more often. */
+/** The time between two renewals. Tasks poll more often. */
 const roundMs = 250;
 /** A request that is not renewed within this time belongs to a command that has died. */
 const abandonedMs = 3000;
-/** Tasks have so long to remove their blobs and their reports. */
+/** Tasks have this long to remove their blobs and their reports. */
 const releaseMs = 5000;
 
 export class Request {

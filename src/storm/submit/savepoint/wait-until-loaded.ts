@@ -10,9 +10,9 @@ import { interrupted, notRestoredError } from "./errors.ts";
 const pollMs = 250;
 /** While tasks load, the open ones may report errors of their own. So an error counts only after this long without progress. */
 const quietMs = 5000;
-/** A worker may die once, as when its topology moves to its files. An error that comes at so many times will not go away. */
+/** A worker may die once, as when its topology moves to its files. An error that comes this many times will not go away. */
 const failuresMax = 3;
-/** A topology without slots, or with an error, may load nothing for so long. */
+/** A topology without slots, or with an error, may load nothing for this long. */
 const stalledMs = 120_000;
 /** Otherwise its workers are still starting. On Apache Storm and a busy machine, a process for each task takes minutes. */
 const startingMs = 600_000;

@@ -28,7 +28,7 @@ export interface JavaRunnerOptions extends JarOptions {
   readonly calls?: readonly DrpcCall[] | undefined;
 }
 
-/** The program's `main` gets so long to submit its topology. */
+/** The program's `main` has this long to submit its topology. */
 const captureMsMax = 120_000;
 const outputLinesMax = 60;
 /** Storm's default for `topology.message.timeout.secs`. */
