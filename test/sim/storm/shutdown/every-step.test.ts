@@ -13,8 +13,7 @@ import { TopologyBuilder } from "../../../../src/storm/topology/index.ts";
 import { ClusterWorker } from "../../../../src/storm/worker/cluster/index.ts";
 import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
 import { startUi } from "../../../../src/web/ui/index.ts";
-import { parseZooConfig } from "../../../../src/zookeeper/server/config/config.ts";
-import { startServer } from "../../../../src/zookeeper/server/main.ts";
+import { loadZooKeeperServer } from "../../../../src/zookeeper/index.ts";
 import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
 import { buildTopologyFiles, ScriptedNimbus } from "../../../kit/scripted-nimbus.ts";
 import { trackResources } from "./open-resources.ts";
@@ -123,6 +122,13 @@ async function writeWorkerFiles({ fs }: Runtime): Promise<void> {
 const zooCfg = "dataDir=/data\nclientPort=2181\nadmin.enableServer=true\nautopurge.purgeInterval=1\n";
 const ensembleCfg = `${zooCfg}initLimit=5\nsyncLimit=2\nserver.1=node:2888:3888\nserver.2=peer:2888:3888\n`;
 
+const { readZooConfig, startServer } = await loadZooKeeperServer();
+
+async function startWithConfig(runtime: Runtime, text: string, signal?: AbortSignal) {
+  await runtime.fs.writeFile("/zoo.cfg", Buffer.from(text));
+  return startServer(runtime, await readZooConfig(runtime, "/zoo.cfg"), signal);
+}
+
 async function writeMyId({ fs }: Runtime, id: number): Promise<void> {
   await fs.makeDirectory("/data");
   await fs.writeFile("/data/myid", Buffer.from(`${id}`));
@@ -165,7 +171,7 @@ const cases: Readonly<Record<string, Case>> = {
   },
   "a standalone ZooKeeper": {
     start: async ({ runtime, signal }) => {
-      const running = await startServer(runtime, parseZooConfig(zooCfg, "zoo.cfg"), signal);
+      const running = await startWithConfig(runtime, zooCfg, signal);
       runtime.log.info("It serves");
       return running;
     },
@@ -175,9 +181,9 @@ const cases: Readonly<Record<string, Case>> = {
     prepare: async (world, runtime) => {
       const peer = world.start({ host: "peer" }).runtime;
       await world.finish(Promise.all([writeMyId(runtime, 1), writeMyId(peer, 2)]), { what: "the ids" });
-      await world.finish(startServer(peer, parseZooConfig(ensembleCfg, "zoo.cfg")), { what: "the peer" });
+      await world.finish(startWithConfig(peer, ensembleCfg), { what: "the peer" });
     },
-    start: ({ runtime, signal }) => startServer(runtime, parseZooConfig(ensembleCfg, "zoo.cfg"), signal),
+    start: ({ runtime, signal }) => startWithConfig(runtime, ensembleCfg, signal),
     lastLine: /LEADER ELECTION TOOK/,
   },
 };
