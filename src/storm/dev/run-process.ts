@@ -10,6 +10,7 @@ import {
   type Runtime,
   Scope,
   spawnChild,
+  stretchTimeout,
   withTimeout,
 } from "../../runtime/index.ts";
 
@@ -69,8 +70,8 @@ export class RunProcess {
     const kill = () => this.#scope.close();
     // The call rejects if the process has ended, which is as good as an answer.
     const answered = Promise.allSettled([this.#channel.call.stop()]);
-    await withTimeout<unknown>(timers, this.#isStarted ? answerMs : stopMs, answered, kill);
-    await withTimeout<unknown>(timers, stopMs, this.exited, kill);
+    await withTimeout<unknown>(timers, stretchTimeout(timers, this.#isStarted ? answerMs : stopMs), answered, kill);
+    await withTimeout<unknown>(timers, stretchTimeout(timers, stopMs), this.exited, kill);
     await this.#scope.close();
   }
 }

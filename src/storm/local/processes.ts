@@ -6,7 +6,7 @@ import {
   type StormLabError,
   workerDiedError,
 } from "../../platform/base/index.ts";
-import { type ExitStatus, type Runtime, Scope, waitFor, withTimeout } from "../../runtime/index.ts";
+import { type ExitStatus, type Runtime, Scope, stretchTimeout, waitFor, withTimeout } from "../../runtime/index.ts";
 import {
   heapFullError,
   isHeapFullLine,
@@ -105,7 +105,12 @@ export class ProcessesTopology {
     const { runtime, onError } = this.#options;
     const limitMs = results && this.#running.signal.aborted ? finalResultsMsMax : responseTimeoutMs;
     const answers = await this.#group.callAll((call) =>
-      withTimeout<WorkerReport | null>(runtime.timers, limitMs, call.report(results, entriesMax), () => null),
+      withTimeout<WorkerReport | null>(
+        runtime.timers,
+        stretchTimeout(runtime.timers, limitMs),
+        call.report(results, entriesMax),
+        () => null,
+      ),
     );
     const silent = answers.flatMap((answer, worker) => (answer === null ? [worker + 1] : []));
     if (silent.length > 0) onError(workersTimeoutError(silent, limitMs));
@@ -125,7 +130,9 @@ export class ProcessesTopology {
     await using group = this.#group;
     await this.#running.close();
     group.notifyAll.stop();
-    const late = (await group.waitForExits(closeMsMax)).map((worker) => worker + 1);
+    const late = (await group.waitForExits(stretchTimeout(this.#options.runtime.timers, closeMsMax))).map(
+      (worker) => worker + 1,
+    );
     if (late.length === 0) return;
     this.#options.onError(
       closeTimeoutError({ en: `worker process ${late.join(" and ")}`, zh: `${late.join("、")} 号 worker 进程` }),

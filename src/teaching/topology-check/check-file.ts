@@ -4,7 +4,7 @@
  */
 import { fromErrorData } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
-import { type Runtime, Scope, spawnChild, waitForAbort } from "../../runtime/index.ts";
+import { type Runtime, Scope, spawnChild, stretchTimeout, waitForAbort } from "../../runtime/index.ts";
 import type { CheckContext, CheckOptions } from "./check.ts";
 import { outsideRefusedError, workerEndedError } from "./errors.ts";
 import type { SimulationResult, Simulator, SimulatorListener } from "./node/messages.ts";
@@ -62,7 +62,8 @@ async function simulate(
     handlers,
     toExitError: (status) => workerEndedError(status, errorLine),
   });
-  const watchSilence = () => scope.after(silenceMsMax, () => channel.close(workerEndedError(null)));
+  const watchSilence = () =>
+    scope.after(stretchTimeout(runtime.timers, silenceMsMax), () => channel.close(workerEndedError(null)));
   let silence = watchSilence();
   child.onOutput((stream, line) => {
     if (stream === "stderr" && errorLine === "" && /error/i.test(line)) errorLine = line.trim();

@@ -49,7 +49,7 @@ export const supervisorKeys: Keys = {
     zh: "新的 worker 发出第一次心跳之前可以用这么久；Java worker 至少有 120 秒",
   }),
   "supervisor.worker.shutdown.sleep.secs": supported(3, count, {
-    en: "how long a worker may take to end before the supervisor kills it, without the time to save large results; a Java worker gets 7 seconds more",
+    en: "how long a worker may take to end before it is killed, apart from saving large results; a Java worker gets 7 seconds more",
     zh: "worker 可以用多久来结束，之后 supervisor 就杀掉它；保存大量结果的时间不计在内；Java worker 多 7 秒",
   }),
   "supervisor.monitor.frequency.secs": supported(3, positive, {

@@ -5,6 +5,7 @@ import {
   type Runtime,
   Scope,
   startThread,
+  stretchTimeout,
   type ThreadChannel,
   type ThreadEnd,
   thrownFromData,
@@ -121,10 +122,15 @@ export class ThreadPool {
       silent.delete(member);
     });
     const limitMs = polled.every(({ response }) => response.progress.quiet) ? resultsMsMax : responseTimeoutMs;
-    await withTimeout<unknown>(this.#options.runtime.timers, limitMs, this.#waitUnlessFailed(answered), () => {
-      const componentIds = [...silent].flatMap(({ plan }) => plan.componentIds);
-      if (entriesMax !== null) this.#options.onProblem(threadTimeoutError(componentIds, limitMs));
-    });
+    await withTimeout<unknown>(
+      this.#options.runtime.timers,
+      stretchTimeout(this.#options.runtime.timers, limitMs),
+      this.#waitUnlessFailed(answered),
+      () => {
+        const componentIds = [...silent].flatMap(({ plan }) => plan.componentIds);
+        if (entriesMax !== null) this.#options.onProblem(threadTimeoutError(componentIds, limitMs));
+      },
+    );
   }
 
   /** Returns the memory of the threads that answer in time. */

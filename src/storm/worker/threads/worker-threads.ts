@@ -5,7 +5,7 @@
 
 import { findMin, getErrorMessage, pluralize, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { type Timer, withTimeout } from "../../../runtime/index.ts";
+import { stretchTimeout, type Timer, withTimeout } from "../../../runtime/index.ts";
 import {
   BoltExecutor,
   type Executor,
@@ -219,7 +219,12 @@ export class WorkerThreads {
     this.#loading = pool;
     const inner = new Peers(0, assignment, plan, () => runner, { onProblem: (error) => listener.onProblem(error) });
     const endpoint = await createRingTransport(runtime, { memory, thread: 0 }).open(inner);
-    const isLoaded = await withTimeout(runtime.timers, loadMsMax, pool.load(), () => false);
+    const isLoaded = await withTimeout(
+      runtime.timers,
+      stretchTimeout(runtime.timers, loadMsMax),
+      pool.load(),
+      () => false,
+    );
     if (this.#isOver || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool)) {
       pool.kill();
       return endpoint.close(0);

@@ -1,6 +1,6 @@
 /** Runs scenarios on real worker processes, with ZeroMQ between them, and kills them with SIGKILL. It is for code that reaches outside. */
 import { fromErrorData, must } from "../../../platform/base/index.ts";
-import { type Runtime, withTimeout } from "../../../runtime/index.ts";
+import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import { WorkerGroup } from "../../../storm/local/index.ts";
 import type { Conf } from "../../../storm/topology/index.ts";
 import { checkWorkerCommand } from "../check-file.ts";
@@ -173,7 +173,7 @@ class RealWorkers implements WorkerProcesses, AsyncDisposable {
   }
 
   #limit<T>(response: Promise<T>): Promise<T> {
-    return withTimeout(this.#runtime.timers, responseTimeoutMs, response, () => {
+    return withTimeout(this.#runtime.timers, stretchTimeout(this.#runtime.timers, responseTimeoutMs), response, () => {
       throw workerEndedError(null);
     });
   }
