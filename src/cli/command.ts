@@ -15,15 +15,15 @@ export interface CommandSpec {
   readonly description?: Text;
   /** The heading under which `help --all` lists it. `command-table.ts` sets it. */
   readonly helpGroup?: Text;
-  /** True: the command is not in the list, because only the program itself starts it. */
+  /** True means that the command is not in the list, because only the program itself starts it. */
   readonly hidden?: boolean;
   /** Help and docs/commands.md show them, and a test parses each. Hidden commands and commands without `run` may have none. */
   readonly examples?: readonly ExampleSpec[];
   readonly args?: readonly ArgumentSpec[];
   readonly options?: readonly OptionSpec[];
-  /** True: the words after the first argument are passed on as `rest`, except options of the command in their long form. */
+  /** True means that the words after the first argument are passed on as `rest`, except options of the command in their long form. */
   readonly takesRest?: boolean;
-  /** True: what follows the first argument is a command line for another program, and `rest` is all of it. */
+  /** True means that what follows the first argument is a command line for another program, and `rest` is all of it. */
   readonly takesLine?: boolean;
   /** A command with subcommands may also have a `run`, for a call without a subcommand. */
   readonly subcommands?: readonly CommandSpec[];
@@ -62,9 +62,9 @@ export interface OptionSpec {
   readonly choices?: readonly string[];
   /** What a shell completes the value with. A `<file>` or `<folder>` does not need it. */
   readonly completes?: CompletionKind;
-  /** True: the option may be given several times, and its value is a list. */
+  /** True means that the option may be given several times, and its value is a list. */
   readonly repeatable?: boolean;
-  /** True: the option stays in `rest`, and whoever gets `rest` reads it. Help and completion still show it. */
+  /** True means that the option stays in `rest`, and whoever gets `rest` reads it. Help and completion still show it. */
   readonly passedOn?: boolean;
 }
 
@@ -87,9 +87,9 @@ export type OutputFormat = "text" | "json" | "ndjson";
 export interface GlobalOptions {
   /** The format of standard output. */
   readonly output: OutputFormat;
-  /** True: errors show stack traces. */
+  /** True means that errors show stack traces. */
   readonly verbose: boolean;
-  /** True: storm-lab's own output has only ASCII characters. */
+  /** True means that storm-lab's own output has only ASCII characters. */
   readonly ascii: boolean;
   /** The language of texts for people. */
   readonly language: Language;
@@ -100,7 +100,7 @@ export interface Terminal {
   write(text: string): void;
   /** Returns `text` in a colour, or unchanged if colours are off. */
   style(colour: Colour, text: string): string;
-  /** True: a person looks at it, so tables may be redrawn. */
+  /** True means that a person looks at it, so tables may be redrawn. */
   readonly interactive: boolean;
   /** Hides the cursor. It is shown again whenever the process ends, for whatever reason. */
   hideCursor(): void;
@@ -126,7 +126,7 @@ export interface CommandContext {
   claimErrors(claim: ErrorClaim): void;
   /** For the same commands: `claim` is called when such code ends the process. Null takes it back. */
   claimExit(claim: ExitClaim | null): void;
-  /** Adds to a command line the options that lead to the cluster of this command, or to `cluster`. Null: to the only one. */
+  /** Adds to a command line the options that lead to the cluster of this command, or to `cluster`. Null means the only one. */
   formatCommand(commandLine: string, cluster?: string | null): string;
   /** Opens the real runtime of this process. It may be called only once. `name` is the process's name in logs, such as `nimbus`. */
   openRuntime(options: Omit<RealRuntimeOptions, "self">): Runtime;

@@ -12,7 +12,7 @@ const reasons: Readonly<Record<string, Text>> = {
   EROFS: { en: "its file system is mounted read-only", zh: "它所在的文件系统是只读的" },
 };
 
-/** Takes an error of Node's file system, or an `FsError`. Null: it is another error. */
+/** Takes an error of Node's file system, or an `FsError`. Returns null if it is another error. */
 export function toDeniedError(error: unknown): StormLabError | null {
   if (!(error instanceof Error)) return null;
   const { code, path } = error as Error & { readonly code?: unknown; readonly path?: unknown };

@@ -1,7 +1,7 @@
 /** Decides whether a command may fill the terminal, and in which colours. It also gives the terminal back at the end. */
 import type { CommandContext } from "./command.ts";
 
-/** True: a person looks at the terminal, and keys can be read. */
+/** Returns true if a person looks at the terminal, and keys can be read. */
 export function canUseFullScreen({ stdout }: CommandContext): boolean {
   const { TERM: term = "" } = process.env;
   return stdout.interactive && process.stdin.isTTY === true && term !== "dumb" && term !== "";

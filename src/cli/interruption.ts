@@ -1,7 +1,7 @@
 /** Turns Ctrl-C, SIGTERM, a closed terminal and a reader that has gone away into one AbortSignal for the running command. */
 export interface Interruption {
   readonly signal: AbortSignal;
-  /** The exit code for the interruption, by the shell's convention. Undefined: there was none. */
+  /** The exit code for the interruption, by the shell's convention. Undefined means that there was none. */
   readonly exitCode: number | undefined;
 }
 

@@ -9,12 +9,12 @@ export function getProgramFile(): string {
   return must(getSelfCommand().at(-1), "a program that can be started");
 }
 
-/** Returns the program's file. Null: it is not on the PATH. */
+/** Returns the program's file. Returns null if it is not on the PATH. */
 export function onPath(program: string, folders = listPathFolders(process.env)): string | null {
   return folders.flatMap((folder) => listProgramFiles(join(folder, program))).find(existsSync) ?? null;
 }
 
-/** True: the user's shell finds `storm-lab`. npm and npx add folders to PATH that only their own children see. */
+/** Returns true if the user's shell finds `storm-lab`. npm and npx add folders to PATH that only their own children see. */
 export function isUserCommand(path = process.env.PATH ?? ""): boolean {
   const own = listPathFolders({ PATH: path }).filter((folder) => !`${folder}/`.includes("/node_modules/"));
   return onPath("storm-lab", own) !== null;
@@ -25,7 +25,7 @@ export function getShellCommand(): string {
   return isUserCommand() ? "storm-lab" : formatTypedCommand(listTypedCommand(getProgramFile()), process.env);
 }
 
-/** Returns an alias that makes `storm-lab` a command in every folder. Null: it already is one. */
+/** Returns an alias that makes `storm-lab` a command in every folder. Returns null if it already is one. */
 export function buildAlias(file: string, path?: string): string | null {
   return isUserCommand(path) ? null : formatAliasCommand("storm-lab", listTypedCommand(file), process.env);
 }

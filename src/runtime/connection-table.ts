@@ -10,7 +10,7 @@ import type { Listener, ListenOptions, Runtime, Socket, Timer } from "./runtime.
 export abstract class TableConnection {
   protected readonly table: ConnectionTable;
   protected readonly socket: Socket;
-  /** True: nothing more is read or answered. The socket may still send what it has. */
+  /** True means that nothing more is read or answered. The socket may still send what it has. */
   isOver = false;
   /** The value of `ConnectionTable.tick` when the connection last received something. */
   lastReceivedTick: number;
@@ -36,7 +36,7 @@ export abstract class TableConnection {
     });
   }
 
-  /** True: the client waits for no answer. */
+  /** True means that the client waits for no answer. */
   abstract get isIdle(): boolean;
   /** Called at the table's regular checks. Ends the connection when its client has stood still for too long. */
   abstract checkIdle(): void;
@@ -137,7 +137,7 @@ export class ConnectionTable {
     this.#checkTimer = this.#runtime.timers.every(this.#options.checkIntervalMs, () => this.#checkConnections());
   }
 
-  /** Makes room for one more connection. False: all clients wait for answers, and `newcomer` has to go. The log tells both. */
+  /** Makes room for one more connection. Returns false if all clients wait for answers, and `newcomer` has to go. The log tells both. */
   admit(newcomer: Pick<Socket, "remoteAddress" | "remotePort">): boolean {
     const { connectionsMax } = this.#options;
     while (this.#connections.size >= connectionsMax) {

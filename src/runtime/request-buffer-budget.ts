@@ -30,7 +30,7 @@ export class RequestBufferBudget<C extends { resume(): void }> {
     return this.#favoured === connection;
   }
 
-  /** Returns the connection that holds the most. Null: there is room. */
+  /** Returns the connection that holds the most. Null means that there is room. */
   get greediest(): C | null {
     if (this.#bytes <= this.#max) return null;
     return [...this.#held].reduce((a, b) => (b[1] > a[1] ? b : a))[0];

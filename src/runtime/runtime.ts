@@ -35,7 +35,7 @@ export interface Timer {
 }
 
 export interface Timers {
-  /** `waitFor` and `stretchTimeout` multiply timeouts by it; the timers themselves do not. Absent: 1, as in virtual time. */
+  /** `waitFor` and `stretchTimeout` multiply timeouts by it; the timers themselves do not. The default is 1, as in virtual time. */
   readonly timeoutFactor?: number;
   after(delayMs: number, callback: () => void): Timer;
   /** First call after one period. A call that comes late does not make the next ones bunch up. */
@@ -69,7 +69,7 @@ export interface Net {
   connect(options: ConnectOptions): Promise<Socket>;
   /**
    * Calls `onChange` within seconds each time that `host` resolves to another address, or this machine loses the address from which it
-   * reaches `host`. It serves connections that others make, such as ZeroMQ or a child process. Absent: addresses never change.
+   * reaches `host`. It serves connections that others make, such as ZeroMQ or a child process. If it is absent, addresses never change.
    */
   readonly watchRoute?: ((host: string, onChange: (reason: string) => void) => Timer) | undefined;
 }
@@ -77,13 +77,13 @@ export interface Net {
 export interface ListenOptions {
   readonly host?: string;
   readonly port: number;
-  /** True: the listener does not keep its process from ending. Default: false. */
+  /** True means that the listener does not keep its process from ending. Default: false. */
   readonly isBackground?: boolean;
   /** The service that the port belongs to in a cluster's allow list. Default: none, so only entries for all ports open it. */
   readonly service?: ServiceName | undefined;
   /**
-   * Returns the answer for a client that is not on the allow list, from its request's first bytes. Null: more bytes are needed. It must
-   * not throw. Default: the connection is closed without an answer.
+   * Returns the answer for a client that is not on the allow list, from its request's first bytes. Null means that more bytes are needed.
+   * It must not throw. Default: the connection is closed without an answer.
    */
   readonly explainRefusal?: (request: Buffer, refusal: Refusal) => Uint8Array | null;
 }
@@ -122,7 +122,7 @@ export interface Socket {
   readonly bufferedBytes: number;
   /** Once, in the same turn in which the socket was received. */
   handle(handlers: SocketHandlers): void;
-  /** The bytes belong to the socket from here on. False: the buffer is above its mark, wait for `drain`. Ignored after close. */
+  /** The bytes belong to the socket from here on. Returns false if the buffer is above its mark, wait for `drain`. Ignored after close. */
   write(bytes: Uint8Array): boolean;
   /** Stop and go on delivering `data`. */
   pause(): void;
@@ -170,7 +170,7 @@ export interface ReplyLink {
 }
 
 export interface RequestLink {
-  /** Asks one question at a time. Null: no answer came within `timeoutMs`; whether the question arrived is unknown. */
+  /** Asks one question at a time. Returns null if no answer came within `timeoutMs`; whether the question arrived is unknown. */
   call(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null>;
   /** Open questions are answered with null. */
   close(): Promise<void>;
@@ -318,7 +318,7 @@ export interface Database {
 
 export interface ScanPage {
   readonly texts: ReadonlyMap<string, string>;
-  /** Null: this is the last page. */
+  /** Null means that this is the last page. */
   readonly cursor: string | null;
 }
 
@@ -374,7 +374,7 @@ export interface SpawnOptions {
   readonly args: readonly string[];
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** False: the child gets only the variables of `env`, and none of this process. Default true. */
+  /** False means that the child gets only the variables of `env`, and none of this process. Default true. */
   readonly inheritsEnv?: boolean;
   /** Messages as structured data between parent and child (`Child.send`, `parentChannel`). Default false. */
   readonly channel?: boolean;

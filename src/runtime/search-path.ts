@@ -13,7 +13,7 @@ export function listPathFolders({ PATH = "" }: Environment): string[] {
   return PATH.split(delimiter).flatMap((folder) => (folder === "" ? [] : join(folder.replace(/^"(.*)"$/, "$1"))));
 }
 
-/** Returns the file that would be started for this name. Null: there is none. */
+/** Returns the file that would be started for this name. Returns null if there is none. */
 export async function findProgram(fs: FileSystem, environment: Environment, program: string): Promise<string | null> {
   const files = listPathFolders(environment).flatMap((folder) => listProgramFiles(join(folder, program)));
   const stats = await Promise.all(files.map((file) => fs.stat(file).catch(() => null)));

@@ -7,7 +7,10 @@ export const diskFullPrefix = { en: "the disk is full: ", zh: "磁盘已满：" 
 const diskCodes = ["ENOSPC", "EDQUOT"];
 const fileCodes = ["EMFILE", "ENFILE"];
 
-/** Returns the shortage, with what the system said, found in the error or in one of its causes. Null: the error is of another kind. */
+/**
+ * Returns the shortage, with what the system said, found in the error or in one of its causes. Returns null if the error is of another
+ * kind.
+ */
 export function toShortageError(error: unknown): StormLabError | null {
   for (let at = error; at instanceof Error; at = at.cause) {
     const { code, path = "" } = at as Error & { readonly code?: unknown; readonly path?: string };

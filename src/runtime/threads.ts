@@ -14,7 +14,7 @@ export interface Threads {
   notify(cells: Int32Array, index: number): void;
   /** Tunes V8's compiler and its allocation for the path of a tuple, in all threads. Code that is loaded afterwards loads more slowly. */
   tuneCompiler(): void;
-  /** Returns the memory of this thread and its process, garbage included. Null: the simulated world has no memory. */
+  /** Returns the memory of this thread and its process, garbage included. Returns null if the simulated world has no memory. */
   readMemory(): MemoryUsage | null;
   /** Collects all garbage of this thread. It takes the longer the more objects live: about a second for a gigabyte. */
   collectGarbage(): void;

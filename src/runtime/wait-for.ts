@@ -9,7 +9,7 @@ export interface WaitOptions {
   readonly intervalMs: number | ((waitedMs: number) => number);
   /** Counts from the start, or from the last progress. Infinity: only the check or the signal ends the wait. */
   readonly timeoutMs: number;
-  /** True: the timeout factor does not apply, because the user or a protocol has set the timeout. Default false. */
+  /** True means that the timeout factor does not apply, because the user or a protocol has set the timeout. Default false. */
   readonly isExact?: boolean;
   /** Read after each check. Whenever the value has changed, the timeout begins anew. */
   readonly progress?: () => number | string | null;

@@ -5,7 +5,7 @@ export interface DesiredFile {
   readonly path: string;
   readonly text: string;
   readonly executable?: boolean;
-  /** True: the file contains a secret, so only its owner may read it. */
+  /** True means that the file contains a secret, so only its owner may read it. */
   readonly isPrivate?: true;
 }
 

@@ -10,7 +10,7 @@ export async function requireProgram({
 }: {
   readonly runtime: Runtime;
   readonly executable: string | null;
-  /** Builds the file unless it is up to date, and returns its path. Absent: it cannot be built here. */
+  /** Builds the file unless it is up to date, and returns its path. If it is absent, it cannot be built here. */
   readonly buildExecutable?: (() => Promise<string>) | undefined;
 }): Promise<string> {
   const executable = (await buildExecutable?.()) ?? found;
@@ -19,7 +19,10 @@ export async function requireProgram({
   return executable;
 }
 
-/** Returns the processor that the program is for, as `uname -m` names it. Null: it is no Linux program. Source: elf(5), `e_machine`. */
+/**
+ * Returns the processor that the program is for, as `uname -m` names it. Returns null if it is no Linux program. Source: elf(5),
+ * `e_machine`.
+ */
 export async function readProcessorType({ fs }: Runtime, executable: string): Promise<string | null> {
   const header = Buffer.alloc(20);
   const file = await fs.open(executable, "read");

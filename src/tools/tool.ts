@@ -2,7 +2,7 @@
 import type { Runtime } from "../runtime/index.ts";
 
 export interface ToolRun {
-  /** Null: a signal has ended it. */
+  /** Null means that a signal has ended it. */
   readonly code: number | null;
   /** The last lines of both outputs. */
   readonly output: string;

@@ -2,7 +2,7 @@
 import { displayWidth } from "../platform/i18n/index.ts";
 import { type Line, type Span, span } from "./cells.ts";
 
-/** Returns the number of rows by which a key moves. Undefined: it does not move. */
+/** Returns the number of rows by which a key moves. Returns undefined if it does not move. */
 export function getScrollStep(key: string, pageRows: number): number | undefined {
   const steps: Readonly<Record<string, number>> = {
     down: 1,
@@ -21,7 +21,7 @@ export function getScrollStep(key: string, pageRows: number): number | undefined
   return steps[key];
 }
 
-/** Returns the row of a click. Null: the key is no click on a row. */
+/** Returns the row of a click. Returns null if the key is no click on a row. */
 export function parseClickedRow(key: string): number | null {
   const [, row] = /^row (\d+)$/.exec(key) ?? [];
   return row === undefined ? null : Number(row);

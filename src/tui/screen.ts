@@ -102,7 +102,7 @@ export function openScreen(listener: ScreenListener): Screen {
   };
 }
 
-/** Null: this key is ignored. blessed reports Enter twice, as `return` and as `enter`. */
+/** Null means that this key is ignored. blessed reports Enter twice, as `return` and as `enter`. */
 function normalizeKey(
   character: string | undefined,
   key: { name?: string; full?: string; ctrl?: boolean; meta?: boolean } | undefined,

@@ -22,7 +22,7 @@ export interface JavaProgramFiles {
   readonly argv: readonly string[];
   /** Those of the options, and the libraries of a pom. */
   readonly jars: readonly string[];
-  /** Null: the program runs in the user's own folder. */
+  /** Null means that the program runs in the user's own folder. */
   readonly workingFolder: string | null;
 }
 

@@ -7,7 +7,7 @@ const browserCommands: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   win32: ["rundll32", "url.dll,FileProtocolHandler"],
 };
 
-/** Returns what went wrong. Null: nothing did. */
+/** Returns what went wrong. Returns null if nothing did. */
 export async function openBrowser(runtime: Runtime, url: string): Promise<string | null> {
   const { BROWSER: own = "" } = process.env;
   const [program = "", ...args] = own !== "" ? [own] : (browserCommands[platform] ?? ["xdg-open"]);

@@ -147,7 +147,7 @@ function renderResults(
   });
 }
 
-/** Null: no topology has the name. */
+/** Null means that no topology has the name. */
 function toJson(name: string, results: TopologyResults | null): string {
   return JSON.stringify({ v: 1, type: "results", ...(results ?? { id: null, name }) });
 }

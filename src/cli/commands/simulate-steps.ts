@@ -27,7 +27,7 @@ import { KeyReader } from "../key-reader.ts";
 export interface StepOptions {
   readonly scene: SceneName;
   readonly seed: number;
-  /** The file with the choices. Existing ones are replayed first, and new ones are added. Null: nothing is saved. */
+  /** The file with the choices. Existing ones are replayed first, and new ones are added. Null means that nothing is saved. */
   readonly file: string | null;
 }
 

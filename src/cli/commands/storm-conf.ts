@@ -59,7 +59,7 @@ export interface ConfSource {
   readonly cluster?: string | undefined;
   /** Each is `key=value`, and overrides the file. */
   readonly overrides?: readonly string[];
-  /** True: no cluster is looked for. */
+  /** True means that no cluster is looked for. */
   readonly dryRun?: boolean;
 }
 
@@ -111,9 +111,9 @@ export interface ClientContext {
   /** The runtime's sockets reach a cluster on hosts through SSH. */
   readonly runtime: Runtime;
   readonly conf: StormConf;
-  /** True: only the runtime's sockets reach the cluster, and those of Node do not. */
+  /** True means that only the runtime's sockets reach the cluster, and those of Node do not. */
   readonly isForwarded: boolean;
-  /** The storm.yaml that was read. Null: there was none. */
+  /** The storm.yaml that was read. Null means that there was none. */
   readonly file: string | null;
   /** People know it by this: its name, or the hosts of its nimbus. */
   readonly cluster: string;

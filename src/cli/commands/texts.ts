@@ -53,7 +53,7 @@ export function formatTextTable(rows: readonly Row[]): string {
     .join("\n")}\n`;
 }
 
-/** Returns the sign in front of a line that says whether something is well. Null: that is not known. */
+/** Returns the sign in front of a line that says whether something is well. Null means that that is not known. */
 export function renderStatusMark({ globals: { ascii }, stdout }: CommandContext, isWell: boolean | null): string {
   if (isWell === null) return stdout.style("yellow", ascii ? "??" : "?");
   return isWell ? stdout.style("green", ascii ? "ok" : "✓") : stdout.style("red", ascii ? "!!" : "✗");

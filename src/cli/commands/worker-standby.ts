@@ -2,7 +2,7 @@
 import { Channel, type Runtime, waitForAbort } from "../../runtime/index.ts";
 import type { StandbyProcess } from "../../storm/supervisor/index.ts";
 
-/** Returns the id that the supervisor sends. Null: the supervisor has ended, or `signal` is aborted. */
+/** Returns the id that the supervisor sends. Returns null if the supervisor has ended, or `signal` is aborted. */
 export async function receiveTopologyId({ processes }: Runtime, signal: AbortSignal): Promise<string | null> {
   const parent = processes.parentChannel();
   if (parent === null || !process.connected) return null;

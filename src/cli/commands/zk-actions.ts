@@ -50,7 +50,7 @@ export async function runZk<Name extends ZkAction>(
   });
 }
 
-/** A server that refuses this machine can say so only in the answer to a four-letter word. Null: none does. */
+/** A server that refuses this machine can say so only in the answer to a four-letter word. Null means that none does. */
 function findRefusal(runtime: Runtime, servers: string): Promise<unknown> {
   return askEachServer(runtime, parseConnectString(servers), "ruok", refusalTimeoutMs).then(
     () => null,

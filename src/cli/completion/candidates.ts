@@ -6,7 +6,7 @@ import { helpTexts } from "../help-texts.ts";
 
 export interface Candidate {
   readonly value: string;
-  /** A shell shows it in one line. Null: the word needs no explanation. */
+  /** A shell shows it in one line. Null means that the word needs no explanation. */
   readonly summary: Text | null;
 }
 
@@ -38,7 +38,7 @@ interface Position {
   readonly arguments: number;
   /** An option whose value comes next. */
   readonly option: OptionSpec | null;
-  /** True: `--` was typed, so no further word is an option. */
+  /** True means that `--` was typed, so no further word is an option. */
   readonly isOver: boolean;
 }
 

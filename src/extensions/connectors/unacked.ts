@@ -8,7 +8,7 @@ export class Unacked<T extends { readonly bytes: number }> {
   private readonly failed: T[] = [];
   private bytes = 0;
 
-  /** True: the spout should emit nothing new. */
+  /** True means that the spout should emit nothing new. */
   get isFull(): boolean {
     return this.bytes > bytesMax;
   }

@@ -28,7 +28,7 @@ function addCombinerInits(flow: Flow, specs: readonly AggregateSpec[]): Flow {
   return combiners.reduce(addPassThrough, flow);
 }
 
-/** `groupedBy`: the fields of the groups, which come before the results. Null: no groups. */
+/** `groupedBy`: the fields of the groups, which come before the results. Null means no groups. */
 function addAggregation(
   flow: Flow,
   specs: readonly AggregateSpec[],

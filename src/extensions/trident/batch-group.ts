@@ -24,7 +24,7 @@ export class BatchProgress implements Batch {
   late = 0;
   isCommitting = false;
   isLast = false;
-  /** True: the batch needs nothing more from this task. */
+  /** True means that the batch needs nothing more from this task. */
   isOver = false;
   failure: Error | null = null;
   /**

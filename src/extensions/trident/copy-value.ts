@@ -56,7 +56,7 @@ function copyShallow(value: object): object {
     : value;
 }
 
-/** False: the instances of this class have state that nobody else can read. */
+/** Returns false if the instances of this class have state that nobody else can read. */
 function isCopyable(prototype: object): boolean {
   if (!isCopyableByPrototype.has(prototype)) {
     try {

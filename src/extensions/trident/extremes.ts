@@ -32,7 +32,7 @@ function compare(first: unknown, second: unknown, field: string): number {
   return Number(Number.isNaN(first)) - Number(Number.isNaN(second));
 }
 
-/** Null: values of this type have no order. */
+/** Returns null if values of this type have no order. */
 function getComparableType(value: unknown): string | null {
   if (typeof value === "object") return value instanceof Date ? "date" : null;
   return typeof value === "bigint" ? "number" : typeof value;

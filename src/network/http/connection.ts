@@ -41,7 +41,7 @@ export interface HttpBytes {
 
 /**
  * Answers once, now or later. The returned function runs when the client ends its side before the answer. The request then gets no answer,
- * since a client that only reads looks the same as one that has left. Null: the request is answered anyway.
+ * since a client that only reads looks the same as one that has left. Null means that the request is answered anyway.
  */
 export type HttpHandler = (
   request: HttpRequest,
@@ -60,14 +60,14 @@ const unreadBytesMax = 4 * 1024 * 1024;
 export class HttpConnection extends TableConnection {
   readonly #server: Server;
   #reader: HttpRequestReader;
-  /** Called when the client of the open request leaves. Null: no request is open. */
+  /** Called when the client of the open request leaves. Null means that no request is open. */
   #clientGone: (() => void) | null = null;
   /** Continues an answer that is sent in pieces. */
   #sendOn: (() => void) | null = null;
   #isPumping = false;
-  /** True: nothing more is read, since all clients together have too much unfinished. */
+  /** True means that nothing more is read, since all clients together have too much unfinished. */
   #isStarved = false;
-  /** True: the client has ended its side. */
+  /** True means that the client has ended its side. */
   #hasEnded = false;
   /** The tick since which the connection waits for its client, and how much was unsent then. */
   #tick: number;
@@ -84,7 +84,7 @@ export class HttpConnection extends TableConnection {
     return this.#clientGone === null;
   }
 
-  /** True: an answer is on its way, and the client has not ended its side. */
+  /** True means that an answer is on its way, and the client has not ended its side. */
   get #isWaited(): boolean {
     return this.#clientGone !== null && !this.#hasEnded;
   }

@@ -10,9 +10,9 @@ import { errorResponse, type HttpResponse } from "./connection.ts";
 export interface HttpGuard {
   /** The daemon's names in lower case, besides its addresses and `localhost`. */
   readonly names: readonly string[];
-  /** True: the daemon listens beyond loopback. */
+  /** True means that the daemon listens beyond loopback. */
   readonly isOpen: boolean;
-  /** True: a GET can change something here, and an image or a link on another page could send one. */
+  /** True means that a GET can change something here, and an image or a link on another page could send one. */
   readonly hasUnsafeGet: boolean;
 }
 

@@ -31,7 +31,7 @@ export interface HttpServerOptions {
   readonly handler: HttpHandler;
   /** The daemon's names in lower case, besides its addresses and `localhost`. */
   readonly names: readonly string[];
-  /** True: a GET can change something, see `HttpGuard`. Default false. */
+  /** True means that a GET can change something, see `HttpGuard`. Default false. */
   readonly hasUnsafeGet?: boolean;
   /** Headers that every answer gets, even one to an unreadable request. Default: none. */
   readonly headers?: Readonly<Record<string, string>>;
@@ -101,7 +101,7 @@ export class Server implements HttpServer {
     if (!hasCapacity) connection.refuse({ status: 503, message: "all connections wait for answers" });
   }
 
-  /** Returns an answer that refuses the request. Null: the handler gets it. */
+  /** Returns an answer that refuses the request. Returns null if the handler gets it. */
   checkRequest(request: HttpRequest): HttpResponse | null {
     return checkRequest(request, this.#guard);
   }

@@ -10,14 +10,14 @@ export const clusterIdKey = "storm-lab.cluster.id";
 interface AnsweringNimbus {
   /** The seed that has answered, as `host:port`. */
   readonly address: string;
-  /** Null: `up` has not made its cluster. */
+  /** Null means that `up` has not made its cluster. */
   readonly clusterId: string | null;
 }
 
 /** Most commands wait for this answer first, and some must work without nimbus. */
 const timeoutMs = 1500;
 
-/** Asks all seeds at once, and returns the first answer. Null: none has answered in time. Never rejects. */
+/** Asks all seeds at once, and returns the first answer. Returns null if none has answered in time. Never rejects. */
 export async function fetchClusterId(
   runtime: Runtime,
   seeds: readonly string[],

@@ -19,7 +19,7 @@ export interface ConnectOptions<M extends Methods> extends Partial<ClientLimits>
 export interface ThriftClient<M extends Methods> extends AsyncDisposable {
   /** Use it like `client.calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 30 } })`. */
   readonly calls: Calls<M>;
-  /** False: every further call rejects with `SL-RPC-LOST`. */
+  /** False means that every further call rejects with `SL-RPC-LOST`. */
   readonly isOpen: boolean;
   /** The number of open calls. */
   readonly waitingCount: number;

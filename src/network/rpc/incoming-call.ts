@@ -11,7 +11,7 @@ export interface IncomingCall {
 /** The caller's connection, for data that outlives a call. */
 export interface CallerConnection {
   readonly isOver: boolean;
-  /** True: the server has closed it for a fault of the caller, such as a call that is too long. */
+  /** True means that the server has closed it for a fault of the caller, such as a call that is too long. */
   readonly isRefused: boolean;
   /** Calls the listener once when the connection has ended, after those of its calls, or at once when it has ended. */
   onGone(listener: () => void): void;

@@ -13,7 +13,7 @@ import { describeRefusal, type Refusal } from "../../runtime/index.ts";
 
 const frameHeadBytes = 4;
 
-/** `request`: the first bytes of the connection. Null: they do not begin with a call's head, or not yet. */
+/** `request`: the first bytes of the connection. Null means that they do not begin with a call's head, or not yet. */
 export function encodeRefusedCall(request: Buffer, refusal: Refusal): Uint8Array | null {
   const head = readHead(request);
   if (head === null) return null;

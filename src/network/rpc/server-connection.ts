@@ -40,11 +40,11 @@ export class ServerConnection extends TableConnection {
   #outBytes = 0;
   #isPumping = false;
   #isFlushPending = false;
-  /** True: further calls wait until one is answered. */
+  /** True means that further calls wait until one is answered. */
   #isWaiting = false;
-  /** True: the socket's buffer is full. */
+  /** True means that the socket's buffer is full. */
   #isBlocked = false;
-  /** True: the next call has the same sequence id as an open one. */
+  /** True means that the next call has the same sequence id as an open one. */
   #isHeldBack = false;
   /** The tick in which the unfinished frame began, and the one in which the client last read; −1: neither. */
   #frameTick = -1;
@@ -166,7 +166,7 @@ export class ServerConnection extends TableConnection {
     this.#pump();
   }
 
-  /** True: no further call is read until one is answered. */
+  /** True means that no further call is read until one is answered. */
   get #isFull(): boolean {
     const { limits, isOverloaded } = this.#server;
     return this.#isBlocked || isOverloaded || this.#calls.size >= limits.callsPerConnectionMax;

@@ -66,7 +66,7 @@ export class StormLabError extends Error {
   readonly hint: string;
   /** The exit code of a command that ends with this error. Default: 1. */
   readonly exitCode: ExitCode;
-  /** True: the same call may succeed later without a change. Default: false. */
+  /** True means that the same call may succeed later without a change. Default: false. */
   readonly retriable: boolean;
   /** Values for code that handles the error. Default: none. */
   readonly details: Readonly<Record<string, string>>;

@@ -10,7 +10,7 @@ export class FrameDecoder {
   bytes: Buffer = emptyBuffer;
   start = 0;
   end = 0;
-  /** Why the stream cannot go on. Null: it can. */
+  /** Why the stream cannot go on. Null means that it can. */
   fault: string | null = null;
   #at = 0;
   /** Later pieces of an unfinished frame. They are joined once, when the frame is complete. */
@@ -60,14 +60,14 @@ export class FrameDecoder {
     this.#at = this.end;
   }
 
-  /** Takes the next frame's body. Null: it is not complete, or `fault` says why there is none. */
+  /** Takes the next frame's body. Returns null if it is not complete, or `fault` says why there is none. */
   next(): Buffer | null {
     if (!this.find()) return null;
     this.take();
     return this.bytes.subarray(this.start, this.end);
   }
 
-  /** Adds `bytes` and hands over each frame that is complete. False: `fault` says why the stream cannot go on. */
+  /** Adds `bytes` and hands over each frame that is complete. Returns false if `fault` says why the stream cannot go on. */
   decode(bytes: Uint8Array, onFrame: (body: Buffer) => void): boolean {
     this.push(bytes);
     for (let body = this.next(); body !== null; body = this.next()) onFrame(body);
@@ -75,7 +75,7 @@ export class FrameDecoder {
     return this.fault === null;
   }
 
-  /** Reads the next four bytes and leaves them in place. Null: they have not arrived. */
+  /** Reads the next four bytes and leaves them in place. Returns null if they have not arrived. */
   peekInt(): number | null {
     if (this.heldBytes < lengthBytes) return null;
     if (this.bytes.length - this.#at < lengthBytes) this.#join();

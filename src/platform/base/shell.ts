@@ -106,7 +106,7 @@ export function joinCommands(commands: readonly string[], environment: Environme
   return commands.join(isWindows && isPowerShell(environment) ? "; " : " && ");
 }
 
-/** Returns the program and arguments that run `line` in a shell. Null: the user's own shell, for a person. */
+/** Returns the program and arguments that run `line` in a shell. Null means the user's own shell, for a person. */
 export function buildShellArgv(line: string | null, environment: Environment): [string, ...string[]] {
   if (!isWindows) return line === null ? [environment.SHELL || "/bin/sh", "-i"] : ["sh", "-c", line];
   const shell = isPowerShell(environment) ? "powershell" : "cmd";

@@ -52,7 +52,10 @@ export function encodeTarEntry({ path, isExecutable, bytes }: TarFile): Uint8Arr
   return Buffer.concat([encodeHeader({ path, mode: isExecutable ? 0o755 : 0o644, content }), bytes, padding]);
 }
 
-/** Null: this is not an archive of plain files, or it was cut off or changed. `skipsOthers`: folders, links and the like are left out. */
+/**
+ * Returns null if this is not an archive of plain files, or it was cut off or changed. `skipsOthers`: folders, links and the like are left
+ * out.
+ */
 export function readTar(archive: Uint8Array, skipsOthers = false): TarFile[] | null {
   const files: TarFile[] = [];
   for (let at = 0; at + blockBytes <= archive.length; ) {

@@ -131,7 +131,7 @@ export function listZipEntries(archive: Uint8Array): ZipEntry[] | null {
   return null;
 }
 
-/** True: the bytes begin as an archive does. They may still be cut off. */
+/** Returns true if the bytes begin as an archive does. They may still be cut off. */
 export function beginsAsZip(bytes: Uint8Array): boolean {
   return isRecord(toBuffer(bytes), 0, "local");
 }

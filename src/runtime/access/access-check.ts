@@ -6,7 +6,7 @@ import { type AllowList, listAllowedSources, type ServiceName } from "./allow-li
 export interface AllowListSource {
   /** Returns the present list; the same object while nothing changes. It is called for each connection from another machine. */
   read(): AllowList;
-  /** Returns the addresses of a name. It never rejects. Empty: the resolver has none, or has failed. */
+  /** Returns the addresses of a name. It never rejects. An empty list means that the resolver has none, or has failed. */
   resolve(name: string): Promise<readonly string[]>;
 }
 
@@ -16,7 +16,7 @@ interface ResolvedName {
   matchers: readonly Matcher[];
   /** When the last lookup began, on the monotonic clock. */
   startedMs: number;
-  /** Null: no lookup runs. */
+  /** Null means that no lookup runs. */
   lookup: Promise<void> | null;
 }
 
@@ -84,7 +84,9 @@ export class AccessCheck {
     return list;
   }
 
-  /** Begins a lookup if the last one is older than `ageMaxMs`. Returns the lookup that runs. Null: none does, or this is no name. */
+  /**
+   * Begins a lookup if the last one is older than `ageMaxMs`. Returns the lookup that runs. Returns null if none does, or this is no name.
+   */
   #refresh(name: string, ageMaxMs: number): Promise<void> | null {
     const resolved = this.#names.get(name);
     if (resolved === undefined) return null;

@@ -10,7 +10,7 @@ export type ServiceName = (typeof serviceNames)[number];
 export interface AllowEntry {
   /** A host name, an IP address, or a range such as `192.168.1.0/24`. Only cluster.yaml may also have `all`. */
   readonly from: string;
-  /** Absent: every port. */
+  /** The default is every port. */
   readonly services?: readonly ServiceName[] | undefined;
 }
 

@@ -8,7 +8,7 @@ export interface Refusal {
   readonly cluster: string;
   /** The client's address, as the cluster has seen it. */
   readonly address: string;
-  /** Absent: the port is one between the cluster's own processes. */
+  /** If it is absent, the port is one between the cluster's own processes. */
   readonly service?: ServiceName | undefined;
 }
 
@@ -30,7 +30,7 @@ export function describeRefusal(refusal: Refusal): Text {
 const refusalPattern =
   /^The cluster \S+ does not allow .* storm-lab allow ([\da-f:.]+)(?: --service (\w+))? --cluster ([a-z\d-]+)\n?$/;
 
-/** Reads what `describeRefusal` has written in English. Null: the text is something else. */
+/** Reads what `describeRefusal` has written in English. Returns null if the text is something else. */
 export function parseRefusal(text: string): Refusal | null {
   const [, address, named, cluster] = refusalPattern.exec(text) ?? [];
   if (address === undefined || cluster === undefined) return null;

@@ -20,7 +20,7 @@ export interface RedisAddress {
   readonly password: string | undefined;
   /** Which of the server's numbered databases. */
   readonly index: number;
-  /** True: the address ends in `?eviction=allow`, so states may be kept on a server that evicts keys. */
+  /** True means that the address ends in `?eviction=allow`, so states may be kept on a server that evicts keys. */
   readonly allowsEviction: boolean;
   /** For errors and logs: without the password. */
   readonly shown: string;

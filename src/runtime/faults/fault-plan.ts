@@ -30,7 +30,7 @@ export interface NetworkFault {
 
 /** What happens to bytes between two nodes. */
 export interface GateState {
-  /** True: bytes wait until the fault is over. */
+  /** True means that bytes wait until the fault is over. */
   readonly cut: boolean;
   readonly delayMs: number;
 }

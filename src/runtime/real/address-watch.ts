@@ -14,7 +14,7 @@ import type { Timer } from "../runtime.ts";
 export interface Route {
   readonly localAddress: string;
   readonly remoteAddress: string;
-  /** The name that has led to `remoteAddress`. Absent: only the local address is checked. */
+  /** The name that has led to `remoteAddress`. If it is absent, only the local address is checked. */
   readonly host?: string | undefined;
 }
 
@@ -40,7 +40,10 @@ class AddressSnapshot {
     return addresses;
   }
 
-  /** True: this machine no longer has the address. Node does not list a card whose cable is pulled, so the kernel has the last word. */
+  /**
+   * Returns true if this machine no longer has the address. Node does not list a card whose cable is pulled, so the kernel has the last
+   * word.
+   */
   async isRemoved(address: string): Promise<boolean> {
     this.#own ??= listOwnAddresses();
     if (this.#own.has(address)) return false;
@@ -48,7 +51,9 @@ class AddressSnapshot {
     return result.errorCode === "EADDRNOTAVAIL";
   }
 
-  /** Returns why nothing can pass over the route any more. Null: its addresses are still valid, or the resolver does not answer. */
+  /**
+   * Returns why nothing can pass over the route any more. Returns null if its addresses are still valid, or the resolver does not answer.
+   */
   async findChange({ localAddress, remoteAddress, host }: Route): Promise<string | null> {
     const local = normalizeAddress(localAddress);
     const remote = normalizeAddress(remoteAddress);
@@ -119,7 +124,7 @@ async function findRoute(snapshot: AddressSnapshot, host: string): Promise<Route
   return localAddress === null ? null : { host, remoteAddress, localAddress };
 }
 
-/** Returns the address from which the kernel would send there, and sends nothing (udp(7)). Null: there is no route. */
+/** Returns the address from which the kernel would send there, and sends nothing (udp(7)). Returns null if there is no route. */
 export async function findLocalAddress(remoteAddress: string): Promise<string | null> {
   const { localAddress } = await probe(remoteAddress, (socket, done) =>
     socket.connect(discardPort, remoteAddress, done),

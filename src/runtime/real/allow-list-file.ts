@@ -9,7 +9,7 @@ import type { Log } from "../runtime.ts";
 
 /**
  * Returns the allow list of the cluster that a storm.yaml or zoo.cfg belongs to, so that a daemon is closed however it was started. These
- * lie in `nodeN/conf` and `zk-cluster/800N/conf` of the cluster's folder. Undefined: the file is no part of such a cluster.
+ * lie in `nodeN/conf` and `zk-cluster/800N/conf` of the cluster's folder. Returns undefined if the file is no part of such a cluster.
  */
 export function findAllowList(configFile: string): string | undefined {
   return ["../../..", "../../../.."].map((up) => getAllowListPath(resolve(configFile, up))).find(existsSync);

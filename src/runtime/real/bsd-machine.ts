@@ -9,7 +9,7 @@ export function listBsdProcesses(): { readonly pid: number; readonly command: st
   return [...rows].map(([, pid, command = ""]) => ({ pid: Number(pid), command }));
 }
 
-/** Null: no process of this user listens there, or `lsof` is missing. */
+/** Null means that no process of this user listens there, or `lsof` is missing. */
 export function findBsdPortHolder(host: string, port: number) {
   const listeners = runTool("lsof", ["-nP", `-iTCP:${port}`, "-sTCP:LISTEN", "-Fpn"]).split(/^(?=p)/m);
   const isThere = (fields: string) => ["*", host].some((address) => fields.includes(`\nn${address}:${port}\n`));
@@ -17,7 +17,7 @@ export function findBsdPortHolder(host: string, port: number) {
   return listBsdProcesses().find((each) => each.pid === pid) ?? null;
 }
 
-/** Null: `vm_stat` does not tell. */
+/** Returns null if `vm_stat` does not tell. */
 export function readBsdAvailableBytes(): number | null {
   return parseVmStat(runTool("vm_stat", []));
 }

@@ -32,7 +32,7 @@ function readRow(pid: number): PsRow | null {
   return parsePsRow(runPs(["-o", "stat=", "-o", "time=", "-o", "rss=", "-o", "lstart=", "-p", String(pid)]));
 }
 
-/** macOS writes the processor time as `MINUTES:SS.cc`, and Linux as `[DAYS-]HH:MM:SS`. Null: the process has ended. */
+/** macOS writes the processor time as `MINUTES:SS.cc`, and Linux as `[DAYS-]HH:MM:SS`. Returns null if the process has ended. */
 export function parsePsRow(text: string): PsRow | null {
   const [state = "", time = "", kilobytes, ...started] = text.trim().split(/\s+/);
   if (started.length === 0 || state.startsWith("Z")) return null;

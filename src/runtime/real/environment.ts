@@ -17,7 +17,7 @@ export interface RuntimeEnvironment {
   readonly lifeline: Lifeline;
   /** `STORM_LAB_FAULTS` is the file of network faults, `STORM_LAB_NODE` the cluster's node that this process belongs to. */
   readonly faults: { readonly file: string; readonly node: string } | null;
-  /** `STORM_LAB_ALLOW_LIST` is the file that says who may connect. A supervisor sets it for its workers. Null: everybody may. */
+  /** `STORM_LAB_ALLOW_LIST` is the file that says who may connect. A supervisor sets it for its workers. Null means that everybody may. */
   readonly allowList: string | null;
   /**
    * Everything else, for children; without the secrets of this program, such as `STORM_LAB_SSH_PASSWORD`. Windows ignores the case of

@@ -32,7 +32,7 @@ export const thisMachine = {
 /** No network has this address (RFC 5737), so only the default route leads there. */
 const outsideAddress = "203.0.113.1";
 
-/** Returns this machine's IPv4 address on its default route. Null: it has none. */
+/** Returns this machine's IPv4 address on its default route. Returns null if it has none. */
 export function findDefaultAddress(): Promise<string | null> {
   return findLocalAddress(outsideAddress);
 }

@@ -11,9 +11,9 @@ export interface OutsideAccess {
   readonly kind: "file" | "socket" | "database" | "process";
   /** The path of a file or the name of a program. Empty for a socket, whose address may hold a secret. */
   readonly target: string;
-  /** True: the call opens something, or names a file that it changes. */
+  /** True means that the call opens something, or names a file that it changes. */
   readonly opens: boolean;
-  /** True: the call changes something outside. */
+  /** True means that the call changes something outside. */
   readonly writes: boolean;
 }
 

@@ -1,7 +1,7 @@
 /** Reads the name of an npm package at once, for Node's module hooks, which cannot wait. */
 import { readFileSync } from "node:fs";
 
-/** Undefined: the folder has no package.json that can be read, or that has no name. */
+/** Returns undefined if the folder has no package.json that can be read, or that has no name. */
 export function readPackageName(folder: string): string | undefined {
   try {
     return (JSON.parse(readFileSync(`${folder}/package.json`, "utf8")) as { readonly name?: string }).name;

@@ -34,7 +34,7 @@ export interface RealRuntimeOptions {
   readonly links?: Links;
   /** True when this process runs user code, which may never return. The process then still ends with its parent. Default false. */
   readonly runsCodeOfOthers?: boolean;
-  /** True: only this user can read the files and folders that this process makes. Default false: the umask decides. */
+  /** True means that only this user can read the files and folders that this process makes. Default false: the umask decides. */
   readonly keepsFilesPrivate?: boolean;
   /** The file that says who may connect to this process and to its children. Default: `STORM_LAB_ALLOW_LIST`, or else everybody may. */
   readonly allowList?: string | undefined;

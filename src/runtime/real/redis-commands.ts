@@ -89,7 +89,7 @@ function toTexts(keys: readonly string[], values: readonly (string | null)[]): M
   return new Map(keys.flatMap((key, index) => (typeof values[index] === "string" ? [[key, values[index]]] : [])));
 }
 
-/** Returns the server's policy if it may evict keys that never expire. Null: it does not, or the user lacks the right to ask. */
+/** Returns the server's policy if it may evict keys that never expire. Returns null if it does not, or the user lacks the right to ask. */
 export async function readEvictionPolicy(redis: Redis): Promise<string | null> {
   const memory = await redis.info("memory").catch((error: unknown) => {
     if (isErrorReply(error) && !isTemporaryReply(error)) return "";

@@ -42,9 +42,9 @@ export class RedisDatabase implements Database {
   #connection: Redis | null = null;
   /** The key that a transaction without a response watches. That transaction may still be on its way to the server. */
   #openFence: string | null = null;
-  /** True: the server has shown that this user may use a fence. */
+  /** True means that the server has shown that this user may use a fence. */
   #isFenceAllowed = false;
-  /** The server's policy if it may evict keys that never expire. Null: it does not, or does not say. */
+  /** The server's policy if it may evict keys that never expire. Null means that it does not, or does not say. */
   #evictionPolicy: string | null = null;
 
   private constructor(address: RedisAddress) {

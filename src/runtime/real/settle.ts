@@ -26,7 +26,7 @@ export function repeatSettled(next: () => boolean): void {
 
 /**
  * Resolves when the process has no real work left, such as a file that is being read or unpacked: Node then emits `beforeExit`. Nothing
- * else may keep the process alive meanwhile. False: there still was work after `timeoutMs`.
+ * else may keep the process alive meanwhile. Returns false if there still was work after `timeoutMs`.
  */
 export function waitForPendingWork(timeoutMs: number): Promise<boolean> {
   return new Promise((resolve) => {

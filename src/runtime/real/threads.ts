@@ -44,7 +44,7 @@ export const realThreads: Threads = {
   watchMainThreadCalls,
 };
 
-/** Returns the channel to the thread that has started this one. Null: this is the first thread of its process. */
+/** Returns the channel to the thread that has started this one. Returns null if this is the first thread of its process. */
 export function openThreadChannel(): ParentChannel | null {
   const port = parentPort;
   if (port === null) return null;

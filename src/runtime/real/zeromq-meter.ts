@@ -55,7 +55,7 @@ export class ZeromqMeter {
     return null;
   }
 
-  /** Null: the frame's head is not complete yet. */
+  /** Returns null if the frame's head is not complete yet. */
   #readLength(): number | null {
     const isLong = ((this.#head[0] ?? 0) & long) !== 0;
     if (this.#headBytes < (isLong ? 9 : 2)) return null;

@@ -95,7 +95,7 @@ export class SimulatedProcess {
     return Math.max(this.#kernel.scheduler.nowUs, this.#busyUntilUs);
   }
 
-  /** Every call through the Runtime passes here. False: the process is dead, the call must do nothing. */
+  /** Every call through the Runtime passes here. Returns false if the process is dead, so the call must do nothing. */
   beginCall(): boolean {
     if (this.status !== null) {
       // A loop that watches the clock must end even in a process that died within it.

@@ -221,7 +221,7 @@ export class SimulatedWorld {
     this.host(name).skewMs = skewMs;
   }
 
-  /** True: what leaves the first host now gets to the second. */
+  /** Returns true if what leaves the first host now gets to the second. */
   canReach(from: string, to: string): boolean {
     return this.#kernel.network.canReach(this.host(from), this.host(to));
   }

@@ -11,7 +11,7 @@ export async function downloadBlob(client: NimbusClient, key: string) {
   const size = data_size ?? null;
   return {
     version,
-    /** Null: nimbus did not say. */
+    /** Null means that nimbus did not say. */
     size,
     /** Read them once. Throws SL-BLOB-CUT when the length is not the announced one. */
     chunks: readChunks(calls, session, key, size),

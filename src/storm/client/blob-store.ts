@@ -80,13 +80,13 @@ export async function discardBlobs({ calls }: Pick<NimbusClient, "calls">, keys:
   for (const key of keys) await calls.deleteBlob({ key }).catch(() => undefined);
 }
 
-/** True: each nimbus keeps the blobs on its own disk, so their replication factor cannot be set. */
+/** Returns true if each nimbus keeps the blobs on its own disk, so their replication factor cannot be set. */
 export async function hasLocalBlobStore(calls: NimbusCalls): Promise<boolean> {
   if ((await detectEngine(calls)) === "storm-lab") return true;
   return String(JSON.parse(await calls.getNimbusConf())["nimbus.blobstore.class"]).endsWith(".LocalFsBlobStore");
 }
 
-/** Reads entries such as `u:alice:rw,o::r`. Null: the text has another form. Source: BlobStoreAclHandler.parseAccessControl. */
+/** Reads entries such as `u:alice:rw,o::r`. Returns null if the text has another form. Source: BlobStoreAclHandler.parseAccessControl. */
 export function parseAcl(text: string): AccessControl[] | null {
   const acl: AccessControl[] = [];
   for (const entry of text.split(",")) {

@@ -9,7 +9,7 @@ interface Step {
 }
 
 interface Sample extends Step {
-  /** Null: the count has not grown yet. */
+  /** Null means that the count has not grown yet. */
   readonly rate: number | null;
   /** The earlier steps, oldest first. */
   readonly earlier: readonly Step[];
@@ -25,7 +25,7 @@ const windowMs = 7500;
 export class Rates {
   readonly #seen = new Map<string, Sample>();
 
-  /** Takes the count's current value, and returns its rate. Null: the count has not grown yet. */
+  /** Takes the count's current value, and returns its rate. Returns null if the count has not grown yet. */
   add(key: string, value: number, nowMs: number): number | null {
     const before = this.#seen.get(key);
     if (before === undefined || value < before.value) {

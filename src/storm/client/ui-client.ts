@@ -94,7 +94,7 @@ export class UiClient {
     return this.getPath(buildUiPath("storm-lab", "topology", id, "streams"), options) as Promise<UiTopologyMetrics>;
   }
 
-  /** Takes an id or a name. Null: no such topology has run within the last hour. */
+  /** Takes an id or a name. Returns null if no such topology has run within the last hour. */
   async getCurves(topology: string): Promise<UiCurves | null> {
     return (
       (await this.getPath(buildUiPath("storm-lab", "topology", topology, "curves"))) as { curves: UiCurves | null }
@@ -244,7 +244,9 @@ function uiUnreachableError(url: string, reason: string, cause?: unknown): Storm
   });
 }
 
-/** Returns the HTTP status with which the ui daemon has refused a call of a `UiClient` in this process. Null: it is another error. */
+/**
+ * Returns the HTTP status with which the ui daemon has refused a call of a `UiClient` in this process. Returns null if it is another error.
+ */
 export function getRefusalStatus(error: unknown): number | null {
   return isStormLabError(error, "SL-UI-REFUSED") && "status" in error ? Number(error.status) : null;
 }

@@ -68,7 +68,7 @@ export interface UiComponent extends Omit<ComponentPage, "spoutSummary" | "boltS
   readonly boltStats?: readonly Window[] | undefined;
 }
 
-/** A delivered tuple. Times are milliseconds since 1970, with fractions. Null: it has not happened yet, or was not reported. */
+/** A delivered tuple. Times are milliseconds since 1970, with fractions. Null means that it has not happened yet, or was not reported. */
 export type UiTreeTuple = UiTupleTree["tuples"][number];
 export type UiTupleTree = ShapeType<typeof treesShape>["trees"][number];
 

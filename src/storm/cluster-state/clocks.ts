@@ -36,7 +36,10 @@ export async function readSupervisorClocks(client: ZooKeeperClient, root: string
   return clocks.flat();
 }
 
-/** Returns the time of ZooKeeper's leader, by creating a node and deleting it again. Null: there is no such root. Throws SL-ZK-NO-AUTH. */
+/**
+ * Returns the time of ZooKeeper's leader, by creating a node and deleting it again. Returns null if there is no such root. Throws
+ * SL-ZK-NO-AUTH.
+ */
 export async function readZooKeeperTime(client: ZooKeeperClient, root: string): Promise<number | null> {
   const path = new Paths(root).root;
   if ((await client.exists(path === "" ? "/" : path)) === null) return null;

@@ -46,9 +46,11 @@ export interface ClusterStateOptions {
   readonly connectionTimeoutMs: number;
   /** See `ZooKeeperClientOptions`. Default: false. */
   readonly skipsSlowServers?: boolean;
-  /** The owner of new nodes: others may read them, but not write. Empty: everybody may write. */
+  /** The owner of new nodes: others may read them, but not write. An empty list means that everybody may write. */
   readonly auth?: readonly AuthInfo[];
-  /** True: an unreadable node is an error, SL-STATE-VALUE, for callers that keep what they read before. Default: it is left out. */
+  /**
+   * True means that an unreadable node is an error, SL-STATE-VALUE, for callers that keep what they read before. Default: it is left out.
+   */
   readonly isStrict?: boolean;
 }
 
@@ -77,7 +79,7 @@ export function openClusterState(runtime: Runtime, options: ClusterStateOptions)
 
 /**
  * `watch` is called once, at the next change of what was read. Until then, reads with a watch share one value, which nobody may change.
- * `id` is a topology's id. Null: the node is missing or unreadable.
+ * `id` is a topology's id. Null means that the node is missing or unreadable.
  */
 export class ClusterState implements AsyncDisposable {
   readonly #runtime: Runtime;
@@ -162,7 +164,7 @@ export class ClusterState implements AsyncDisposable {
     return found === null || found.value === null ? null : { value: found.value, version: found.version };
   }
 
-  /** Topologies by id. Null: the topology exists, but its data is unreadable. */
+  /** Topologies by id. Null means that the topology exists, but its data is unreadable. */
   async getStormBases(watch?: () => void): Promise<Map<string, StormBase | null>> {
     return this.#structs.getAll(StormBase, await this.listTopologyIds(watch), (id) => this.#paths.storm(id), watch);
   }
@@ -175,7 +177,7 @@ export class ClusterState implements AsyncDisposable {
     return this.#structs.get(Assignment, this.#paths.assignment(id), watch);
   }
 
-  /** Assignments by id. Null: an unreadable one. */
+  /** Assignments by id. Null means an unreadable one. */
   async getAssignments(watch?: () => void): Promise<Map<string, Assignment | null>> {
     return this.#structs.getAll(
       Assignment,

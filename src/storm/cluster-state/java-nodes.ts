@@ -2,7 +2,7 @@
 import { findMin } from "../../platform/base/index.ts";
 import type { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
 
-/** The major version. Absent: none. */
+/** The major version. By default there is none. */
 export const javaVersionKey = "storm-lab.java.version";
 
 /** The oldest Java that runs the workers of Storm 2.8. */
@@ -12,7 +12,7 @@ export function canRunJava({ scheduler_meta: facts }: SupervisorInfo): boolean {
   return Number(facts?.get(javaVersionKey) ?? 0) >= versionMin;
 }
 
-/** Returns the oldest Java that may get a worker. Null: no node runs Java topologies. */
+/** Returns the oldest Java that may get a worker. Returns null if no node runs Java topologies. */
 export function findOldestJava(supervisors: ReadonlyMap<string, SupervisorInfo>): number | null {
   const versions = [...supervisors.values()]
     .filter(canRunJava)
@@ -20,7 +20,7 @@ export function findOldestJava(supervisors: ReadonlyMap<string, SupervisorInfo>)
   return versions.length === 0 ? null : findMin(versions);
 }
 
-/** Returns which Java each node has, such as `host-1: none, host-2: Java 11`. Null: there is a node that runs Java topologies. */
+/** Returns which Java each node has, such as `host-1: none, host-2: Java 11`. Returns null if there is a node that runs Java topologies. */
 export function explainNoJava(supervisors: ReadonlyMap<string, SupervisorInfo>): string | null {
   const all = [...supervisors.values()];
   if (all.length === 0 || all.some(canRunJava)) return null;

@@ -57,7 +57,7 @@ export class LeaderLatch {
   readonly #ended = Promise.withResolvers<void>();
   #leadership: Leadership | null = null;
   #quitMs = 0;
-  /** True: it waits for the end of `quitFor`. */
+  /** True means that it waits for the end of `quitFor`. */
   #isOut = false;
   #first = true;
   #wake: () => void = () => {};
@@ -71,7 +71,7 @@ export class LeaderLatch {
     this.#options = options;
   }
 
-  /** Null: another nimbus leads, or none. */
+  /** Null means that another nimbus leads, or none. */
   get leadership(): Leadership | null {
     return this.#leadership;
   }
@@ -149,8 +149,8 @@ export class LeaderLatch {
   }
 
   /**
-   * Watches the candidate before the last one of these. The first candidate watches itself, since somebody may delete its node. Null: the
-   * line has changed.
+   * Watches the candidate before the last one of these. The first candidate watches itself, since somebody may delete its node. Returns
+   * null if the line has changed.
    */
   async #watchBefore(session: ZooKeeperSession, line: readonly string[]): Promise<string | null> {
     for (const [index, name] of [...line.slice(0, -1).reverse(), ...line.slice(-1)].entries()) {
@@ -274,7 +274,7 @@ export class Leadership {
     return this.#lost.signal;
   }
 
-  /** True: nobody else can lead at this moment, as far as the ZooKeeper servers have confirmed. */
+  /** True means that nobody else can lead at this moment, as far as the ZooKeeper servers have confirmed. */
   get held(): boolean {
     return !this.lost.aborted && this.#session.assuredMs() > 0;
   }

@@ -11,7 +11,7 @@ import type { Znodes } from "./znodes.ts";
 export interface AssignmentChange {
   readonly id: string;
   readonly assignment: Assignment;
-  /** True: the topology had no assignment. */
+  /** True means that the topology had no assignment. */
   readonly isNew: boolean;
 }
 
@@ -74,8 +74,8 @@ export class LeaderWrites {
   }
 
   /**
-   * Writes all assignments in one transaction, so that no reader ever sees a slot with two owners. More than fit go into several. False:
-   * the cluster has changed since it was read, or the answer was lost; some assignments may be written. Read again.
+   * Writes all assignments in one transaction, so that no reader ever sees a slot with two owners. More than fit go into several. Returns
+   * false if the cluster has changed since it was read, or the answer was lost; some assignments may be written. Read again.
    */
   async setAssignments(changes: readonly AssignmentChange[]): Promise<boolean> {
     const parts = changes.map(({ id, assignment, isNew }): readonly MultiPart[] => [

@@ -3,7 +3,7 @@ import type { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
 
 export const problemKey = "storm-lab.problem";
 
-/** Returns a clause such as `the disk is full: /storm-local`. Undefined: the supervisor can run workers. */
+/** Returns a clause such as `the disk is full: /storm-local`. Returns undefined if the supervisor can run workers. */
 export function readProblem({ scheduler_meta: facts }: SupervisorInfo): string | undefined {
   return facts?.get(problemKey);
 }

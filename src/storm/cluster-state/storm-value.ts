@@ -32,7 +32,7 @@ export function decodeStormValue(path: string, bytes: Buffer): DisplayValue | nu
   return known ?? decodeAnyStruct(bytes);
 }
 
-/** Returns the struct that Storm keeps in such a znode, under any root. Null: none. */
+/** Returns the struct that Storm keeps in such a znode, under any root. Null means that there is none. */
 export function findStructType(path: string): StructType<object> | null {
   return structsByPath.find(([pattern]) => pattern.test(path))?.[1] ?? null;
 }

@@ -10,7 +10,7 @@ import { decodeValue } from "./values.ts";
 import type { ZnodeCache } from "./znode-cache.ts";
 
 export interface FoundStruct<T> {
-  /** Null: the data is unreadable. */
+  /** Null means that the data is unreadable. */
   readonly value: T | null;
   /** The znode's version. */
   readonly version: number;
@@ -50,7 +50,7 @@ export class StructNodes {
     return (await this.find(type, path, watch))?.value ?? null;
   }
 
-  /** Returns the existing nodes by name. Null: an unreadable one. */
+  /** Returns the existing nodes by name. Null means an unreadable one. */
   async getAll<T>(
     type: StructType<T>,
     names: readonly string[],

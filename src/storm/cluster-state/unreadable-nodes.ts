@@ -12,7 +12,7 @@ export interface UnreadableNode {
   readonly path: string;
   /** A sentence such as `/storm/storms/test holds no StormBase`. */
   readonly what: string;
-  /** True: it is compressed, so a Storm has written it, and may need it. */
+  /** True means that it is compressed, so a Storm has written it, and may need it. */
   readonly isOfStorm?: boolean;
 }
 

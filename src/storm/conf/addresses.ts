@@ -11,7 +11,7 @@ export function listHostNames(conf: StormConf): string[] {
 
 export interface MetricsAddress {
   readonly portKey: string;
-  /** Null: every address of the machine. */
+  /** Null means every address of the machine. */
   readonly host: string | null;
   readonly port: number;
   /** The host names that the daemon may have. */
@@ -20,7 +20,7 @@ export interface MetricsAddress {
 
 /**
  * Returns where a daemon serves its metrics. Only this machine can reach them, unless `storm.local.hostname` names the daemon for others.
- * Null: nowhere.
+ * Null means nowhere.
  */
 export function getMetricsAddress(conf: StormConf, portKey: string): MetricsAddress | null {
   const own = conf.get("storm.local.hostname");
@@ -79,7 +79,10 @@ export function getTransactionalSettings(conf: StormConf): ZooKeeperSettings {
   };
 }
 
-/** Returns what a daemon, a worker or a command authenticates with. Empty: everybody may read and write the cluster's state. */
+/**
+ * Returns what a daemon, a worker or a command authenticates with. An empty list means that everybody may read and write the cluster's
+ * state.
+ */
 export function getZooKeeperAuth(conf: StormConf): readonly ZooKeeperAuth[] {
   const scheme = conf.get("storm.zookeeper.auth.scheme");
   const payload = conf.get("storm.zookeeper.auth.payload");

@@ -7,7 +7,7 @@ export interface MappedBlob {
   /** The name of the file or folder that workers see. */
   readonly name: string;
   readonly uncompress: boolean;
-  /** True: workers start again when the blob changes. */
+  /** True means that workers start again when the blob changes. */
   readonly workerRestart: boolean;
 }
 

@@ -11,18 +11,18 @@ import type { ConfRule as Rule } from "../topology/index.ts";
 export type KeySupport = "yes" | "no" | "refused";
 
 export interface KeySpec {
-  /** Undefined: Storm's defaults.yaml does not set it. */
+  /** Undefined means that Storm's defaults.yaml does not set it. */
   readonly default: unknown;
   readonly rule: Rule;
   readonly meaning: Text;
   readonly honoured: KeySupport;
   /** Empty if the key is honoured. */
   readonly why: Text;
-  /** True: only the process that needs the value may know it. */
+  /** True means that only the process that needs the value may know it. */
   readonly isSecret?: true;
-  /** True: the key is not refused when a Java topology is submitted. */
+  /** True means that the key is not refused when a Java topology is submitted. */
   readonly isForJava?: true;
-  /** True: the key is not refused when any topology is submitted. */
+  /** True means that the key is not refused when any topology is submitted. */
   readonly isForSubmit?: true;
 }
 

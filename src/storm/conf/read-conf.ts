@@ -21,7 +21,7 @@ import { type CheckedConf, checkConf, StormConf } from "./storm-conf.ts";
 import { listRepeatedKeyWarnings, parseYaml } from "./yaml-text.ts";
 
 export interface ConfSources {
-  /** The file of `--config`, which must exist. Null: the first existing one of `candidates`, or none. */
+  /** The file of `--config`, which must exist. Null means the first existing one of `candidates`, or none. */
   readonly file: string | null;
   readonly candidates: readonly string[];
   /** One `key=value` each. */
@@ -30,7 +30,7 @@ export interface ConfSources {
 
 export interface ReadConf extends CheckedConf {
   readonly conf: StormConf;
-  /** The file that was read. Null: none exists. */
+  /** The file that was read. Null means that none exists. */
   readonly file: string | null;
 }
 

@@ -161,7 +161,7 @@ export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
   return { warnings, ignored, refusals };
 }
 
-/** Returns the key that is probably meant. Null: the key is known, or it is no misspelling of a known key. */
+/** Returns the key that is probably meant. Returns null if the key is known, or it is no misspelling of a known key. */
 export function suggestKey(key: string): string | null {
   if (Object.hasOwn(knownKeys, key)) return null;
   const known = Object.keys(knownKeys);

@@ -16,7 +16,7 @@ const v8HeapMb = 4096;
 /** The largest state of a worker, over its tasks there. */
 export interface LargestState {
   readonly componentId: string;
-  /** Null: it is the state of a stateful bolt. */
+  /** Null means that it is the state of a stateful bolt. */
   readonly name: string | null;
   readonly keys: number;
 }
@@ -26,21 +26,21 @@ export interface MemoryProblem {
   readonly limit: "conf" | "heap" | "machine";
   readonly limitMb: number;
   readonly usedMb: number;
-  /** Null: the worker knows none. */
+  /** Null means that the worker knows none. */
   readonly state: LargestState | null;
 }
 
 /** What a report of a memory problem tells a program. */
 export interface MemoryReport {
-  /** True: the worker has died. False: it has warned. */
+  /** True means that the worker has died. False means that it has warned. */
   readonly isFatal: boolean;
-  /** The limit that the report suggests. Null: a higher one would not help. */
+  /** The limit that the report suggests. Null means that a higher one would not help. */
   readonly suggestedMb: number | null;
 }
 
 /**
- * Returns the limit that the user has set, in MB. Null: there is none. Storm's default is for Java: it counts only if the topology itself
- * sets it. Throws SL-CONF-VALUE.
+ * Returns the limit that the user has set, in MB. Returns null if there is none. Storm's default is for Java: it counts only if the
+ * topology itself sets it. Throws SL-CONF-VALUE.
  */
 export function readMemoryLimitMb(topologyConf: Conf, nodeConf: Conf = {}): number | null {
   const value = topologyConf[key] ?? (nodeConf[key] === knownKeys[key]?.default ? null : nodeConf[key]) ?? null;
@@ -135,7 +135,7 @@ export function formatMemoryError({ code, message, why, hint }: StormLabError): 
   return `${code} ${message}; ${why}\n${hint}`;
 }
 
-/** Reads the code and the conf entry in a topology's error. Null: the error is about something else. */
+/** Reads the code and the conf entry in a topology's error. Returns null if the error is about something else. */
 export function parseMemoryError(text: string): MemoryReport | null {
   const [, code] = /^(SL-MEMORY-(?:LOW|FULL)) /.exec(text) ?? [];
   if (code === undefined) return null;

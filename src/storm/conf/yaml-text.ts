@@ -46,7 +46,10 @@ export interface YamlText {
   readonly repeated: readonly RepeatedKey[];
   /** Returns where the key or the element of this path stands. If it does not exist, the place is that of the nearest existing part. */
   locate(path: YamlPath): YamlPosition;
-  /** Returns a single value as it is written, such as `n`, which YAML 1.1 reads as false. Null: there is no single value at this path. */
+  /**
+   * Returns a single value as it is written, such as `n`, which YAML 1.1 reads as false. Returns null if there is no single value at this
+   * path.
+   */
   getRawText(path: YamlPath): string | null;
 }
 

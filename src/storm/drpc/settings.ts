@@ -8,13 +8,13 @@ export function readSettings(conf: StormConf) {
   const own = conf.get("storm.local.hostname");
   const httpPort = conf.getNumber("drpc.http.port");
   return {
-    /** Null: it listens on every address of the machine. */
+    /** Null means that it listens on every address of the machine. */
     host: typeof own === "string" ? listenHost(own) : null,
     port: conf.getNumber("drpc.port"),
     /** The server's names, for the check of HTTP requests. */
     names: listHostNames(conf),
     invocationsPort: conf.getNumber("drpc.invocations.port"),
-    /** Null: HTTP is not served. */
+    /** Null means that HTTP is not served. */
     httpPort: httpPort === -1 ? null : httpPort,
     maxFrameBytes: conf.getNumber("drpc.max_buffer_size"),
     requestTimeoutMs: conf.getNumber("drpc.request.timeout.secs") * 1000,

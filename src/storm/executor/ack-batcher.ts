@@ -102,7 +102,7 @@ export class AckBatcher {
     this.#sendForEachRoot(tuple, taskId, "resetTimeout");
   }
 
-  /** True: `flush` has something to send. */
+  /** True means that `flush` has something to send. */
   get pending(): boolean {
     return this.#dirty.length > 0;
   }

@@ -22,7 +22,7 @@ export interface DebugSink {
 export interface DebugSamplerOptions {
   readonly runtime: Pick<Runtime, "clock" | "random">;
   readonly plan: TopologyPlan;
-  /** Null: nobody looks. */
+  /** Null means that nobody looks. */
   readonly sightings: DebugSink | null;
 }
 

@@ -35,7 +35,7 @@ export abstract class Executor implements TaskScope {
   calls = 0;
   /** Runs in place of each step, for somebody who times the executor. */
   timed: ((limit: number) => boolean) | null = null;
-  /** Says whether a regular tick is sent. Null: always, as before the last tick of a local run. */
+  /** Says whether a regular tick is sent. Null means always, as before the last tick of a local run. */
   needsTick: (() => boolean) | null = null;
   protected readonly environment: TaskEnvironment;
   readonly #scope: AsyncResource;
@@ -89,9 +89,9 @@ export abstract class Executor implements TaskScope {
 
   /** Does some of the waiting work. Returns true if it did anything. */
   abstract step(limit: number): boolean;
-  /** True: nothing is queued or being executed. */
+  /** True means that nothing is queued or being executed. */
   abstract get quiet(): boolean;
-  /** True: nothing moves, though a component may hold tuples until others come. */
+  /** True means that nothing moves, though a component may hold tuples until others come. */
   abstract get resting(): boolean;
 
   /** The number of tuples that the components hold until others come. */

@@ -11,9 +11,9 @@ import { pickJavaRandomPair } from "./java-random.ts";
 
 export interface Target {
   readonly taskId: number;
-  /** Null: the task runs in another thread or worker. */
+  /** Null means that the task runs in another thread or worker. */
   queue: ExecutorQueue | null;
-  /** True: the task belongs to this worker, whichever thread runs it. Default: it has a queue here. */
+  /** True means that the task belongs to this worker, whichever thread runs it. Default: it has a queue here. */
   readonly isNear?: boolean;
   /** `[taskId]`, made only once: `emit` returns it when there is a single target. */
   readonly only: readonly number[];
@@ -28,7 +28,7 @@ export type LoadLookup = (taskId: number) => number;
 
 export abstract class Route {
   readonly targets: readonly Target[];
-  /** True: `pick` always returns an index. */
+  /** True means that `pick` always returns an index. */
   readonly single: boolean;
   /** The choice after `pick` has returned −1, as indexes into `targets`. */
   picked: readonly number[] = [];

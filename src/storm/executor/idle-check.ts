@@ -26,17 +26,17 @@ export class IdleCheck {
     this.#lastTicks = new LastTicks(options.plan);
   }
 
-  /** True: nothing is queued or pending, and every spout task says that it is exhausted. */
+  /** True means that nothing is queued or pending, and every spout task says that it is exhausted. */
   get quiet(): boolean {
     return this.#checkAll((executor) => executor.quiet);
   }
 
-  /** True: nothing moves, though components may hold tuples until others come. */
+  /** True means that nothing moves, though components may hold tuples until others come. */
   get resting(): boolean {
     return this.#checkAll((executor) => executor.resting);
   }
 
-  /** The lowest depth of a component that holds tuples until others come. Null: there is none. */
+  /** The lowest depth of a component that holds tuples until others come. Null means that there is none. */
   get keptAt(): number | null {
     const keeping = this.#listComponents().filter((executor) => executor.kept > 0);
     return keeping.length === 0 ? null : findMin(keeping.map((executor) => this.#getDepth(executor)));
@@ -48,13 +48,13 @@ export class IdleCheck {
       if (this.#getDepth(executor) === depth) for (const { context } of executor.tasks) context.holder?.releaseHeld();
   }
 
-  /** The lowest depth of a bolt whose last tick is due. Null: there is none. */
+  /** The lowest depth of a bolt whose last tick is due. Null means that there is none. */
   get tickAt(): number | null {
     const due = this.#listDue();
     return due.length === 0 ? null : findMin(due.map((bolt) => this.#getDepth(bolt)));
   }
 
-  /** True: such a bolt has inputs that it has not acked, so their spouts may wait for that tick. */
+  /** True means that such a bolt has inputs that it has not acked, so their spouts may wait for that tick. */
   get waitsForTick(): boolean {
     return this.#listDue().some((bolt) => this.#lastTicks.hasOpenInputs(bolt));
   }

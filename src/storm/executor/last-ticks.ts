@@ -22,7 +22,7 @@ export class LastTicks {
     return this.#countInputs(bolt).executed > executed && !this.#onCycle.has(bolt.componentId);
   }
 
-  /** True: the bolt has inputs that it has neither acked nor failed. It may do so at its next tick. */
+  /** Returns true if the bolt has inputs that it has neither acked nor failed. It may do so at its next tick. */
   hasOpenInputs(bolt: BoltExecutor): boolean {
     const { executed, settled } = this.#countInputs(bolt);
     return settled < executed;

@@ -23,7 +23,7 @@ export class LoadMonitor {
   busyShare = 0;
   readonly #options: LoadMonitorOptions;
   #timer: Timer | null = null;
-  /** The processor time of the process at the last look. Null: the system does not tell it. */
+  /** The processor time of the process at the last look. Null means that the system does not tell it. */
   #cpuMs: number | null = null;
 
   constructor(options: LoadMonitorOptions) {

@@ -5,7 +5,7 @@
 import type { Timer, Timers } from "../../runtime/index.ts";
 
 export class Loop {
-  /** True: the loop has started, and no turn is running or due. Whoever brings work must call `wake`. */
+  /** True means that the loop has started, and no turn is running or due. Whoever brings work must call `wake`. */
   idle = false;
   readonly #timers: Timers;
   readonly #turn: () => boolean;

@@ -27,7 +27,7 @@ export interface RemoteTasks {
 
 /** The connection to the other workers. */
 export interface RemoteOutlet extends RemoteTasks {
-  /** True: something was sent since the last flush. */
+  /** True means that something was sent since the last flush. */
   readonly sending: boolean;
   /** Called at the end of a turn. What was sent leaves now. */
   flush(): void;
@@ -100,11 +100,11 @@ export class TaskOutputs {
   #sampler: EmitSampler | null = null;
   /** The message id of the spout's current emit. It is set only while emits are sampled. */
   messageId: unknown = null;
-  /** Null: no tuple is followed. */
+  /** Null means that no tuple is followed. */
   tracer: TupleTracer | null = null;
   /** Called before a tuple leaves whose anchor is already acked or failed. */
   onEmitAfterAck: () => void = () => {};
-  /** The stream "default". Null: there is none, or `close` was called. */
+  /** The stream "default". Null means that there is none, or `close` was called. */
   #defaultStream: OutStream | null = null;
   readonly #remote: RemoteTasks;
   readonly #ids: EdgeIds;
@@ -130,7 +130,7 @@ export class TaskOutputs {
     this.#listen();
   }
 
-  /** Null: emits are no longer sampled. */
+  /** Null means that emits are no longer sampled. */
   sampleBy(sampler: EmitSampler | null): void {
     this.#sampler = sampler;
     this.#listen();

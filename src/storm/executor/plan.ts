@@ -40,9 +40,9 @@ export class StreamInfo {
   readonly streamId: string;
   readonly fields: Fields;
   readonly direct: boolean;
-  /** True: the stream carries acks, ticks or samples. It is not counted as the user's. */
+  /** True means that the stream carries acks, ticks or samples. It is not counted as the user's. */
   readonly system: boolean;
-  /** True: the stream carries acks. All its values are integers, and the two halves of the root come first. */
+  /** True means that the stream carries acks. All its values are integers, and the two halves of the root come first. */
   readonly acks: boolean;
 
   constructor(index: number, componentId: string, streamId: string, fields: readonly string[], direct: boolean) {
@@ -172,12 +172,12 @@ export function computeDepths(plan: TopologyPlan): Map<string, number> {
   return found;
 }
 
-/** True: a component of the system, not of the user's topology. */
+/** Returns true for a component of the system, not of the user's topology. */
 export function isSystemKind(kind: PlannedComponent["kind"]): kind is "acker" | "event-logger" {
   return kind === "acker" || kind === "event-logger";
 }
 
-/** Null: one for each worker, as in Storm. */
+/** Null means one for each worker, as in Storm. */
 function countEventLoggers(conf: Conf): number {
   const count = conf["topology.eventlogger.executors"];
   return (count === null ? conf["topology.workers"] : (count ?? 0)) as number;

@@ -14,7 +14,7 @@ export interface Omission {
 
 export interface PublishedPart {
   readonly value: Published;
-  /** Null: the value is whole. */
+  /** Null means that the value is whole. */
   readonly omission: Omission | null;
 }
 
@@ -34,7 +34,7 @@ export function readPublished(source: PublishedSource, entriesMax: number): Publ
   return readMap(entries ?? toMapEntries(source), entriesMax);
 }
 
-/** Null: it is an ordinary value. */
+/** Returns null if it is an ordinary value. */
 function toStateEntries(source: object): PublishedEntries | null {
   if ("formatKey" in source && typeof source.formatKey === "function") return source as PublishedEntries;
   if (!("put" in source && Symbol.iterator in source)) return null;

@@ -239,7 +239,7 @@ export class TaskRunner {
     this.#debugging.sample(getPercent, this.executors);
   }
 
-  /** Takes a tuple from another worker. False: its task is not here. */
+  /** Takes a tuple from another worker. Returns false if its task is not here. */
   receive(tuple: TaskTuple): boolean {
     const executor = this.#executorOfTask.get(tuple.targetTask);
     executor?.queue.push(tuple);
@@ -255,7 +255,7 @@ export class TaskRunner {
     if (!held) this.loop.wake();
   }
 
-  /** The component and tasks whose code runs now, also in a timer or after an `await`. Null: no user code runs. */
+  /** The component and tasks whose code runs now, also in a timer or after an `await`. Null means that no user code runs. */
   get executing(): ExecutorPlan | null {
     const scope = getUserCodeScope();
     const executor = scope === null || scope === "module" ? undefined : this.#executorOfTask.get(scope.taskIds[0] ?? 0);

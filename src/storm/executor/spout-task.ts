@@ -33,9 +33,9 @@ const pendingBuckets = 2;
 export class SpoutTask {
   readonly context: TaskContext;
   readonly outputs: TaskOutputs;
-  /** True: the last `nextTuple` said that the spout is exhausted, and nothing has happened since. */
+  /** True means that the last `nextTuple` said that the spout is exhausted, and nothing has happened since. */
   exhausted = false;
-  /** True: an asynchronous `nextTuple` is under way. */
+  /** True means that an asynchronous `nextTuple` is under way. */
   awaiting = false;
   /** Called when an asynchronous `nextTuple` is done. The argument tells whether it emitted. */
   settled: (emitted: boolean) => void = () => {};

@@ -24,7 +24,7 @@ import { type PublishedPart, type PublishedSource, readPublished } from "./publi
 export interface WorkerIdentity {
   readonly topologyId: string;
   readonly topologyName: string;
-  /** Null: the worker is not part of a cluster. */
+  /** Null means that the worker is not part of a cluster. */
   readonly host: string | null;
   readonly port: number;
   /** In ascending order. */

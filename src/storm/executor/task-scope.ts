@@ -14,7 +14,7 @@ export type UserCodeScope = TaskScope | "module";
 
 const scopes = new AsyncLocalStorage<UserCodeScope>();
 
-/** The scope of the code that runs now. Null: it is not user code. */
+/** The scope of the code that runs now. Returns null if it is not user code. */
 export function getUserCodeScope(): UserCodeScope | null {
   return scopes.getStore() ?? null;
 }

@@ -14,7 +14,7 @@ export interface TracingConf {
 
 const tracerClass = "org.apache.storm.opentelemetry.OpenTelemetryTupleTracer";
 
-/** Null: tracing is off. */
+/** Returns null if tracing is off. */
 export function readTracingConf(conf: Conf): TracingConf | null {
   if (conf["topology.tracing.tracer"] !== tracerClass) return null;
   const environment = (conf["topology.environment"] ?? {}) as Readonly<Record<string, string | number | undefined>>;

@@ -15,22 +15,23 @@ import { isMarked } from "./root-mark.ts";
 export class Root {
   readonly hi: number;
   readonly lo: number;
-  /** True: a tracer reports the steps of this tree. */
+  /** True means that a tracer reports the steps of this tree. */
   readonly isMarked: boolean;
   /**
-   * True: its tuples descend from one that was anchored after the anchor's ack. The acker does not expect their acks, so the tree completes
-   * only if all other acks come first, as in Storm. Therefore these tuples have a root of their own, and their acks are not folded.
+   * True means that its tuples descend from one that was anchored after the anchor's ack. The acker does not expect their acks, so the tree
+   * completes only if all other acks come first, as in Storm. Therefore these tuples have a root of their own, and their acks are not
+   * folded.
    */
   readonly isLate: boolean;
   xorHi = 0;
   xorLo = 0;
-  /** True: the root is in the list of roots whose XOR has to be sent. */
+  /** True means that the root is in the list of roots whose XOR has to be sent. */
   dirty = false;
   /** The task in whose name the XOR is sent. */
   sender = 0;
   /** The spout's task id if the root was emitted in this thread, else 0. */
   spoutTask = 0;
-  /** True: the acker has not been told of the root yet. */
+  /** True means that the acker has not been told of the root yet. */
   needsInit = false;
 
   constructor(hi: number, lo: number, isLate = false) {
@@ -69,12 +70,12 @@ export class TaskTuple implements Tuple {
   declare readonly stream: StreamInfo;
   declare readonly sourceTask: number;
   declare readonly targetTask: number;
-  /** Null: the tuple is not tracked. */
+  /** Null means that the tuple is not tracked. */
   declare readonly root: Root | null;
   declare readonly edgeHi: number;
   declare readonly edgeLo: number;
   declare more: readonly ExtraAnchor[] | null;
-  /** True: the tuple was acked or failed. */
+  /** True means that the tuple was acked or failed. */
   declare settled: boolean;
   /** The worker's clock in microseconds when the tuple was received, if it is sampled. Else 0. */
   declare sampledUs: number;

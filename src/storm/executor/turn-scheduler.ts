@@ -32,7 +32,7 @@ export interface TurnSchedulerOptions {
   /** The executors of ackers and event loggers. */
   readonly systemBolts: readonly BoltExecutor[];
   readonly remote: Pick<RemoteOutlet, "sending" | "flush">;
-  /** True: slow executors take fewer tuples in a step, so that their output leaves soon. Default false. */
+  /** True means that slow executors take fewer tuples in a step, so that their output leaves soon. Default false. */
   readonly keepsStepsShort?: boolean;
 }
 

@@ -26,7 +26,7 @@ export interface WiringOptions {
   readonly ids: EdgeIds;
   /** The tasks of this worker, in all its threads. */
   readonly near: ReadonlySet<number>;
-  /** False: shuffles are even, and ignore the load. Default: true. */
+  /** False means that shuffles are even, and ignore the load. Default: true. */
   readonly isLoadKnown?: boolean;
   /** Returns the executor of a task of this thread. */
   findExecutor(taskId: number): Executor | undefined;

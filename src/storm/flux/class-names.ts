@@ -4,11 +4,11 @@ import { relative, resolve } from "../../platform/base/paths.ts";
 export interface ModuleClass {
   /** The path as it is written. */
   readonly file: string;
-  /** Null: the module's default export. */
+  /** Null means the module's default export. */
   readonly exportName: string | null;
 }
 
-/** Null: the name is not a module's class but a Java class. */
+/** Returns null if the name is not a module's class but a Java class. */
 export function parseModuleClass(className: string): ModuleClass | null {
   const [, file, exportName = null] = /^([^#]+\.[cm]?[jt]s)(?:#(.+))?$/.exec(className) ?? [];
   return file === undefined ? null : { file, exportName };

@@ -78,7 +78,7 @@ export interface IncludeDef {
   readonly file: string;
   /** In Storm: a resource of the class path. */
   readonly resource?: boolean;
-  /** True: the included file overrides what is already there. */
+  /** True means that the included file overrides what is already there. */
   readonly override?: boolean;
 }
 

@@ -27,7 +27,7 @@ export interface DefinitionText {
   /** The name of the file in errors. */
   readonly file: string;
   readonly text: string;
-  /** Null: a submit has made the text. Then nothing in it is a variable, and its lines are not the user's. */
+  /** Null means that a submit has made the text. Then nothing in it is a variable, and its lines are not the user's. */
   readonly variables: VariableSources | null;
   /** See `Spot`. */
   readonly classNameHere: (className: string) => string;

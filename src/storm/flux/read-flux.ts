@@ -17,7 +17,7 @@ export interface FluxFile {
   readonly args: readonly string[];
   /** An absolute path. */
   readonly workingDirectory: string;
-  /** True: `formatResolvedYaml` has made the file. Then nothing in it is a variable, and its lines are not the user's. */
+  /** True means that `formatResolvedYaml` has made the file. Then nothing in it is a variable, and its lines are not the user's. */
   readonly isResolved: boolean;
   /** Gets the path of each included file, and of the file of the variables, before it is read. Default: nobody. */
   readonly onRead?: (path: string) => void;

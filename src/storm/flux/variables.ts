@@ -5,9 +5,9 @@
 import { pushAll } from "../../platform/base/index.ts";
 
 export interface VariableSources {
-  /** The properties of `--filter`. Null: it was not given. */
+  /** The properties of `--filter`. Null means that it was not given. */
   readonly properties: ReadonlyMap<string, string> | null;
-  /** The values for `${ENV-NAME}` with `--env-filter`. Null: it was not given. */
+  /** The values for `${ENV-NAME}` with `--env-filter`. Null means that it was not given. */
   readonly environment: Readonly<Record<string, string>> | null;
 }
 

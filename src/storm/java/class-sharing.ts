@@ -6,8 +6,8 @@ import type { FileSystem } from "../../runtime/index.ts";
 export const runningClass = "org/apache/storm/executor/Executor";
 
 /**
- * Returns a name for the archive of this Java with this class path. An update of Java keeps its folder, and changes the name. Null: this
- * Java has no archive of its own classes, and may have other options, as OpenJ9 has.
+ * Returns a name for the archive of this Java with this class path. An update of Java keeps its folder, and changes the name. Returns null
+ * if this Java has no archive of its own classes, and may have other options, as OpenJ9 has.
  */
 export async function identifyJava(
   fs: FileSystem,

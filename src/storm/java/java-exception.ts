@@ -4,7 +4,7 @@ import { splitLines } from "../../platform/base/index.ts";
 export interface JavaException {
   /** The class without its package, such as `NoClassDefFoundError`. */
   readonly type: string;
-  /** The first line of the message. Empty: there is none. */
+  /** The first line of the message. An empty string means that there is none. */
   readonly message: string;
   /** The innermost call first, such as `org.example.Main.main(Main.java:12)`. */
   readonly frames: readonly string[];

@@ -21,7 +21,7 @@ import { stormTooOldError } from "./jar-errors.ts";
 export interface StormInstallation {
   /** The folder that contains `lib`. */
   readonly home: string;
-  /** The version in the names of Storm's jars. Null: they do not tell. */
+  /** The version in the names of Storm's jars. Null means that they do not tell. */
   readonly version: string | null;
 }
 

@@ -14,7 +14,7 @@ import type { LocalProgress } from "../worker/index.ts";
 export type CompletionState = "over" | { readonly keptAt: number } | { readonly tickAt: number };
 
 export interface CompletionSettings {
-  /** True: the run is stopped at its end, so bolts with ticks get a last one before. Default: false; ticks go on. */
+  /** True means that the run is stopped at its end, so bolts with ticks get a last one before. Default: false; ticks go on. */
   readonly sendsLastTicks?: boolean;
 }
 
@@ -26,7 +26,7 @@ export class Completion {
     this.#sendsLastTicks = sendsLastTicks;
   }
 
-  /** `progress`: the answers of all workers from one round. Null: something is under way. */
+  /** `progress`: the answers of all workers from one round. Null means that something is under way. */
   check(progress: readonly LocalProgress[]): CompletionState | null {
     const ending = computeState(progress, this.#sendsLastTicks);
     const now =

@@ -6,7 +6,7 @@ import type { LocalRun } from "./run.ts";
 
 export interface ProgressOptions {
   readonly intervalMs: number;
-  /** How often the results are read anew, since they may be large. Null: they stay empty. */
+  /** How often the results are read anew, since they may be large. Null means that they stay empty. */
   readonly resultsIntervalMs: number | null;
   /** `seconds` counts from the start of the run. A report that is still being read delays the next one. */
   readonly onProgress: (report: TopologyReport, seconds: number) => void;
@@ -15,7 +15,7 @@ export interface ProgressOptions {
 export interface CompletionOptions {
   /** Ends the run early. The components are still closed. */
   readonly signal: AbortSignal;
-  /** Null: nobody watches. */
+  /** Null means that nobody watches. */
   readonly progress: ProgressOptions | null;
   /** The most entries of a task's large value in the last report. Default: all. */
   readonly entriesMax?: number;
@@ -26,7 +26,7 @@ export interface CompletionOptions {
 }
 
 export interface RunOutcome {
-  /** The last numbers, with results. Null: the run was interrupted before its components were open. */
+  /** The last numbers, with results. Null means that the run was interrupted before its components were open. */
   readonly report: TopologyReport | null;
   /** The time until the end or the interruption, without the closing. */
   readonly seconds: number;

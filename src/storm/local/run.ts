@@ -25,7 +25,7 @@ export interface LocalRunOptions {
   readonly workerCommand: string;
   /** Overrides keys of the topology's own conf, except `topology.workers`. Default: none. */
   readonly conf?: Conf;
-  /** True: states in a database start anew, as after `submit --fresh`. Default: false. */
+  /** True means that states in a database start anew, as after `submit --fresh`. Default: false. */
   readonly fresh?: boolean;
   /** Gets reported errors and problems; the run goes on. */
   readonly onError: (error: StormLabError) => void;
@@ -40,7 +40,7 @@ export interface LocalRun {
   readonly warnings: readonly Text[];
   /** The topology's own conf. Default: none. */
   readonly conf?: Conf;
-  /** True: the program makes its own LocalCluster, so `submit` would not bring its topology to a cluster. Default: false. */
+  /** True means that the program makes its own LocalCluster, so `submit` would not bring its topology to a cluster. Default: false. */
   readonly hasOwnCluster?: boolean;
   /** Component ids, each after those that feed it. */
   readonly flow: readonly string[];

@@ -9,7 +9,7 @@ export class ErrorLineFinder {
   #error = "";
   #linesSinceError = 0;
 
-  /** Empty: the process has said nothing. */
+  /** An empty string means that the process has said nothing. */
   get text(): string {
     return this.#error !== "" && this.#linesSinceError <= stackLinesMax ? this.#error : this.#line;
   }

@@ -18,7 +18,7 @@ export class PendingTuples {
     this.#requestSync = ask;
   }
 
-  /** Null: there is room for another tuple. Otherwise resolves when there is. */
+  /** Null means that there is room for another tuple. Otherwise resolves when there is. */
   get whenNotFull(): Promise<void> | null {
     if (this.#capacityWaiter === null && this.#tuples.size >= this.#max) {
       this.#capacityWaiter = Promise.withResolvers();

@@ -37,7 +37,7 @@ export async function openScriptFolder(
   return copy;
 }
 
-/** True: the nearest package.json is outside of the folder, and makes each `.js` file an ES module. */
+/** Returns true if the nearest package.json is outside of the folder, and makes each `.js` file an ES module. */
 async function inheritsModuleType(fs: FileSystem, folder: string): Promise<boolean> {
   for (let above = folder; ; above = dirname(above)) {
     const text = await readTextIfExists(fs, join(above, "package.json"));

@@ -46,14 +46,14 @@ export class ShellBolt extends BaseRichBolt {
   private inputs!: PendingTuples;
   private lastId = 0;
   private isBeating = false;
-  /** True: another heartbeat must follow. */
+  /** True means that another heartbeat must follow. */
   private beatsAgain = false;
   private heartbeatId = 0;
   /** A local run waits only for the open tuples with a higher id. `unfinished` counts them. */
   private finishedId = 0;
   private unfinished = 0;
   private hasTicks = false;
-  /** True: a tuple or a message other than a sync has passed since the last sync. */
+  /** True means that a tuple or a message other than a sync has passed since the last sync. */
   private hasMoved = false;
   private movedMs = 0;
 
@@ -74,7 +74,7 @@ export class ShellBolt extends BaseRichBolt {
     return this;
   }
 
-  /** True (default): the process works in `resources`. False: in the worker's own folder. */
+  /** Whether the process works in `resources`, which is the default, or in the worker's own folder. */
   changeChildCWD(inResources: boolean): this {
     this.command = { ...this.command, inResources };
     return this;

@@ -4,7 +4,7 @@ import { isAbsolute } from "../../platform/base/paths.ts";
 export interface ShellCommand {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** True: it works in the topology's `resources`. False: where the worker works. */
+  /** True means that it works in the topology's `resources`. False means that it works where the worker works. */
   readonly inResources: boolean;
 }
 
@@ -12,7 +12,9 @@ export function createShellCommand(args: readonly string[]): ShellCommand {
   return { args, env: {}, inResources: true };
 }
 
-/** Returns the form of Storm's ShellComponent, which is all that Thrift can carry. Undefined: that form cannot hold this command. */
+/**
+ * Returns the form of Storm's ShellComponent, which is all that Thrift can carry. Returns undefined if that form cannot hold this command.
+ */
 export function toShellComponent({ args, env, inResources }: ShellCommand): readonly [string, string] | undefined {
   const [command, script, ...more] = args;
   if (command === undefined || script === undefined || more.length > 0) return undefined;

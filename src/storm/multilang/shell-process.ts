@@ -31,12 +31,12 @@ import type { ShellCommand } from "./shell-command.ts";
 
 /** An error that one of these methods throws at a message ends the process and the worker. */
 export interface ShellListener {
-  /** Returns the tasks that got the tuple. Null: the process has named the `task` itself; 0 names none. */
+  /** Returns the tasks that got the tuple. Returns null if the process has named the `task` itself; 0 names none. */
   emit(message: ChildMessage, stream: string, task: number): readonly number[] | null;
   reportError(error: Error): void;
   /** Gets acks, fails and syncs. */
   onMessage(message: ChildMessage): void;
-  /** Called every second. Returns a text that says what the silent process should do. Null: it may be silent. */
+  /** Called every second. Returns a text that says what the silent process should do. Returns null if it may be silent. */
   checkLiveness(): string | null;
 }
 
@@ -163,7 +163,7 @@ export class ShellProcess {
     if (!this.#pipe.write(this.#writer.take())) this.#drainWaiter = Promise.withResolvers();
   }
 
-  /** Null: the process takes more. Otherwise it reads too slowly, and the promise resolves when it takes more. */
+  /** Null means that the process takes more. Otherwise it reads too slowly, and the promise resolves when it takes more. */
   get busy(): Promise<void> | null {
     return this.#drainWaiter !== null && this.#pending >= this.#settings.maxPending ? this.#drainWaiter.promise : null;
   }

@@ -59,7 +59,7 @@ export class ShellSpout extends BaseRichSpout {
     return this;
   }
 
-  /** True (default): the process works in `resources`. False: in the worker's own folder. */
+  /** Whether the process works in `resources`, which is the default, or in the worker's own folder. */
   changeChildCWD(inResources: boolean): this {
     this.command = { ...this.command, inResources };
     return this;

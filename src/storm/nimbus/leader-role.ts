@@ -80,7 +80,7 @@ export class LeaderRole {
     throw applicationError("INTERNAL_ERROR", `not a leader, current leader is ${name}`);
   }
 
-  /** The nimbus that is first in line. Null: none. */
+  /** The nimbus that is first in line. Null means that there is none. */
   async findLeader(): Promise<NimbusInfo | null> {
     const [first] = await this.#state.listLeaderQueue();
     return first === undefined ? null : parseNimbusInfo(first);

@@ -71,7 +71,7 @@ export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topol
   return normalized;
 }
 
-/** Returns the serializers by class. Null: Kryo's own. In a list, a class stands alone or with its serializer. */
+/** Returns the serializers by class. Null means Kryo's own. In a list, a class stands alone or with its serializer. */
 function normalizeKryoRegister(conf: ConfObject): object {
   const classes = conf["topology.kryo.register"] ?? {};
   if (!Array.isArray(classes)) return classes;

@@ -8,7 +8,7 @@ export function readSettings(conf: StormConf, timers: Timers) {
   const readMs = (key: string) => conf.getNumber(key) * 1000;
   return {
     port: conf.getNumber("nimbus.thrift.port"),
-    /** Null: metrics are not served. */
+    /** Null means that metrics are not served. */
     metrics: getMetricsAddress(conf, "storm-lab.nimbus.metrics.port"),
     maxFrameBytes: conf.getNumber("nimbus.thrift.max_buffer_size"),
     localDirectory: conf.getString("storm.local.dir").replace(/\/+$/, ""),

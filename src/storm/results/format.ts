@@ -12,7 +12,7 @@ export interface FormatResultsOptions {
   readonly language: Language;
   /** The terminal's width. Bars fill a part of it, and long cells are cut. Default: no bars, and nothing is cut. */
   readonly columns?: number;
-  /** True: bars consist of `#`. Default: false. */
+  /** True means that bars consist of `#`. Default: false. */
   readonly ascii?: boolean;
   /** The most rows of each table. Default: 8. */
   readonly rowsMax?: number | undefined;

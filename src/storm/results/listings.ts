@@ -18,7 +18,9 @@ export class Listings {
     this.#read = read;
   }
 
-  /** A request for the start of an unknown listing makes it. Null: there is no such listing. Rejects with the errors of `read`. */
+  /**
+   * A request for the start of an unknown listing makes it. Returns null if there is no such listing. Rejects with the errors of `read`.
+   */
   async readPart({ id, offset, length }: ListingRequest): Promise<ListingPart | null> {
     const text = this.#kept.get(id)?.text ?? (offset === 0 ? this.#read() : null);
     if (text === null) return null;

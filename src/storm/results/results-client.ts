@@ -15,7 +15,7 @@ import { WorkerResultsReader } from "./worker-reader.ts";
 export interface ResultsClientOptions {
   readonly runtime: Runtime;
   readonly calls: NimbusCalls;
-  /** Returns `storm.log.dir` of a host. Null: it is not on this machine. Only Apache Storm needs it. Default: no host is. */
+  /** Returns `storm.log.dir` of a host. Null means that it is not on this machine. Only Apache Storm needs it. Default: no host is. */
   readonly findLogDir?: (host: string) => Promise<string | null>;
   /**
    * The entries that are wanted of each task's large value, up to 10,000. `all`: every entry; a fetch then rejects with
@@ -40,7 +40,7 @@ const timeoutMs = 20_000;
 export class ResultsClient {
   readonly #options: ResultsClientOptions;
   readonly #reader: WorkerResultsReader;
-  /** Null: nimbus has not refused to collect results so far. */
+  /** Null means that nimbus has not refused to collect results so far. */
   #engineWithoutResults: Engine | null = null;
 
   constructor(options: ResultsClientOptions) {
@@ -61,8 +61,8 @@ export class ResultsClient {
   }
 
   /**
-   * Yields the results at once, and then whenever they have changed, until `signal` is aborted. Null: no topology has this name now. It
-   * goes on with a new topology of the same name. Rejects with the errors of `NimbusClient`.
+   * Yields the results at once, and then whenever they have changed, until `signal` is aborted. Returns null if no topology has this name
+   * now. It goes on with a new topology of the same name. Rejects with the errors of `NimbusClient`.
    */
   async *watch(name: string, signal: AbortSignal): AsyncGenerator<TopologyResults | null> {
     const { clock, timers } = this.#options.runtime;
@@ -94,7 +94,7 @@ export class ResultsClient {
     return assembleResults(info, slots, answers, this.#engineWithoutResults ?? "storm-lab");
   }
 
-  /** Null: this nimbus does not know the call. */
+  /** Returns null if this nimbus does not know the call. */
   async #askNimbus(id: string, request: ResultsRequest): Promise<NodeResults[] | null> {
     const { calls } = this.#options;
     if (this.#engineWithoutResults === "apache-storm") return null;

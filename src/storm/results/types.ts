@@ -12,9 +12,9 @@ export type WorkerState = "running" | "starting" | "silent" | "unreachable";
 
 /** The last lines that one executor has printed. */
 export interface TaskOutput {
-  /** Null: the lines come from code outside of all tasks, such as the top of a module. */
+  /** Null means that the lines come from code outside of all tasks, such as the top of a module. */
   readonly component: string | null;
-  /** The first and the last task of the executor. Null: the log does not name them. */
+  /** The first and the last task of the executor. Null means that the log does not name them. */
   readonly tasks: readonly [number, number] | null;
   /** Oldest first. `time` is that of the worker's log, such as `2026-01-31 12:00:00.000`. */
   readonly lines: readonly { readonly time: string; readonly text: string }[];
@@ -51,7 +51,7 @@ export interface WorkerResults extends PublishedValues {
   readonly state: WorkerState;
   readonly isJava: boolean;
   readonly printed: readonly TaskOutput[];
-  /** Absent: none was asked for, or the worker has not answered. Null: it has no such listing. */
+  /** If it is absent, none was asked for, or the worker has not answered. Null means that it has no such listing. */
   readonly listing?: ListingPart | null;
 }
 
@@ -65,7 +65,7 @@ export interface TopologyResults extends PublishedValues {
   readonly scheduling: string;
   readonly schedulingDetail?: SchedulingDetail | undefined;
   readonly engine: Engine;
-  /** True: Apache Storm's own workers run it. */
+  /** True means that Apache Storm's own workers run it. */
   readonly isJava: boolean;
   /** In the order of the tasks. */
   readonly printed: readonly TaskOutput[];

@@ -87,7 +87,7 @@ export function limitValues({ values, omitted: earlier }: PublishedValues): Publ
   return { values: kept, omitted: mergeOmissions(omissions) };
 }
 
-/** Null: the value is no map of numbers. */
+/** Returns null if the value is no map of numbers. */
 export function toNumberEntries(value: ResultValue): Array<[string, number]> | null {
   if (!isObject(value)) return null;
   const entries = Object.entries(value);

@@ -80,7 +80,7 @@ function summarizeError(error: string): string {
   return [lines[0] ?? "", ...place].map((line) => truncateText(line, errorCharactersMax)).join("\n");
 }
 
-/** Null: another note has the reason. */
+/** Returns null if another note has the reason. */
 function explainEmpty({
   workers,
   status,

@@ -16,9 +16,9 @@ export interface WorkerAddress {
 }
 
 export interface ResultsSource {
-  /** Returns at most `entriesMax` entries of each task's large value. Null: the components are not open. */
+  /** Returns at most `entriesMax` entries of each task's large value. Returns null if the components are not open. */
   read(entriesMax: number): Promise<SavedReport | null>;
-  /** Returns JSON like that of the worker's `results.json`, with all entries. Null: the components are not open. */
+  /** Returns JSON like that of the worker's `results.json`, with all entries. Returns null if the components are not open. */
   readWhole(): Promise<string | null>;
 }
 
@@ -86,7 +86,7 @@ export async function fetchPublished(
   return (await askWorker<PublishedValues>(runtime, address, { entriesMax }, answerMsMax)) ?? "starting";
 }
 
-/** Never rejects. Null: the worker has dropped the listing. */
+/** Never rejects. Returns null if the worker has dropped the listing. */
 export function fetchListingPart(
   runtime: Runtime,
   address: WorkerAddress,
@@ -96,7 +96,7 @@ export function fetchListingPart(
   return askWorker<ListingPart>(runtime, address, { entriesMax: 0, listing }, timeoutMs);
 }
 
-/** Returns JSON like that of `results.json` with all entries, from a worker on this machine. Null: it does not answer. */
+/** Returns JSON like that of `results.json` with all entries, from a worker on this machine. Returns null if it does not answer. */
 export async function fetchListing(runtime: Runtime, address: WorkerAddress): Promise<string | null> {
   const id = `${runtime.processes.pid}-${runtime.clock.monotonicMs()}`;
   for (let text = ""; ; ) {

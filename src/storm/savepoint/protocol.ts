@@ -59,14 +59,14 @@ export interface TaskReport {
   readonly entries: number;
   /** Absent until all are uploaded. */
   readonly sections?: readonly StoredSection[];
-  /** True: the task has a state that no savepoint can hold. */
+  /** True means that the task has a state that no savepoint can hold. */
   readonly hasForeignState?: boolean;
   /** Why the upload has failed. */
   readonly error?: string;
 }
 
 export interface RestorePlan {
-  /** False: the sources' positions are not written yet. */
+  /** False means that the sources' positions are not written yet. */
   readonly isReady: boolean;
   readonly sections: readonly StoredSection[];
 }
@@ -128,7 +128,7 @@ export async function* parseEntries(chunks: AsyncIterable<Uint8Array>): AsyncGen
 
 /**
  * Returns the index of the task to which a grouping by so many fields sends a saved key of a bolt. The key of one field is its value, and
- * that of several is the list of their values. Null: the key is no such list.
+ * that of several is the list of their values. Returns null if the key is no such list.
  */
 export function chooseTaskOfKey(savedKey: string, groupingFields: number, tasks: number): number | null {
   const key = decodeKey(savedKey);
@@ -149,7 +149,7 @@ export function toBlobPrefix(topologyName: string, ...parts: readonly (string | 
   return `${blobPrefix}${[topologyName, ...parts].join(".")}.`;
 }
 
-/** True: the blob holds a section on its way to or from a file. */
+/** Returns true if the blob holds a section on its way to or from a file. */
 export function isSavepointBlob(key: string): boolean {
   return key.startsWith(blobPrefix);
 }

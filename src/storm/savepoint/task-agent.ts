@@ -35,7 +35,7 @@ interface Session {
 
 export class TaskAgent implements TaskSavepoints {
   phase: TaskSavepoints["phase"] = "none";
-  /** True: the spout's `nextTuple` must not be called. */
+  /** True means that the spout's `nextTuple` must not be called. */
   isPaused = false;
   readonly #context: SystemContext;
   readonly #isEnabled: boolean;

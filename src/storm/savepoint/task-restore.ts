@@ -24,7 +24,7 @@ export class TaskRestore {
   #entries = 0;
   #reportedAtMs = 0;
 
-  /** Null: the task has nothing to restore. Throws SL-SAVEPOINT-RESTORE and SL-ZK-… errors. */
+  /** Returns null if the task has nothing to restore. Throws SL-SAVEPOINT-RESTORE and SL-ZK-… errors. */
   static async open(context: SystemContext): Promise<TaskRestore | null> {
     const { conf, transactional, thisComponentId, thisTaskIndex } = context;
     const id = conf[savepointKeys.restoreId];

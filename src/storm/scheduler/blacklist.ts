@@ -44,7 +44,7 @@ export function readBlacklistRules(conf: Conf) {
     /** This many bad rounds among them are too many. */
     toleranceCount: readNumber("blacklist.scheduler.tolerance.count", 3),
     resumeRounds: Math.floor(readNumber("blacklist.scheduler.resume.time.secs", 1800) / roundSecs),
-    /** True: a supervisor that lacks one of its slots is bad, too. */
+    /** True means that a supervisor that lacks one of its slots is bad, too. */
     badSlots: conf["blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot"] !== false,
   };
 }

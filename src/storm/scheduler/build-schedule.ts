@@ -49,7 +49,7 @@ function describeSuccess(host: unknown): Text {
   return { en: `Fully Scheduled on ${host} (${topologyHostKey})`, zh: `已全部调度到 ${host}（${topologyHostKey}）` };
 }
 
-/** Says what the missing slots are needed for. Null: none is missing. */
+/** Says what the missing slots are needed for. Returns null if none is missing. */
 function describeSlotNeed(
   { usefulWorkers, executors }: PlannedTopology,
   workers: number,

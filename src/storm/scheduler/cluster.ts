@@ -27,11 +27,11 @@ export interface Worker {
 
 export interface Node {
   readonly id: string;
-  /** Undefined: the supervisor is absent. The node's workers may be alive, but nothing new is placed there. */
+  /** Undefined means that the supervisor is absent. The node's workers may be alive, but nothing new is placed there. */
   readonly supervisor: SupervisorDetails | undefined;
   /** A node without a supervisor counts as a host of its own. */
   readonly host: string;
-  /** False: the host is avoided, or belongs to one topology. */
+  /** False means that the host is avoided, or belongs to one topology. */
   readonly open: boolean;
   /** The ports that may be used, taken or not, in ascending order. Empty when the node is not open. */
   readonly ports: readonly number[];

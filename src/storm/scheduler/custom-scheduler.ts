@@ -25,7 +25,7 @@ export interface SchedulerInput {
     readonly numWorkers: number;
     /** Where its workers live. A worker outlives its supervisor, so no supervisor may offer such a slot. */
     readonly slots: readonly string[];
-    /** The ids of supervisors that cannot run it. Absent: all can. */
+    /** The ids of supervisors that cannot run it. If it is absent, all can. */
     readonly closedSupervisors?: readonly string[];
   }[];
 }
@@ -61,7 +61,7 @@ export async function scheduleByFunction(
   return { ...buildSchedule(cluster, new Map(lacks)), fault };
 }
 
-/** Says why no cluster can follow this answer. Null: it is a `SchedulerOutput` that can be followed, be it wise or not. */
+/** Says why no cluster can follow this answer. Returns null if it is a `SchedulerOutput` that can be followed, be it wise or not. */
 export function findOutputProblem({ supervisors, topologies }: SchedulerInput, answer: unknown): Text | null {
   if (typeof answer !== "object" || answer === null || Object.getPrototypeOf(answer) !== Object.prototype) {
     const example = '{ "TOPOLOGY-ID": ["HOST:PORT"] }';

@@ -33,7 +33,7 @@ export class PlannedTopology {
     return Math.min(this.details.numWorkers, this.executors.length);
   }
 
-  /** Undefined: the topology has no such executor any more. */
+  /** Returns undefined if the topology has no such executor any more. */
   findExecutor([first, last]: Executor): PlannedExecutor | undefined {
     const found = this.#byFirstTask.get(first);
     return found?.tasks[1] === last ? found : undefined;

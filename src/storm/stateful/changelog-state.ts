@@ -13,7 +13,7 @@ import { serializeValue } from "./state-serializer.ts";
 /** A value as the table keeps it. An object is a list with its text, since user code may change the object itself. */
 type SavedValue = string | number | bigint | boolean | null | readonly [text: string];
 
-/** Values by key that are not committed. Undefined: the key was deleted. */
+/** Values by key that are not committed. Undefined means that the key was deleted. */
 type Uncommitted<V> = Map<MapKey, V | undefined>;
 
 export class ChangelogState<V> implements CheckpointedState<V> {

@@ -56,7 +56,7 @@ export class CheckpointSpout extends BaseRichSpout {
   private intervalMs = 0;
   private step: CheckpointStep = firstStep;
   private isRecovering = true;
-  /** The fate of the last marker. Null: it is on its way. */
+  /** The fate of the last marker. Null means that it is on its way. */
   private outcome: "none" | "acked" | "failed" | null = "none";
   private isGoingOn = false;
   private isClosed = false;

@@ -13,7 +13,7 @@ type TaggedValue = readonly [kind: string, content: unknown];
 
 const mark = (kind: string, content: unknown): { $: TaggedValue } => ({ $: [kind, content] });
 
-/** True: the value needs no mark. This is the usual case, and the test allocates nothing. */
+/** Returns true if the value needs no mark. This is the usual case, and the test allocates nothing. */
 function isJson(value: unknown): boolean {
   if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
   if (typeof value !== "object") return typeof value === "string" || typeof value === "boolean";

@@ -11,7 +11,7 @@ import type { StateStore } from "./state-store.ts";
 /** A rollback reads so many keys at a time. */
 const readKeysMax = 10_000;
 
-/** A change under the store's key. Null: removed. */
+/** A change under the store's key. Null means that it is removed. */
 type Change = readonly [key: string, text: string | null];
 
 interface Prepared {
@@ -28,7 +28,7 @@ export class StoredState<V> implements CheckpointedState<V> {
   #changed = new Set<MapKey>();
   /** The keys whose objects user code has seen since the last `prepare`. It may have changed them without a `put`. */
   #seen = new Set<MapKey>();
-  /** Both sets of each `prepare` since the last commit. Null: the state is not loaded. */
+  /** Both sets of each `prepare` since the last commit. Null means that the state is not loaded. */
   #uncommitted: Set<MapKey>[] | null = null;
 
   /** `name`: the state's name among all in the store. */

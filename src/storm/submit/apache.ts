@@ -27,7 +27,7 @@ export interface ApacheSubmissionOptions {
   readonly description: TopologyDescription;
   readonly packed: PackedCode;
   readonly conf: Conf;
-  /** The path of storm-lab as a single executable. Null: there is none. */
+  /** The path of storm-lab as a single executable. Null means that there is none. */
   readonly executable: string | null;
 }
 
@@ -84,7 +84,8 @@ export function createZooKeeperAuth({ runtime: { random }, client }: Pick<Submit
 }
 
 /**
- * Stores this program as a blob in the cluster, and returns the key. Null: the program is not a single file that another machine could run.
+ * Stores this program as a blob in the cluster, and returns the key. Null means that the program is not a single file that another machine
+ * could run.
  */
 async function uploadProgram(
   { runtime, client, onEvent }: UploadContext,
@@ -135,7 +136,7 @@ exit 127
 const digestLength = 16;
 const keySuffix = ".tgz";
 
-/** True: this is the blob key of such a program, or of Apache Storm for nodes of our own engine. */
+/** Returns true if this is the blob key of such a program, or of Apache Storm for nodes of our own engine. */
 export function isProgramKey(key: string): boolean {
   return /^storm-lab-.+\.(?:tgz|tar)$/.test(key);
 }

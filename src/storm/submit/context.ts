@@ -32,7 +32,7 @@ export interface SubmittedTopology {
   readonly name: string;
   /** The size of its archive or jar. */
   readonly codeBytes: number;
-  /** What nimbus knows of it. Null: nobody has waited for its slots. */
+  /** What nimbus knows of it. Null means that nobody has waited for its slots. */
   readonly info: TopologyInfo | null;
 }
 

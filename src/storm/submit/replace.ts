@@ -6,7 +6,7 @@ import type { Conf } from "../topology/index.ts";
 import type { NameEvent, SubmitContext } from "./context.ts";
 import { requireFreeName } from "./free-name.ts";
 
-/** Gets the conf of the topology that has the name. True: it may be killed. */
+/** Gets the conf of the topology that has the name. True means that it may be killed. */
 export type ReplaceFilter = (runningConf: Conf) => boolean;
 
 export interface ListedTopology {

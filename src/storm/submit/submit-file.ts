@@ -40,21 +40,21 @@ export interface SubmitFileOptions extends SubmissionArguments {
   readonly name?: string | undefined;
   /** Overrides the topology's own conf. Keys that do not belong to a topology are left out. Default: none. */
   readonly conf?: Conf;
-  /** True: the spouts wait until the topology is activated. Default: false. */
+  /** True means that the spouts wait until the topology is activated. Default: false. */
   readonly inactive?: boolean;
   /** Decides whether a running topology of the same name is killed. Default: its name is refused. */
   readonly replace?: ReplaceFilter | undefined;
-  /** True: spouts and stateful bolts start anew, and what they kept under this name is removed. Default: false. */
+  /** True means that spouts and stateful bolts start anew, and what they kept under this name is removed. Default: false. */
   readonly fresh?: boolean;
   /** The topology begins with the states and positions of this savepoint. It needs the context's `states`. Default: none. */
   readonly from?: SavepointFile | undefined;
-  /** True: a state may begin empty, or be given up. Default: such a submit is refused with SL-STATE-LOSS. */
+  /** True means that a state may begin empty, or be given up. Default: such a submit is refused with SL-STATE-LOSS. */
   readonly acceptStateLoss?: boolean;
-  /** False: does not wait until the topology has slots, and on Apache Storm until its tuples flow. Default: true. */
+  /** False means that it does not wait until the topology has slots, and on Apache Storm until its tuples flow. Default: true. */
   readonly wait?: boolean;
-  /** True: checks each topology and reports it, without a call to nimbus. Default: false. */
+  /** True means that each topology is checked and reported, without a call to nimbus. Default: false. */
   readonly dryRun?: boolean;
-  /** The path of storm-lab as a single executable, which goes along to Apache Storm. Null: there is none. */
+  /** The path of storm-lab as a single executable, which goes along to Apache Storm. Null means that there is none. */
   readonly executable: string | null;
 }
 

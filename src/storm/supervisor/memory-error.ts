@@ -19,7 +19,7 @@ const abortedCode = 134;
 /** Only a native stack follows V8's message. */
 const tailBytes = 16 * 1024;
 
-/** Returns the error for the topology. Null: the worker has ended for another reason. */
+/** Returns the error for the topology. Returns null if the worker has ended for another reason. */
 export async function readMemoryError(
   fs: FileSystem,
   { artifacts, home, topologyName, limitMb }: EndedWorker,

@@ -27,12 +27,12 @@ export class NodeHealth {
     this.#onChange = onChange;
   }
 
-  /** Why the node offers no slots, such as `the disk is full: /storm-local`. Null: it offers them. */
+  /** Why the node offers no slots, such as `the disk is full: /storm-local`. Null means that it offers them. */
   get problem(): string | null {
     return this.#diskProblem ?? this.#scriptProblem;
   }
 
-  /** False: a script has failed, and all workers must end, as in Storm. */
+  /** False means that a script has failed, and all workers must end, as in Storm. */
   get passesScripts(): boolean {
     return this.#scriptProblem === null;
   }

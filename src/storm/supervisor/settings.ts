@@ -6,7 +6,7 @@ export interface SupervisorSettings {
   readonly host: string;
   readonly thriftPort: number;
   readonly thriftFrameBytesMax: number;
-  /** Null: metrics are not served. */
+  /** Null means that metrics are not served. */
   readonly metrics: MetricsAddress | null;
   readonly slotPorts: readonly number[];
   readonly localDir: string;
@@ -19,7 +19,7 @@ export interface SupervisorSettings {
   readonly workerTimeoutMsMax: number;
   readonly startTimeoutMs: number;
   readonly shutdownMs: number;
-  /** False: the supervisor starts no workers. */
+  /** False means that the supervisor starts no workers. */
   readonly enabled: boolean;
   readonly resources: ReadonlyMap<string, number>;
   readonly schedulerMeta: ReadonlyMap<string, string>;

@@ -16,7 +16,7 @@ export type SlotState =
       readonly name: "KILL" | "KILL_AND_RELAUNCH";
       readonly worker: SlotWorker;
       readonly sinceMs: number;
-      /** True: SIGKILL was sent, too. */
+      /** True means that SIGKILL was sent, too. */
       readonly forced: boolean;
     };
 
@@ -33,17 +33,17 @@ export type KillReason = "assignment-changed" | "blob-changed" | "hb-timeout" | 
 /** The facts that a decision needs. */
 export interface SlotFacts {
   readonly nowMs: number;
-  /** What the slot should run. Null: nothing. */
+  /** What the slot should run. Null means nothing. */
   readonly desired: LocalAssignment | null;
   /** The state of the wanted topology's code. */
   readonly code: "absent" | "coming" | "present";
-  /** True: the slot's worker runs. */
+  /** True means that the slot's worker runs. */
   readonly alive: boolean;
-  /** The age of the worker's newest heartbeat. Null: none yet. */
+  /** The age of the worker's newest heartbeat. Null means that there is none yet. */
   readonly beatAgeMs: number | null;
   /** The age at which a heartbeat counts as lost. The topology may set it. */
   readonly beatAgeMsMax: number;
-  /** True: the topology's conf or code has changed since the worker was launched. */
+  /** True means that the topology's conf or code has changed since the worker was launched. */
   readonly isStale: boolean;
   /** The earliest time of the next launch. */
   readonly notBeforeMs: number;
@@ -159,7 +159,7 @@ interface KillCause {
 /** Storm's KILL_BLOB_UPDATE. */
 const stale: KillCause = { reason: "blob-changed", why: "the conf or the code of its topology has changed" };
 
-/** Returns the step that ends the worker when it has died or is no longer wanted. Null: it stays. */
+/** Returns the step that ends the worker when it has died or is no longer wanted. Returns null if it stays. */
 function findKillStep(worker: SlotWorker, facts: SlotFacts): SlotStep | null {
   const stays = facts.desired !== null && isEquivalent(facts.desired, worker.assignment);
   if (!facts.alive) return { state: empty, actions: [{ do: "bury", worker, failed: stays }] };

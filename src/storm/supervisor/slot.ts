@@ -77,7 +77,9 @@ export class Slot {
   /** The failures belong to this topology. Another one starts at once in the same slot. */
   #failedTopology: string | null = null;
   #notBeforeMs = 0;
-  /** Whether the worker that this process has launched has ended. Null: the worker was adopted, and only its pid file shows that. */
+  /**
+   * Whether the worker that this process has launched has ended. Null means that the worker was adopted, and only its pid file shows that.
+   */
   #launched: { ended: boolean } | null = null;
   /** The generation of the code that the worker was launched with. */
   #generation = 0;
@@ -97,7 +99,7 @@ export class Slot {
     return this.#state;
   }
 
-  /** The worker with its assignment and its newest sign of life. Null: none runs. */
+  /** The worker with its assignment and its newest sign of life. Null means that none runs. */
   get worker(): SlotWorker | null {
     return "worker" in this.#state ? this.#state.worker : null;
   }

@@ -34,7 +34,7 @@ export class StandbyWorkers {
   readonly #runtime: Runtime;
   readonly #folder: string;
   readonly #buildCommand: BuildCommand;
-  /** The key is the port. Null: the standby could not be started. */
+  /** The key is the port. Null means that the standby could not be started. */
   readonly #standbys = new Map<number, Promise<Standby | null>>();
   /** Each port has one timer, for the next start or end of its standby. */
   readonly #timers = new Map<number, Timer>();
@@ -61,7 +61,7 @@ export class StandbyWorkers {
 
   /**
    * Returns the slot's standby, whose output goes to the folder `artifacts` from now on. The caller sends it the topology's id, or kills
-   * it. Null: there is none, or that folder has the output of an earlier worker.
+   * it. Returns null if there is none, or that folder has the output of an earlier worker.
    */
   async take(port: number, artifacts: string): Promise<StandbyWorker | null> {
     const { fs } = this.#runtime;

@@ -24,7 +24,7 @@ export async function watchStart(fs: FileSystem, artifacts: string): Promise<() 
 
 /**
  * Returns the original cause of the first error, with its frames. `printed` is what Java itself has printed, which counts if nothing was
- * logged. Null: the components have started, or there is no error.
+ * logged. Returns null if the components have started, or there is no error.
  */
 function findStartError(log: string, printed: string): string | null {
   if (componentsStarted.test(log)) return null;

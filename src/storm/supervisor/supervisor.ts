@@ -59,7 +59,7 @@ export interface SupervisorOptions {
   readonly unpack: Unpack;
   /** Node's names of the platform and the processor, such as `linux-x64`. Default: unknown. */
   readonly system?: string;
-  /** Absent: this node runs no Java topologies. */
+  /** If it is absent, this node runs no Java topologies. */
   readonly java?: NodeJava & FileTools;
   /** Stops the supervisor, also while it starts. */
   readonly signal?: AbortSignal;

@@ -52,7 +52,7 @@ export async function localizeBlob(
   return true;
 }
 
-/** Storm tells an archive by the end of its key. Null: the blob stays one file. */
+/** Storm tells an archive by the end of its key. Returns null if the blob stays one file. */
 function findUnpacker(key: string): "unzip" | "untar" | null {
   if (/[._](zip|jar)$/i.test(key)) return "unzip";
   return /[._](tar|tgz|tar[._]gz)$/i.test(key) ? "untar" : null;

@@ -70,7 +70,7 @@ export class WorkerFiles {
     return found.sort((a, b) => Number(a.isComponent) - Number(b.isComponent));
   }
 
-  /** Returns the worker's newest report of a call that does not return, once. Null: there is none. */
+  /** Returns the worker's newest report of a call that does not return, once. Returns null if there is none. */
   async takeHang(workerId: string): Promise<HangReport | null> {
     const path = `${this.getHome(workerId)}/${hangFile}`;
     const line = (await readTextIfExists(this.#runtime.fs, path))?.split("\n").at(-2);

@@ -141,7 +141,9 @@ export class WorkerLauncher {
     return this.#standbys.close();
   }
 
-  /** Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers. Undefined: it is no Java topology. */
+  /**
+   * Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers. Returns undefined if it is no Java topology.
+   */
   async #prepareJava(
     topologyId: string,
     codeDirectory: string,

@@ -56,7 +56,7 @@ export class Config {
   static readonly TOPOLOGY_WORKERS = "topology.workers";
   /** The number of ackers, which track tuple trees. 0 turns tracking off. Default: as many as workers. */
   static readonly TOPOLOGY_ACKER_EXECUTORS = "topology.acker.executors";
-  /** The number of event loggers, which write sampled tuples to a log. Null: as many as workers. Default: 0. */
+  /** The number of event loggers, which write sampled tuples to a log. Null means as many as workers. Default: 0. */
   static readonly TOPOLOGY_EVENTLOGGER_EXECUTORS = "topology.eventlogger.executors";
   /** The number of a component's tasks. Default: its parallelism hint. */
   static readonly TOPOLOGY_TASKS = "topology.tasks";
@@ -64,11 +64,11 @@ export class Config {
   static readonly TOPOLOGY_MAX_TASK_PARALLELISM = "topology.max.task.parallelism";
   /** The seconds that a tuple tree may take before the spout's `fail` is called. Default: 30. */
   static readonly TOPOLOGY_MESSAGE_TIMEOUT_SECS = "topology.message.timeout.secs";
-  /** False: a tuple never fails because it takes too long. Default: true. */
+  /** False means that a tuple never fails because it takes too long. Default: true. */
   static readonly TOPOLOGY_ENABLE_MESSAGE_TIMEOUTS = "topology.enable.message.timeouts";
   /** The most tracked tuples that a spout task may have pending. Default: no limit; in Trident, 1 batch. */
   static readonly TOPOLOGY_MAX_SPOUT_PENDING = "topology.max.spout.pending";
-  /** True: Apache Storm's workers log every tuple. The workers of storm-lab do not; see `setDebug`. Default: false. */
+  /** True means that Apache Storm's workers log every tuple. The workers of storm-lab do not; see `setDebug`. Default: false. */
   static readonly TOPOLOGY_DEBUG = "topology.debug";
   /** The seconds between the tick tuples that a bolt gets; see `Constants`. Default: no ticks. */
   static readonly TOPOLOGY_TICK_TUPLE_FREQ_SECS = "topology.tick.tuple.freq.secs";
@@ -76,7 +76,7 @@ export class Config {
   static readonly TOPOLOGY_STATS_SAMPLE_RATE = "topology.stats.sample.rate";
   /** The most tuples that an executor's queue holds before its senders must wait. Default: 32768, but storm-lab uses at most 2048. */
   static readonly TOPOLOGY_EXECUTOR_RECEIVE_BUFFER_SIZE = "topology.executor.receive.buffer.size";
-  /** True: a shuffle grouping ignores how near and how busy a task is. Default: false. */
+  /** True means that a shuffle grouping ignores how near and how busy a task is. Default: false. */
   static readonly TOPOLOGY_DISABLE_LOADAWARE_MESSAGING = "topology.disable.loadaware.messaging";
   /** The milliseconds between the checkpoints of stateful bolts. Default: 1000. */
   static readonly TOPOLOGY_STATE_CHECKPOINT_INTERVAL = "topology.state.checkpoint.interval.ms";
@@ -84,7 +84,7 @@ export class Config {
   static readonly TOPOLOGY_STATE_PROVIDER = "topology.state.provider";
   /** The settings of the state provider, as a string. Default: none. */
   static readonly TOPOLOGY_STATE_PROVIDER_CONFIG = "topology.state.provider.config";
-  /** True: stateful bolts save their states as changelogs, not as a row for each key. Default: false. Storm has no such key. */
+  /** True means that stateful bolts save their states as changelogs, not as a row for each key. Default: false. Storm has no such key. */
   static readonly STORM_LAB_STATE_CHANGELOG = "storm-lab.state.changelog";
   /** How many asynchronous `execute` calls of one task may overlap. Default: 1. Storm has no such key. */
   static readonly STORM_LAB_TASK_EXECUTE_MAX_IN_FLIGHT = "storm-lab.task.execute.max.in.flight";

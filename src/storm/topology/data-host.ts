@@ -82,7 +82,7 @@ function dataElsewhereError(host: string | null, path: string, dataHost: string,
   });
 }
 
-/** Returns the host that an SL-DATA-ELSEWHERE names. Null: something else was thrown. */
+/** Returns the host that an SL-DATA-ELSEWHERE names. Returns null if something else was thrown. */
 export function readDataHost(thrown: unknown): string | null {
   return isStormLabError(thrown, "SL-DATA-ELSEWHERE") ? (thrown.details.dataHost ?? null) : null;
 }

@@ -11,7 +11,7 @@ export interface ProbeRequest {
 /** `value`: null if the database lacks the key, or if its file does not exist yet. `error`: a task could not use the database. */
 export type ProbedDatabase = { readonly value: string | null } | { readonly error: ErrorData };
 
-/** The lists have the order of the request. Null: it could not be found out. */
+/** The lists have the order of the request. Null means that it could not be found out. */
 export interface ProbeResponse {
   readonly databases: readonly (ProbedDatabase | null)[];
   readonly hasFiles: readonly (boolean | null)[];

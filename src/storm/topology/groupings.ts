@@ -18,9 +18,12 @@ interface GroupingProperties {
    * any task. `by-user`: where the user's code says.
    */
   readonly routing: "by-key" | "fixed" | "scattered" | "by-user";
-  /** True: each emitting task has a route of its own, since the route remembers what that task has sent. */
+  /** True means that each emitting task has a route of its own, since the route remembers what that task has sent. */
   readonly isPerTask: boolean;
-  /** True: on Apache Storm our process chooses the tasks, since Java hashes other values than we do, and cannot run a user's class. */
+  /**
+   * True means that on Apache Storm our process chooses the tasks, since Java hashes other values than we do, and cannot run a user's
+   * class.
+   */
   readonly isChosenBySource: boolean;
   /** Whether Storm's own worker can apply it. `first-field`: only to the first field of the stream. */
   readonly inJava: "yes" | "first-field" | "no";
@@ -39,7 +42,7 @@ export const groupingProperties: Readonly<Record<GroupingSpec["type"], GroupingP
   custom: { routing: "by-user", isPerTask: true, isChosenBySource: true, inJava: "no" },
 };
 
-/** True: all tuples of one key reach the same task. */
+/** Returns true if all tuples of one key reach the same task. */
 export function isKeyedGrouping({ type }: GroupingSpec): boolean {
   return groupingProperties[type].routing === "by-key";
 }

@@ -24,7 +24,7 @@ export interface SpoutAckInfo {
   readonly messageId: unknown;
   /** The id of the spout's task. */
   readonly spoutTaskId: number;
-  /** The milliseconds from the emit to the ack. Undefined: the tuple was not sampled. */
+  /** The milliseconds from the emit to the ack. Undefined means that the tuple was not sampled. */
   readonly completeLatencyMs: number | undefined;
 }
 
@@ -34,7 +34,7 @@ export interface SpoutFailInfo {
   readonly messageId: unknown;
   /** The id of the spout's task. */
   readonly spoutTaskId: number;
-  /** The milliseconds from the emit to the failure. Undefined: the tuple was not sampled. */
+  /** The milliseconds from the emit to the failure. Undefined means that the tuple was not sampled. */
   readonly failLatencyMs: number | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface BoltExecuteInfo {
   readonly tuple: Tuple;
   /** The id of the bolt's task. */
   readonly executingTaskId: number;
-  /** The milliseconds that `execute` took. Undefined: the tuple was not sampled. */
+  /** The milliseconds that `execute` took. Undefined means that the tuple was not sampled. */
   readonly executeLatencyMs: number | undefined;
 }
 
@@ -54,7 +54,7 @@ export interface BoltAckInfo {
   readonly tuple: Tuple;
   /** The id of the bolt's task. */
   readonly ackingTaskId: number;
-  /** The milliseconds from the start of `execute` to the ack. Undefined: the tuple was not sampled. */
+  /** The milliseconds from the start of `execute` to the ack. Undefined means that the tuple was not sampled. */
   readonly processLatencyMs: number | undefined;
 }
 
@@ -64,7 +64,7 @@ export interface BoltFailInfo {
   readonly tuple: Tuple;
   /** The id of the bolt's task. */
   readonly failingTaskId: number;
-  /** The milliseconds from the start of `execute` to the failure. Undefined: the tuple was not sampled. */
+  /** The milliseconds from the start of `execute` to the failure. Undefined means that the tuple was not sampled. */
   readonly failLatencyMs: number | undefined;
 }
 

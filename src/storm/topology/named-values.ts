@@ -124,7 +124,7 @@ export abstract class NamedValues {
     return ("names" in fields ? fields.names : fields).map((field) => this.getValueByField(field));
   }
 
-  /** True: these are the values of a tick, which has none of a bolt's usual fields. */
+  /** Returns true if these are the values of a tick, which has none of a bolt's usual fields. */
   protected isOfTick(): boolean {
     return false;
   }

@@ -36,9 +36,12 @@ export type SavedContent =
 
 /** Something of a task that a savepoint waits for, or holds. */
 export interface SavepointPart {
-  /** True: the task is a spout that needs its `nextTuple` to come to rest, or that changes no state. It is not paused. Default: false. */
+  /**
+   * True means that the task is a spout that needs its `nextTuple` to come to rest, or that changes no state. It is not paused. Default:
+   * false.
+   */
   readonly keepsRunning?: boolean;
-  /** False: it has work that is not saved yet. Default: it is at rest. */
+  /** Returns false if it has work that is not saved yet. Default: it is at rest. */
   isAtRest?(): boolean;
   /** Returns a number that changes whenever its content may have changed. Default: nothing changes. */
   countChanges?(): number;
@@ -52,7 +55,7 @@ export interface RestoredContent {
   readonly txid: number;
   /** A stateful bolt gets its own entries. A Trident state and a spout get those of all tasks. */
   readonly entries: SavedEntries;
-  /** True: these are exactly the entries that the task with the same index has saved, among the same number of tasks. */
+  /** True means that these are exactly the entries that the task with the same index has saved, among the same number of tasks. */
   readonly isOwn: boolean;
 }
 
@@ -62,10 +65,10 @@ export interface TaskSavepoints {
   /** Call it while the task is opened or prepared. */
   add(part: SavepointPart): void;
   /**
-   * Returns what the task must load in place of its state, while it is opened or prepared. Null: the topology was not submitted with
-   * `--from`, the task has loaded it before, or the savepoint has nothing of this kind. `name`: that of a Trident state or stream.
+   * Returns what the task must load in place of its state, while it is opened or prepared. Returns null if the topology was not submitted
+   * with `--from`, the task has loaded it before, or the savepoint has nothing of this kind. `name`: that of a Trident state or stream.
    */
   findRestored(kind: "bolt" | "trident" | "kafka" | "files", name?: string): RestoredContent | null;
-  /** True: `findRestored` would return something. */
+  /** Returns true if `findRestored` would return something. */
   isRestoring(kind: "bolt" | "trident", name?: string): boolean;
 }

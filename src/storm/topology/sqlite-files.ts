@@ -15,7 +15,7 @@ export interface SqliteFile {
 export interface SqliteFileRecord extends SqliteFile {
   /** The topology that has opened the file last. It may have ended. */
   readonly topologyId: string;
-  /** True: storm-lab has deleted the file with its machine, and no topology has made a new one since. */
+  /** True means that storm-lab has deleted the file with its machine, and no topology has made a new one since. */
   readonly isLost: boolean;
 }
 
@@ -46,12 +46,12 @@ export function markSqliteFileLost(state: TransactionalState, { key, topologyId 
   return state.set(`${getSqliteFilePath(key)}/lost`, topologyId);
 }
 
-/** True: a topology of this name has opened the file last. */
+/** Returns true if a topology of this name has opened the file last. */
 export function isFileOfTopology({ topologyId }: SqliteFileRecord, name: string): boolean {
   return parseTopologyName(topologyId) === name;
 }
 
-/** True: no supervisor runs on the file's machine. A cluster on one machine always has its disk. */
+/** Returns true if no supervisor runs on the file's machine. A cluster on one machine always has its disk. */
 export function isHostAway({ host }: SqliteFile, supervisorHosts: readonly string[]): boolean {
   return !isLoopback(host) && !supervisorHosts.includes(host);
 }

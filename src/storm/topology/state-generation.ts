@@ -32,13 +32,13 @@ export const stateKeys = {
  */
 type StateKind = "position" | "keyed" | "kafka" | "database";
 
-/** `conf`: a component's, over its topology's. Null: the component keeps nothing beyond its worker. */
+/** `conf`: a component's, over its topology's. Null means that the component keeps nothing beyond its worker. */
 export function getStateKind(conf: Conf): StateKind | null {
   const kind = (conf[stateKeys.kind] ?? null) as StateKind | null;
   return kind === "keyed" && /memory/i.test(String(conf["topology.state.provider"] ?? "memory")) ? null : kind;
 }
 
-/** True: the component has a state that ends with its worker. `conf`: a component's, over its topology's. */
+/** Returns true if the component has a state that ends with its worker. `conf`: a component's, over its topology's. */
 export function isInMemory(conf: Conf): boolean {
   return conf[stateKeys.inMemory] === true || (conf[stateKeys.kind] === "keyed" && getStateKind(conf) === null);
 }

@@ -13,7 +13,7 @@ export interface PublishedEntries<Handle = unknown> {
 
 /** A state that a task keeps in memory. A worker that runs out of memory names the largest one. */
 export interface RegisteredState {
-  /** The name that the user gave to the state. Null: it has none, and goes by its component. */
+  /** The name that the user gave to the state. Null means that it has none, and goes by its component. */
   readonly name: string | null;
   /** Returns the number of keys in memory. It is called several times a second near a limit, so it must not go over the keys. */
   countKeys(): number;

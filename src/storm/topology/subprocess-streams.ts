@@ -18,9 +18,9 @@ export const subprocessKeys = {
 } as const;
 
 export interface SubprocessStream extends StreamId {
-  /** True: storm-lab runs the source and all readers, so values that JSON would change travel encoded. */
+  /** True means that storm-lab runs the source and all readers, so values that JSON would change travel encoded. */
   readonly isEncoded: boolean;
-  /** The user's grouping of each reader, if the source chooses the tasks. Empty: Storm's worker chooses them. */
+  /** The user's grouping of each reader, if the source chooses the tasks. An empty list means that Storm's worker chooses them. */
   readonly groupings: readonly (readonly [readerId: string, grouping: GroupingSpec])[];
 }
 
@@ -62,7 +62,7 @@ export function restoreGroupings(spec: ComponentSpec): ComponentSpec {
   return { ...spec, inputs, conf };
 }
 
-/** Undefined: Storm has the user's grouping. */
+/** Returns undefined if Storm has the user's grouping. */
 export function findAuthorsGrouping(
   streams: readonly SubprocessStream[],
   readerId: string,

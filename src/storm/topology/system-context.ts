@@ -15,14 +15,14 @@ export interface SystemContext extends TopologyContext {
   fail(thrown: unknown): void;
   /** Shows an error in the UI and the log, like a collector's `reportError`. The task goes on. */
   reportError(error: unknown): void;
-  /** The name of the worker's host in its cluster. Null: a local run. */
+  /** The name of the worker's host in its cluster. Null means a local run. */
   readonly host: string | null;
-  /** True: the queues that this task emits to are full. The task is not called meanwhile, and should not emit by itself. */
+  /** Returns true if the queues that this task emits to are full. The task is not called meanwhile, and should not emit by itself. */
   isBlocked(): boolean;
   /** Calls `end` once when the worker has failed, and logs its error. `cleanup` and `close` are not called then. */
   addFailureCleanup(end: () => Promise<unknown>): void;
   /**
-   * True: the component runs in a process of its own, where `emit` returns the task ids only with `subprocessKeys.needsTaskIds`.
+   * True means that the component runs in a process of its own, where `emit` returns the task ids only with `subprocessKeys.needsTaskIds`.
    * Hooks are told them after `emit` has returned.
    */
   readonly defersTaskIds: boolean;
@@ -40,7 +40,9 @@ export interface SystemContext extends TopologyContext {
   holder: TupleHolder | null;
   /** The topology's `resources` directory. A component that is a process works there. */
   readonly resourcesDirectory: string;
-  /** The directory where such a process leaves a file with its id, so that it can be ended with the worker. Null: nobody looks. */
+  /**
+   * The directory where such a process leaves a file with its id, so that it can be ended with the worker. Null means that nobody looks.
+   */
   readonly pidDirectory: string | null;
 }
 

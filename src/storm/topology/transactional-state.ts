@@ -12,8 +12,8 @@ export interface TransactionalState {
   /** Writes a text. Only one task may write to this path. */
   set(path: string, text: string): Promise<void>;
   /**
-   * Writes `after` only if the text is still `before` (null: there is none). False: somebody else has written. If a server's answer is
-   * lost, the path is read again to look for `after`. So `after` must be a text that nobody else writes.
+   * Writes `after` only if the text is still `before` (null: there is none). Returns false if somebody else has written. If a server's
+   * answer is lost, the path is read again to look for `after`. So `after` must be a text that nobody else writes.
    */
   replace(path: string, before: string | null, after: string): Promise<boolean>;
   /** Removes a path with everything below it. It is no error if there is nothing. */

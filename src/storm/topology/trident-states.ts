@@ -12,10 +12,10 @@ export interface TridentStateSpec {
   readonly stream: string;
   /** Tells the stream's states of the same name apart. */
   readonly index: number;
-  /** Null: the state lies in memory. */
+  /** Null means that the state lies in memory. */
   readonly address: string | null;
   readonly form: StateForm;
-  /** True: the state keeps no transactions, so several streams may write it. */
+  /** True means that the state keeps no transactions, so several streams may write it. */
   readonly isShared: boolean;
 }
 

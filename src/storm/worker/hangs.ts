@@ -11,7 +11,7 @@ export interface Hang {
   readonly componentId: string;
   /** One sentence, then the user's lines of the stack. */
   readonly text: Text;
-  /** True: the call has lasted as long as `storm-lab.executor.hang.secs` allows. */
+  /** True means that the call has lasted as long as `storm-lab.executor.hang.secs` allows. */
   readonly isFatal: boolean;
 }
 

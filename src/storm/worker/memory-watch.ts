@@ -12,10 +12,10 @@ export interface ThreadMemory extends MemoryUsage {
 
 export interface MemoryWatchOptions {
   readonly runtime: Pick<Runtime, "clock" | "timers" | "threads" | "log">;
-  /** The limit for the objects and buffers of all threads. Null: only the limits of V8 and of the machine count. */
+  /** The limit for the objects and buffers of all threads. Null means that only the limits of V8 and of the machine count. */
   readonly limitMb: number | null;
   readonly worker: {
-    /** The heap limit of its further threads. Null: it has none. */
+    /** The heap limit of its further threads. Null means that it has none. */
     readonly threadHeapMbMax: number | null;
     /** Returns the memory of each thread, the first one first. */
     gatherMemory(collectsGarbage: boolean): Promise<readonly ThreadMemory[]>;

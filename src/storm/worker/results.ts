@@ -5,7 +5,7 @@ import { mergeByName, mergeOmissions, type Omissions, type ResultValue, toResult
 /** The published values and counters of one worker, as plain data. */
 export interface WorkerReport {
   readonly results: Readonly<Record<string, readonly ResultValue[]>>;
-  /** Absent: all values are whole. */
+  /** If it is absent, all values are whole. */
   readonly omitted?: Omissions;
   readonly tasks: readonly TaskMetrics[];
 }

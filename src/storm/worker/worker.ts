@@ -81,7 +81,7 @@ export interface WorkerListener extends Omit<RunnerListener, "onPressure"> {
 
 /** When all workers give the same answer twice in a row, and the sums of `sent` and `received` are equal, nothing is left to do. */
 export interface WorkerProgress {
-  /** True: nothing is queued or pending, and the spouts are exhausted. */
+  /** True means that nothing is queued or pending, and the spouts are exhausted. */
   readonly quiet: boolean;
   /** Tuples sent to and received from other workers. */
   readonly sent: number;
@@ -90,13 +90,13 @@ export interface WorkerProgress {
 
 /** The progress of a local run. It has ended when nothing moves and no component holds tuples any more. */
 export interface LocalProgress extends WorkerProgress {
-  /** True: the worker is quiet, except that components may hold tuples until others come. */
+  /** True means that the worker is quiet, except that components may hold tuples until others come. */
   readonly resting: boolean;
-  /** The smallest depth of a component that holds tuples. Null: none does. */
+  /** The smallest depth of a component that holds tuples. Null means that none does. */
   readonly keptAt: number | null;
-  /** The smallest depth of a bolt whose last tick is due. Null: there is none. */
+  /** The smallest depth of a bolt whose last tick is due. Null means that there is none. */
   readonly tickAt: number | null;
-  /** True: such a bolt has inputs that it has not acked. */
+  /** True means that such a bolt has inputs that it has not acked. */
   readonly waitsForTick: boolean;
 }
 
@@ -252,7 +252,7 @@ export class Worker {
     this.#threads?.abandon();
   }
 
-  /** Storm's name for the thread that would run user code now, such as `split-executor[3, 4]`. Null: none does. */
+  /** Storm's name for the thread that would run user code now, such as `split-executor[3, 4]`. Null means that none does. */
   get threadName(): string | null {
     const executing = this.runner.executing;
     if (executing === null) return this.#threads?.pool?.speaker ?? null;
@@ -273,7 +273,7 @@ export class Worker {
 
   /**
    * Asks the further threads for what `progress`, `counters`, `metrics` and `threadFacts` tell. Never rejects, and waits for a limited
-   * time. Null: there is only this thread.
+   * time. Returns null if there is only this thread.
    */
   gather(): Promise<void> | null {
     return this.#threads?.pool?.gather(null) ?? null;
@@ -290,7 +290,7 @@ export class Worker {
     });
   }
 
-  /** The heap limit of the further threads. Null: there are none. */
+  /** The heap limit of the further threads. Null means that there are none. */
   get threadHeapMbMax(): number | null {
     return this.#further.length === 0 ? null : (this.conf["storm-lab.worker.thread.memory.max.mb"] as number);
   }

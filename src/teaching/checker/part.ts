@@ -24,9 +24,9 @@ export interface Part<Scenario = unknown, Code = unknown> {
   /** The lines of the diagram, from left to right: at most seven short names. */
   listProcesses(scenario: Scenario): readonly string[];
   /**
-   * Runs the code, calls `onEvent` for each thing that happens, and stops at the first broken promise. Null: all are kept. It lets the
-   * code's exceptions pass, checks the shape of what the code returns, and gives it no piece of the scenario that it could change. `show`
-   * says what the processes hold after the last event, a line each. Only stepping shows that, and it costs nothing in other runs.
+   * Runs the code, calls `onEvent` for each thing that happens, and stops at the first broken promise. Returns null if all are kept. It
+   * lets the code's exceptions pass, checks the shape of what the code returns, and gives it no piece of the scenario that it could change.
+   * `show` says what the processes hold after the last event, a line each. Only stepping shows that, and it costs nothing in other runs.
    */
   run(
     code: Code,

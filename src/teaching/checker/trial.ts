@@ -15,7 +15,7 @@ export interface Run {
 export type Row = RunEvent & { readonly printed?: readonly string[]; readonly state?: readonly Label[] };
 
 export interface Verdict {
-  /** Null: every promise was kept. */
+  /** Null means that every promise was kept. */
   readonly broken: Violation | null;
   /** Null also when the code did not get as far as a run. */
   readonly run: Run | null;

@@ -20,9 +20,9 @@ export type StepState = "new" | "working" | "hint" | "stuck" | "done" | "left";
 export interface BoardRow {
   readonly student: Student;
   readonly cells: readonly StepState[];
-  /** The step's index, from 0. Null: the student has not begun, or has finished. */
+  /** The step's index, from 0. Null means that the student has not begun, or has finished. */
   readonly step: number | null;
-  /** How long the student has worked on this step. Null: it is done. */
+  /** How long the student has worked on this step. Null means that it is done. */
   readonly atStepMs: number | null;
   readonly isStuck: boolean;
   readonly isFinished: boolean;
@@ -56,7 +56,7 @@ export interface Board {
   readonly histogram: readonly number[];
   readonly finished: number;
   readonly stuck: number;
-  /** How long each step took the students who have finished it. Null: nobody has. */
+  /** How long each step took the students who have finished it. Null means that nobody has. */
   readonly medianMs: readonly (number | null)[];
 }
 

@@ -67,7 +67,7 @@ export class ClassStore {
     return all.sort((a, b) => a.joinedMs - b.joinedMs || (a.id < b.id ? -1 : 1));
   }
 
-  /** In the order of their numbers, from 1. Null: an unreadable note. */
+  /** In the order of their numbers, from 1. Null means an unreadable note. */
   get notes(): readonly (Note | null)[] {
     return this.#notes;
   }
@@ -76,7 +76,7 @@ export class ClassStore {
     return this.#students.get(id)?.student ?? null;
   }
 
-  /** True: the teacher has removed this row, and it does not come back. */
+  /** Returns true if the teacher has removed this row, and it does not come back. */
   isRemoved(id: string): boolean {
     return this.#notes.some((note) => note?.kind === "remove" && note.student === id);
   }

@@ -83,7 +83,7 @@ export class ClassMember implements AsyncDisposable {
   readonly #lines: string[] = [];
   #membership: Membership;
   #link: RequestLink | null = null;
-  /** The number of the event that the class wants next. Null: not asked yet. */
+  /** The number of the event that the class wants next. It is null before the first question. */
   #next: number | null = null;
   /** The last note that this process has received. The student's other processes continue at `Membership.note`. */
   #note: number;

@@ -39,7 +39,7 @@ export type Reply = { readonly v: 1 } & (
   | { readonly said: "welcome"; readonly note: number }
   /** `next`: the event that the class wants now. `note`: the number of the last note. */
   | { readonly said: "heard"; readonly next: number; readonly note: number; readonly notes: readonly SentNote[] }
-  /** `next`: the line to continue with. Null: these were the last lines. */
+  /** `next`: the line to continue with. Null means that these were the last lines. */
   | { readonly said: "data"; readonly lines: readonly string[]; readonly next: number | null }
   | { readonly said: "offer"; readonly offer: LabOffer | null }
   /** `piece` is in Base64. */

@@ -16,11 +16,11 @@ const addressesEveryMs = 2000;
 export interface ServeOptions {
   /** The folder of the class. */
   readonly folder: string;
-  /** True: an existing class is put away, and a new one begins. */
+  /** True means that an existing class is put away, and a new one begins. */
   readonly startNew: boolean;
-  /** Null: the port that the class had before, or the usual one. */
+  /** Null means the port that the class had before, or the usual one. */
   readonly port: number | null;
-  /** The address to listen on. Null: all addresses of this machine. */
+  /** The address to listen on. Null means all addresses of this machine. */
   readonly address: string | null;
   /** The maximum number of students from one address. */
   readonly perAddress: number;
@@ -28,7 +28,7 @@ export interface ServeOptions {
   readonly lab?: ServedLab | null;
   /** Reads the network interfaces of this machine. */
   readonly networkInterfaces: () => NodeJS.Dict<NetworkInterfaceInfo[]>;
-  /** Returns this machine's address on its default route. Null: it has none. */
+  /** Returns this machine's address on its default route. Null means that it has none. */
   readonly findDefaultAddress: () => Promise<string | null>;
   /** Ends the serving. */
   readonly signal: AbortSignal;
@@ -43,9 +43,9 @@ export interface ClassAccess {
   /** One for each address of this machine, the most likely first. */
   readonly joinCodes: readonly string[];
   readonly port: number;
-  /** True: this machine has no network, so nobody else can join. */
+  /** True means that this machine has no network, so nobody else can join. */
   readonly isAlone: boolean;
-  /** True: students have joined with a code that no longer works. */
+  /** True means that students have joined with a code that no longer works. */
   readonly hasMoved: boolean;
 }
 

@@ -14,7 +14,7 @@ export type StudentLine = { readonly v: 1 } & (
       /** The address that the student joined from. */
       readonly from: string;
     }
-  /** Line `n` of the student's own file, from 0. Null: the line held no event. */
+  /** Line `n` of the student's own file, from 0. Null means that the line held no event. */
   | { readonly line: "event"; readonly n: number; readonly event: LabEvent | null }
   /** From here on, the lines belong to another file of the student. `log` is its id. */
   | { readonly line: "log"; readonly log: string }
@@ -36,7 +36,7 @@ export interface Student {
   /** The number of the next event. */
   readonly next: number;
   readonly lastMs: number;
-  /** When the student's machine was last heard. Null: it is heard now. */
+  /** When the student's machine was last heard. Null means that it is heard now. */
   readonly silentSinceMs: number | null;
   readonly progress: Progress;
 }

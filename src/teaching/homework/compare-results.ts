@@ -8,7 +8,9 @@ import type { JudgedReport } from "./check-output.ts";
 const relativeTolerance = 1e-9;
 const valueLengthMax = 80;
 
-/** `name` is a published name, the id of a last bolt, or `bolt.field`, in this order. Undefined: the outcome has no such result. */
+/**
+ * `name` is a published name, the id of a last bolt, or `bolt.field`, in this order. Returns undefined if the outcome has no such result.
+ */
 export function findResult(
   { published, tuples, fields }: JudgedReport["outcome"],
   name: string,
@@ -17,7 +19,7 @@ export function findResult(
   return source?.[name] as ResultValue | undefined;
 }
 
-/** Returns the result as it was before the bolts had a tuple. Undefined: there was none. */
+/** Returns the result as it was before the bolts had a tuple. Returns undefined if there was none. */
 export function findInitialResult(outcome: JudgedReport["outcome"], name: string): ResultValue | undefined {
   return findResult({ ...outcome, ...outcome.initial, tuples: {} }, name);
 }

@@ -17,13 +17,13 @@ export interface Homework {
   readonly folder: string;
   readonly id: string;
   readonly minutes: number;
-  /** The student's topology file. Null: only Java is taken. */
+  /** The student's topology file. Null means that only Java is taken. */
   readonly topology: string | null;
-  /** The Java class with `main`. Null: Java is not taken. */
+  /** The Java class with `main`. Null means that Java is not taken. */
   readonly mainClass: string | null;
   /** A name that the topology publishes, or the id of a last bolt. */
   readonly result: string;
-  /** The number of runs with seeded faults for each input, beyond the decisive ones. Null: the default for the topology's language. */
+  /** The number of runs with seeded faults for each input, beyond the decisive ones. Null means the default for the topology's language. */
   readonly seeds: number | null;
   /** In the order of `checkNames`. */
   readonly checks: readonly { readonly name: CheckName; readonly points: number }[];

@@ -26,7 +26,7 @@ export interface CheckResult {
   readonly name: CheckName;
   /** A check holds only if it holds on every input. */
   readonly verdict: CheckReport["verdict"];
-  /** The input that the sentence is about. Null: all of them. */
+  /** The input that the sentence is about. Null means all of them. */
   readonly input: string | null;
   readonly sentence: Text;
   /** The shortest failing run, if there is one. */

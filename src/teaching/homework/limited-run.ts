@@ -11,7 +11,7 @@ export interface Limits {
 export type ExceededLimit = "time" | "memory" | "output" | "processes";
 
 export interface LimitedRun {
-  /** Null: the command has ended by itself. */
+  /** Null means that the command has ended by itself. */
   readonly exceeded: ExceededLimit | null;
   readonly stdout: readonly string[];
   /** The last lines. */

@@ -47,7 +47,7 @@ const launchDirectly: Launcher = async (folder, args) => ({
   cwd: join(folder, "submission"),
 });
 
-/** Returns the words of `storm-lab check` that name the topology in these files. Null: they have none. */
+/** Returns the words of `storm-lab check` that name the topology in these files. Returns null if they have none. */
 export function findTopologyArgs({ topology, mainClass }: Homework, files: FileTree): string[] | null {
   if (topology !== null && files.has(topology)) return [topology];
   if (mainClass === null) return null;

@@ -86,7 +86,7 @@ export class LabCluster {
     return (await this.listProcesses()).filter((row) => row.topology === running.id && row.state !== "stopped");
   }
 
-  /** True: the topology runs in Java workers. They publish nothing, so checks read their logs and Storm's own numbers. */
+  /** Returns true if the topology runs in Java workers. They publish nothing, so checks read their logs and Storm's own numbers. */
   async isJava(topologyId: string): Promise<boolean> {
     return (await this.listProcesses()).some(({ topology, isJava }) => topology === topologyId && isJava === true);
   }
@@ -106,7 +106,10 @@ export class LabCluster {
     }
   }
 
-  /** Returns the fields by which a bolt's input from `source` is grouped. Null: it has another grouping. REST does not name the fields. */
+  /**
+   * Returns the fields by which a bolt's input from `source` is grouped. Returns null if it has another grouping. REST does not name the
+   * fields.
+   */
   async readGroupingFields(topologyId: string, boltId: string, source: string): Promise<readonly string[] | null> {
     const { runtime } = this.context;
     const { clientYaml } = this.layout;
@@ -119,7 +122,7 @@ export class LabCluster {
     return grouping?.fields ?? null;
   }
 
-  /** The newest error of the topologies with these names. Null: they had none lately. */
+  /** The newest error of the topologies with these names. Returns null if they had none lately. */
   findNewestError(topologies: readonly string[]): Promise<string | null> {
     return fetchNewestError(this.context, this.layout, topologies);
   }

@@ -52,7 +52,7 @@ interface LabParts<Given extends FolderCheckContext> {
   readonly fetches?: string;
   /** The same lab with programs in Java. `withJava` makes it. */
   readonly java?: Lab;
-  /** Absent: the student's programs are in TypeScript. */
+  /** If it is absent, the student's programs are in TypeScript. */
   readonly in?: "java";
   /** Changes that fit the shared `files` to this lab's starter, or the starter to this system. */
   readonly starterEdits?: readonly EditAction[];
@@ -77,12 +77,12 @@ export interface Mistake {
   readonly holdMs?: number;
   /** Runs after the files are restored. */
   readonly undo?: readonly Action[];
-  /** True: the step begins again after `undo`, with a new baseline, as after `lab reset step`. */
+  /** True means that the step begins again after `undo`, with a new baseline, as after `lab reset step`. */
   readonly resetsStep?: boolean;
 }
 
 export interface LabNeeds {
-  /** False: the student starts the cluster as part of the lab. */
+  /** False means that the student starts the cluster as part of the lab. */
   readonly cluster: boolean;
   readonly supervisors: number;
   readonly freeSlots: number;
@@ -128,7 +128,7 @@ export interface CheckContext extends FolderCheckContext {
 }
 
 export interface Evidence {
-  /** True: the step is done. */
+  /** True means that the step is done. */
   readonly met: boolean;
   /** What the step asks for, in English and Chinese. */
   readonly expected: Text;
@@ -136,7 +136,7 @@ export interface Evidence {
   readonly seen: Text;
   /** A command, a path or an address where the student can see the same. */
   readonly where: string;
-  /** True: the step is not done only because the check cannot tell. */
+  /** True means that the step is not done only because the check cannot tell. */
   readonly isUndecided?: boolean;
   /** The right answer of the predict step. */
   readonly reality?: string;
@@ -151,7 +151,10 @@ export interface Proof {
   readonly starter?: readonly Action[];
   /** Must match what the check then reports, in English. The lab's ports have moved in it. */
   readonly fails: RegExp;
-  /** True: the check reads only files, so it is asked once. Default: it is asked until it reports what is intended, for two minutes. */
+  /**
+   * True means that the check reads only files, so it is asked once. Default: it is asked until it reports what is intended, for two
+   * minutes.
+   */
   readonly once?: boolean;
   /** Does the step. */
   readonly solution: readonly Action[];
@@ -209,7 +212,7 @@ export interface ShellAction {
 
 /** Kills a process of this machine with the shell's own command, such as `kill -9`. */
 export interface KillAction {
-  /** Finds the process's id. Undefined: there is no such process, and the proof fails. */
+  /** Finds the process's id. Undefined means that there is no such process, and the proof fails. */
   readonly kill: (cluster: LabCluster) => Promise<number | undefined>;
 }
 

@@ -14,7 +14,7 @@ import { describeJdkInstall, javaMin, readLocalJavaFacts, runTool } from "../../
 import { labNeedsError } from "./errors.ts";
 import type { Lab } from "./lab.ts";
 
-/** False: the lab needs another system than this one. */
+/** Returns false if the lab needs another system than this one. */
 export function isLabSupported(lab: Lab): boolean {
   return systemFeatures.hasPosixTools || lab.posixOnly === undefined;
 }
@@ -74,7 +74,7 @@ function describeInstall(programs: readonly string[], packages: string): Text {
   };
 }
 
-/** Null: the Java that fits is the usual one already, and has no compiler. */
+/** Returns null if the Java that fits is the usual one already, and has no compiler. */
 async function adviseJdk(runtime: Runtime): Promise<Text | null> {
   const { java, isHidden } = await readLocalJavaFacts(runtime, []);
   if (typeof java === "string" || java.version < javaMin) return describeJdkInstall(runtime, javaMin);

@@ -27,14 +27,14 @@ export interface ReportedStep {
   readonly title: string;
   readonly kind: string;
   readonly done: boolean;
-  /** The time from the step's beginning to its end. Null: it is not finished. */
+  /** The time from the step's beginning to its end. Null means that it is not finished. */
   readonly seconds: number | null;
   readonly hints: number;
   readonly solutionShown: boolean;
   /** What the check saw last, in the language of the titles. */
   readonly seen: string | null;
   readonly prediction: string | null;
-  /** The right answer of a prediction. Null: not known yet. */
+  /** The right answer of a prediction. Null means that it is not known yet. */
   readonly reality: string | null;
 }
 

@@ -47,12 +47,15 @@ export class LabSession {
     return this.stepProgress?.doneMs != null;
   }
 
-  /** True: a screen should check this step. A student may go on changing code that has kept its promises, so that is always checked. */
+  /**
+   * True means that a screen should check this step. A student may go on changing code that has kept its promises, so that is always
+   * checked.
+   */
   get isWatched(): boolean {
     return this.step.check !== undefined && (!this.isDone || this.step.promises !== undefined);
   }
 
-  /** True: the teacher lets the student go on from this step. */
+  /** True means that the teacher lets the student go on from this step. */
   get isUnlocked(): boolean {
     return this.#file.progress.unlocked.has(`${this.lab.id}/${this.step.id}`);
   }
@@ -126,7 +129,7 @@ export class LabSession {
     await this.#begin(this.step);
   }
 
-  /** The student's prediction and the right answer. Null: there was no prediction, or the answer is not known yet. */
+  /** The student's prediction and the right answer. Null means that there was no prediction, or the answer is not known yet. */
   get prediction(): { readonly answer: string; readonly reality: string } | null {
     const { reveals } = this.step;
     const answer = reveals === undefined ? null : (this.progress?.steps.get(reveals)?.prediction ?? null);

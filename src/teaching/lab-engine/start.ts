@@ -19,7 +19,7 @@ export interface StartOptions {
   /** An empty folder, in which the lab begins anew. Default: the folder of an unfinished attempt, or a new one in `workingDirectory`. */
   readonly folder: string | undefined;
   readonly workingDirectory: string;
-  /** Called after the checks, before any file is written. Resolves with the cluster's name. Null: the lab has no cluster yet. */
+  /** Called after the checks, before any file is written. Resolves with the cluster's name. Null means that the lab has no cluster yet. */
   readonly prepareCluster: () => Promise<string | null>;
 }
 
@@ -52,7 +52,7 @@ export async function startLab(
   return { resumed };
 }
 
-/** True: the lab is not finished, its folder still exists, and the user names no other language. */
+/** Returns true if the lab is not finished, its folder still exists, and the user names no other language. */
 async function isInProgress({ fs }: Runtime, { lab, progress }: LabSession): Promise<boolean> {
   if (progress === null || progress.finishedMs !== null) return false;
   if (progress.isJava !== (lab.in === "java")) return false;

@@ -40,11 +40,11 @@ export interface VerifyOptions {
   /** The package's folder `labs/`. */
   readonly root: string;
   readonly allLabs: readonly Lab[];
-  /** Empty: all labs, except those that need the user's own machines or a download. */
+  /** An empty list means all labs, except those that need the user's own machines or a download. */
   readonly named: readonly Lab[];
   /** Default: each language that a lab has. */
   readonly language: LabLanguage | undefined;
-  /** An existing cluster. Null: a cluster is created if a lab needs one, and removed at the end. */
+  /** An existing cluster. Null means that a cluster is created if a lab needs one, and removed at the end. */
   readonly cluster: string | null;
   readonly signal: AbortSignal;
 }

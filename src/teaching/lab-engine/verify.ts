@@ -20,7 +20,7 @@ export interface StageReport {
   readonly stage: string;
   readonly ok: boolean;
   readonly seen: string;
-  /** True: the check cannot tell whether this answer is right. */
+  /** True means that the check cannot tell whether this answer is right. */
   readonly isUndecided: boolean;
 }
 

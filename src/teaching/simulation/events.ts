@@ -47,7 +47,7 @@ export type EventBody =
       readonly event: "fault";
       readonly fault: FaultKind;
       readonly victim: Victim;
-      /** Null: somebody has caused the fault by hand, and it lasts until they heal it. */
+      /** Null means that somebody has caused the fault by hand, and it lasts until they heal it. */
       readonly forMs: number | null;
       /** The only host that the victim is cut from. */
       readonly peer?: string;

@@ -101,7 +101,7 @@ export class FaultInjector {
     this.#lasting.set(++this.#number, { host, undo, manual: { fault, victim, peers } });
   }
 
-  /** True: `heal` would do something for this host. */
+  /** Returns true if `heal` would do something for this host. */
   canHeal(host: string): boolean {
     return [...this.#lasting.values()].some((each) => each.host === host && each.manual !== undefined);
   }

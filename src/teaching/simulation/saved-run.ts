@@ -11,7 +11,7 @@ export type Run = Pick<SimulateOptions, "nodes" | "seed" | "topologies" | "fault
 export interface ReplayResult {
   readonly run: Run;
   readonly events: readonly SimulationEvent[];
-  /** True: the run gave the file's text again, to the byte, in one of the languages. */
+  /** True means that the run gave the file's text again, to the byte, in one of the languages. */
   readonly isSame: boolean;
 }
 

@@ -50,7 +50,7 @@ function computeWorkerCount(nodes: number, topologies: number): number {
 }
 
 export class Simulation {
-  /** When the time of faults began, in virtual ms. Null: it has not begun, or it is over. */
+  /** When the time of faults began, in virtual ms. Null means that it has not begun, or it is over. */
   faultySinceMs: number | null = null;
   readonly #options: SimulateOptions;
   readonly cluster: SimulatedCluster;

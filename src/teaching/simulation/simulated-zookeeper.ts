@@ -46,7 +46,7 @@ export class SimulatedZooKeeper {
     return syncLimit * this.#tickMs;
   }
 
-  /** True: every server serves clients. */
+  /** True means that every server serves clients. */
   get isHealthy(): boolean {
     return this.#members.every(({ process, running }) => process?.alive === true && running?.server.role != null);
   }

@@ -8,7 +8,10 @@ import type { CheckReport } from "./report.ts";
 export interface CheckTopologyOptions extends CheckOptions {
   /** The arguments of the topology's function. For a jar, the class with `main` comes first. Default: none. */
   readonly args?: readonly string[];
-  /** True: code that reaches outside is checked, too, and repeats its writes in each run. Default: false, which throws SL-CHECK-OUTSIDE. */
+  /**
+   * True means that code that reaches outside is checked, too, and repeats its writes in each run. Default: false, which throws
+   * SL-CHECK-OUTSIDE.
+   */
   readonly allowOutside?: boolean;
   /** Ends the check early. The promise then rejects with the signal's reason. Default: none. */
   readonly signal?: AbortSignal;

@@ -19,7 +19,7 @@ export interface CheckOptions {
   readonly calls?: readonly DrpcCall[] | undefined;
   /** The number of runs whose faults a seed decides, besides the decisive faults. Default: 12 on the simulator, and 2 on real processes. */
   readonly seeds?: number | undefined;
-  /** True: every single fault is tried at every step, in place of the seeds. Default: false. */
+  /** True means that every single fault is tried at every step, in place of the seeds. Default: false. */
   readonly exhaustive?: boolean | undefined;
   /** The `seed` of a finding. Then its run is the only one with faults, and 0 has none. Default: none. */
   readonly seed?: number | undefined;

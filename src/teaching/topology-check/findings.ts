@@ -20,7 +20,7 @@ const needs: ReadonlyMap<Guarantee, readonly PropertyName[]> = new Map([
   ["at-most-once", ["same-in-parallel", "nothing-twice"]],
 ]);
 
-/** True: a topology has the guarantee only if this property holds. */
+/** Returns true if a topology has the guarantee only if this property holds. */
 export function isNeeded(property: PropertyName, guarantee: Guarantee): boolean {
   return needs.get(guarantee)?.includes(property) === true;
 }

@@ -37,11 +37,11 @@ export interface CheckReport {
   readonly expected: Guarantee;
   /** `holds`: each property that the expected guarantee needs holds. `fails`: one of them fails. */
   readonly verdict: Verdict;
-  /** The strongest guarantee whose properties all hold. Null: none does. */
+  /** The strongest guarantee whose properties all hold. Null means that none does. */
   readonly guarantee: Guarantee | null;
   /** All four properties. */
   readonly properties: readonly PropertyResult[];
-  /** The parts of the outcome that were compared. Empty: the check has seen no result. */
+  /** The parts of the outcome that were compared. An empty list means that the check has seen no result. */
   readonly compared: readonly ComparedResult[];
   /** The outcome of the run with one task for each component, and without faults. */
   readonly outcome: Outcome;

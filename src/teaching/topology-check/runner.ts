@@ -107,7 +107,10 @@ export type Fault = { readonly component: string; readonly taskIndex: number } &
       readonly step: number;
     }
   | {
-      /** The task's worker dies at rest, and starts again. `pause` is one of the scenario's `pauses`. Null: the run would be complete. */
+      /**
+       * The task's worker dies at rest, and starts again. `pause` is one of the scenario's `pauses`. Null means that the run would be
+       * complete.
+       */
       readonly kind: "kill-at-rest";
       readonly pause: number | null;
     }
@@ -129,7 +132,7 @@ export type Fault = { readonly component: string; readonly taskIndex: number } &
 /** The seed of the run with one task for each component, and without faults. */
 export const referenceSeed = 0;
 
-/** True: the scenario has faults, copies or omissions. So a timeout or an error of the user's code may be their result. */
+/** Returns true if the scenario has faults, copies or omissions. So a timeout or an error of the user's code may be their result. */
 export function isDisturbed({
   faults,
   replays,
@@ -162,7 +165,7 @@ export interface RunRecord {
   readonly ending: "complete" | "unfinished";
   /** The spouts that had more tuples than `tuplesMax`. */
   readonly limitedSpouts: readonly string[];
-  /** True: the code reaches outside, and not each of its writes has an event. The check sets it. */
+  /** True means that the code reaches outside, and not each of its writes has an event. The check sets it. */
   readonly mayWriteUnseen?: boolean;
   /** What the simulated databases and files hold at the end, by a name for people. */
   readonly stored: Readonly<Record<string, ResultValue>>;
@@ -178,7 +181,7 @@ export type TaskEvent = { readonly task: number } & (
       readonly kind: "emit";
       readonly stream: string;
       readonly values: readonly ResultValue[];
-      /** A spout's message id, as text. Null: it has none, or the task is a bolt. */
+      /** A spout's message id, as text. Null means that it has none, or the task is a bolt. */
       readonly messageId: string | null;
       /** The inputs that the tuple is anchored to. */
       readonly anchors: readonly number[];
@@ -191,7 +194,7 @@ export type TaskEvent = { readonly task: number } & (
       readonly source: number;
       readonly stream: string;
       readonly values: readonly ResultValue[];
-      /** True: the tuple belongs to the tree of a spout's message. */
+      /** True means that the tuple belongs to the tree of a spout's message. */
       readonly isTracked: boolean;
     }
   /** `return`: `execute` has returned, or its promise has resolved. */

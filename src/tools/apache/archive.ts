@@ -20,7 +20,7 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
   const isRemote = /^https?:\/\//.test(software.source);
   const beside = `${into}/.beside`;
   await fs.makeDirectory(beside);
-  /** Returns the path of the file. Null: there is none. */
+  /** Returns the path of the file. Null means that there is none. */
   const get = async (location: string, name: string): Promise<string | null> => {
     if (!isRemote) return (await fs.stat(location))?.kind === "file" ? location : null;
     const file = `${beside}/${name}`;

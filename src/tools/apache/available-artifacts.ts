@@ -17,9 +17,9 @@ export interface ArtifactRequest {
 
 export interface AvailableArtifacts {
   readonly files: ArtifactFiles;
-  /** SL-JAR-ARTIFACTS for the first artifact that was left out. Null: all have come. */
+  /** SL-JAR-ARTIFACTS for the first artifact that was left out. Null means that all have come. */
   readonly failure: StormLabError | null;
-  /** True: Maven is missing, or has not reached Maven Central. So a later attempt may get more. */
+  /** True means that Maven is missing, or has not reached Maven Central. So a later attempt may get more. */
   readonly isOffline: boolean;
 }
 

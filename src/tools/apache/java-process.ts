@@ -75,7 +75,7 @@ export interface JarProcessOptions {
   readonly jars: readonly string[];
   /** Maven artifacts that the program needs, by coordinates. Topologies that need the same one share it in the blob store. */
   readonly artifacts: Readonly<Record<string, string>>;
-  /** The path of storm.yaml. Null: Storm's defaults. */
+  /** The path of storm.yaml. Null means Storm's defaults. */
   readonly config: string | null;
   /** `KEY=VALUE`; each overrides storm.yaml. */
   readonly overrides: readonly string[];

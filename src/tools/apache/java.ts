@@ -47,7 +47,7 @@ export interface JavaFacts {
   readonly javaNeeded?: number;
   /** The one that storm-lab's own supervisors take. Default: `java`. */
   readonly usualJava?: JavaLookup;
-  /** True: JAVA_HOME and PATH lead to no Java or to another one, so other tools do not take `java`. Default: false. */
+  /** True means that JAVA_HOME and PATH lead to no Java or to another one, so other tools do not take `java`. Default: false. */
   readonly isHidden?: boolean;
 }
 

@@ -16,9 +16,9 @@ export interface MavenSettings {
   readonly localRepository: string;
   /** Maven Central or its mirror, without a slash at the end. */
   readonly url: string;
-  /** `USER:PASSWORD` for `url`. Null: it needs none. */
+  /** `USER:PASSWORD` for `url`. Null means that it needs none. */
   readonly login: string | null;
-  /** Null: the settings name none for `url`. */
+  /** Null means that the settings name none for `url`. */
   readonly proxy: { readonly address: string; readonly login: string | null } | null;
 }
 

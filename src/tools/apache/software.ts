@@ -53,7 +53,10 @@ export function resolveSoftware(
   return { program, source, home: `${base}/apache/${names[kind]()}` };
 }
 
-/** Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar. Null: it does not tell. */
+/**
+ * Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar. Returns null if it does not
+ * tell.
+ */
 export function parseStormMajorFromName(name: string): number | null {
   const major = /(?:^|storm(?:-client)?-)(\d+)\.\d[^/]*$/.exec(name)?.[1];
   return major === undefined ? null : Number(major);

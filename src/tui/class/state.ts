@@ -19,18 +19,18 @@ export interface ClassSnapshot {
   readonly students: readonly Student[];
   readonly labs: readonly BoardLab[];
   readonly joinCode: string;
-  /** False: students cannot reach the class now. */
+  /** False means that students cannot reach the class now. */
   readonly isServed: boolean;
   readonly nowMs: number;
   readonly stuckMs: number;
 }
 
 export interface BoardState {
-  /** Null: the lab that most students work on. */
+  /** Null means the lab that most students work on. */
   readonly lab: string | null;
-  /** The student's id, since rows change their places. Null: the first row. */
+  /** The student's id, since rows change their places. Null means the first row. */
   readonly student: string | null;
-  /** True: this student's way through the lab is shown. */
+  /** True means that this student's way through the lab is shown. */
   readonly isOpen: boolean;
   readonly order: BoardOrder;
   readonly isAnonymous: boolean;
@@ -43,7 +43,7 @@ export interface BoardState {
   readonly message: string;
 }
 
-/** A line of a menu and its action. Null: the person writes a message. */
+/** A line of a menu and its action. Null means that the person writes a message. */
 export interface MenuItem {
   readonly text: string;
   readonly note: NewNote | null;

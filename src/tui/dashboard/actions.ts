@@ -74,7 +74,7 @@ export function listFaultCommands(state: UiState, around: KeyContext): string[] 
   ];
 }
 
-/** Returns the command for a key in the lab view. Null: the key has its normal meaning. */
+/** Returns the command for a key in the lab view. Null means that the key has its normal meaning. */
 export function findLabCommand(key: string, row: Row | undefined, lab: LabSnapshot | null): readonly string[] | null {
   const activeLab = lab?.activeLab ?? null;
   const isEnter = key === "enter";

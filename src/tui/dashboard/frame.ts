@@ -55,7 +55,7 @@ export function renderFrame(
   return { lines: shown, cursor: state.prompt === null ? null : { x, y: shown.length - 1 } };
 }
 
-/** Returns the pane that covers the view. Null: nothing covers it. */
+/** Returns the pane that covers the view. Null means that nothing covers it. */
 function createCover({ isHelp, menu }: UiState, t: DashboardTranslator) {
   if (isHelp) return createHelpPane(t);
   return menu === null ? null : createMenuPane(menu, t);

@@ -19,7 +19,7 @@ export interface LabSource {
 }
 
 export interface LabSnapshot {
-  /** Null: no lab has been started. */
+  /** Null means that no lab has been started. */
   readonly activeLab: ActiveLab | null;
   readonly labs: readonly {
     readonly number: number;

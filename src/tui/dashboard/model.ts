@@ -29,14 +29,14 @@ import type { DashboardTranslator } from "./view.ts";
 export interface CommandRun {
   readonly atMs: number;
   readonly text: string;
-  /** Null: it is still running. */
+  /** Null means that it is still running. */
   readonly exitCode: number | null;
   readonly endedMs?: number;
   readonly output: readonly string[];
 }
 
 export interface TopologyLoad {
-  /** The mean time in the last ten minutes from the spout's emit to the last ack. Null: nothing was acked. */
+  /** The mean time in the last ten minutes from the spout's emit to the last ack. Null means that nothing was acked. */
   readonly latencyMs: string | null;
   /** The bolt with the highest capacity. From 1 on, it cannot keep up. */
   readonly busiest: { readonly bolt: string; readonly capacity: number } | null;
@@ -55,7 +55,7 @@ export interface ClusterModel {
   /** When the daemon last sent something. */
   readonly lastReceivedMs: number;
   readonly nowMs: number;
-  /** The error of the last request, in the daemon's words. Null: it was answered. */
+  /** The error of the last request, in the daemon's words. Null means that it was answered. */
   readonly failure: Text | null;
   readonly snapshot: UiSnapshot;
   /** Newest first. */
@@ -67,7 +67,7 @@ export interface ClusterModel {
   /** The load of some topologies, by id. */
   readonly loads: ReadonlyMap<string, TopologyLoad>;
   readonly members: readonly UiMember[];
-  /** ZooKeeper's sessions. Undefined: not requested yet. Null: the servers do not tell them. */
+  /** ZooKeeper's sessions. Undefined means that it was not requested yet. Null means that the servers do not tell them. */
   readonly sessions: UiSessions["sessions"] | undefined;
   readonly topology: UiTopology | null;
   readonly graph: UiGraph | null;
@@ -75,18 +75,18 @@ export interface ClusterModel {
   readonly rates: ReadonlyMap<string, number>;
   /** The curves of the topology that is shown. */
   readonly curves: UiCurves | null;
-  /** The threads of the topology, and its bolts that one core holds back. Undefined: not requested yet. */
+  /** The threads of the topology, and its bolts that one core holds back. Undefined means that it was not requested yet. */
   readonly cores?: Pick<UiTopologyMetrics, "threads" | "heldBack">;
-  /** The results of the topology that is shown. Undefined: not requested yet. Null: there is no topology. */
+  /** The results of the topology that is shown. Undefined means that it was not requested yet. Null means that there is no topology. */
   readonly results?: UiResults | null | undefined;
   readonly component: UiComponent | null;
-  /** Undefined: not requested yet. Null: there is no such node. */
+  /** Undefined means that it was not requested yet. Null means that there is no such node. */
   readonly znode: UiZnode | null | undefined;
   readonly logs: readonly UiLog[];
   readonly logLines: readonly string[];
-  /** Null: the labs were not read yet. */
+  /** Null means that the labs were not read yet. */
   readonly lab: LabSnapshot | null;
-  /** Null: the class was not read yet. */
+  /** Null means that the class was not read yet. */
   readonly classViews: ClassViews | null;
 }
 

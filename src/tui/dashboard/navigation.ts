@@ -19,7 +19,7 @@ export function getSelectedRow(state: UiState, { model, t }: KeyContext): Row | 
   return view.rows[getSelectedRowIndex(view, state)];
 }
 
-/** Null: this key does not move. */
+/** Returns null if this key does not move. */
 export function moveSelection(state: UiState, key: string, around: KeyContext): UiState | null {
   const step = getScrollStep(key, around.pageRows);
   const view = buildCurrentView(around.model, state, around.t);

@@ -28,7 +28,7 @@ import { createInitialState, type UiState } from "./state.ts";
 export interface DashboardOptions {
   readonly runtime: Runtime;
   readonly cluster: string;
-  /** True: commands need not name the cluster. */
+  /** True means that commands need not name the cluster. */
   readonly isOnlyCluster: boolean;
   readonly url: string;
   readonly nodes: ClusterModel["nodes"];
@@ -40,10 +40,10 @@ export interface DashboardOptions {
   readonly folder: string;
   /** The person's own shell. */
   readonly shell: string;
-  /** An alias that makes `storm-lab` a command in that shell. Null: it already is one. */
+  /** An alias that makes `storm-lab` a command in that shell. Null means that it already is one. */
   readonly alias: string | null;
   readonly openLabs: () => Promise<LabSource>;
-  /** Reads the class that this machine serves or has joined. Null: there is none. */
+  /** Reads the class that this machine serves or has joined. Null means that there is none. */
   readonly readClass: () => Promise<ClassSnapshot | null>;
   /** The names of storm-lab's commands. */
   readonly commands: readonly string[];
@@ -83,7 +83,7 @@ class Dashboard implements Disposable {
   #state;
   #frame: Frame = { lines: [], cursor: null };
   #screen: Screen;
-  /** Null: the labs were not opened yet. */
+  /** Null means that the labs were not opened yet. */
   #readLabs: ReturnType<typeof createLabPoller> | null = null;
   #isPaintDue = false;
 

@@ -36,14 +36,14 @@ export interface OpenLog {
   readonly isDaemon: boolean;
 }
 
-/** What the views show. Null: the first one. For a log: none. */
+/** What the views show. Null means the first one. For a log: none. */
 export interface Focus {
   readonly view: ViewName;
   readonly topology: string | null;
   readonly component: string | null;
   readonly znode: string;
   readonly log: OpenLog | null;
-  /** The id of a student of the class. Null: all students. */
+  /** The id of a student of the class. Null means all students. */
   readonly student: string | null;
 }
 
@@ -72,9 +72,9 @@ export interface UiState extends Focus {
   readonly prompt: Prompt | null;
   readonly menu: Menu | null;
   readonly zoom: (typeof zooms)[number];
-  /** True: the dashboard gets the clicks. False: the terminal uses them to select text. */
+  /** True means that the dashboard gets the clicks. False means that the terminal uses them to select text. */
   readonly isMouse: boolean;
-  /** True: the screen is being recorded as an asciicast. */
+  /** True means that the screen is being recorded as an asciicast. */
   readonly isRecording: boolean;
   readonly isHelp: boolean;
   /** An older model that is shown instead of the newest. */

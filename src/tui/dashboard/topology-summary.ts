@@ -14,7 +14,7 @@ export interface ComponentSummary {
   readonly executors: number;
   readonly emitted: number;
   readonly failed: number;
-  /** Null: it is a spout. */
+  /** Null means that it is a spout. */
   readonly capacity: string | null;
   readonly latencyMs: string | null;
 }
@@ -24,7 +24,7 @@ export interface StreamSummary {
   readonly to: string;
   /** The grouping, with the stream's name if it is not the default stream. */
   readonly label: string;
-  /** Tuples a second. Null: the rate is unknown, since it needs two steps of a count. */
+  /** Tuples a second. Null means that the rate is unknown, since it needs two steps of a count. */
   readonly rate: number | null;
   readonly rateText: string;
   /** All of the above in one line. */
@@ -44,7 +44,7 @@ export interface TopologySummary {
   readonly problems: readonly Line[];
 }
 
-/** Null: no topology is loaded. */
+/** Returns null if no topology is loaded. */
 export function summarizeTopology(model: ClusterModel, t: DashboardTranslator): TopologySummary | null {
   const { topology, graph, snapshot } = model;
   if (topology === null || graph === null) return null;

@@ -11,7 +11,7 @@ export type DashboardTranslator = Translator<typeof dashboardMessages>;
 export interface Column {
   readonly title: string;
   readonly align?: "left" | "right";
-  /** True: the column takes the width that the others leave. */
+  /** True means that the column takes the width that the others leave. */
   readonly isWide?: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface Row {
   readonly node?: string;
   /** The host whose slots belong to this row. */
   readonly host?: string;
-  /** True: a long text continues in the next lines, also while the row is not chosen. */
+  /** True means that a long text continues in the next lines, also while the row is not chosen. */
   readonly isWrapped?: boolean;
 }
 
@@ -51,7 +51,7 @@ export interface View {
   readonly empty?: string;
   /** The lines below the rows. */
   readonly bottom?: readonly Line[];
-  /** True: the newest row is last, and the view scrolls to it. */
+  /** True means that the newest row is last, and the view scrolls to it. */
   readonly isTail?: boolean;
   /** The row that is chosen until the person chooses one. */
   readonly proposed?: number;

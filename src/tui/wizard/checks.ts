@@ -14,20 +14,20 @@ import { type Answers, computeFootprint, toClusterSpec } from "./answers.ts";
 import type { QuestionKey } from "./questions.ts";
 import type { WizardTranslator } from "./texts.ts";
 
-/** Limits of this machine and this process. Null: unknown. */
+/** Limits of this machine and this process. Null means that it is unknown. */
 export interface MachineLimits {
   readonly availableMb: number | null;
   readonly openFiles: number | null;
 }
 
-/** Returns why hosts and containers cannot get the program. Null: they can. */
+/** Returns why hosts and containers cannot get the program. Returns null if they can. */
 export async function checkProgram(context: ProvisionContext, language: Language): Promise<string | null> {
   // `up` builds it.
   if (context.buildExecutable !== undefined) return null;
   return describeFailure(requireProgram(context), language);
 }
 
-/** Returns why no container can be made now. Null: an engine answers. */
+/** Returns why no container can be made now. Returns null if an engine answers. */
 export async function checkEngine(
   context: ProvisionContext,
   answers: Answers,
@@ -47,7 +47,10 @@ async function describeFailure(work: Promise<unknown>, language: Language): Prom
   }
 }
 
-/** Returns why this answer cannot be accepted now. Null: it can. `hosts` are the cluster's hosts, if it has any and they were reached. */
+/**
+ * Returns why this answer cannot be accepted now. Returns null if it can. `hosts` are the cluster's hosts, if it has any and they were
+ * reached.
+ */
 export async function checkAnswer(
   context: ProvisionContext,
   hosts: readonly Host[],

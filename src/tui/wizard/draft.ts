@@ -24,7 +24,7 @@ import { formatHosts, parseHosts } from "./host-names.ts";
 import { formatViewers, nobody, withViewers } from "./viewers.ts";
 
 export interface Draft {
-  /** The existing file, as the person has named it. Null: a new file. */
+  /** The existing file, as the person has named it. Null means a new file. */
   readonly file: string | null;
   /** The answers that Enter takes. */
   readonly start: Answers;

@@ -14,7 +14,7 @@ export interface Flow {
   readonly asked: readonly QuestionKey[];
   /** An index into `asked`. If it is the length, all questions are answered. */
   readonly at: number;
-  /** Why the last answer was not accepted. Null: it was. */
+  /** Why the last answer was not accepted. Null means that it was. */
   readonly fault: string | null;
 }
 
@@ -32,7 +32,7 @@ function listOpenQuestions(answers: Answers, given: Partial<Answers>): QuestionK
     .map(({ key }) => key);
 }
 
-/** Null: all questions are answered. */
+/** Returns null if all questions are answered. */
 export function getCurrentQuestion({ asked, at }: Flow): Question | null {
   const key = asked[at];
   return key === undefined ? null : getQuestion(key);

@@ -84,7 +84,7 @@ export class HostLogins implements AsyncDisposable {
     return paths.filter((_, index) => could[index]);
   }
 
-  /** Returns the name of a host on which the folder cannot be created. Null: there is none. */
+  /** Returns the name of a host on which the folder cannot be created. Returns null if there is none. */
   async findRefusingHost(path: string): Promise<string | null> {
     const could = await Promise.all(this.#hosts.map((host) => canCreateFolder(host, path)));
     return this.#hosts.find((_, index) => could[index] === false)?.name ?? null;
@@ -217,7 +217,7 @@ export class HostLogins implements AsyncDisposable {
   }
 }
 
-/** True: the text is an address, not a name. */
+/** Returns true if the text is an address, not a name. */
 function isAddress(text: string): boolean {
   return /^[\d.]+$|:/.test(text);
 }

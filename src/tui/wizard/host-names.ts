@@ -8,7 +8,8 @@ const typed = /^(?:([\w.%+-]+)@)?([\w][\w.-]*)(?::(\d{1,5}))?$/;
 const portMax = 65_535;
 
 /**
- * Null: one of them is not a host. `known` are hosts with more details than people can type. A host with the same name keeps these details.
+ * Returns null if one of them is not a host. `known` are hosts with more details than people can type. A host with the same name keeps
+ * these details.
  */
 export function parseHosts(text: string, known: readonly HostSpec[] = []): HostSpec[] | null {
   const hosts = text

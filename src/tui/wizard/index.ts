@@ -6,7 +6,7 @@ export { findFreeName } from "./questions.ts";
 export type { WizardOptions } from "./run-wizard.ts";
 export { getWizardTranslator } from "./texts.ts";
 
-/** Null: it was interrupted, and the answers are saved. The code that draws is loaded only now. */
+/** Returns null if it was interrupted, and the answers are saved. The code that draws is loaded only now. */
 export async function runWizard(
   options: import("./run-wizard.ts").WizardOptions,
 ): Promise<import("./answers.ts").Answers | null> {

@@ -29,7 +29,7 @@ export interface TextPrompt {
   readonly message: string;
   /** The answer that Enter takes. */
   readonly current: string;
-  /** True: after an error, the text is already typed and can be corrected. */
+  /** True means that after an error, the text is already typed and can be corrected. */
   readonly mend: boolean;
   /** Returns the text before the typed text. It may depend on the typed text. */
   readonly lead: (typed: string) => string;

@@ -41,9 +41,9 @@ export interface Question {
   readonly isAsked?: (answers: Answers) => boolean;
   /** The top-level keys of cluster.yaml that the answer changes. */
   readonly yamlKeys: readonly string[];
-  /** Empty: the person types a text. */
+  /** An empty list means that the person types a text. */
   readonly choices: (surroundings: MachineState, answers: Answers, t: WizardTranslator) => readonly Choice[];
-  /** True: the person may also type a text that is not among the choices. */
+  /** True means that the person may also type a text that is not among the choices. */
   readonly open: boolean;
   readonly getText: (answers: Answers) => string;
   readonly read: (text: string, answers: Answers, t: WizardTranslator) => Answers | AnswerProblem;
@@ -51,15 +51,15 @@ export interface Question {
 
 /** The state of this machine, as far as choices depend on it. */
 export interface MachineState {
-  /** The first port of a free block. Null: none was found. */
+  /** The first port of a free block. Null means that none was found. */
   readonly freeBlock: number | null;
-  /** Why the classic ports cannot be used. Null: they are free. */
+  /** Why the classic ports cannot be used. Null means that they are free. */
   readonly classicFault: string | null;
-  /** Why hosts and containers cannot get the program. Null: they can. */
+  /** Why hosts and containers cannot get the program. Null means that they can. */
   readonly programFault: string | null;
   /** The folders that can be created on every host, best first. */
   readonly homes: readonly string[];
-  /** True: the cluster already exists on this machine. The files of the cluster change when it is started. */
+  /** True means that the cluster already exists on this machine. The files of the cluster change when it is started. */
   readonly clusterExists: boolean;
 }
 

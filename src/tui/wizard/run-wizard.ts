@@ -31,13 +31,13 @@ export interface WizardOptions {
   readonly draft: Draft;
   /** The answers that flags have given. */
   readonly given: Partial<Answers>;
-  /** True: the cluster of the edited file exists on this machine. */
+  /** True means that the cluster of the edited file exists on this machine. */
   readonly clusterExists: boolean;
   /** The user who logs in to hosts. */
   readonly localUser: HostsOptions["localUser"];
 }
 
-/** Null: it was interrupted, and the answers are saved. */
+/** Returns null if it was interrupted, and the answers are saved. */
 export async function runWizard(options: WizardOptions): Promise<Answers | null> {
   const { context, input, terminal, interrupted } = options;
   const t = getWizardTranslator(options.language, options.ascii);
@@ -72,9 +72,9 @@ class Wizard implements AsyncDisposable {
   #helps = false;
   /** The typed text that was not accepted. */
   #typed: string | null = null;
-  /** True: the person types an answer instead of choosing one. */
+  /** True means that the person types an answer instead of choosing one. */
   #types = false;
-  /** The highlighted choice, for when the question is drawn again. Null: the question is new. */
+  /** The highlighted choice, for when the question is drawn again. Null means that the question is new. */
   #pointed: string | null = null;
   #surroundings: MachineState;
   #heading: Heading;
@@ -162,7 +162,7 @@ class Wizard implements AsyncDisposable {
     this.#types = types;
   }
 
-  /** Returns why the answer does not work now. An empty text means that the person has gone back. Null: it works. */
+  /** Returns why the answer does not work now. An empty text means that the person has gone back. Returns null if it works. */
   async #tryAnswer({ key }: Question, answers: Answers): Promise<string | null> {
     const { context, language } = this.#options;
     // A file that is only printed or saved may be for another machine.
@@ -287,7 +287,7 @@ class Wizard implements AsyncDisposable {
     return answers;
   }
 
-  /** Null: it was interrupted. */
+  /** Returns null if it was interrupted. */
   async #askResume(): Promise<boolean | null> {
     const t = this.#t;
     const answer = await this.#subPrompt.choose({

@@ -5,7 +5,7 @@ import type { ProvisionContext } from "../../../provision/index.ts";
 export type SavedAnswers = ReadonlyArray<readonly [question: string, text: string]>;
 
 /**
- * `file` is the file that is edited. Null: a new file. An empty result means that there are no answers, or none that this version
+ * `file` is the file that is edited. Null means a new file. An empty result means that there are no answers, or none that this version
  * understands.
  */
 export async function readKept({ runtime, home }: ProvisionContext, file: string | null): Promise<SavedAnswers> {

@@ -44,7 +44,7 @@ export class Screen {
     this.#fit();
   }
 
-  /** True: a new size of the terminal changes the picture. Output line by line is never drawn again. */
+  /** True means that a new size of the terminal changes the picture. Output line by line is never drawn again. */
   get dependsOnSize(): boolean {
     return this.#wide || isWide(this.#terminal);
   }

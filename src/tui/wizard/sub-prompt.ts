@@ -40,7 +40,9 @@ export class SubPrompt {
     this.#above = above;
   }
 
-  /** Returns the text of the chosen answer. Null: the person has gone back or has interrupted it. Enter takes the first choice. */
+  /**
+   * Returns the text of the chosen answer. Returns null if the person has gone back or has interrupted it. Enter takes the first choice.
+   */
   async choose({ message, choices, notes = [], help }: SubPromptQuestion): Promise<string | null> {
     let shownNotes = notes;
     let current = choices[0]?.text ?? "";
@@ -62,7 +64,7 @@ export class SubPrompt {
     );
   }
 
-  /** Null: nothing was typed. `fault` says why the question is repeated. */
+  /** Null means that nothing was typed. `fault` says why the question is repeated. */
   async askSecret(message: string, fault: string | null): Promise<string | null> {
     const tip = this.#t("keysSecret");
     const text = await this.#ask(

@@ -7,7 +7,7 @@ import type { WizardTranslator } from "./texts.ts";
 
 export interface PaneLine {
   readonly text: string;
-  /** True: the current question decides this line. */
+  /** True means that the current question decides this line. */
   readonly marked: boolean;
 }
 

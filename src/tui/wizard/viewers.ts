@@ -8,7 +8,7 @@ export const nobody = "nobody";
 /** None of them runs a program, or changes a topology without the UI's token. */
 const services = ["ui", "logs", "drpc"] as const;
 
-/** Returns a text such as `192.168.1.0/24,teacher`, or `nobody`. Null: a part is no name, address or range. */
+/** Returns a text such as `192.168.1.0/24,teacher`, or `nobody`. Returns null if a part is no name, address or range. */
 export function parseViewers(text: string): string | null {
   const sources = [...new Set(text.split(/[\s,，]+/).filter((part) => part !== "" && part !== nobody))];
   return sources.every(isAllowSource) ? sources.join(",") || nobody : null;

@@ -43,7 +43,7 @@ export class Documents {
     return [...this.files.keys()].filter((path) => dirname(path) === folder);
   }
 
-  /** Returns the file or folder that is shown for `path`. A folder with a README shows that. Null: there is nothing. */
+  /** Returns the file or folder that is shown for `path`. A folder with a README shows that. Returns null if there is nothing. */
   findPath(path: string): string | null {
     const file = [path, `${path}/README.md`].find((candidate) => this.files.has(candidate));
     return file ?? (this.listFolder(path).length > 0 ? path : null);
@@ -76,7 +76,7 @@ export class Documents {
     return formatUrl(language, { path, anchor: translated });
   }
 
-  /** A translation has the headings of its original in the same order. Undefined: this one has not. */
+  /** A translation has the headings of its original in the same order. Returns undefined if this one has not. */
   #translateAnchor(anchor: string, from: string, to: string): string | undefined {
     const original = this.getPage(from).sections;
     const translated = this.getPage(to).sections;

@@ -21,11 +21,11 @@ export interface Section {
 }
 
 export interface LinkResolver {
-  /** Returns the URL for a link or an image. Null: the target is not in this installation. */
+  /** Returns the URL for a link or an image. Returns null if the target is not in this installation. */
   resolveLink(href: string): string | null;
-  /** Returns the URL of the file that a piece of code names. Null: it names none. */
+  /** Returns the URL of the file that a piece of code names. Returns null if it names none. */
   resolveCode(code: string): string | null;
-  /** True: the link leads to this page in the other language. */
+  /** Returns true if the link leads to this page in the other language. */
   isTranslation(href: string): boolean;
 }
 

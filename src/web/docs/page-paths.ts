@@ -8,7 +8,7 @@ export const stylesheetPath = "src/web/docs/docs.css";
 
 export interface LinkTarget {
   readonly path: string;
-  /** Without `#`. Empty: the link leads to the top. */
+  /** Without `#`. An empty string means that the link leads to the top. */
   readonly anchor: string;
 }
 
@@ -28,7 +28,7 @@ export function translatePath(path: string, language: Language): string {
   return path.replace(/(\.zh)?\.md$/, language === "zh" ? ".zh.md" : ".md");
 }
 
-/** `href` is a link in the page `from`. Null: it leads out of the repository. */
+/** `href` is a link in the page `from`. Returns null if it leads out of the repository. */
 export function parseLink(from: string, href: string): LinkTarget | null {
   if (/^([a-z][a-z+.-]*:|\/)/i.test(href)) return null;
   const [file = "", anchor = ""] = href.split("#").map(decodeUrlPart);

@@ -52,7 +52,7 @@ const synonymPattern = new RegExp(`(${longestFirst.join("|")})`);
 
 export interface QueryPart {
   readonly text: string;
-  /** Undefined: the text is no synonym. */
+  /** Undefined means that the text is no synonym. */
   readonly concept: Concept | undefined;
 }
 

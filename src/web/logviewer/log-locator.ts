@@ -39,7 +39,7 @@ export class LogLocator {
     this.#folders = folders;
   }
 
-  /** Finds the log on this host, or on the first that has it. Null: there is none, or the name cannot belong to a log. */
+  /** Finds the log on this host, or on the first that has it. Null means that there is none, or the name cannot belong to a log. */
   async find(name: string, isDaemon: boolean, host: string | null): Promise<LogLocation | null> {
     const inside = isDaemon ? toDaemonPath(name) : toWorkerPath(name);
     if (inside === null) return null;

@@ -13,7 +13,7 @@ export interface Match {
 
 export interface SearchResult {
   readonly matches: readonly Match[];
-  /** The position to continue from. Null: everything was read. */
+  /** The position to continue from. Null means that everything was read. */
   readonly nextByteOffset: number | null;
 }
 

@@ -6,13 +6,13 @@ import { useEffect, useState } from "./view.ts";
 const root = "/api/v1/";
 
 export interface QueryResult<T> {
-  /** Null: there is no answer yet. */
+  /** Null means that there is no answer yet. */
   readonly value: T | null;
-  /** The error of the last request. Null: it was answered. */
+  /** The error of the last request. Null means that it was answered. */
   readonly failure: string | null;
 }
 
-/** Repeats a request while the part of the page is shown. Null: nothing is requested. */
+/** Repeats a request while the part of the page is shown. Null means that nothing is requested. */
 export function useQuery<T>(path: string | null, everyMs: number): QueryResult<T> {
   const [result, setResult] = useState<QueryResult<T> & { readonly path: string | null }>({
     path,

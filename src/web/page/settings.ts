@@ -5,7 +5,7 @@ export interface Settings {
   readonly language: Language;
   /** `auto` follows the system. */
   readonly theme: "auto" | "light" | "dark";
-  /** True: everything is large, so that people at the far end of a room can read it. */
+  /** True means that everything is large, so that people at the far end of a room can read it. */
   readonly projector: boolean;
 }
 

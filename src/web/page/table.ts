@@ -7,7 +7,7 @@ import { count } from "./widgets.ts";
 export interface Column<T> {
   readonly title: string;
   readonly cell: (row: T) => View;
-  /** True: the column is right-aligned. */
+  /** True means that the column is right-aligned. */
   readonly isNumber?: boolean;
   /** With this function, the column's title is a button that sorts. */
   readonly sortBy?: (row: T) => string | number;

@@ -5,7 +5,7 @@ export interface TupleRow {
   readonly tuple: UiTreeTuple;
   /** 0: the spout has emitted it. */
   readonly depth: number;
-  /** True: it has several anchors. It is shown below the first. */
+  /** True means that it has several anchors. It is shown below the first. */
   readonly isJoined: boolean;
 }
 

@@ -65,7 +65,7 @@ export function search(
   );
 }
 
-/** True: one of the texts contains the search text. Upper and lower case do not matter. */
+/** Returns true if one of the texts contains the search text. Upper and lower case do not matter. */
 export function has(filter: string, ...texts: readonly string[]): boolean {
   const small = filter.trim().toLowerCase();
   return texts.some((text) => text.toLowerCase().includes(small));

@@ -9,13 +9,13 @@ import type { HttpRequest } from "../../platform/wire/http/index.ts";
 
 export interface GuardSettings {
   readonly actionsEnabled: boolean;
-  /** True: the daemon listens on more than loopback addresses. */
+  /** True means that the daemon listens on more than loopback addresses. */
   readonly isOpen: boolean;
   /** The value of `storm-lab.ui.token`. */
   readonly token: string | null;
 }
 
-/** Null: the request is permitted. */
+/** Returns null if the request is permitted. */
 export function checkRequest(request: HttpRequest, settings: GuardSettings): HttpResponse | null {
   if (request.method === "GET" || request.method === "HEAD") return null;
   if (!settings.actionsEnabled) return forbiddenResponse("ui.actions.enabled is false");

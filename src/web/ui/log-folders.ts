@@ -69,7 +69,7 @@ interface ClusterNode {
   readonly number: number;
   /** The node's folder. */
   readonly node: string;
-  /** The values of its storm.yaml. Empty: the file cannot be read. */
+  /** The values of its storm.yaml. An empty value means that the file cannot be read. */
   readonly values: Readonly<Record<string, unknown>>;
 }
 

@@ -7,7 +7,7 @@ type Sessions = NonNullable<UiSessions["sessions"]>;
 
 const responseTimeoutMs = 2000;
 
-/** Null: no server tells them. `4lw.commands.whitelist` in zoo.cfg must permit it. `servers` is ZooKeeper's connect string. */
+/** Returns null if no server tells them. `4lw.commands.whitelist` in zoo.cfg must permit it. `servers` is ZooKeeper's connect string. */
 export async function fetchSessions(runtime: Runtime, servers: string): Promise<Sessions | null> {
   const query = (host: ReturnType<typeof parseConnectString>[number], word: string) =>
     sendFourLetterWord(runtime, host, word, responseTimeoutMs).catch(() => "");

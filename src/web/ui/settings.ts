@@ -5,12 +5,12 @@ import type { CleanerSettings } from "../logviewer/index.ts";
 import type { GuardSettings } from "./guard.ts";
 
 export interface UiSettings {
-  /** Null: every address of the machine. */
+  /** Null means every address of the machine. */
   readonly host: string | null;
   readonly port: number;
-  /** Null: logs are served only on `port`. */
+  /** Null means that logs are served only on `port`. */
   readonly logviewerPort: number | null;
-  /** The folder of the cluster whose logs are all served. Null: only `ownLogs`. */
+  /** The folder of the cluster whose logs are all served. Null means only `ownLogs`. */
   readonly clusterFolder: string | null;
   /** The name of this node, and its log folder. */
   readonly ownLogs: { readonly host: string; readonly folder: string };

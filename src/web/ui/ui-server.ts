@@ -42,7 +42,7 @@ const headers = {
 export interface UiOptions {
   readonly runtime: Runtime;
   readonly conf: StormConf;
-  /** The folder with the page's files. Null: there is only the API. */
+  /** The folder with the page's files. Null means that there is only the API. */
   readonly pageFolder: string | null;
   /** Stops the daemon, also while it starts. */
   readonly signal?: AbortSignal;

@@ -26,7 +26,7 @@ export class Znodes implements AsyncDisposable {
     this.#options = options;
   }
 
-  /** Null: there is no such node. Throws SL-ZK-PATH and the errors of a client. `watch` is called once, at the next change. */
+  /** Returns null if there is no such node. Throws SL-ZK-PATH and the errors of a client. `watch` is called once, at the next change. */
   async read(path: string, watch?: () => void): Promise<UiZnode | null> {
     checkPath(path);
     this.#client ??= openZooKeeper(this.#runtime, this.#options);

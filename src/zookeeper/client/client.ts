@@ -117,7 +117,7 @@ export interface ZooKeeperOperations {
   whoAmI(options?: CallOptions): Promise<readonly Id[]>;
   /** Returns the ephemeral nodes of the current session below `prefix`. */
   getEphemerals(prefix: string, options?: CallOptions): Promise<readonly string[]>;
-  /** Counts all descendants. Null: there is no such node. */
+  /** Counts all descendants. Returns null if there is no such node. */
   getAllChildrenNumber(path: string, options?: CallOptions): Promise<number | null>;
 }
 
@@ -165,7 +165,10 @@ export interface ZooKeeperClientOptions {
   readonly acl?: readonly Acl[];
   /** How long a request waits for a connection before it fails with SL-ZK-UNREACHABLE. Default: the session timeout. */
   readonly connectionTimeoutMs?: number;
-  /** True: the first servers get only 700 ms to answer, as many as may be dead. It suits a command with few seconds. Default: false. */
+  /**
+   * True means that the first servers get only 700 ms to answer, as many as may be dead. It suits a command with few seconds. Default:
+   * false.
+   */
   readonly skipsSlowServers?: boolean;
   /** The most requests that wait to be sent; further ones fail with SL-ZK-QUEUE-FULL. Default 10,000. */
   readonly queueMax?: number;

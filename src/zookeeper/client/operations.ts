@@ -34,7 +34,7 @@ export type Call = <R extends ClientRequest>(
   received?: (outcome: Outcome<R>) => void,
 ) => Promise<Outcome<R>>;
 
-/** `owner`: the session that the watches end with. Null: the watches outlive sessions. `acl`: that of nodes made without one. */
+/** `owner`: the session that the watches end with. Null means that the watches outlive sessions. `acl`: that of nodes made without one. */
 export function createOperations(
   call: Call,
   table: WatchTable,

@@ -46,11 +46,11 @@ class OwnSession implements ProtocolSession {
   #connection: Connection | null = null;
   #connected = false;
   readonly #lifetime: SessionLifetime;
-  /** True: an answer proved nothing, so nothing more is sent over this connection. */
+  /** True means that an answer proved nothing, so nothing more is sent over this connection. */
   #doubtful = false;
   #retry: Timer | null = null;
   #ended = false;
-  /** True: the session is being closed, and the listener gets no more calls. */
+  /** True means that the session is being closed, and the listener gets no more calls. */
   #closing = false;
   #closers: (() => void)[] = [];
 

@@ -33,7 +33,7 @@ class PackageSession implements ProtocolSession {
   readonly #client: PackageClient;
   #listener: SessionListener | null;
   #connected = false;
-  /** True: the listener believes that the session is connected. */
+  /** True means that the listener believes that the session is connected. */
   #announced = false;
   #began = false;
   #probing = false;

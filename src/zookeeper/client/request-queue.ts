@@ -9,14 +9,14 @@ import type { Outcome } from "./session-adapter.ts";
 
 export interface QueuedRequest {
   readonly request: ClientRequest;
-  /** Only this session may send the request. Null: any. */
+  /** Only this session may send the request. Null allows any. */
   readonly owner: LiveSession | null;
   /** The request must be sent by then (monotonic). */
   readonly deadlineMs: number;
   readonly received: ((outcome: Outcome<ClientRequest>) => void) | undefined;
   readonly resolve: (outcome: Outcome<ClientRequest>) => void;
   readonly reject: (error: Error) => void;
-  /** True: the caller has got an answer, or has given the request up. */
+  /** True means that the caller has got an answer, or has given the request up. */
   settled: boolean;
   /** Called once the request is settled, to release what was set up for it. */
   forget: (() => void) | null;

@@ -28,7 +28,7 @@ export async function createParents(client: ZooKeeperClient, path: string): Prom
 }
 
 export interface DeleteOptions {
-  /** True: the nodes below are deleted too, children first. */
+  /** True means that the nodes below are deleted too, children first. */
   readonly recursive: boolean;
   /** The version that the node at `path` must have. -1: any. */
   readonly version: number;

@@ -18,7 +18,7 @@ export class WatchTable {
     persistentRecursive: new Map(),
   };
 
-  /** The same handler counts once for a path. `owner`: the session that the watch ends with. Null: it outlives sessions. */
+  /** The same handler counts once for a path. `owner`: the session that the watch ends with. Null means that it outlives sessions. */
   add(kind: WatchKind, path: string, handler: WatchHandler, owner: object | null): void {
     const handlers = this.#kinds[kind].get(path);
     if (handlers === undefined) this.#kinds[kind].set(path, new Map([[handler, owner]]));
@@ -71,7 +71,7 @@ export class WatchTable {
     return { op: "setWatches2", relativeZxid: Number.MAX_SAFE_INTEGER, watches };
   }
 
-  /** Returns the handlers of the event, and removes one-shot watches. Null: nobody waits for the event. */
+  /** Returns the handlers of the event, and removes one-shot watches. Returns null if nobody waits for the event. */
   take({ type, path }: WatcherEvent): { readonly event: WatchEvent; readonly handlers: WatchHandler[] } | null {
     const name = names.get(type);
     if (name === undefined) return null;

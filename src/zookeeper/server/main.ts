@@ -36,9 +36,9 @@ export { getLocalClientHost, readMyId };
 export interface RunningServer {
   readonly server: ZooKeeperServer;
   readonly config: ZooConfig;
-  /** The port for clients. Null: the configuration opens none. */
+  /** The port for clients. Null means that the configuration opens none. */
   readonly clientPort: number | null;
-  /** Null: admin.enableServer is not set. */
+  /** Null means that admin.enableServer is not set. */
   readonly adminPort: number | null;
   /** Returns the server's standing in its ensemble's election; null for a standalone server. */
   readonly standing: () => ElectionStatus | null;

@@ -52,7 +52,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
   serverId = 0;
   /** It has no effect, but tools set it and read it back. */
   traceMask = defaultTraceMask;
-  /** Returns the ensemble's leader. Null: there is none, or the server is standalone. */
+  /** Returns the ensemble's leader. Null means that there is none, or the server is standalone. */
   leaderId: () => number | null = () => null;
   /** Lines that an ensemble adds to `conf`. */
   ensembleLines: readonly string[] = [];
@@ -110,7 +110,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     return this.database.lastProcessedZxid;
   }
 
-  /** True: more than globalOutstandingLimit requests wait for agreement. */
+  /** True means that more than globalOutstandingLimit requests wait for agreement. */
   get overloaded(): boolean {
     return (this.#role?.outstandingCount ?? 0) > this.config.globalOutstandingLimit;
   }

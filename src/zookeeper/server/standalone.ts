@@ -24,7 +24,7 @@ export interface StandaloneParts {
 }
 
 interface PendingWrite {
-  /** Null: a sync, which only keeps its place among the writes. */
+  /** Null means a sync, which only keeps its place among the writes. */
   readonly proposal: Proposal | null;
   readonly request: ServerRequest;
 }

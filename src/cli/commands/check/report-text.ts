@@ -16,7 +16,7 @@ import type { CheckTranslator } from "./texts.ts";
 export interface ReportOptions {
   readonly t: CheckTranslator;
   readonly seconds: number;
-  /** True: only one run with faults was repeated, which shows no guarantee. */
+  /** True means that only one run with faults was repeated, which shows no guarantee. */
   readonly isRepeat: boolean;
   /** Returns the command that repeats a seed. */
   readonly formatRepeat: (seed: number) => string;

@@ -8,7 +8,7 @@ import { raiseSignal } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { confirmError } from "../errors.ts";
 
-/** True: a person reads the output on a terminal. */
+/** Returns true if a person reads the output on a terminal. */
 export function canPrompt({ globals, stdout }: CommandContext): boolean {
   return stdout.interactive && globals.output === "text";
 }

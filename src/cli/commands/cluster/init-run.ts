@@ -136,11 +136,11 @@ async function withDefaultHome(
 
 export interface InitTarget {
   readonly draft: Draft;
-  /** Null: the text is written only to the cluster's own folder. */
+  /** Null means that the text is written only to the cluster's own folder. */
   readonly file: string | null;
-  /** True: the cluster exists on this machine. */
+  /** True means that the cluster exists on this machine. */
   readonly clusterExists: boolean;
-  /** True: daemons of the cluster are stopped without a question. */
+  /** True means that daemons of the cluster are stopped without a question. */
   readonly yes: boolean;
 }
 

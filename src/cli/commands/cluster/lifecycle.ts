@@ -16,7 +16,7 @@ type MessageKey = CommandTextKey<"ids">;
 interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "examples">> {
   /** The answer, and the answer when no process was concerned. */
   readonly messageKeys: readonly [done: MessageKey, nothing: MessageKey];
-  /** True: it may end a worker, and with it a state in memory. Default: false. */
+  /** True means that it may end a worker, and with it a state in memory. Default: false. */
   readonly endsProcesses?: boolean;
   /** Returns the ids of the processes that it acted on. */
   readonly action: (site: Site, rows: readonly ProcessRow[]) => Promise<string[]>;

@@ -67,7 +67,8 @@ export const portsOption = {
 } as const satisfies OptionSpec;
 
 /**
- * Returns the program as one file: this one, the result of `npm run build:binary`, or the one that a variable names. Null: there is none.
+ * Returns the program as one file: this one, the result of `npm run build:binary`, or the one that a variable names. Returns null if there
+ * is none.
  */
 export function findOwnExecutable(): string | null {
   const { STORM_LAB_EXECUTABLE: named = "" } = process.env;
@@ -85,9 +86,9 @@ function canBuildExecutable(): boolean {
 
 export interface ProvisionContextOptions {
   readonly links?: Links;
-  /** True: the command changes nothing on the hosts. So it does not wait long for a host that is off. */
+  /** True means that the command changes nothing on the hosts. So it does not wait long for a host that is off. */
   readonly isReadOnly?: boolean;
-  /** True: others may read the files that it writes, such as a student's own files. */
+  /** True means that others may read the files that it writes, such as a student's own files. */
   readonly sharesFiles?: boolean;
 }
 
@@ -194,12 +195,12 @@ export async function formatClusterCommand(
   return context.formatCommand(commandLine, (await listClusterNames(provisionContext)).length > 1 ? cluster : null);
 }
 
-/** Returns the name that the option or the environment gives. Null: neither does. */
+/** Returns the name that the option or the environment gives. Returns null if neither does. */
 export function getClusterOption({ options }: ClusterInput): string | null {
   return resolveClusterName(options.cluster);
 }
 
-/** Returns `given`, or else the name in STORM_LAB_CLUSTER. Null: there is neither. */
+/** Returns `given`, or else the name in STORM_LAB_CLUSTER. Returns null if there is neither. */
 export function resolveClusterName(given: string | undefined): string | null {
   const name = given ?? process.env.STORM_LAB_CLUSTER ?? "";
   return name === "" ? null : name;

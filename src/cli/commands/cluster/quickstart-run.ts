@@ -104,7 +104,7 @@ async function runWizardFirst(context: CommandContext, provisionContext: Provisi
     : finish(context, provisionContext, { draft: newDraft, file: null, clusterExists: false, yes: true }, answers);
 }
 
-/** True: an existing cluster of this name runs on this machine, so its workers' results can be read. */
+/** Returns true if an existing cluster of this name runs on this machine, so its workers' results can be read. */
 async function canCount(provisionContext: ProvisionContext): Promise<boolean> {
   const layout = await loadCluster(provisionContext, usualName);
   return createSite(provisionContext, layout).localLayout !== null && layout.spec.engine === "storm-lab";

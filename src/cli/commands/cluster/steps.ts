@@ -31,7 +31,7 @@ export function showPlan(context: CommandContext, plan: Plan, isDryRun = false):
 interface ShownPlan {
   readonly summary: Text;
   readonly actions: readonly Text[];
-  /** Null: the cluster could not be asked. */
+  /** Null means that the cluster could not be asked. */
   readonly losses: readonly Loss[] | null;
   readonly isDryRun: boolean;
 }

@@ -54,7 +54,7 @@ export async function runDev(context: CommandContext, input: DevInput): Promise<
   }
 }
 
-/** Null: `up` did not make the cluster, or it is removed by now. */
+/** Null means that `up` did not make the cluster, or it is removed by now. */
 function findOwnCluster(opened: ClientContext | null): string | null {
   return opened === null || opened.file === null ? null : findClusterByFile(opened.file);
 }

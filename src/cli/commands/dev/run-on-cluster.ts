@@ -20,7 +20,7 @@ export interface ClusterRun {
   readonly file: string;
   readonly args: readonly string[];
   readonly isJava: boolean;
-  /** True: it also replaces a topology that this session has not submitted. */
+  /** True means that it also replaces a topology that this session has not submitted. */
   readonly replacesAny: boolean;
 }
 

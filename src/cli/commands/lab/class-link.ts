@@ -87,7 +87,7 @@ async function receiveNotes({ context, runtime, t }: LabContext, member: ClassMe
   return response?.kind === "heard" ? response.notes : [];
 }
 
-/** Null: there is nothing to show. */
+/** Returns null if there is nothing to show. */
 async function handleNote(
   labContext: LabContext,
   member: ClassMember,

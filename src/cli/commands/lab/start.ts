@@ -75,7 +75,7 @@ async function resolveLab(labContext: LabContext, named: string | undefined): Pr
   return under ?? findNextUnfinishedLab(labContext, 0) ?? (catalog.labs[0] as Lab);
 }
 
-/** Null: starting the cluster is part of the lab, or the lab needs none. */
+/** Returns null if starting the cluster is part of the lab, or the lab needs none. */
 async function prepareCluster(labContext: LabContext, lab: Lab): Promise<string | null> {
   const { context, provisionContext, namedCluster } = labContext;
   if (lab.needs === null) return null;

@@ -16,7 +16,7 @@ import { prepareJavaProgram } from "../java-build.ts";
 import { printBuildEvent } from "../java-output.ts";
 import { type LocalArgs, type RunLoader, runLocal } from "./run-local.ts";
 
-/** Starts Java for a `runLocalJar` that follows. Null: that has to start Java itself, and reports what is wrong. */
+/** Starts Java for a `runLocalJar` that follows. Returns null if that has to start Java itself, and reports what is wrong. */
 export async function startStandby(
   context: CommandContext,
   { file: path, args: argv, overrides = [] }: Pick<LocalArgs, "file" | "args" | "overrides">,

@@ -12,7 +12,7 @@ const shownEntries = 8;
 
 interface Column {
   readonly head: CommandTextKey;
-  /** True: this part is omitted if the line would be too long. */
+  /** True means that this part is omitted if the line would be too long. */
   readonly spare?: boolean;
   formatCell(metrics: Metrics, rate: number): string;
 }

@@ -20,15 +20,15 @@ export interface LocalArgs {
   readonly workers: number;
   /** The values of `--conf`, each `KEY=VALUE`. Default: none. */
   readonly overrides?: readonly string[];
-  /** True: `file` is a jar, a Java source or a folder of them. Default: false. */
+  /** True means that `file` is a jar, a Java source or a folder of them. Default: false. */
   readonly isJava?: boolean;
-  /** True: states in a database start anew. Default: false. */
+  /** True means that states in a database start anew. Default: false. */
   readonly fresh?: boolean;
-  /** False: the last lines name no further commands. Default: true. */
+  /** False means that the last lines name no further commands. Default: true. */
   readonly showsNext?: boolean;
 }
 
-/** Starts what runs. Null: it has already ended. */
+/** Starts what runs. Null means that it has already ended. */
 export type RunLoader = (screen: Screen, runtime: Runtime) => Promise<LocalRun | null>;
 
 const redrawMs = 500;

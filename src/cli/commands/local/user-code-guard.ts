@@ -13,7 +13,7 @@ export class UserCodeGuard<Run extends { fail(error: StormLabError): void }> {
   readonly failed: Promise<never>;
   /** Once it is set, it gets the errors. */
   run: Run | null = null;
-  /** True: the run has failed and is being closed. An error of storm-lab's own must not replace the first one then. */
+  /** True means that the run has failed and is being closed. An error of storm-lab's own must not replace the first one then. */
   hasFailed = false;
   /** Ends the catching of what is printed. */
   releasePrints: () => void = () => {};

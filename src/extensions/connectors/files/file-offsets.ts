@@ -7,7 +7,7 @@ export interface Offset {
   readonly position: number;
   /** A mark of the text before the position, made by `markAt`. */
   readonly mark: string;
-  /** The host that has read the file. Absent: a local run. */
+  /** The host that has read the file. It is absent in a local run. */
   readonly host?: string;
 }
 
@@ -18,7 +18,7 @@ export class FileOffsets {
   /** The last written offset of each file, by inode. */
   private readonly kept = new Map<string, Offset>();
 
-  /** `host`: it is written with each offset. Null: a local run. */
+  /** `host`: it is written with each offset. Null means a local run. */
   constructor(state: TransactionalState, folder: string, host: string | null) {
     this.host = host === null ? {} : { host };
     this.state = state;

@@ -47,7 +47,7 @@ export class FileTailer {
     });
   }
 
-  /** True: the stored offsets are those of the acked lines. */
+  /** True means that the stored offsets are those of the acked lines. */
   get isStored(): boolean {
     const { offsets } = this.options;
     return (

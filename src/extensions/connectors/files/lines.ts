@@ -24,7 +24,7 @@ const fingerprintBytes = 4 * 1024 * 1024;
 export interface ReadOptions {
   /** The most bytes to read, unless the next line is longer. Default 1 MiB. */
   readonly bytes?: number;
-  /** True: the text after the last line end is a line, too, since nobody will continue it. */
+  /** True means that the text after the last line end is a line, too, since nobody will continue it. */
   readonly takesRest: boolean;
 }
 

@@ -17,9 +17,9 @@ interface SavedFile extends Offset {
   readonly inode: string;
   /** Made by `fingerprintAt`. */
   readonly fingerprint: string;
-  /** True: the file was renamed, so that the pattern no longer found it. */
+  /** True means that the file was renamed, so that the pattern no longer found it. */
   readonly isLeft: boolean;
-  /** True: it had nothing after `position`. */
+  /** True means that it had nothing after `position`. */
   readonly isRead: boolean;
 }
 

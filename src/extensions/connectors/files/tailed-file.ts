@@ -15,7 +15,7 @@ export type PollResult =
 export class TailedFile {
   readonly inode: string;
   path: string;
-  /** True: no name that the pattern finds leads to the file any more. */
+  /** True means that no name that the pattern finds leads to the file any more. */
   isLeft = false;
   readonly acked: AckedRanges;
   readonly handle: FileHandle;
@@ -24,7 +24,7 @@ export class TailedFile {
   private mark: string;
   /** When the file last changed, on the monotonic clock. */
   private changedMs: number;
-  /** The size at the last look. Null: there was none. */
+  /** The size at the last look. Null means that there was none. */
   private size: number | null = null;
 
   private constructor(runtime: Runtime, found: FoundFile, handle: FileHandle, position: number, mark: string) {

@@ -18,7 +18,7 @@ export interface KafkaRecord {
 }
 
 export interface PartitionInfo extends Partition {
-  /** The id of the broker that serves the partition. Null: none does. */
+  /** The id of the broker that serves the partition. Null means that none does. */
   readonly leader: number | null;
 }
 
@@ -30,9 +30,9 @@ export interface RecordsResult {
   readonly records: readonly KafkaRecord[];
   /** The offset to continue at. */
   readonly next: number;
-  /** True: there are no more records at the moment. */
+  /** True means that there are no more records at the moment. */
   readonly isAtEnd: boolean;
-  /** True: there are more records, but an open transaction holds them back. */
+  /** True means that there are more records, but an open transaction holds them back. */
   readonly isBlocked: boolean;
 }
 

@@ -30,7 +30,7 @@ export function createLagConf({
   return { [keys.topics]: topics.join(","), [keys.group]: groupId, [keys.servers]: bootstrapServers };
 }
 
-/** `conf` is the conf of a spout, in any language. Null: it is no Kafka spout. Never rejects. */
+/** `conf` is the conf of a spout, in any language. Returns null if it is no Kafka spout. Never rejects. */
 export async function fetchKafkaLag({ timers }: Pick<Runtime, "timers">, conf: Conf): Promise<KafkaLag | null> {
   const topics = conf[keys.topics];
   const groupId = conf[keys.group];

@@ -33,7 +33,7 @@ interface AssignedPartition extends Partition {
   readonly acked: AckedRanges;
   committed: number;
   isAtEnd: boolean;
-  /** Null: it is not fetched until the next refresh. */
+  /** Null means that it is not fetched until the next refresh. */
   leader: number | null;
   /** Why no records come, although there may be some. */
   stall: { readonly reason: string; readonly sinceMs: number; isLogged: boolean } | null;

@@ -28,7 +28,7 @@ function isPartitioned(factory: unknown): factory is { readonly name: string } {
   return partitionedFactories.some((each) => factory instanceof each);
 }
 
-/** Returns what has chosen the task, for each way to the node. Null: the spout has. */
+/** Returns what has chosen the task, for each way to the node. Null means that the spout has. */
 function listLastRepartitions({ inputs }: Node): (Repartition | null)[] {
   return inputs.length === 0
     ? [null]

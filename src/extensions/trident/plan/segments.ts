@@ -28,7 +28,7 @@ export function buildSegments(nodes: readonly Node[]): Segment[] {
   return segments;
 }
 
-/** True: all tuples of the group come straight from this source of batches. A spout of calls runs no operations. */
+/** Returns true if all tuples of the group come straight from this source of batches. A spout of calls runs no operations. */
 function readsOnly(group: readonly Node[], spout: Node): boolean {
   const edges = group.flatMap(({ inputs }) => inputs);
   const isInside = edges.every(

@@ -27,7 +27,7 @@ export interface FileRange {
   readonly to: number;
   /** A mark of the text before `to`, made by `markAt`. */
   readonly mark: string;
-  /** The host that has found the file. Absent: a local run. */
+  /** The host that has found the file. It is absent in a local run. */
   readonly host?: string;
 }
 
@@ -46,9 +46,9 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   readonly #pattern: string;
   readonly #missing: MissingFiles;
   readonly #offsets: FileOffsets;
-  /** For each inode, how far the batches have read. Null: not known yet. */
+  /** For each inode, how far the batches have read. Null means that it is not known yet. */
   #positions: Map<string, Offset> | null = null;
-  /** The ranges of the next batch. Empty: the last look found nothing. */
+  /** The ranges of the next batch. An empty list means that the last look found nothing. */
   #next: readonly FileRange[] = [];
   #isAllRead = false;
   #nextPollMs = 0;

@@ -29,7 +29,7 @@ interface Partitioned {
 export interface IPartitionedTridentSpout<M> extends Partitioned {
   /** Marks the spout as transactional and partitioned, for `newStream`. */
   readonly componentKind: "partitioned-trident-spout";
-  /** `previous`: the partition's metadata of the batch before. Null: there is none. */
+  /** `previous`: the partition's metadata of the batch before. Null means that there is none. */
   emitPartitionBatchNew(
     transaction: TransactionAttempt,
     collector: TridentCollector,
@@ -64,8 +64,8 @@ export interface IOpaquePartitionedTridentSpout<M> extends Partitioned {
 export type AnyPartitionedSpout<M> = IPartitionedTridentSpout<M> | IOpaquePartitionedTridentSpout<M>;
 
 /**
- * Each partition keeps its place in the list, and with it the task that reads it. Null: the partition is gone, and the next new one gets
- * the place.
+ * Each partition keeps its place in the list, and with it the task that reads it. Null means that the partition is gone, and the next new
+ * one gets the place.
  */
 type PartitionSlots = readonly (string | null)[];
 
@@ -97,7 +97,7 @@ export class PartitionedSpoutExecutor<M> implements ITridentSpout<PartitionSlots
   }
 }
 
-/** A partition's metadata for each transaction. Null: the batch had nothing of this partition. */
+/** A partition's metadata for each transaction. Null means that the batch had nothing of this partition. */
 type MetadataByTxid<M> = Map<number, M | null>;
 
 class PartitionEmitter<M> implements Emitter<PartitionSlots> {

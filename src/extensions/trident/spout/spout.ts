@@ -38,9 +38,9 @@ export interface BatchCoordinator<M> {
    * `initializeTransaction`. Default: always.
    */
   isReady?(txid: number, previous: M | null): MaybeAsync<boolean>;
-  /** True: nothing more will come, and `isReady` will always return false. A local run may end then. */
+  /** Returns true if nothing more will come, and `isReady` will always return false. A local run may end then. */
   isExhausted?(): boolean;
-  /** `previous`: the metadata of the batch before. Null: there is none. */
+  /** `previous`: the metadata of the batch before. Null means that there is none. */
   initializeTransaction(txid: number, previous: M | null): MaybeAsync<M>;
   /** Called when the batch has succeeded and will not be replayed. */
   success?(txid: number): void;

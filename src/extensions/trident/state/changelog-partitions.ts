@@ -52,7 +52,10 @@ export interface Partition<T> {
   readonly log: Changelog<T>;
   /** The changes of the last batch, which the table does not have yet. */
   readonly open: Changes<T>;
-  /** Throws SL-TRIDENT-PARTITIONS for a key whose value an import has given to another task. Absent: no import has divided the keys. */
+  /**
+   * Throws SL-TRIDENT-PARTITIONS for a key whose value an import has given to another task. If it is absent, no import has divided the
+   * keys.
+   */
   readonly checkKey?: (key: Values) => void;
 }
 
@@ -93,7 +96,9 @@ export async function openPartition<T>(options: PartitionOptions): Promise<Parti
   return { ...own, checkKey };
 }
 
-/** Returns the number of tasks whose keys this import, or an earlier one, divides anew. Undefined: each key stays with its task. */
+/**
+ * Returns the number of tasks whose keys this import, or an earlier one, divides anew. Undefined means that each key stays with its task.
+ */
 async function findDivided({ store, partition, partitions }: PartitionOptions, { prefix, heads }: Layout) {
   if (partitions === 1 || heads.every((head) => (head?.end ?? 0) === 0)) return undefined;
   if (heads.length !== partitions) return String(heads.length);
@@ -117,7 +122,7 @@ async function enterLayout({ store, name, partitions }: PartitionOptions): Promi
   throw fencedError(name);
 }
 
-/** Null: there is no such layout. */
+/** Returns null if there is no such layout. */
 async function readLayout(store: StateStore, name: string, number: number): Promise<Layout | null> {
   const prefix = toLayoutPrefix(name, number);
   const [partitions] = await store.get([`${prefix}/partitions`]);

@@ -16,7 +16,7 @@ export function stateAheadError(name: string, newest: number, txid: number): Rep
   );
 }
 
-/** True: the stream begins with its first batch in each run, since no ZooKeeper keeps its progress. */
+/** Returns true if the stream begins with its first batch in each run, since no ZooKeeper keeps its progress. */
 export function isLocalRun({ host, defersTaskIds }: SystemContext): boolean {
   return host === null && !defersTaskIds;
 }

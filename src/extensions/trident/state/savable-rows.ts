@@ -14,7 +14,7 @@ interface RowsOptions {
   readonly name: string;
   readonly partition: number;
   readonly partitions: number;
-  /** False: the state keeps no notes of its transactions. */
+  /** False means that the state keeps no notes of its transactions. */
   readonly hasNotes: boolean;
 }
 

@@ -8,7 +8,7 @@ export type RestoredValues = AsyncIterable<readonly (readonly [key: Values, text
 export interface SavableState {
   /** The last transaction that it has committed. 0: none. */
   readonly txid: number;
-  /** Null: another task lists its keys. */
+  /** Returns null if another task lists its keys. */
   listEntries(): SavedEntries | null;
   /** Replaces this task's keys. The state then has all transactions up to `txid`. */
   restore(txid: number, values: RestoredValues): Promise<void>;

@@ -23,7 +23,7 @@ export async function makeState({ factory, use }: StateNode, conf: Conf, context
   }
 }
 
-/** Null: user code has called the factory by itself. */
+/** Returns null if user code has called the factory by itself. */
 export function getStateUse(context: TopologyContext): StateUse | null {
   return useByContext.get(context) ?? null;
 }

@@ -25,7 +25,7 @@ export interface WindowBatch {
   readonly size: number;
   /** When it came; 0 in windows by count. */
   readonly atMs: number;
-  /** True: it also completes the windows by time that are still open. Windows by count that are not full stay as they are. */
+  /** True means that it also completes the windows by time that are still open. Windows by count that are not full stay as they are. */
   readonly isLast: boolean;
   /** Before this batch: the number of tuples since the last window, or the time when the next window ends. */
   readonly next: number;
@@ -60,13 +60,13 @@ export function checkWindow({ length, slide }: TridentWindow): void {
   });
 }
 
-/** Returns `next` for the batch that follows `last`. Null: there was none, and the first batch comes at `nowMs`. */
+/** Returns `next` for the batch that follows `last`. Null means that there was none, and the first batch comes at `nowMs`. */
 export function computeNext({ slide }: TridentWindow, last: WindowBatch | null, nowMs: number): number {
   if (typeof slide === "number") return last === null ? 0 : (last.next + last.size) % slide;
   return last === null ? endAfter(nowMs, slide.value) : Math.max(last.next, endAfter(last.atMs, slide.value));
 }
 
-/** False: the batch completes no window, and no part expires. */
+/** Returns false if the batch completes no window, and no part expires. */
 export function isWindowDue({ slide }: TridentWindow, { size, atMs, isLast, next }: WindowBatch): boolean {
   return typeof slide === "number" ? next + size >= slide : isLast || next <= atMs;
 }

@@ -8,9 +8,12 @@ import { type Batch, Step, type StepContext } from "./step.ts";
 export interface AggregateStepOptions {
   /** Several aggregators usually emit one tuple each. If they emit more, each group gives every combination. */
   readonly aggregations: readonly Aggregation[];
-  /** The fields of the groups, whose values come before the results. Null: all tuples are one group. */
+  /** The fields of the groups, whose values come before the results. Null means that all tuples are one group. */
   readonly groupedBy: Selection | null;
-  /** Decides who answers for a batch without tuples. True: only the task that the transaction would be grouped to. False: every task. */
+  /**
+   * Decides who answers for a batch without tuples. True means only the task that the transaction would be grouped to. False means every
+   * task.
+   */
   readonly isSingle: boolean;
 }
 

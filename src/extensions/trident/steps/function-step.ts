@@ -10,7 +10,7 @@ export interface FunctionStepOptions {
   readonly input: Selection;
   /** The names of the emitted values. */
   readonly output: readonly string[];
-  /** True: emitted values come after the tuple's own. False: they replace them. */
+  /** True means that emitted values come after the tuple's own. False means that they replace them. */
   readonly isAdded: boolean;
 }
 

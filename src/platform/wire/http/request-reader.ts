@@ -11,7 +11,7 @@ export interface HttpRequest {
   /** Header values by name in lower case. */
   readonly headers: ReadonlyMap<string, string>;
   readonly body: Uint8Array;
-  /** True: the connection stays open after the answer. */
+  /** True means that the connection stays open after the answer. */
   readonly keepsAlive: boolean;
 }
 
@@ -22,7 +22,7 @@ export interface HttpParseFailure {
 }
 
 interface Head extends Omit<HttpRequest, "body"> {
-  /** Null: the body comes in chunks. */
+  /** Null means that the body comes in chunks. */
   readonly length: number | null;
   readonly expectsContinue: boolean;
 }
@@ -41,7 +41,7 @@ export class HttpRequestReader {
   #searched = 0;
   #chunks: Buffer[] = [];
   #chunkBytes = 0;
-  /** True: the body has ended, and trailer lines follow, which are ignored. */
+  /** True means that the body has ended, and trailer lines follow, which are ignored. */
   #isInTrailer = false;
   #fault: HttpParseFailure | null = null;
 
@@ -62,7 +62,9 @@ export class HttpRequestReader {
     if (this.#fault === null) this.#bytes.push(piece);
   }
 
-  /** Returns the next request. `continue`: the client waits for an answer before it sends the body. Null: more bytes have to come. */
+  /**
+   * Returns the next request. `continue`: the client waits for an answer before it sends the body. Null means that more bytes have to come.
+   */
   read(): HttpRequest | HttpParseFailure | "continue" | null {
     if (this.#fault !== null) return this.#fault;
     const read = this.#read();

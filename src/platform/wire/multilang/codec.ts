@@ -12,7 +12,7 @@ export interface MessageWriter {
 export interface MessageReader {
   /** Takes bytes, cut anywhere. */
   push(bytes: Uint8Array): void;
-  /** Returns the next complete message. Undefined: none yet. Throws `MalformedMessageError`. */
+  /** Returns the next complete message. Undefined means that there is none yet. Throws `MalformedMessageError`. */
   next(): unknown;
   /** The beginning of an incomplete message, for people. */
   readonly rest: string;

@@ -14,7 +14,7 @@ export interface WorkerThreadInfo {
 
 export interface Bottleneck {
   readonly component: string;
-  /** The command that gives it more cores. Null: the bolt needs more tasks, and so a new submission. */
+  /** The command that gives it more cores. Null means that the bolt needs more tasks, and so a new submission. */
   readonly command: string | null;
 }
 

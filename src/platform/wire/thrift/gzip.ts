@@ -25,7 +25,7 @@ export function gzipThrift<V>(struct: StructType<V>, inflatedBytesMax = defaultI
 /** This is sixteen times what ZooKeeper takes for one znode; an assignment of 100,000 executors fits. */
 const defaultInflatedBytesMax = 16 * 1024 * 1024;
 
-/** Tells by the first bytes. Null: neither. Source: RFC 1952 and RFC 8878. */
+/** Tells by the first bytes. Returns null if it is neither. Source: RFC 1952 and RFC 8878. */
 export function detectCompression(bytes: Uint8Array): "gzip" | "zstd" | null {
   const start = Buffer.from(bytes.subarray(0, 4)).toString("hex");
   if (start === "28b52ffd") return "zstd";

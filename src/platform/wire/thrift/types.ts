@@ -17,7 +17,7 @@ import type { ThriftWriter } from "./writer.ts";
 
 export interface Type<T> {
   readonly wireType: WireType;
-  /** Undefined: this version does not know the value, so the field counts as absent. */
+  /** Returns undefined if this version does not know the value, so the field counts as absent. */
   read(reader: ThriftReader): T | undefined;
   write(writer: ThriftWriter, value: T): void;
   /** A field is also read when it has this other type. */

@@ -67,7 +67,7 @@ export type AddWatchMode = keyof typeof addWatchMode;
 export type WatcherType = keyof typeof watcherType;
 export type ClientOp = ClientRequest["op"];
 
-/** Returns the xid that a request must carry. Null: the request takes the next xid of its connection. */
+/** Returns the xid that a request must carry. Returns null if the request takes the next xid of its connection. */
 export function findFixedXid(op: ClientOp): number | null {
   if (op === "ping") return specialXid.ping;
   if (op === "auth") return specialXid.auth;

@@ -47,7 +47,7 @@ export interface ConnectResponse {
   readonly timeoutMs: number;
   readonly sessionId: bigint;
   readonly password: Buffer;
-  /** Null: the byte is left out. */
+  /** Null means that the byte is left out. */
   readonly readOnly: boolean | null;
 }
 

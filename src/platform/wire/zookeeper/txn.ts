@@ -40,7 +40,7 @@ export type Txn = { readonly type: number } & (
   | { readonly kind: "setAcl"; readonly path: string; readonly acl: readonly Acl[]; readonly version: number }
   | { readonly kind: "check"; readonly path: string; readonly version: number }
   | { readonly kind: "createSession"; readonly timeoutMs: number }
-  /** `paths`: the ephemeral nodes to delete. Null: all that the tree knows. */
+  /** `paths`: the ephemeral nodes to delete. Null means all that the tree knows. */
   | { readonly kind: "closeSession"; readonly paths: readonly string[] | null }
   | { readonly kind: "error"; readonly error: number }
   | { readonly kind: "multi"; readonly txns: readonly Txn[] }

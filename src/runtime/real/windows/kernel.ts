@@ -24,7 +24,7 @@ const unitsPerMs = 10_000;
 
 let functions: ReturnType<typeof declareFunctions> | undefined;
 
-/** Null: no such process runs, or it belongs to another user. */
+/** Returns null if no such process runs, or it belongs to another user. */
 export function readProcess(pid: number): WindowsProcess | null {
   return withProcess(pid, access.query | access.synchronize, (handle, kernel) => {
     // A process that has ended can be opened for as long as anybody holds a handle to it.

@@ -120,7 +120,7 @@ export const nodesShape = z.strictObject({
 });
 
 export const sessionsShape = z.strictObject({
-  /** Null: the servers do not tell them. */
+  /** Null means that the servers do not tell them. */
   sessions: z
     .array(
       z.strictObject({

@@ -209,7 +209,7 @@ export const topologyMetricsShape = z.strictObject({
       executors: z.record(z.string(), integer),
     }),
   ),
-  /** The bolts that one core holds back, and the command that helps. Null: the bolt needs more tasks. */
+  /** The bolts that one core holds back, and the command that helps. Null means that the bolt needs more tasks. */
   heldBack: z.array(z.strictObject({ component: z.string(), command: z.string().nullable() })),
 });
 
@@ -246,10 +246,10 @@ export const visualizationInitShape = z.strictObject({
   visualizationTable: z.array(z.strictObject({ ":row": z.array(stream) })),
 });
 
-/** One value for each of `timesMs`. Null: nimbus did not answer then, or there was nothing to measure. */
+/** One value for each of `timesMs`. Null means that nimbus did not answer then, or there was nothing to measure. */
 const curve = z.array(z.number().nullable());
 
-/** Null: no such topology has run within the last hour. */
+/** Null means that no such topology has run within the last hour. */
 export const curvesShape = z.strictObject({
   curves: z
     .strictObject({

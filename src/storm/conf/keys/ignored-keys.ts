@@ -6,7 +6,7 @@ import { verbatim } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 import { anything, ignored, type Keys, sameTypeAs, secret, text } from "../key.ts";
 
-/** Storm's defaults by key. Undefined: there is none. */
+/** Storm's defaults by key. Undefined means that there is none. */
 type Defaults = Readonly<Record<string, unknown>>;
 
 export const ignoredKeys: Keys = {

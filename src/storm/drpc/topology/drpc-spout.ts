@@ -58,7 +58,7 @@ const queueMax = 1024;
 export class DRPCSpout extends BaseRichSpout {
   /** The function whose calls it emits. */
   readonly functionName: string;
-  /** Null: calls come from `drpc.servers`. */
+  /** Null means that calls come from `drpc.servers`. */
   private readonly localId: string | null;
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;

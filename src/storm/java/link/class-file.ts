@@ -14,7 +14,7 @@ export interface Member {
   /** The types, such as `(Ljava/lang/Object;)V`. */
   readonly descriptor: string;
   readonly flags: number;
-  /** Where the content of its Code attribute begins. Null: it has no code. */
+  /** Where the content of its Code attribute begins. Null means that it has no code. */
   readonly codeAt: number | null;
 }
 

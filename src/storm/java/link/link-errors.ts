@@ -9,7 +9,7 @@ import { findChange } from "./storm-changes.ts";
 
 export interface LinkFacts {
   readonly jar: string;
-  /** The Storm that the jar's pom names. Null: the jar does not tell. */
+  /** The Storm that the jar's pom names. Null means that the jar does not tell. */
   readonly builtFor: string | null;
   /** The Storm that will run it. */
   readonly stormVersion: string;

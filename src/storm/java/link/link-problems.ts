@@ -11,7 +11,7 @@ export interface LinkProblem {
   readonly kind: "missing" | "unimplemented" | "neverCalled";
   /** The program's class. */
   readonly className: string;
-  /** The method that has the reference. Null: the problem is one of the whole class. */
+  /** The method that has the reference. Null means that the problem is one of the whole class. */
   readonly method: Member | null;
   readonly target: Reference;
 }
@@ -55,7 +55,7 @@ function checkReferences(classPath: ClassPath, file: ClassFile): LinkProblem[] {
   ];
 }
 
-/** Returns the class or the member that Storm lacks. Null: it has both, or they are not Storm's. */
+/** Returns the class or the member that Storm lacks. Returns null if it has both, or they are not Storm's. */
 function findMissingPart(classPath: ClassPath, reference: Reference): Reference | null {
   const { owner, name } = reference;
   if (owner.startsWith("java/")) return null;

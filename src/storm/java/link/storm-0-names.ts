@@ -20,7 +20,7 @@ const anyOldName = new RegExp(
   `${nameStart}(?:${packages.map(([before]) => before.replaceAll("/", "[./]")).join("|")})`,
 );
 
-/** Returns today's name of a class or file, with slashes. Null: it is in none of the old packages. */
+/** Returns today's name of a class or file, with slashes. Returns null if it is in none of the old packages. */
 export function findNewName(name: string): string | null {
   const [before, now] = packages.find(([prefix]) => name.startsWith(prefix)) ?? [];
   return before === undefined ? null : now + name.slice(before.length);

@@ -6,7 +6,7 @@ const tickKey = "topology.tick.tuple.freq.secs";
 
 /**
  * Returns the text of the launcher's file: each bolt's id and its seconds between ticks (0: none), with a NUL between all fields. A bolt
- * comes after the bolts that it reads from. Null: no bolt has asked for ticks.
+ * comes after the bolts that it reads from. Returns null if no bolt has asked for ticks.
  */
 export function planLastTicks({ bolts }: StormTopology, conf: Readonly<Record<string, unknown>>): string | null {
   const seen = new Set<string>();

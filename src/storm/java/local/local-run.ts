@@ -31,7 +31,7 @@ import { TickEmits } from "./tick-emits.ts";
 export interface JavaRunOptions {
   readonly runtime: Runtime;
   readonly java: string;
-  /** The folder in which Java runs. Null: this process's own. */
+  /** The folder in which Java runs. Null means this process's own. */
   readonly workingFolder: string | null;
   /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
   readonly argsWith: (flags: readonly string[]) => readonly string[];
@@ -110,7 +110,7 @@ export class JavaProgram {
   #hasReturned = false;
   /** When the last task has started. */
   #startedMs = Number.POSITIVE_INFINITY;
-  /** True: the report was read when the program ended its topology. */
+  /** True means that the report was read when the program ended its topology. */
   #hasLastCounts = false;
   #stopServer = async (): Promise<void> => {};
 
@@ -121,7 +121,7 @@ export class JavaProgram {
     this.#folder = `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
   }
 
-  /** Resolves when the program has submitted a topology. Null: it has ended without one that was seen. */
+  /** Resolves when the program has submitted a topology. Returns null if it has ended without one that was seen. */
   async run(): Promise<LocalRun | null> {
     if (this.#child === null) await this.start();
     const found = await this.#findTopology();
@@ -175,7 +175,7 @@ export class JavaProgram {
     });
   }
 
-  /** Resolves when the program has a topology. Null: it ended without one, or its `main` did. Rejects when it failed. */
+  /** Resolves when the program has a topology. Returns null if it ended without one, or its `main` did. Rejects when it failed. */
   async #findTopology(): Promise<FoundTopology | null> {
     let busyChecks = 0;
     const wait = {
@@ -254,7 +254,7 @@ export class JavaProgram {
     }
   }
 
-  /** Resolves when the counts show what the ticks have done. False: no bolt has asked for ticks. */
+  /** Resolves when the counts show what the ticks have done. Returns false if no bolt has asked for ticks. */
   async #sendLastTicks({ topology, conf }: TopologyCode): Promise<boolean> {
     const plan = planLastTicks(topology, conf);
     if (plan === null) return false;

@@ -1,7 +1,7 @@
 /** The error of a local run in which nothing has happened. This code is pure. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 
-/** `warning`: the first one in the log. Null: there was none. */
+/** `warning`: the first one in the log. Null means that there was none. */
 export const noTuplesError = defineError({
   code: "SL-JAR-NO-TUPLES",
   meaning: {

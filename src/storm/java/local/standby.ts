@@ -10,7 +10,10 @@ import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 
 /** Disposing ends Java. */
 export interface LocalStandby extends AsyncDisposable {
-  /** Gives Java its program. Null: this Java has ended, so the caller starts another, whose error then shows. Call it at most once. */
+  /**
+   * Gives Java its program. Returns null if this Java has ended, so the caller starts another, whose error then shows. Call it at most
+   * once.
+   */
   take(program: LocalProgram, options: JavaRunOptions): Promise<JavaProgram | null>;
 }
 

@@ -2,9 +2,9 @@
 import type { Artifact, ArtifactName, ArtifactRepository } from "../../../tools/index.ts";
 
 export interface BuildFile {
-  /** Null: it names no Storm. That of JStorm is its own number, such as 2.2.1. */
+  /** Null means that it names no Storm. That of JStorm is its own number, such as 2.2.1. */
   readonly stormVersion: string | null;
-  /** The Java that it compiles for. Null: it names none. */
+  /** The Java that it compiles for. Null means that it names none. */
   readonly release: number | null;
   /** The libraries besides Storm, without those for tests. A version is empty if the file does not tell it. */
   readonly dependencies: readonly Artifact[];
@@ -15,9 +15,9 @@ export interface BuildFile {
   readonly jars: readonly string[];
   /** Folders of resources besides the usual ones. */
   readonly resources: readonly ResourceFolder[];
-  /** Null: it names none. */
+  /** Null means that it names none. */
   readonly mainClass: string | null;
-  /** True: a plugin of Maven may write sources, which only `mvn package` can do. */
+  /** True means that a plugin of Maven may write sources, which only `mvn package` can do. */
   readonly generatesCode: boolean;
 }
 

@@ -40,7 +40,7 @@ export interface JavaBuild {
   readonly mainClass: string;
   /** `argv` without the name of the class. */
   readonly args: readonly string[];
-  /** The folder in which the program runs, an absolute path. Null: the user's own. */
+  /** The folder in which the program runs, an absolute path. Null means the user's own. */
   readonly workingFolder: string | null;
 }
 

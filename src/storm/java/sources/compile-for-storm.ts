@@ -15,7 +15,7 @@ export interface Tools {
 }
 
 export interface StormCompilation extends Compilation {
-  /** The version of Storm that the sources were written for. Null: nothing says that it is an old one. */
+  /** The version of Storm that the sources were written for. Null means that nothing says that it is an old one. */
   readonly builtFor: string | null;
 }
 

@@ -16,7 +16,7 @@ import { listClassNames, listLikelyPackages, listPackages, type SourceFile } fro
 export interface Libraries {
   /** Absolute paths. */
   readonly jars: readonly string[];
-  /** Why a library is missing. Null: none is. It matters only if the program does not compile. */
+  /** Why a library is missing. Null means that none is. It matters only if the program does not compile. */
   readonly failure: StormLabError | null;
   /** Call it when the program has compiled. Later builds then take the same jars, without Maven. */
   remember(): Promise<void>;

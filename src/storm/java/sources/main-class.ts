@@ -9,9 +9,9 @@ import type { SourceFile } from "./source-file.ts";
 export interface Programs {
   /** The file, or all sources of the folder. */
   readonly sources: readonly SourceFile[];
-  /** The folder, as an absolute path. Null: the path is a file. */
+  /** The folder, as an absolute path. Null means that the path is a file. */
   readonly given: string | null;
-  /** The main class that the build file names. Null: there is none, or there are several projects. */
+  /** The main class that the build file names. Null means that there is none, or there are several projects. */
   readonly usual: string | null;
   /** The sources around a file that has no `main`. */
   readonly neighbours: readonly SourceFile[];
@@ -19,7 +19,7 @@ export interface Programs {
 
 export interface MainClass {
   readonly source: SourceFile;
-  /** Empty: the source has a `main` that is in no class, so it will hardly compile. */
+  /** An empty string means that the source has a `main` that is in no class, so it will hardly compile. */
   readonly mainClass: string;
   /** The program's own arguments. */
   readonly args: readonly string[];

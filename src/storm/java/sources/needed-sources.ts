@@ -10,7 +10,7 @@ import {
 } from "./source-file.ts";
 import type { SourceTree } from "./source-tree.ts";
 
-/** Where a package is searched if it is not where its name leads. Null: nowhere. */
+/** Where a package is searched if it is not where its name leads. Null means nowhere. */
 export interface SearchScope {
   readonly project: string | null;
   /** A folder with further projects. */

@@ -67,7 +67,7 @@ export async function listProgramChoices(fs: FileSystem, name: ProgramName): Pro
   return listChoices(name, await readPrograms(new SourceTree(fs), name.path));
 }
 
-/** Returns the folder in which the program runs. Null: that is the user's own, or the build will say what is wrong. */
+/** Returns the folder in which the program runs. Returns null if that is the user's own, or the build will say what is wrong. */
 export async function findWorkingFolder(fs: FileSystem, name: ProgramName): Promise<string | null> {
   const tree = new SourceTree(fs);
   const found = await findProgram(tree, name).catch(() => null);

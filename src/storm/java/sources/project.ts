@@ -11,11 +11,11 @@ import type { SourceTree } from "./source-tree.ts";
 /** All paths are absolute. */
 export interface Project {
   readonly folder: string;
-  /** True: the user has named a file that belongs to no project. `folder` is then the file's own, and may hold anything. */
+  /** True means that the user has named a file that belongs to no project. `folder` is then the file's own, and may hold anything. */
   readonly isLoose: boolean;
   /** The folder with the projects that it may use: that of its outermost parent, or its own. */
   readonly root: string;
-  /** The name by which a sibling depends on it. Null: it has no pom. */
+  /** The name by which a sibling depends on it. Null means that it has no pom. */
   readonly artifactId: string | null;
   readonly build: BuildFile;
   /** The files from which `build` comes. */
@@ -29,7 +29,7 @@ const ideFileNames = [".classpath", ".idea"];
 /** Poms that name each other as parents end here. */
 const parentsMax = 8;
 
-/** `given`: the folder that the user has named. Null: it was a file. Throws SL-MAVEN-FILE. */
+/** `given`: the folder that the user has named. Null means that it was a file. Throws SL-MAVEN-FILE. */
 export async function findProject(tree: SourceTree, source: string, given: string | null): Promise<Project> {
   const { fs } = tree;
   const own = dirname(source);

@@ -10,7 +10,7 @@ export interface SourceFile {
   readonly code: string;
   /** The string literals, with their quotes. */
   readonly literals: readonly string[];
-  /** Empty: the file has no package line. */
+  /** An empty string means that the file has no package line. */
   readonly packageName: string;
   /** The simple names of its top-level types. */
   readonly types: readonly string[];
@@ -77,7 +77,7 @@ function decodeSource(bytes: Uint8Array): string {
 function readTypes(code: string) {
   const types: string[] = [];
   const mains: string[] = [];
-  /** The type of each open brace. Null: another block. */
+  /** The type of each open brace. Null means another block. */
   const open: (string | null)[] = [];
   let declared: string | null = null;
   let publicType: string | null = null;

@@ -15,9 +15,9 @@ export interface ProxyContext extends JavaContext {
   readonly client: NimbusClient;
   /** Ends the program with SIGTERM, and the waits for a name and for slots. */
   readonly signal: AbortSignal;
-  /** The client's storm.yaml. Null: there is none. */
+  /** The client's storm.yaml. Null means that there is none. */
   readonly confFile: string | null;
-  /** True: only the runtime's sockets reach the cluster, and those of Java do not. */
+  /** True means that only the runtime's sockets reach the cluster, and those of Java do not. */
   readonly isForwarded: boolean;
   /** Opens a runtime whose files only their owner can read, since a copy of storm.yaml may hold passwords. */
   readonly openPrivateRuntime: () => Runtime;
@@ -31,7 +31,7 @@ export interface ProxyOptions {
 }
 
 interface NimbusProxy extends AsyncDisposable {
-  /** The storm.yaml for the program. Null: Storm's defaults. */
+  /** The storm.yaml for the program. Null means Storm's defaults. */
   readonly config: string | null;
   /** The overrides for the program. */
   readonly overrides: readonly string[];

@@ -19,7 +19,7 @@ export const dependenciesFolder = "dependencies";
 
 /** Java on this node. */
 export interface NodeJava {
-  /** Returns its major version. Null: there is none. */
+  /** Returns its major version. Returns null if there is none. */
   readVersion(): Promise<number | null>;
   /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
   fetchPrograms(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
@@ -62,13 +62,13 @@ export interface JavaWorker extends JavaPrograms {
   readonly localDir: string;
 }
 
-/** Returns the ids of its spouts and bolts. Null: it is no Java topology. */
+/** Returns the ids of its spouts and bolts. Returns null if it is no Java topology. */
 export async function readJavaComponents({ fs }: Runtime, codeDirectory: string): Promise<Set<string> | null> {
   const topology = gzipThrift(StormTopology).decode(await fs.readFile(`${codeDirectory}/stormcode.ser`));
   return isJavaTopology(topology) ? new Set([...topology.spouts.keys(), ...topology.bolts.keys()]) : null;
 }
 
-/** Returns the login of a topology's workers. Null: the cluster has no password. */
+/** Returns the login of a topology's workers. Returns null if the cluster has no password. */
 export function findLogin(conf: StormConf, topologyId: string): string | null {
   const payload = conf.get("storm.zookeeper.auth.payload");
   return typeof payload === "string" ? deriveTopologyLogin(payload, topologyId) : null;

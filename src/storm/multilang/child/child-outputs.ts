@@ -11,11 +11,11 @@ import { addUntrackedMark } from "./untracked-mark.ts";
 /** A tuple from the worker, which knows it by `id`. */
 export class ChildTuple extends TaskTuple {
   id = "";
-  /** False: it is known to belong to no tree. */
+  /** False means that it is known to belong to no tree. */
   mayBeTracked = true;
-  /** True: a tuple that is anchored to it has gone to a task. */
+  /** True means that a tuple that is anchored to it has gone to a task. */
   hasChildren = false;
-  /** The set of `HeldTuples` that has it. Null: the worker has got its ack or fail. */
+  /** The set of `HeldTuples` that has it. Null means that the worker has got its ack or fail. */
   holder: Set<ChildTuple> | null = null;
 
   override getMessageId(): never {

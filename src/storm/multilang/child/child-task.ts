@@ -28,7 +28,7 @@ export interface ChildTask {
   step(): boolean;
   /** Called several times a second. It sends what must not wait for a promise of the component. */
   onTimer(): void;
-  /** True: the worker may be waiting for an answer that cannot be given now. */
+  /** True means that the worker may be waiting for an answer that cannot be given now. */
   readonly isBehind: boolean;
   /** Returns the counters since the start. */
   metrics(): TaskMetrics;
@@ -39,9 +39,9 @@ export interface ChildTask {
 export interface TaskParts<C extends AnyComponent = AnyComponent> {
   readonly runtime: Runtime;
   readonly component: C;
-  /** The topology that user code has made. Null: there is only the component. */
+  /** The topology that user code has made. Null means that there is only the component. */
   readonly topology: StormTopology | null;
-  /** The tasks of the worker. Empty: they are unknown. */
+  /** The tasks of the worker. An empty list means that they are unknown. */
   readonly workerTasks: readonly number[];
   readonly plan: TopologyPlan;
   readonly handshakeContext: HandshakeContext;

@@ -23,9 +23,9 @@ export interface ParentHandlers {
 export class Parent {
   /** Resolves when the worker has closed standard input: it has ended, or wants this process to end. Rejects with SL-CHILD-TALK. */
   readonly ended: Promise<void>;
-  /** True: the worker has not read what was sent, so nothing more should be made. */
+  /** True means that the worker has not read what was sent, so nothing more should be made. */
   isFull = false;
-  /** True: the worker knows this process, so messages may be sent. */
+  /** True means that the worker knows this process, so messages may be sent. */
   isGreeted = false;
   readonly #runtime: Runtime;
   readonly #pipe: Pipe;

@@ -55,7 +55,7 @@ export class ComponentProcess {
   readonly #held = new HeldTuples((message) => this.#send(message));
   readonly #failed = Promise.withResolvers<StormLabError>();
   #turnStartMs = 0;
-  /** True: a message has left since the timer last ran. */
+  /** True means that a message has left since the timer last ran. */
   #hasSent = false;
   #isReady = false;
   #isOver = false;

@@ -42,7 +42,7 @@ export class Changelog<V> {
   readonly #place: LogPlace;
   readonly #table: ValueTable<V>;
   #head = emptyHead;
-  /** The text of the head in the store. Null: a write has failed, so it is not known. */
+  /** The text of the head in the store. Null means that a write has failed, so it is not known. */
   #savedHead: string | null = JSON.stringify(emptyHead);
   /** No record from this number on is in the store. */
   #savedEnd = 0;
@@ -59,7 +59,7 @@ export class Changelog<V> {
     this.#table = table;
   }
 
-  /** The id of the open transaction. Null: there is none. */
+  /** The id of the open transaction. Null means that there is none. */
   get txid(): number | null {
     return this.#head.txid;
   }

@@ -23,7 +23,7 @@ export interface Head {
   readonly open: number;
   /** The number that the next record gets. */
   readonly end: number;
-  /** The id of the open transaction. Null: there is none. */
+  /** The id of the open transaction. Null means that there is none. */
   readonly txid: number | null;
 }
 

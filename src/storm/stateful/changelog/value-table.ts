@@ -54,7 +54,7 @@ export class ValueTable<V> {
     this.size = 0;
   }
 
-  /** Drops the keys without a value if they are the greater part. True: it has, and all keys have new numbers. */
+  /** Drops the keys without a value if they are the greater part. Returns true if it has, and all keys have new numbers. */
   compact(): boolean {
     const removed = this.keys.size - this.size;
     if (removed <= removedKeysMin || removed <= this.size) return false;

@@ -11,7 +11,7 @@ export interface StateIdentity {
   readonly topologyId: string;
   /** The topology that ZooKeeper had before. A task writes to the database first, and may die before it writes to ZooKeeper. */
   readonly previousId: string | null;
-  /** True: that topology ran without a cluster, so its positions have ended with it. */
+  /** True means that that topology ran without a cluster, so its positions have ended with it. */
   readonly isLocal: boolean;
   readonly generation: number;
   /** These two are those of `StateSpec`, with hidden passwords. */
@@ -28,7 +28,7 @@ export interface StateFacts {
   readonly state: Pick<StateSpec, "kind" | "form" | "sources">;
   readonly tasks: number;
   readonly generation: number;
-  /** The identity in ZooKeeper, and the one in the state's database. Null: there is none. */
+  /** The identity in ZooKeeper, and the one in the state's database. Null means that there is none. */
   readonly recorded: StateIdentity | null;
   readonly stored: StateIdentity | null;
 }
@@ -67,7 +67,7 @@ export function listPositions({ sources }: Pick<StateSpec, "sources">): string[]
   return sources.flatMap(({ path }) => path ?? []);
 }
 
-/** Null: there is no text. */
+/** Returns null if there is no text. */
 export function parseIdentity(text: string | null | undefined): StateIdentity | null {
   return text ? (JSON.parse(text) as StateIdentity) : null;
 }

@@ -55,7 +55,10 @@ export function resolveHome({ processes, fs }: Runtime, address: string): string
   return address.replace(homeVariable, () => labHome || `${windowsHome ?? home}/.storm-lab`);
 }
 
-/** Returns the name under which ZooKeeper knows the file. The users of two hosts may have different home folders. Null: it is no file. */
+/**
+ * Returns the name under which ZooKeeper knows the file. The users of two hosts may have different home folders. Returns null if it is no
+ * file.
+ */
 export function toSqliteFileKey(address: string, topologyName: string): string | null {
   if (address.includes(homeVariable)) return `~/${topologyName}`;
   const parsed = parseDatabaseAddress(address);

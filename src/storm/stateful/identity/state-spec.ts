@@ -19,7 +19,7 @@ type Component = Pick<ComponentSpec, "id" | "conf" | "inputs">;
 export interface Source {
   readonly name: string;
   readonly component: Component;
-  /** The node of its position, as `resolveStatePath` takes it. Null: Kafka has the position. */
+  /** The node of its position, as `resolveStatePath` takes it. Null means that Kafka has the position. */
   readonly path: string | null;
 }
 
@@ -28,7 +28,7 @@ export interface StateSpec {
   /** The id of a stateful bolt, or the name of a Trident state. */
   readonly name: string;
   readonly component: Component;
-  /** The database that the topology names, perhaps with a password or `homeVariable`. Null: the state lies in memory. */
+  /** The database that the topology names, perhaps with a password or `homeVariable`. Null means that the state lies in memory. */
   readonly address: string | null;
   /** The database that it uses. It differs from `address` if `storm-lab.state.database` replaces a SQLite file. */
   readonly database: string | null;
@@ -125,7 +125,7 @@ function toStreamFolder(stream: string): string {
   return `${stream}/states`;
 }
 
-/** Undefined: the component is no coordinator of Trident. */
+/** Returns undefined if the component is no coordinator of Trident. */
 export function getStreamName({ conf }: Component): string | undefined {
   return (conf[savepointKeys.streams] as string[] | undefined)?.join("+");
 }

@@ -6,7 +6,7 @@ import { invalidFieldError, notNestedError } from "./join-errors.ts";
 export interface FieldSelector {
   /** The text that the user wrote. It is also the name of the output field. */
   readonly name: string;
-  /** Null: any input that has the field. */
+  /** Null means any input that has the field. */
   readonly input: string | null;
   readonly field: string;
   /** The keys that lead from the field's value to a nested one. */
@@ -24,7 +24,7 @@ export function parseFieldSelector(text: string): FieldSelector {
   return { name, input: colon < 0 ? null : name.slice(0, colon).trim(), field, keys };
 }
 
-/** Null: the tuple has no such value. Throws SL-JOIN-FIELD if a key is looked up in a value that has no keys. */
+/** Null means that the tuple has no such value. Throws SL-JOIN-FIELD if a key is looked up in a value that has no keys. */
 export function readField({ name, field, keys }: FieldSelector, tuple: Tuple): unknown {
   let value = tuple.contains(field) ? tuple.getValueByField(field) : null;
   for (const key of keys) {

@@ -6,11 +6,11 @@ export interface JoinInput {
   /** The id of a component or of a stream. */
   readonly name: string;
   readonly key: FieldSelector;
-  /** `prior` is the index of the input whose key must be equal. Null: this is the first input. */
+  /** `prior` is the index of the input whose key must be equal. Null means that this is the first input. */
   readonly join: { readonly type: "inner" | "left"; readonly prior: number } | null;
 }
 
-/** One tuple for each input, in the order of the inputs. Null: a left join has found no partner. */
+/** One tuple for each input, in the order of the inputs. Null means that a left join has found no partner. */
 export type JoinedRow = readonly (Tuple | null)[];
 
 /** `tuples` has a list for each input. Rows are in the order of the first input's tuples, then of the second's, and so on. */

@@ -46,7 +46,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private wakeAtMs = 0;
   /** Set while the bolt processes a window and has returned a promise. */
   private working: Promise<void> | null = null;
-  /** True: nothing more will come. */
+  /** True means that nothing more will come. */
   private isLast = false;
   private isStopped = false;
   private late: Counter | null = null;

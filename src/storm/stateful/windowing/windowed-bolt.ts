@@ -13,7 +13,7 @@ export interface TupleWindow {
   getNew(): readonly Tuple[];
   /** The tuples that have left since the previous window. */
   getExpired(): readonly Tuple[];
-  /** Milliseconds since 1970, or in the tuples' own time. Null: the window's length is a number of tuples. */
+  /** Milliseconds since 1970, or in the tuples' own time. Returns null if the window's length is a number of tuples. */
   getStartTimestamp(): number | null;
   /** Returns the end of the window, in milliseconds since 1970, or in the tuples' own time. */
   getEndTimestamp(): number;
@@ -24,7 +24,7 @@ export type TimestampExtractor = (tuple: Tuple) => number;
 
 /** A bolt over windows. `BaseWindowedBolt` has everything but `execute`. */
 export interface IWindowedBolt extends HostedBolt {
-  /** Null: tuples have no time of their own, so the time of their arrival counts. */
+  /** Returns null if tuples have no time of their own, so the time of their arrival counts. */
   getTimestampExtractor(): TimestampExtractor | null;
   /** The collector anchors emits to all tuples of the current window. A tuple is acked when it leaves its last window. */
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): MaybeAsync;

@@ -16,7 +16,7 @@ export interface WindowContents<T> {
   readonly fresh: readonly T[];
   /** The items that have left since the previous window. */
   readonly expired: readonly T[];
-  /** Null: the window's length is a number of tuples. */
+  /** Null means that the window's length is a number of tuples. */
   readonly startMs: number | null;
   readonly endMs: number;
 }
@@ -34,7 +34,7 @@ class LongWindow<T> implements WindowContents<T> {
   readonly startMs: number | null;
   readonly endMs: number;
   #items: readonly T[];
-  /** Null: `#items` is the copy. */
+  /** Null means that `#items` is the copy. */
   #range: readonly [first: number, end: number] | null;
 
   /** The `items` of `window` are the whole list. */
@@ -101,8 +101,8 @@ export class Windows<T> {
   }
 
   /**
-   * Returns the next window that has ended, given that everything before `nowMs` has been added. Null: there is none. The previous window
-   * is finished now, so items that no further window needs leave.
+   * Returns the next window that has ended, given that everything before `nowMs` has been added. Returns null if there is none. The
+   * previous window is finished now, so items that no further window needs leave.
    */
   next(nowMs: number): WindowContents<T> | null {
     for (;;) {
@@ -139,7 +139,7 @@ export class Windows<T> {
     return null;
   }
 
-  /** When `next` should be called even if nothing has come. Null: never. */
+  /** When `next` should be called even if nothing has come. Null means never. */
   get dueMs(): number | null {
     if (this.#slideMs !== null) return this.#isDue ? this.#endMs + 1 : null;
     return this.#lengthMs === null || this.#first === this.#items.length

@@ -52,7 +52,7 @@ export function requireOwnStreams(topology: RestoredTopology, others: readonly R
   }
 }
 
-/** Null: not all inputs of the bolt are grouped by the same number of fields. */
+/** Returns null if not all inputs of the bolt are grouped by the same number of fields. */
 function countGroupingFields({ inputs }: Component): number | null {
   const counts = inputs
     .filter(({ streamId }) => streamId !== "$checkpoint")
@@ -81,7 +81,7 @@ function findComponent(section: Section, sections: readonly Section[], component
     : missingComponentError(id);
 }
 
-/** True: a component with this conf saves sections like this one. */
+/** Returns true if a component with this conf saves sections like this one. */
 function maySave(conf: Conf, { kind, name }: Section): boolean {
   switch (kind) {
     case "trident":
@@ -97,7 +97,7 @@ function maySave(conf: Conf, { kind, name }: Section): boolean {
   }
 }
 
-/** Returns the names that the component's sections have. Null: they are not known. */
+/** Returns the names that the component's sections have. Returns null if they are not known. */
 function listNames({ conf }: Component, kind: Section["kind"]): readonly string[] | null {
   const streams = conf[savepointKeys.streams] as string[] | undefined;
   if (streams !== undefined) return kind === "files" ? streams : [streams.join("+")];

@@ -36,8 +36,8 @@ const settleMs = 1000;
 const settleAttemptsMax = 30;
 
 /**
- * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that. The tasks of an
- * active topology get the time to finish it. False: they have done so, or the topology has no such restore.
+ * Kills the topology if a command has died before it had restored the savepoint, and removes what is left of that. The tasks of an active
+ * topology get the time to finish it. Returns false if they have done so, or the topology has no such restore.
  */
 export async function abandonRestore(context: SavepointContext, name: string): Promise<boolean> {
   const { client, transactional } = context;

@@ -43,7 +43,7 @@ export interface SavepointOptions {
   readonly path: string;
   /** How long the topology may take to come to rest, in seconds. Default: two message timeouts, and 30 more. */
   readonly timeoutSecs?: number | undefined;
-  /** True: the topology is killed while it is at rest, so it does nothing that the savepoint lacks. Default: it goes on. */
+  /** True means that the topology is killed while it is at rest, so it does nothing that the savepoint lacks. Default: it goes on. */
   readonly kill?: boolean;
   /** Called when the file is written. If it rejects, the file is removed, and the topology goes on. Default: nothing. */
   readonly beforeKill?: () => Promise<void>;
@@ -68,7 +68,7 @@ interface Running {
 
 type Reports = ReadonlyMap<number, TaskReport>;
 
-/** True: a savepoint of this topology would hold something. */
+/** Returns true if a savepoint of this topology would hold something. */
 export function canSave(topology: StormTopology): boolean {
   return (
     !isJavaTopology(topology) && topologyFromThrift(topology).components.some(({ conf }) => stateKeys.kind in conf)

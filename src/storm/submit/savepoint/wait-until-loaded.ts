@@ -43,7 +43,7 @@ export async function waitUntilLoaded(context: SavepointContext, name: string, i
   if (!isLoaded) throw notRestoredError(name, interrupted);
 }
 
-/** `waitedMs`: since the last progress. Null: the tasks may still load. */
+/** `waitedMs`: since the last progress. Null means that the tasks may still load. */
 function findFailure(info: TopologyInfo, waitedMs: number, pending: string): Text | null {
   if (waitedMs < quietMs) return null;
   const errors = listTaskErrors(info);

@@ -15,7 +15,7 @@ import type { RecordedState, StateRecords } from "./records.ts";
 export interface InspectedState {
   readonly state: StateSpec;
   readonly tasks: number;
-  /** The identity in its database. Null: there is none. Undefined: it is not known. */
+  /** The identity in its database. Null means that there is none. Undefined means that it is not known. */
   readonly stored: StateIdentity | null | undefined;
 }
 
@@ -24,11 +24,11 @@ export interface SubmitFacts {
   readonly states: readonly InspectedState[];
   /** The nodes of the positions of all its sources. */
   readonly positions: readonly string[];
-  /** Null: ZooKeeper did not answer. */
+  /** Null means that ZooKeeper did not answer. */
   readonly records: StateRecords | null;
   /** The topology that the submit replaces. */
   readonly running: RunningStates | null;
-  /** True: a Trident stream writes to a database, so a new generation does not begin it anew. */
+  /** True means that a Trident stream writes to a database, so a new generation does not begin it anew. */
   readonly hasDatabaseStream: boolean;
 }
 

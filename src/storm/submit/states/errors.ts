@@ -24,7 +24,7 @@ export interface StateLoss {
    */
   readonly kind: "empty" | "dropped" | "emptied" | "unknown" | "untried";
   readonly name: string;
-  /** Null: memory. */
+  /** Null means memory. */
   readonly database: string | null;
 }
 
@@ -176,7 +176,7 @@ export function filesElsewhereError(
   });
 }
 
-/** `host`: the one that the topology needs. Null: any. */
+/** `host`: the one that the topology needs. Null allows any. */
 export function noSupervisorError({ topologyName, hosts }: Placement, host: string | null): StormLabError {
   const option = `--conf ${topologyHostKey}=${hosts[0]}`;
   const start = { en: "{0}   starts the daemons", zh: "{0}   启动守护进程" };

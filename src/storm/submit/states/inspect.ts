@@ -68,7 +68,7 @@ export async function inspectStates(
   };
 }
 
-/** Null: ZooKeeper does not answer, or does not let this client read. */
+/** Returns null if ZooKeeper does not answer, or does not let this client read. */
 async function tryReadRecords({ savepoints }: StateAccess, topology: RestoredTopology): Promise<StateRecords | null> {
   const reading = readStateRecords(savepoints.transactional, topology).catch((error: unknown) => {
     if (isStormLabError(error) && error.code.startsWith("SL-ZK-")) return null;

@@ -9,14 +9,14 @@ export interface Placement {
   readonly topologyName: string;
   /** The hosts that have a supervisor. */
   readonly hosts: readonly string[];
-  /** The only host on which the topology may run. Null: any. */
+  /** The only host on which the topology may run. Null allows any. */
   readonly chosenHost: string | null;
-  /** False: the engine is Apache Storm, which does not move a topology to the host of its files. */
+  /** False means that the engine is Apache Storm, which does not move a topology to the host of its files. */
   readonly followsFiles: boolean;
 }
 
 export interface ProbedState {
-  /** The identity in the state's database. Null: it has none. Undefined: no host could tell. */
+  /** The identity in the state's database. Null means that it has none. Undefined means that no host could tell. */
   readonly stored: StateIdentity | null | undefined;
   /** Why a task could not use the database. */
   readonly databaseError?: StormLabError;

@@ -32,7 +32,7 @@ export interface StateRecords {
   readonly states: ReadonlyMap<string, RecordedState>;
   /** The names of the sources that have read something, and would go on from there. */
   readonly started: ReadonlySet<string>;
-  /** True: a restore has begun, and may have written only some states and positions. */
+  /** True means that a restore has begun, and may have written only some states and positions. */
   readonly hasUnfinishedRestore: boolean;
   readonly files: readonly SqliteFileRecord[];
 }

@@ -25,7 +25,7 @@ interface Peer {
   /** Tuples on their way, oldest first. */
   waiting: AddressedTuple[];
   readonly congestionGate: CongestionGate;
-  /** True: a flush has released the tuples. */
+  /** True means that a flush has released the tuples. */
   ready: boolean;
   planned: boolean;
 }

@@ -60,7 +60,7 @@ export class Ring {
     return done;
   }
 
-  /** Returns the next whole frame, which the caller owns. Null: none has come. A frame whose writer gave up is dropped. */
+  /** Returns the next whole frame, which the caller owns. Returns null if none has come. A frame whose writer gave up is dropped. */
   read(): Uint8Array | null {
     const cells = this.#cells;
     for (;;) {
@@ -83,7 +83,7 @@ export class Ring {
     }
   }
 
-  /** The reader calls it after reading. True: the writer waits for room, and must be woken. */
+  /** The reader calls it after reading. Returns true if the writer waits for room, and must be woken. */
   takeWish(): boolean {
     return Atomics.exchange(this.#cells, writerWaitingCell, 0) === 1;
   }

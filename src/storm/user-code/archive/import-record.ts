@@ -13,9 +13,9 @@ export interface RecordedImport {
   readonly from: string;
   readonly to: string;
   readonly specifier: string;
-  /** True: by `require`, for which packages may have another file. */
+  /** True means that it is loaded by `require`, for which packages may have another file. */
   readonly require: boolean;
-  /** True: the user has named a file of storm-lab by its path, and `to` is the package's specifier for it. Default: false. */
+  /** True means that the user has named a file of storm-lab by its path, and `to` is the package's specifier for it. Default: false. */
   readonly isOwn?: boolean;
 }
 
@@ -76,7 +76,7 @@ export class ImportRecord {
     return this.#imports.values();
   }
 
-  /** Returns the file that `specifier` means in `from`, and adds it to the record. Undefined: there is none. */
+  /** Returns the file that `specifier` means in `from`, and adds it to the record. Returns undefined if there is none. */
   resolve(specifier: string, from: string, require: boolean): string | undefined {
     const key = toKey(from, specifier, require);
     if (this.#imports.has(key)) return this.#findFile(key);

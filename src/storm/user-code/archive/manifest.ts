@@ -18,7 +18,7 @@ export interface Manifest {
   readonly args: readonly string[];
   /** The working folder at the submission. */
   readonly workingDirectory: string;
-  /** True: the module is a YAML topology whose variables and includes were filled in. */
+  /** True means that the module is a YAML topology whose variables and includes were filled in. */
   readonly resolved?: boolean;
   /** The user's folder that became `codeFolder`; errors name it. */
   readonly root: string;

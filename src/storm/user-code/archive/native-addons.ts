@@ -9,7 +9,7 @@ export interface NativeAddon extends Pick<NpmPackage, "name" | "optionalDependen
 export interface ForeignAddon extends Pick<NativeAddon, "name" | "systems"> {
   /** The system of nodes for which the package has no addon. */
   readonly nodeSystem: string;
-  /** The packages that hold the missing addon, as `npm install` takes them. Empty: none is known. */
+  /** The packages that hold the missing addon, as `npm install` takes them. An empty list means that none is known. */
   readonly install: readonly string[];
 }
 

@@ -49,7 +49,7 @@ export async function findPackages(fs: FileSystem, entry: string, files: readonl
   return found.sort((a, b) => (a.folder < b.folder ? -1 : 1));
 }
 
-/** Null: the path is in no `node_modules`, such as the user's own files and those of linked packages. */
+/** Returns null if the path is in no `node_modules`, such as the user's own files and those of linked packages. */
 function findPackageFolder(path: string): string | null {
   return /^.*\/node_modules\/(?:@[^/]+\/)?[^/@][^/]*(?=\/)/.exec(path)?.[0] ?? null;
 }
@@ -64,7 +64,7 @@ async function readDependencies(fs: FileSystem, folder: string): Promise<Depende
   }
 }
 
-/** Looks where Node does. Null: the package is not installed, or is a link to a folder outside `node_modules`. */
+/** Looks where Node does. Returns null if the package is not installed, or is a link to a folder outside `node_modules`. */
 async function findInstalled(fs: FileSystem, name: string, from: string): Promise<string | null> {
   for (let folder = from; folder !== dirname(folder); folder = dirname(folder)) {
     if (basename(folder) === "node_modules") continue;

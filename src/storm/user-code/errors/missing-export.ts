@@ -7,7 +7,7 @@ export interface MissingExport {
   readonly location: string;
   readonly from: string;
   readonly name: string;
-  /** The importing file without its types. Null: it is not TypeScript. */
+  /** The importing file without its types. Null means that it is not TypeScript. */
   readonly stripped: string | null;
 }
 

@@ -5,7 +5,7 @@
 import type { Text } from "../../../platform/i18n/index.ts";
 import { type ComponentSpec, isSystemId, type TopologyDescription } from "../../topology/index.ts";
 
-/** Describes the first difference. Null: there is none. */
+/** Describes the first difference. Returns null if there is none. */
 export function findDifference(submitted: TopologyDescription, made: TopologyDescription): Text | null {
   const before = indexById(submitted);
   const after = indexById(made);

@@ -187,7 +187,7 @@ async function sourceError(
   return missingExportError({ location, from, name, stripped: await readStripped(runtime, location) }, error);
 }
 
-/** Returns the file of a location without its types. Null: it is not TypeScript, or cannot be read. */
+/** Returns the file of a location without its types. Returns null if it is not TypeScript, or cannot be read. */
 async function readStripped({ fs }: Runtime, location: string): Promise<string | null> {
   const [, file] = /^(.*\.[cm]?ts):\d+$/.exec(location) ?? [];
   if (file === undefined) return null;
@@ -199,7 +199,7 @@ async function readStripped({ fs }: Runtime, location: string): Promise<string |
   return bytes === null ? null : stripTypes(new TextDecoder().decode(bytes));
 }
 
-/** Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is. Null: no file is wrong as such. */
+/** Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is. Returns null if no file is wrong as such. */
 async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Promise<string | null> {
   for (const file of files) {
     if (!/\.[cm]?js$/.test(file) || file.includes("/node_modules/")) continue;
@@ -209,7 +209,7 @@ async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Prom
   return null;
 }
 
-/** Returns the number of the first line that is no valid TypeScript. Null: there is none. */
+/** Returns the number of the first line that is no valid TypeScript. Returns null if there is none. */
 export function findErrorLine(text: string): string | null {
   try {
     stripTypes(text);

@@ -9,7 +9,7 @@ export interface SubmissionArguments {
   readonly args: readonly string[];
   /** An absolute path. Only the process believes that it works there; the folder need not exist. */
   readonly workingDirectory: string;
-  /** True: a YAML topology whose arguments were applied at the submission. Default false. */
+  /** True means a YAML topology whose arguments were applied at the submission. Default false. */
   readonly isResolved?: boolean;
 }
 

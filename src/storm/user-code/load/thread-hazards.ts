@@ -25,12 +25,12 @@ const mainThreadCall = new RegExp(
   "m",
 );
 
-/** Returns the first one in the user's own files, such as `counts (topology.ts:3)`. Null: none was found. */
+/** Returns the first one in the user's own files, such as `counts (topology.ts:3)`. Returns null if none was found. */
 export function findModuleVariable(runtime: Runtime, files: readonly string[]): Promise<string | null> {
   return findInUserFiles(runtime, files, variable);
 }
 
-/** Returns the first one in the user's own files, such as `process.chdir (topology.ts:3)`. Null: none was found. */
+/** Returns the first one in the user's own files, such as `process.chdir (topology.ts:3)`. Returns null if none was found. */
 export function findMainThreadCall(runtime: Runtime, files: readonly string[]): Promise<string | null> {
   return findInUserFiles(runtime, files, mainThreadCall);
 }

@@ -25,7 +25,7 @@ export interface OpenOptions {
 }
 
 export interface UserModule {
-  /** Null: the module is a program, and has submitted something. */
+  /** Null means that the module is a program, and has submitted something. */
   readonly build: TopologyFunction | null;
   readonly imports: ImportRecord;
 }

@@ -78,7 +78,7 @@ function parseConf(id: string, { json_conf }: ComponentCommon): Conf {
     : confFromJson(json_conf, { en: `the conf of component "${id}"`, zh: `组件“${id}”的配置` });
 }
 
-/** Undefined: the archive's module makes the component. */
+/** Undefined means that the archive's module makes the component. */
 function toShellSpec(id: string, object: ComponentObject): ComponentSpec["shell"] {
   if (object.serialized_java !== undefined)
     throw foreignComponentError(id, { en: "a serialised Java object", zh: "序列化的 Java 对象" });

@@ -27,7 +27,7 @@ const scriptPrefix = "component ";
 export const bundledProgram = { program: "storm-lab", starter: "start", command: "../storm-lab/start" } as const;
 
 export interface ThriftOptions {
-  /** True: storm-lab travels with the topology. */
+  /** True means that storm-lab travels with the topology. */
   readonly isBundled?: boolean;
 }
 

@@ -12,7 +12,7 @@ import type { ExecutorRange, InputCounters, OutputCounters, Samples, TaskCounter
 /** The counters of every task at one moment. */
 export type Snapshot = ReadonlyMap<number, TaskCounters>;
 
-/** A window's name in Storm, and the snapshot at its beginning. Null: the window begins with the worker. */
+/** A window's name in Storm, and the snapshot at its beginning. Null means that the window begins with the worker. */
 export type Window = readonly [name: string, before: Snapshot | null];
 
 export interface StatsInput {

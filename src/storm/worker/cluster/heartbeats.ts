@@ -49,14 +49,14 @@ export class Heartbeats {
     this.#scope.defer(() => this.#supervisor?.close());
   }
 
-  /** True: the supervisor took the last heartbeat. */
+  /** True means that the supervisor took the last heartbeat. */
   get isSupervisorUp(): boolean {
     return this.#isSupervisorUp;
   }
 
   /**
-   * Asks the supervisor for the topology's assignment, when ZooKeeper does not answer. Null: the supervisor does not know it, or does not
-   * answer.
+   * Asks the supervisor for the topology's assignment, when ZooKeeper does not answer. Returns null if the supervisor does not know it, or
+   * does not answer.
    */
   async fetchLocalAssignment(): Promise<Assignment | null> {
     const { slot, runtime } = this.#options;

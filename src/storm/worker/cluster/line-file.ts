@@ -13,7 +13,7 @@ export class LineFile {
   #waiting: string[] = [];
   #timer: Timer | null = null;
 
-  /** `open` is called when there is something to write. Null: nothing is kept. */
+  /** `open` is called when there is something to write. Null means that nothing is kept. */
   constructor(runtime: Runtime, open: () => RotatingFile | null) {
     this.#runtime = runtime;
     this.#open = open;

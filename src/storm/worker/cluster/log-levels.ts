@@ -17,14 +17,14 @@ const loggers = [rootLogger, "worker", "STDIO"] as const;
 interface Setting {
   readonly level: Level;
   readonly resetLevel: Level;
-  /** Milliseconds since 1970. Null: the level stays. */
+  /** Milliseconds since 1970. Null means that the level stays. */
   readonly untilMs: number | null;
 }
 
 export class LogLevels {
   #settings = new Map<string, Setting>();
 
-  /** Applies the whole `config`. Null: none. Returns lines for the log: what changes, and which loggers do not exist. */
+  /** Applies the whole `config`. Null means that there is none. Returns lines for the log: what changes, and which loggers do not exist. */
   apply(config: LogConfig | null, nowMs: number): string[] {
     const desired = new Map<string, Setting>();
     const messages: string[] = [];

@@ -38,7 +38,7 @@ export function computePlacement(assignment: Assignment, own: Slot) {
   return {
     /** The name by which nimbus knows this worker's host. */
     host: assignment.node_host.get(own.node) ?? own.node,
-    /** This worker's executors, in the order of their tasks. Empty: the slot is no longer assigned. */
+    /** This worker's executors, in the order of their tasks. An empty value means that the slot is no longer assigned. */
     executors: executors.sort(([a], [b]) => a - b),
     /** The tasks of every worker, by the workers' numbers. */
     tasks,

@@ -26,7 +26,7 @@ const stormsOffset = 1000;
 /** Latencies and capacity are those of at least this time. */
 const recentMs = 10_000;
 
-/** Null: no metrics are wanted, or the port is taken. The worker goes on without them, as in Storm. */
+/** Returns null if no metrics are wanted, or the port is taken. The worker goes on without them, as in Storm. */
 export async function serveMetrics(options: ReporterOptions): Promise<AsyncDisposable | null> {
   const { runtime, conf, topologyConf, slot, counters, registered } = options;
   const address = getListenAddress(options);

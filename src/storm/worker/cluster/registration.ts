@@ -15,7 +15,7 @@ export interface WorkerSlot {
   readonly workerId: string;
 }
 
-/** Returns the node's name in its conf. Null: the machine's own name counts. */
+/** Returns the node's name in its conf. Returns null if the machine's own name counts. */
 export function getLocalHostname(conf: StormConf): string | null {
   const name = conf.get("storm.local.hostname");
   return typeof name === "string" ? name : null;

@@ -10,7 +10,7 @@ export const windowsSecs = [600, 10_800, 86_400] as const;
 
 interface Window {
   readonly bucketMs: number;
-  /** The snapshots at the ends of the last buckets, oldest first. Null: nothing had been counted. */
+  /** The snapshots at the ends of the last buckets, oldest first. Null means that nothing had been counted. */
   readonly ends: unknown[];
   nextEndMs: number;
 }
@@ -49,7 +49,7 @@ export class SnapshotWindows<S> {
     this.#last = snapshot;
   }
 
-  /** Returns the snapshot to subtract from the present counters. Null: the window reaches back to the start. */
+  /** Returns the snapshot to subtract from the present counters. Returns null if the window reaches back to the start. */
   getBaseline(windowSecs: number): S | null {
     const ends = this.#windows.get(windowSecs)?.ends ?? [];
     return ends.length < this.#endsKept ? null : (ends[0] as S | null);

@@ -23,7 +23,7 @@ export interface StatisticsOptions {
   readonly threads: () => readonly ThreadInfo[];
   /** The cores that the node has for this worker. */
   readonly cores: number;
-  /** Brings the counters of further threads up to date; never rejects. Null: there are none. */
+  /** Brings the counters of further threads up to date; never rejects. Null means that there are none. */
   readonly gather: () => Promise<void> | null;
   /** Called after each write; never rejects. */
   readonly written: () => Promise<void>;

@@ -18,7 +18,7 @@ export interface StartWorkerOptions {
   readonly log?: WorkerLog;
   /** Opens the files of debugged tuples. Default: they are not written. */
   readonly openFile?: typeof openRotatingFile;
-  /** True: it tells its published values to the supervisor, on a free port of loopback. Default: false. */
+  /** True means that it tells its published values to the supervisor, on a free port of loopback. Default: false. */
   readonly servesResults?: boolean;
   /** Which program listens there, in words; null: it cannot be found out. Default: nobody looks. */
   readonly portHolder?: PortHolder;

@@ -34,7 +34,7 @@ export class BoltProfiler {
     probe.timed = (limit) => this.#step(limit);
   }
 
-  /** Says why a tuple of the bolt cannot cross threads. Null: those that were seen can. */
+  /** Says why a tuple of the bolt cannot cross threads. Null means that those that were seen can. */
   get refusal(): Text | null {
     const writer = new FrameWriter({ topology: 0, session: 0, sender: 0 });
     const header = { targetTask: 0, sourceTask: 0, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };

@@ -12,7 +12,7 @@ const likelyMs = 0.75;
 /** When no time is left, two calls of this length are enough. */
 const clearMs = 5;
 
-/** `timesMs`: the durations of a bolt's first calls. `isLast`: no more will be timed. Null: they do not tell yet. */
+/** `timesMs`: the durations of a bolt's first calls. `isLast`: no more will be timed. Null means that they do not tell yet. */
 export function isCpuBound(timesMs: readonly number[], isLast = false): boolean | null {
   const calls = timesMs.length;
   const medianMs = timesMs.toSorted((a, b) => a - b)[(calls - 1) >> 1] ?? 0;
@@ -21,7 +21,7 @@ export function isCpuBound(timesMs: readonly number[], isLast = false): boolean 
   return medianMs < computingMsMin && calls >= callsMin ? false : null;
 }
 
-/** True: several calls have not shown that the bolt is light, or all are clearly long. */
+/** Returns true if several calls have not shown that the bolt is light, or all are clearly long. */
 export function isLikelyCpuBound(timesMs: readonly number[]): boolean {
   return timesMs.length >= callsMin || timesMs.every((each) => each >= clearMs);
 }

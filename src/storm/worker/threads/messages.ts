@@ -25,7 +25,7 @@ export interface ThreadSpec {
   readonly thread: number;
   readonly memory: RingMemory;
   readonly hangSecs: number;
-  /** True: somebody takes what debugging shows. */
+  /** True means that somebody takes what debugging shows. */
   readonly isWatched: boolean;
 }
 

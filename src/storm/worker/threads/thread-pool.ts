@@ -99,7 +99,7 @@ export class ThreadPool {
     return (await this.#waitUnlessFailed(opened)) && (await opened).every(Boolean);
   }
 
-  /** Asks all threads for their progress. False: some have not answered the previous question yet. */
+  /** Asks all threads for their progress. Returns false if some have not answered the previous question yet. */
   requestProgress(): boolean {
     if (this.#members.some(({ owesProgress }) => owesProgress)) return false;
     void this.#callEach(this.#members, async (member) => {

@@ -42,7 +42,7 @@ const computingPercent = 50;
 const threadsMax = 64;
 
 export class WorkerThreads {
-  /** Null: no further thread runs executors. */
+  /** Null means that no further thread runs executors. */
   pool: ThreadPool | null = null;
   readonly #options: WorkerThreadsOptions;
   readonly #configuredThreads: number | null;
@@ -67,8 +67,8 @@ export class WorkerThreads {
   }
 
   /**
-   * Call it before the runner opens, which must wait for `released`. `done` resolves when the further threads have opened their
-   * components. Both resolve with false after a failure. Null: there is nothing to wait for.
+   * Call it before the runner opens, which must wait for `released`. `done` resolves when the further threads have opened their components.
+   * Both resolve with false after a failure. Returns null if there is nothing to wait for.
    */
   open(): { readonly released: Promise<boolean>; readonly done: Promise<boolean> } | null {
     const { runner, threads } = this.#options;
@@ -115,7 +115,7 @@ export class WorkerThreads {
     this.pool?.notifyAll.abandon();
   }
 
-  /** Null: there is nothing to wait for. */
+  /** Returns null if there is nothing to wait for. */
   stop(): Promise<void> | null {
     this.#end();
     return this.pool?.stop().then(() => this.#endpoint?.close(0)) ?? null;

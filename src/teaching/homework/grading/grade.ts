@@ -6,7 +6,7 @@ import { type CheckResult, describeCheck, type Judgement } from "../judge.ts";
 
 export interface Grade {
   readonly student: string;
-  /** Null: it is not graded yet. */
+  /** Null means that it is not graded yet. */
   readonly judgement: Judgement | null;
 }
 
@@ -33,7 +33,7 @@ export function getStatus({ judgement }: Grade): Status {
   return verdicts.includes("holds") ? "partial" : "failed";
 }
 
-/** `earned` has the points of each check. Null: they are not known, and then neither is `total`. */
+/** `earned` has the points of each check. Null means that they are not known, and then neither is `total`. */
 export function getPoints({ checks }: Pick<Homework, "checks">, { judgement }: Grade) {
   const earned = checks.map(({ points }, index) => {
     const verdict = judgement?.checks[index]?.verdict ?? "unknown";

@@ -30,7 +30,10 @@ function layJavaOver(starter: FileTree, submitted: FileTree, topology: string | 
   return new Map([...kept, ...submitted]);
 }
 
-/** Returns the topmost folder, with its last slash, in which one of `sources` has the path of a starter's file. Null: there is none. */
+/**
+ * Returns the topmost folder, with its last slash, in which one of `sources` has the path of a starter's file. Returns null if there is
+ * none.
+ */
 function findStarterRoot(starter: FileTree, sources: readonly string[]): string | null {
   const roots = sources.flatMap((path) =>
     [...starter.keys()].filter((own) => `/${path}`.endsWith(`/${own}`)).map((own) => path.slice(0, -own.length)),

@@ -60,7 +60,7 @@ function unpackOnlyZip(files: FileTree, { topology }: Homework): FileTree {
   return zip === undefined || zips.length > 1 || hasCode ? files : readZip(zip[1], zip[0]);
 }
 
-/** Returns the path, with its last slash, of the topmost folder with the topology file or a pom.xml. Null: there is none. */
+/** Returns the path, with its last slash, of the topmost folder with the topology file or a pom.xml. Returns null if there is none. */
 function findRoot(name: string, files: FileTree, { topology, mainClass }: Homework): string | null {
   for (const marker of [...(topology === null ? [] : [topology]), ...(mainClass === null ? [] : ["pom.xml"])]) {
     const found = [...files.keys()].filter(

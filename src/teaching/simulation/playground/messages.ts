@@ -8,7 +8,7 @@ import type { Language } from "../../../platform/i18n/index.ts";
 export interface Setup {
   readonly seed: number;
   readonly nodes: number;
-  /** True: the seed causes faults, and submits and kills topologies, as `storm-lab simulate` does. */
+  /** True means that the seed causes faults, and submits and kills topologies, as `storm-lab simulate` does. */
   readonly isRandom: boolean;
   /** The length of the time of faults. After it everything is healed, and the cluster's promises are checked. */
   readonly durationSecs: number;
@@ -48,7 +48,7 @@ export interface TaskSnapshot {
   /** The name of its worker, such as `node2:6700`. */
   readonly worker: string;
   readonly isPaused: boolean;
-  /** The last sentence that it has emitted or split. Empty: there is none. */
+  /** The last sentence that it has emitted or split. An empty string means that there is none. */
   readonly lastText: string;
   /** The words that it has counted, the most frequent first. */
   readonly counts: readonly (readonly [word: string, count: number])[];
@@ -86,12 +86,12 @@ export interface ClusterSnapshot {
   /** The lines of the timeline since the last picture. */
   readonly lines: readonly TimelineLine[];
   readonly acked: number;
-  /** When the time of faults began. Null: nobody can act now. */
+  /** When the time of faults began. Null means that nobody can act now. */
   readonly faultySinceMs: number | null;
   readonly actions: string;
   /** The command that prints the same timeline. */
   readonly command: string;
-  /** The checks at the end of the run. Null: it goes on. */
+  /** The checks at the end of the run. Null means that it goes on. */
   readonly verdict: readonly string[] | null;
 }
 

@@ -32,7 +32,7 @@ export interface AckView {
   readonly root: string;
   /** The tuples of that emit, in the order in which they were emitted. */
   readonly tree: readonly TupleView[];
-  /** The acker's value for this tree, 16 hexadecimal digits. Null: it has none yet, or no longer. */
+  /** The acker's value for this tree, 16 hexadecimal digits. Null means that it has none yet, or no longer. */
   readonly ledger: string | null;
   /** Messages on their way, oldest first. */
   readonly messages: readonly (Message & { readonly from: string; readonly to: string })[];
@@ -48,7 +48,7 @@ export type AckEvent =
   | { readonly news: "executed"; readonly by: string; readonly text: string; readonly emitted: number }
   /** A bolt has executed a tuple of a tree that the spout has given up, so it is processed twice. */
   | { readonly news: "executed-twice"; readonly by: string; readonly text: string }
-  /** `ledger`: the acker's new value. Null: it became zero, and the acker has forgotten the tree. */
+  /** `ledger`: the acker's new value. Null means that it became zero, and the acker has forgotten the tree. */
   | { readonly news: "told"; readonly by: string; readonly ledger: string | null }
   /** The acker heard of a tree that the spout has given up. */
   | { readonly news: "told-too-late"; readonly by: string }

@@ -4,9 +4,9 @@ import type { Notification } from "./held-votes.ts";
 
 export interface ServerView {
   readonly name: string;
-  /** Null: the server is down. */
+  /** Null means that the server is down. */
   readonly standing: ElectionStatus | null;
-  /** True: the server serves clients, as the leader or as a follower with the same history. */
+  /** True means that the server serves clients, as the leader or as a follower with the same history. */
   readonly serves: boolean;
 }
 

@@ -15,7 +15,7 @@ import { runUntilAnswered, runUntilChange, type Scene } from "./scene.ts";
 export interface VoteView extends Notification {
   readonly from: string;
   readonly to: string;
-  /** True: the network between the two servers is cut. */
+  /** True means that the network between the two servers is cut. */
   readonly isCut: boolean;
 }
 

@@ -26,7 +26,7 @@ export interface VoteHoldOptions {
   /** The host of the server. */
   readonly host: string;
   readonly mailbox: Mailbox<Notification>;
-  /** False: votes pass at once. */
+  /** False means that votes pass at once. */
   readonly isHeld: () => boolean;
   readonly hostAt: (address: string) => string;
 }
@@ -50,7 +50,7 @@ class HeldVotes extends ForwardingSocket {
   readonly #holding: VoteHoldOptions;
   readonly #waiting = new Set<Envelope<Notification>>();
   #handlers: SocketHandlers | null = null;
-  /** True: the other side has closed after the votes that wait. */
+  /** True means that the other side has closed after the votes that wait. */
   #closedBehind = false;
 
   constructor(socket: Socket, runtime: Runtime, holding: VoteHoldOptions) {

@@ -17,7 +17,7 @@ export interface Diagnosis extends Evidence {
 export interface Evidence {
   readonly cause: Cause;
   readonly component: string;
-  /** Only for `late-replay`. True: the replay goes to the stream of late tuples. */
+  /** Only for `late-replay`. True means that the replay goes to the stream of late tuples. */
   readonly isDiverted?: boolean;
   /** A diagram shows these, and the tuples from which they came. */
   listWitnesses(): readonly (Emit | Execution)[];

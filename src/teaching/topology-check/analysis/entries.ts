@@ -22,7 +22,7 @@ export type Entries = Map<string, Entry>;
 
 export interface Difference extends Place {
   readonly key: string;
-  /** Undefined: there is no such entry. */
+  /** Undefined means that there is no such entry. */
   readonly expected: number | string | undefined;
   readonly actual: number | string | undefined;
 }
@@ -80,12 +80,12 @@ export function areEqual(a: Entries, b: Entries): boolean {
   return a.size === b.size && [...a].every(([key, { value }]) => b.get(key)?.value === value);
 }
 
-/** True: the entry is gone, or it has fewer copies. */
+/** Returns true if the entry is gone, or it has fewer copies. */
 export function isMissing({ item, expected, actual }: Difference): boolean {
   return actual === undefined || (item !== undefined && Number(actual) < Number(expected ?? 0));
 }
 
-/** True: the entry has further copies. */
+/** Returns true if the entry has further copies. */
 export function isRepeated({ item, expected, actual }: Difference): boolean {
   return item !== undefined && expected !== undefined && Number(actual ?? 0) > Number(expected);
 }

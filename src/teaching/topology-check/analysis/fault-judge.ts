@@ -292,7 +292,7 @@ class FaultJudge {
     return listUpstream(this.#run.nodes, view.component).filter((id) => this.#run.get(id).died.size > 0);
   }
 
-  /** True: the bolt emits or prints between its tuples, holds none of them, and saves nothing. */
+  /** Returns true if the bolt emits or prints between its tuples, holds none of them, and saves nothing. */
   #acksBeforeItsWork(component: string): boolean {
     const { reference } = this.#baseline;
     const { deferring, executions } = getTrace(reference);
@@ -300,7 +300,7 @@ class FaultJudge {
     return deferring.has(component) && acksAtOnce && reference.get(component).written.length === 0;
   }
 
-  /** True: the bolt has emitted what it does in the reference, and some of that twice. It has forgotten what it had passed on. */
+  /** Returns true if the bolt has emitted what it does in the reference, and some of that twice. It has forgotten what it had passed on. */
   #onlyRepeatsEmits(component: string): boolean {
     const count = (run: RunSummary) => countItems(run.get(component).emitted);
     const differences = compareEntries(count(this.#baseline.reference), count(this.#run));

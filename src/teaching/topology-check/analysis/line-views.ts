@@ -39,7 +39,7 @@ export function listLineViews(
   });
 }
 
-/** True: the bolt prints one line for each tuple, and the tuple alone decides it. Then the lines tell no more than the tuples. */
+/** Returns true if the bolt prints one line for each tuple, and the tuple alone decides it. Then the lines tell no more than the tuples. */
 export function printsEachTuple(reference: RunSummary, component: string, variations: Variations): boolean {
   const { printed, executed } = reference.get(component);
   if (printed.length !== executed.length) return false;
@@ -85,7 +85,7 @@ export function listPrintedTotalViews(reference: RunSummary, component: string, 
 
 interface Series {
   readonly numbers: number[];
-  /** True: `cleanup` has printed it first. */
+  /** True means that `cleanup` has printed it first. */
   readonly isFinal: boolean;
 }
 

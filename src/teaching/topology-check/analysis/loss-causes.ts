@@ -10,9 +10,9 @@ import { type Emit, type Execution, getTrace, listPath, type Trace } from "./tra
 /** A tuple that was not processed, and whose message its spout has not emitted again. */
 export interface DroppedTuple extends Evidence {
   readonly tuple: Emit | Execution;
-  /** Null: a timer or a tick has caused the tuple, so a later one may make up for it. */
+  /** Null means that a timer or a tick has caused the tuple, so a later one may make up for it. */
   readonly message: Message | null;
-  /** True: it has no message, and an equal tuple has arrived. A bolt may send all that it knows at each tick. */
+  /** True means that it has no message, and an equal tuple has arrived. A bolt may send all that it knows at each tick. */
   readonly isRepeated: boolean;
 }
 

@@ -106,7 +106,7 @@ function diagnose(
   };
 }
 
-/** Null: the view depends on the order, and the bolt has got its tuples in another one, which may be all that differs. */
+/** Returns null if the view depends on the order, and the bolt has got its tuples in another one, which may be all that differs. */
 function chooseCause(view: ComparedView, run: RunSummary, component: string): Diagnosis["cause"] | null {
   const { executions } = getTrace(run);
   const own = executions.filter((execution) => execution.component === component);
@@ -120,7 +120,7 @@ function chooseCause(view: ComparedView, run: RunSummary, component: string): Di
   return (run.scenario.placement[component]?.length ?? 1) > 1 ? "key-split" : "unknown";
 }
 
-/** True: the tuples of each group come from one task of one spout, and in its order. */
+/** Returns true if the tuples of each group come from one task of one spout, and in its order. */
 function areInOrder(executions: readonly Execution[], toGroup: (execution: Execution) => string): boolean {
   return [...Map.groupBy(executions, toGroup).values()].every((group) => {
     const roots = group.map(({ emit }) => (emit === null ? undefined : listPath(emit)[0]));
@@ -149,7 +149,7 @@ function findShuffledFeeder(run: RunSummary, component: string): string | undefi
   )?.id;
 }
 
-/** True: the reports of all tasks together lack a number that the report of one task has. */
+/** Returns true if the reports of all tasks together lack a number that the report of one task has. */
 function lacksNumbers(view: ComparedView, run: RunSummary): boolean {
   const listWords = (text: unknown) => String(text).match(/[\p{L}\p{N}.]+/gu) ?? [];
   const printed = new Set(run.get(view.component).lines.flatMap(({ text }) => listWords(text)));
@@ -188,7 +188,7 @@ function findSplitTotal(
   return undefined;
 }
 
-/** True: two tasks each publish the whole value, so it is one variable. */
+/** Returns true if two tasks each publish the whole value, so it is one variable. */
 function sharesValue(view: ComparedView, run: RunSummary): boolean {
   if (view.kind !== "published") return false;
   const values = [...(view.readTasks?.(run).values() ?? [])];

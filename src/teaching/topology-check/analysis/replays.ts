@@ -18,14 +18,14 @@ export function listReplays(reference: RunSummary, run: RunSummary): MessageRef[
   return replays.sort((a, b) => a.at - b.at).map(({ ref }) => ref);
 }
 
-/** True: a replay has other values than its message had at first. */
+/** Returns true if a replay has other values than its message had at first. */
 export function hasChangedReplays(run: RunSummary): boolean {
   return getTrace(run).messages.some(
     ({ emits }) => new Set(emits.map(({ event }) => formatValue(event.values))).size > 1,
   );
 }
 
-/** True: a part of the first attempt of a replayed message has reached a task of the bolt that has not died since. */
+/** Returns true if a part of the first attempt of a replayed message has reached a task of the bolt that has not died since. */
 export function hasFirstAttemptArrived(run: RunSummary, bolt: string): boolean {
   const trace = getTrace(run);
   return trace.messages.some(
@@ -40,7 +40,7 @@ export function hasMoreEmits(reference: RunSummary, run: RunSummary): boolean {
   return listSpouts(run.nodes).some((id) => run.get(id).emitted.length > reference.get(id).emitted.length);
 }
 
-/** Null: no spout has given a message up that it had replayed before. */
+/** Returns null if no spout has given a message up that it had replayed before. */
 export function countFailuresUntilGivenUp(
   run: RunSummary,
 ): { readonly spout: string; readonly failures: number } | null {

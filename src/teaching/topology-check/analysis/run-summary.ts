@@ -10,9 +10,9 @@ export type Snapshot = TaskEvent & { readonly kind: "snapshot" };
 export interface PrintedLine {
   readonly task: number;
   readonly text: string;
-  /** The tuple that the task was executing. Null: a tick, a timer or `cleanup` has printed the line. */
+  /** The tuple that the task was executing. Null means that a tick, a timer or `cleanup` has printed the line. */
   readonly values: Values | null;
-  /** True: `cleanup` has printed it. */
+  /** True means that `cleanup` has printed it. */
   readonly isFinal: boolean;
 }
 
@@ -37,7 +37,7 @@ export class RunSummary {
   readonly scenario: Scenario;
   readonly record: RunRecord;
   readonly nodes: readonly ComponentNode[];
-  /** True: at least one fault has struck. */
+  /** True means that at least one fault has struck. */
   hasFault = false;
   readonly #components = new Map<string, ComponentSummary>();
   readonly #lastSnapshots = new Map<number, number>();
@@ -85,24 +85,24 @@ export class RunSummary {
     return this.#tasks.get(task)?.component ?? "";
   }
 
-  /** True: `cleanup` has printed or written this, after the run had ended. */
+  /** Returns true if `cleanup` has printed or written this, after the run had ended. */
   isInCleanup(at: number): boolean {
     const event = this.record.events[at];
     if (event?.kind !== "print" && event?.kind !== "write") return false;
     return at > (this.#lastSnapshots.get(event.task) ?? at);
   }
 
-  /** True: the fault `failures` has kept the spout's emit with this index from being sent. */
+  /** Returns true if the fault `failures` has kept the spout's emit with this index from being sent. */
   isForcedToFail(at: number): boolean {
     return this.#forcedEmits.has(at);
   }
 
-  /** True: the bolt has changed a value of its state without a `put`. Only the reference shows that. */
+  /** Returns true if the bolt has changed a value of its state without a `put`. Only the reference shows that. */
   hasChangedValue(component: string): boolean {
     return this.get(component).snapshots.some(({ changedKey }) => changedKey !== undefined);
   }
 
-  /** True: each fault of the scenario is a kill at rest. */
+  /** True means that each fault of the scenario is a kill at rest. */
   get killsOnlyAtRest(): boolean {
     return this.scenario.faults.every(({ kind }) => kind === "kill-at-rest");
   }
@@ -188,7 +188,7 @@ export class RunSummary {
 interface TaskState {
   hasStarted: boolean;
   hasWorked: boolean;
-  /** True: its last tuple is a copy from an all grouping. */
+  /** True means that its last tuple is a copy from an all grouping. */
   hasCopy: boolean;
   executing: Values | null;
 }

@@ -13,7 +13,7 @@ export interface Emit {
   readonly parents: readonly Execution[];
   /** The components that subscribe to the stream, and that the tuple has not reached. */
   unreached: readonly string[];
-  /** Null: a bolt has emitted it. */
+  /** Null means that a bolt has emitted it. */
   message: Message | null;
   /** Only for a spout's message: its ack or its failure. */
   response: { readonly at: number; readonly isAck: boolean } | null;
@@ -29,7 +29,7 @@ export interface Execution {
   ackedAt: number | null;
   isSettled: boolean;
   hasReturned: boolean;
-  /** True: it was acked or failed when `execute` returned. */
+  /** True means that it was acked or failed when `execute` returned. */
   isSettledOnReturn: boolean;
   /** The index of the task's next death. */
   diedAt: number | null;

@@ -28,11 +28,11 @@ export interface View {
     | "answers";
   /** The name of the published value, the database or the field. */
   readonly name: string;
-  /** True: the view leaves out the fields of tuples that change from run to run. */
+  /** True means that the view leaves out the fields of tuples that change from run to run. */
   readonly isPartial?: boolean;
-  /** True: each task prints a report of its own, so several tasks rightly print other lines than one. */
+  /** True means that each task prints a report of its own, so several tasks rightly print other lines than one. */
   readonly isByTask?: boolean;
-  /** True: the bolt holds its result, and these lines only show whether its tasks get the right tuples. */
+  /** True means that the bolt holds its result, and these lines only show whether its tasks get the right tuples. */
   readonly isOnlyForParallel?: boolean;
   /** 1: its numbers only grow with each tuple. -1: they only shrink. 0: neither is known. */
   readonly trend: -1 | 0 | 1;
@@ -48,7 +48,7 @@ export type Instability = "chance" | "time" | "order";
 export type Variations = Readonly<Record<Instability, RunSummary>>;
 
 export interface ComparedView extends View {
-  /** The first of chance, time and order on which the view depends. Null: the runs without faults agree. */
+  /** The first of chance, time and order on which the view depends. Null means that the runs without faults agree. */
   readonly instability: Instability | null;
   readonly dependsOnOrder: boolean;
   /** What the reference has. */

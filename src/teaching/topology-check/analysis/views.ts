@@ -77,7 +77,7 @@ export function mayBeCache(view: View, run: RunSummary): boolean {
   return run.record.mayWriteUnseen === true || run.get(view.component).written.length > 0;
 }
 
-/** True: the bolt has several tasks, and chance does not decide which gets a tuple. */
+/** Returns true if the bolt has several tasks, and chance does not decide which gets a tuple. */
 export function isKeyedOverTasks(run: RunSummary, component: string): boolean {
   const { inputs = [] } = run.nodes.find(({ id }) => id === component) ?? {};
   const isKeyed = inputs.every(({ grouping }) => groupingProperties[grouping.type].routing !== "scattered");

@@ -2,7 +2,7 @@
 import { defineError, exitCodes, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
 
-/** `limitMs`: the time for which `main` has run. Null: it has returned. */
+/** `limitMs`: the time for which `main` has run. Null means that it has returned. */
 export function noTopologyError(mainClass: string, limitMs: number | null): StormLabError {
   const within =
     limitMs === null ? { en: "", zh: "" } : { en: ` within ${limitMs / 1000} s`, zh: `在 ${limitMs / 1000} 秒内` };

@@ -10,7 +10,7 @@ const mark = "storm-lab:";
 const messageCharactersMax = 32_000_000;
 
 export class JavaProcess {
-  /** Resolves with the exit code. Null: a signal has ended it. */
+  /** Resolves with the exit code. Null means that a signal has ended it. */
   readonly exited: Promise<number | null>;
   readonly errors = new ErrorOutput();
   /** Gets each message, and the length of its line. */

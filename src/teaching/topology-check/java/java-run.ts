@@ -29,7 +29,7 @@ export interface JavaRunOptions {
   readonly ownClasses: readonly string[];
   readonly calls: readonly DrpcCall[];
   readonly messageTimeoutMs: number;
-  /** True: an earlier run has shown that the spouts emit without a pause. */
+  /** True means that an earlier run has shown that the spouts emit without a pause. */
   readonly hasSteadySpouts: boolean;
   /** Returns a Java that waits for its `StartCommand`. */
   readonly takeProcess: () => Promise<JavaProcess>;
@@ -42,7 +42,7 @@ interface Slot {
   isReady: boolean;
   /** The tuples that wait for the worker's start. */
   inbox: string[];
-  /** The answer to the last probe. Null: it has not come yet. */
+  /** The answer to the last probe. Null means that it has not come yet. */
   status: WorkerStatus | null;
 }
 
@@ -61,7 +61,7 @@ const slowPauses = [1, 3, 9, 27];
 const checkpointFailsMax = 50;
 
 export class JavaRun {
-  /** True: a spout has emitted after a silence. */
+  /** True means that a spout has emitted after a silence. */
   hasPaused = false;
   readonly #options: JavaRunOptions;
   readonly #scenario: Scenario;
@@ -180,7 +180,7 @@ export class JavaRun {
     this.#broadcast("resume");
   }
 
-  /** False: no fault is left for this pause. */
+  /** Returns false if no fault is left for this pause. */
   #killAtRest(pause: number | null): boolean {
     const position = this.#faults.findIndex((each) => each?.kind === "kill-at-rest" && each.pause === pause);
     const fault = this.#faults[position] ?? null;
@@ -191,7 +191,9 @@ export class JavaRun {
     return true;
   }
 
-  /** Sends the next copies of one task. Those of another wait until the workers are idle, to keep the order. False: none is left. */
+  /**
+   * Sends the next copies of one task. Those of another wait until the workers are idle, to keep the order. Returns false if none is left.
+   */
   #sendCopies(): boolean {
     const [first] = this.#replays;
     if (first === undefined) return false;
@@ -217,7 +219,7 @@ export class JavaRun {
     return isFull || isFailing || exceptions > limits.errors || this.#now() - this.#startedMs > limitMs;
   }
 
-  /** Returns the answers of all workers to the last probe, and sends the next one. Null: some are missing. */
+  /** Returns the answers of all workers to the last probe, and sends the next one. Returns null if some are missing. */
   async #probe(signal: AbortSignal): Promise<WorkerStatus[] | null> {
     await pause(this.#options.runtime.timers, probeMs, signal);
     signal.throwIfAborted();

@@ -75,7 +75,7 @@ export interface WorkerStatus {
   readonly type: "status";
   /** Grows with all that the worker does. */
   readonly activity: number;
-  /** True: since the last activity, each executor has found its queue empty, and all tuples for other workers have left. */
+  /** True means that since the last activity, each executor has found its queue empty, and all tuples for other workers have left. */
   readonly isIdle: boolean;
   readonly tasks: readonly TaskStatus[];
 }
@@ -84,30 +84,30 @@ export interface TaskStatus {
   readonly id: number;
   readonly component: string;
   readonly isSpout: boolean;
-  /** True: Storm has added the component, as it does the spout of checkpoints. */
+  /** True means that Storm has added the component, as it does the spout of checkpoints. */
   readonly isInternal: boolean;
   /** The tracked tuples that a spout has emitted or a bolt has executed, and that were neither acked nor failed there. */
   readonly pending: number;
   /** The tuples of a reversed input that wait for its end, or those that a fault has delayed. */
   readonly held: number;
-  /** True: the task has started a thread, so it may act at any time. */
+  /** True means that the task has started a thread, so it may act at any time. */
   readonly hasThreads: boolean;
   readonly hasTicks: boolean;
   readonly isClosed: boolean;
-  /** True: the spout waits inside `nextTuple`, and has no pending tuples. */
+  /** True means that the spout waits inside `nextTuple`, and has no pending tuples. */
   readonly isBlocked: boolean;
-  /** True: the spout had more tuples than `tuplesMax`. */
+  /** True means that the spout had more tuples than `tuplesMax`. */
   readonly isLimited?: boolean;
-  /** True: a tuple has failed, and the spout has not emitted it again. */
+  /** True means that a tuple has failed, and the spout has not emitted it again. */
   readonly awaitsReplay?: boolean;
-  /** True: the spout has emitted after a call of `nextTuple` without a tuple, although no ack or fail came between. */
+  /** True means that the spout has emitted after a call of `nextTuple` without a tuple, although no ack or fail came between. */
   readonly hasPaused?: boolean;
-  /** True: the spout's next message waits for the end of a pause. */
+  /** True means that the spout's next message waits for the end of a pause. */
   readonly isAtPause?: boolean;
-  /** True: the spout has reached `topology.max.spout.pending`, so Storm does not ask it for more. */
+  /** True means that the spout has reached `topology.max.spout.pending`, so Storm does not ask it for more. */
   readonly isThrottled?: boolean;
   /** Only for a windowed bolt: the tuples in its open windows. */
   readonly inWindows?: number;
-  /** True: Storm has not yet called the bolt's `initState`. */
+  /** True means that Storm has not yet called the bolt's `initState`. */
   readonly awaitsState?: boolean;
 }

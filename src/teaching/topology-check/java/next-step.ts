@@ -8,11 +8,11 @@ export interface IdleRun {
   readonly tasks: readonly TaskStatus[];
   /** The ids of the user's components, each after those that feed it. */
   readonly flow: readonly string[];
-  /** True: the scenario has faults, copies or omissions. */
+  /** True means that the scenario has faults, copies or omissions. */
   readonly isDisturbed: boolean;
-  /** True: time passes at each pause. */
+  /** True means that time passes at each pause. */
   readonly isSlow: boolean;
-  /** True: an earlier run has shown that the spouts emit without a pause. */
+  /** True means that an earlier run has shown that the spouts emit without a pause. */
   readonly hasSteadySpouts: boolean;
   /** The time since the last event of a spout. */
   readonly silentMs: number;
@@ -24,7 +24,7 @@ export interface IdleRun {
   readonly messageTimeoutMs: number;
   /** The commands since a spout's last emit, a release, or a death. */
   readonly sent: readonly IdleCommand[];
-  /** True: the tuples that a bolt holds back for a fault have timed out. */
+  /** True means that the tuples that a bolt holds back for a fault have timed out. */
   readonly hasExpiredHeld: boolean;
 }
 
@@ -85,7 +85,7 @@ function chooseAtPause(run: IdleRun, isPending: boolean): NextStep {
   return run.isSlow && run.silentMs < slowPauseMs ? "wait" : "rest";
 }
 
-/** Null: no window is left to close. The input of a throttled spout has not ended, so only time can help it. */
+/** Returns null if no window is left to close. The input of a throttled spout has not ended, so only time can help it. */
 function chooseForWindows(run: IdleRun): NextStep | null {
   if (run.tasks.some(({ isThrottled, isInternal }) => isThrottled && !isInternal))
     return advanceWindows(run, "advance-time");
@@ -98,7 +98,7 @@ function chooseForWindows(run: IdleRun): NextStep | null {
   return first === undefined ? null : `close-windows ${first}`;
 }
 
-/** Null: that has been done. Each time may move results one windowed bolt further. */
+/** Returns null if that has been done. Each time may move results one windowed bolt further. */
 function advanceWindows({ tasks, sent }: IdleRun, command: "advance-time" | "advance-watermarks"): NextStep | null {
   const windowed = tasks.filter(({ inWindows }) => inWindows !== undefined);
   const bolts = new Set(windowed.map(({ component }) => component)).size;

@@ -177,7 +177,7 @@ export class ProbedSpout extends BaseRichSpout {
     return component === this.#context.thisComponentId && taskIndex === this.#context.thisTaskIndex;
   }
 
-  /** False: the user's spout must not hear of it. */
+  /** Returns false if the user's spout must not hear of it. */
   #recordResponse(kind: "spout-ack" | "spout-fail", messageId: unknown): boolean {
     return this.#probe.record({ kind, messageId: this.#formatId(messageId) }) && !(messageId instanceof CopyId);
   }

@@ -92,7 +92,7 @@ export class ProbedWorker implements ProbeListener {
     } else for (const spout of this.#spouts) spout[command.kind]();
   }
 
-  /** Records a step of the task whose code runs now. False: the worker dies first. */
+  /** Records a step of the task whose code runs now. Returns false if the worker dies first. */
   recordOutput(kind: "print" | "write", text: string): boolean {
     return this.#probes.get(getRunningTask())?.record({ kind, text }) ?? !this.isDying;
   }

@@ -82,7 +82,7 @@ export class RunDriver {
     };
   }
 
-  /** Does what the scenario has planned for this phase. Null: the run goes on. */
+  /** Does what the scenario has planned for this phase. Returns null if the run goes on. */
   async #advance(phase: RunPhase): Promise<RunRecord["ending"] | null> {
     const { graph, scenario, processes } = this.#options;
     if (phase === "unfinished") return phase;
@@ -100,7 +100,7 @@ export class RunDriver {
     return null;
   }
 
-  /** False: no fault is left for this pause. */
+  /** Returns false if no fault is left for this pause. */
   async #killAtRest(at: number | null | undefined): Promise<boolean> {
     const fault = this.#faults.find((each) => each.kind === "kill-at-rest" && each.pause === at);
     if (fault === undefined) return false;

@@ -61,7 +61,7 @@ export class RunMonitor {
     this.#deadlineMs = timing.runMsMax + 2 * extendedTimeoutMs * (limits.failures + scenario.faults.length);
   }
 
-  /** True: the run will not become complete, so nothing more should be recorded. */
+  /** True means that the run will not become complete, so nothing more should be recorded. */
   get isHopeless(): boolean {
     return this.#isHopeless;
   }

@@ -21,9 +21,9 @@ export type Signal =
 
 /** The worker of a probed task. */
 export interface ProbeListener {
-  /** True: the worker is about to be killed. Nothing that its tasks do has an effect any more. */
+  /** True means that the worker is about to be killed. Nothing that its tasks do has an effect any more. */
   readonly isDying: boolean;
-  /** True: the run has ended, so no fault strikes any more. */
+  /** True means that the run has ended, so no fault strikes any more. */
   readonly isFinishing: boolean;
   onEvent(event: TaskEvent): void;
   /** After a `kill` or a `rebalance`, `isDying` is true. */
@@ -45,7 +45,7 @@ export class TaskProbe {
     this.listener = listener;
   }
 
-  /** Call it before the event has its effect. False: the worker dies first, so the caller must leave the effect out. */
+  /** Call it before the event has its effect. Returns false if the worker dies first, so the caller must leave the effect out. */
   record(event: OwnEvent): boolean {
     if (this.listener.isDying) return false;
     if (stepKinds.has(event.kind) && !this.listener.isFinishing) {

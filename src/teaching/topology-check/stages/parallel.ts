@@ -14,7 +14,7 @@ import type { CheckSession } from "./session.ts";
 export interface ParallelResult {
   /** It lacks the views that have turned out to be a bolt's own bookkeeping. */
   readonly baseline: Baseline;
-  /** The components that are right with their own number of tasks. Null: the topology is wrong with several workers. */
+  /** The components that are right with their own number of tasks. Null means that the topology is wrong with several workers. */
   readonly components: ReadonlySet<string> | null;
 }
 
@@ -23,7 +23,7 @@ export function tryParallel(session: CheckSession, baseline: Baseline): Promise<
   return new ParallelStage(session, baseline).run();
 }
 
-/** Reports what a run without faults shows. False: it shows a mistake. */
+/** Reports what a run without faults shows. Returns false if it shows a mistake. */
 export async function judgeWithoutFaults(session: CheckSession, baseline: Baseline, run: RunSummary): Promise<boolean> {
   const { findings } = session;
   findings.countRun("same-in-parallel", "acked-or-failed");

@@ -33,7 +33,7 @@ export async function runReference(session: CheckSession): Promise<RunSummary> {
   return session.run({ ...scenario, tuplesMax: limits.tuplesOfLimitedSpout });
 }
 
-/** Null: there is nothing to compare further runs with. */
+/** Returns null if there is nothing to compare further runs with. */
 export async function judgeReference(session: CheckSession, first: RunSummary): Promise<Baseline | null> {
   const { findings, nodes, options } = session;
   const { isTransactional } = session.topology;

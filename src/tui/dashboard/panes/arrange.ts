@@ -123,7 +123,7 @@ function arrangeTopologies(context: ArrangeContext, topology: TopologySummary | 
   );
 }
 
-/** Draws the graph outside of its own view. Null: too little of it would be seen. */
+/** Draws the graph outside of its own view. Returns null if too little of it would be seen. */
 function createPreview(
   { model, width, t }: ArrangeContext,
   topology: TopologySummary,

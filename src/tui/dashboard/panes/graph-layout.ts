@@ -30,7 +30,7 @@ export interface Wire<Edge> {
   readonly start: { readonly x: number; readonly y: number };
   readonly laneX: number;
   readonly end: { readonly x: number; readonly y: number };
-  /** The first cell for the labels, which stand above and below the end. Null: the edge goes on through the next column. */
+  /** The first cell for the labels, which stand above and below the end. Null means that the edge goes on through the next column. */
   readonly labelX: number | null;
 }
 

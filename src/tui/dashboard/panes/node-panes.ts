@@ -12,7 +12,7 @@ const paneWidthMin = 26;
 const slotWidthMin = 18;
 const slotRowsMax = 2;
 
-/** `view` is the overview, with a row for each node. Null: the panes need more than `rowsMax` rows. */
+/** `view` is the overview, with a row for each node. Returns null if the panes need more than `rowsMax` rows. */
 export function createNodePanes(
   model: ClusterModel,
   view: View,

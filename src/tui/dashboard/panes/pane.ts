@@ -17,7 +17,7 @@ export interface PaneOptions {
   readonly note?: Line;
   /** A text in the lower border. It is left out if it does not fit. */
   readonly footer?: Line;
-  /** True: the frame has double lines. */
+  /** True means that the frame has double lines. */
   readonly isChosen?: boolean;
   /** The colour of the frame. */
   readonly style?: Style;

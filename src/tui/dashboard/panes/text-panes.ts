@@ -63,7 +63,7 @@ export function createResultsPane({ results }: ClusterModel, id: string, t: Dash
   );
 }
 
-/** Null: there is nothing to say. */
+/** Returns null if there is nothing to say. */
 export function createProblemsPane(lines: readonly Line[], width: number, t: DashboardTranslator): SizedPane | null {
   return lines.length === 0
     ? null

@@ -8,7 +8,7 @@ import { type DeletionTotals, deleteOldest, mayGoOfAll, mayGoOfWorker } from "./
 import { computeSize, type Entry, listEntries, listWorkerFolders, type WorkerFolder } from "./worker-folders.ts";
 
 export interface CleanerSettings {
-  /** `logviewer.cleanup.interval.secs`. Null: nothing is deleted, as in Storm. */
+  /** `logviewer.cleanup.interval.secs`. Null means that nothing is deleted, as in Storm. */
   readonly intervalMs: number | null;
   /** `logviewer.cleanup.age.mins`. */
   readonly ageMs: number;

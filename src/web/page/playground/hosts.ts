@@ -48,7 +48,7 @@ function processView({ name, state, topology }: ProcessSnapshot, { chosen, choos
 }
 
 interface FaultsProps extends Omit<HostsProps, "choose"> {
-  /** Null: nobody can act now. */
+  /** Null means that nobody can act now. */
   readonly perform: ((action: string) => void) | null;
 }
 

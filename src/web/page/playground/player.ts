@@ -18,7 +18,7 @@ export class Player {
   lines: readonly TimelineLine[] = [];
   failure: readonly (string | Text)[] | null = null;
   isPlaying: boolean;
-  /** True: the run is being repeated up to the wanted time. */
+  /** True means that the run is being repeated up to the wanted time. */
   isReplaying = false;
   /** Virtual seconds in each real second. */
   speed = 1;

@@ -6,7 +6,7 @@ export const nodesMax = 20;
 
 export interface PlaygroundRoute extends Setup {
   readonly scene: (typeof scenes)[number];
-  /** The run stands still at this virtual time. Null: it plays from its beginning. */
+  /** The run stands still at this virtual time. Null means that it plays from its beginning. */
   readonly atMs: number | null;
 }
 

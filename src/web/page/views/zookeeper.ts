@@ -9,7 +9,7 @@ import { h, useEffect, useState, type View } from "../view.ts";
 import { renderBadge, renderHeading, renderLoading } from "../widgets.ts";
 
 interface ZnodeWatchState {
-  /** Undefined: there is no answer yet. Null: there is no such node. */
+  /** Undefined means that there is no answer yet. Null means that there is no such node. */
   readonly znode: UiZnode | null | undefined;
   /** Newest first. */
   readonly firings: readonly { readonly atMs: number; readonly change: string }[];
@@ -124,7 +124,7 @@ function useZnode(t: Translate, path: string): ZnodeWatchState {
   return watched;
 }
 
-/** Names the change in ZooKeeper's words for watch events. Null: nothing has changed. */
+/** Names the change in ZooKeeper's words for watch events. Null means that nothing has changed. */
 function describeChange(t: Translate, before: UiZnode | null, after: UiZnode | null): string | null {
   if (before === null) return after === null ? null : "NodeCreated";
   if (after === null) return "NodeDeleted";

@@ -39,7 +39,7 @@ export class CurveWatcher {
     this.#forget = cluster.log.listen((event) => this.#mark(event));
   }
 
-  /** Takes an id, or a name for the newest topology of that name. Null: none has run within the last hour. */
+  /** Takes an id, or a name for the newest topology of that name. Returns null if none has run within the last hour. */
   find(idOrName: string): UiCurves | null {
     this.#enter();
     const found = [...this.#topologies].findLast(([id, { name }]) => id === idOrName || name === idOrName);

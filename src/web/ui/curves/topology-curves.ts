@@ -48,7 +48,7 @@ export class TopologyCurves {
     return { timesMs: this.#timesMs, components };
   }
 
-  /** Adds a point to each curve. Null: nimbus did not answer, so the curves get a gap. */
+  /** Adds a point to each curve. Null means that nimbus did not answer, so the curves get a gap. */
   add(nowMs: number, executors: readonly ExecutorSummary[] | null): void {
     const own = (executors ?? [])
       .filter(({ component_id }) => !isSystemId(component_id))

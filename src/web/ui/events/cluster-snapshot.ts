@@ -23,7 +23,7 @@ export interface TopologySnapshot {
   readonly name: string;
   readonly status: string;
   readonly workers: number;
-  /** True: at least one of its components is debugged. */
+  /** True means that at least one of its components is debugged. */
   readonly isDebugged: boolean;
   /** The assigned slots, by `host:port`. */
   readonly slots: ReadonlyMap<string, UiAddress>;
@@ -36,7 +36,7 @@ export interface TopologySnapshot {
 export interface ClusterSnapshot {
   /** All nimbuses, by `host:port`. */
   readonly nimbuses: ReadonlyMap<string, UiAddress>;
-  /** `host:port` of the leader. Null: there is none. */
+  /** `host:port` of the leader. Null means that there is none. */
   readonly leader: string | null;
   readonly supervisors: ReadonlyMap<string, { readonly host: string; readonly slots: number }>;
   readonly topologies: ReadonlyMap<string, TopologySnapshot>;

@@ -26,11 +26,11 @@ export interface ApiContext {
   fetchEnsemble(): Promise<readonly UiMember[]>;
   /** Returns the nodes that have a name. */
   listNodes(): Promise<readonly UiNode[]>;
-  /** Null: the servers do not tell them. */
+  /** Null means that the servers do not tell them. */
   fetchSessions(): Promise<UiSessions["sessions"]>;
   /** Returns the latest events, oldest first. */
   listEvents(): readonly UiClusterEvent[];
-  /** Null: there is no node at this path. */
+  /** Returns null if there is no node at this path. */
   readZnode(path: string): Promise<UiZnode | null>;
   /** Calls a topology's function through a DRPC server. */
   callFunction(functionName: string, args: string): Promise<string>;
@@ -38,11 +38,11 @@ export interface ApiContext {
   listLogs(): Promise<readonly LogFile[]>;
   /** Returns the followed tuples of a topology, newest first. */
   readTupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
-  /** Takes an id or a name. Null: no such topology has run within the last hour. */
+  /** Takes an id or a name. Returns null if no such topology has run within the last hour. */
   findCurves(topology: string): UiCurves | null;
   /** Rejects with NotAliveException. */
   fetchResults(topologyId: string): Promise<UiResults>;
-  /** Asks Kafka how far the spout with this conf is behind. Null: it is no Kafka spout. */
+  /** Asks Kafka how far the spout with this conf is behind. Returns null if it is no Kafka spout. */
   fetchKafkaLag(spoutConf: Readonly<Record<string, unknown>>): Promise<KafkaLag | null>;
   nowMs(): number;
 }

@@ -9,7 +9,7 @@ export interface ApiCall<B> {
   readonly params: Readonly<Record<string, string>>;
   /** Seconds, or `:all-time`. */
   readonly window: string;
-  /** True: the client also wants system components and streams. */
+  /** True means that the client also wants system components and streams. */
   readonly sys: boolean;
   readonly query: ReadonlyMap<string, string>;
   readonly body: B;
@@ -60,7 +60,7 @@ export function post<A extends z.ZodType, B>(
   return { method: "POST", path, summary, queryNames: [], body: body ?? null, answer, run: run as Route["run"] };
 }
 
-/** Returns the decoded parameters. Null: the path does not match. */
+/** Returns the decoded parameters. Returns null if the path does not match. */
 export function matchPath(path: string, segments: readonly string[]): Record<string, string> | null {
   const parts = path.split("/");
   if (parts.length !== segments.length) return null;

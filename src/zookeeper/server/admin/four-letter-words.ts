@@ -64,7 +64,7 @@ function describeWritability(server: Parameters<typeof isServing>[0]): string {
 
 const wordsByNumber = new Map([...words.keys()].map((word) => [Buffer.from(word, "latin1").readInt32BE(0), word]));
 
-/** Returns the word that these four bytes spell. Null: none. */
+/** Returns the word that these four bytes spell. Null means that there is none. */
 export function findFourLetterWord(number: number): string | null {
   return wordsByNumber.get(number) ?? null;
 }

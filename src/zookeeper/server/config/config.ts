@@ -26,7 +26,7 @@ export interface ZooConfig {
   /** The file's name for messages. */
   readonly source: string;
   readonly tickTimeMs: number;
-  /** Null: there is no client port, as for a voter without clients. */
+  /** Null means that there is no client port, as for a voter without clients. */
   readonly clientPort: number | null;
   readonly clientAddress: string | null;
   readonly dataDir: string;
@@ -60,7 +60,7 @@ export interface ZooConfig {
     readonly address: string | null;
     readonly path: string;
   };
-  /** The address for Prometheus. Null: metrics are not served. */
+  /** The address for Prometheus. Null means that metrics are not served. */
   readonly metrics: { readonly host: string | null; readonly port: number } | null;
   readonly purge: { readonly snapRetainCount: number; readonly intervalHours: number };
   readonly snapCount: number;

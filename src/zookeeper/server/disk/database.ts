@@ -50,7 +50,7 @@ export interface Database {
   advanceTo(zxid: Zxid): void;
   /**
    * Returns committed transactions from the log files, in order, for a learner that is older than those in memory. The first one is the
-   * last at or before `zxid`. Null: the log does not reach back to `zxid`, or the later files are larger than `bytesMax`.
+   * last at or before `zxid`. Returns null if the log does not reach back to `zxid`, or the later files are larger than `bytesMax`.
    */
   readCommittedFromLog(zxid: Zxid, bytesMax: number): Promise<AsyncIterable<Proposal> | null>;
   /** The size of the newest snapshot on disk in bytes; 0: there is none. snapshotSizeFactor needs it. */

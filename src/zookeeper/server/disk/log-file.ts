@@ -26,7 +26,10 @@ export function logName(zxid: number): string {
   return `log.${zxid.toString(16)}`;
 }
 
-/** Returns the zxid in `log.<hex>` or `snapshot.<hex>`; Apache's servers may have compressed the file. Null: the file has another name. */
+/**
+ * Returns the zxid in `log.<hex>` or `snapshot.<hex>`; Apache's servers may have compressed the file. Returns null if the file has another
+ * name.
+ */
 export function parseFileZxid(name: string, prefix: "log" | "snapshot"): number | null {
   const zxid = names[prefix].exec(name)?.[1];
   return zxid === undefined ? null : Number.parseInt(zxid, 16);
@@ -57,7 +60,7 @@ export interface LogEntry {
 export interface LogEnd {
   /** The number of good bytes from the start. */
   readonly goodBytes: number;
-  /** True: something that is no padding follows the good bytes. */
+  /** True means that something that is no padding follows the good bytes. */
   readonly torn: boolean;
 }
 

@@ -223,7 +223,7 @@ export async function truncateLogAfter(
   }
 }
 
-/** Returns the position after the last entry that stays. Null: all stay. */
+/** Returns the position after the last entry that stays. Returns null if all stay. */
 async function findTruncationOffset(fs: FileSystem, path: string, zxid: number): Promise<number | null> {
   let end = logHeader.length;
   for await (const entry of readLogFile(fs, path)) {

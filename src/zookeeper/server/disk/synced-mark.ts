@@ -76,7 +76,7 @@ export class SyncedMarkFile {
   }
 }
 
-/** Returns the larger of the two marks. Null: none is readable. */
+/** Returns the larger of the two marks. Returns null if none is readable. */
 export async function readSyncedMark(fs: FileSystem, directory: string): Promise<SyncedMark | null> {
   const bytes = await readBytesIfExists(fs, `${directory}/${markName}`);
   if (bytes === null) return null;

@@ -50,7 +50,7 @@ export class Broadcast {
     return { proposals: this.#proposals, commits: this.#commits };
   }
 
-  /** `request` is answered when the proposal is committed. Null: another server's client has asked, or nobody. */
+  /** `request` is answered when the proposal is committed. Null means that another server's client has asked, or nobody. */
   propose(proposal: Proposal, request: ServerRequest | null): void {
     if (this.#hasEnded) return;
     const { runtime, database, learners } = this.#options;

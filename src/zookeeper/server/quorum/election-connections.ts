@@ -35,7 +35,7 @@ interface Peer {
   /** The newest message that was not sent yet. */
   waiting: Uint8Array | null;
   lastSent: Uint8Array | null;
-  /** True: the socket's buffer is full, and `waiting` is sent at `drain`. */
+  /** True means that the socket's buffer is full, and `waiting` is sent at `drain`. */
   blocked: boolean;
   /** When the link was made or has last received something (monotonic). */
   lastReceivedMs: number;

@@ -36,7 +36,7 @@ export function createEnsemble(config: ZooConfig, myId: number) {
     syncLimit: config.syncLimit,
     /** How many ticks connecting to a leader may take. */
     connectToLearnerMasterLimit: config.connectToLearnerMasterLimit,
-    /** True: listens on every address, not only on the configured one. */
+    /** True means that it listens on every address, not only on the configured one. */
     listenOnAllIps: config.quorumListenOnAllIps,
     /** How long connecting to an election port may take. */
     connectTimeoutMs: config.cnxTimeoutMs,
@@ -50,7 +50,7 @@ export function createEnsemble(config: ZooConfig, myId: number) {
     snapshotSizeFactor: config.snapshotSizeFactor,
     /** The longest data of a packet between servers: twice jute.maxbuffer. */
     maxFieldBytes: 2 * config.maxBufferBytes,
-    /** True: every learner gets an image. */
+    /** True means that every learner gets an image. */
     forceSnapshotSync: config.forceSnapshotSync,
   };
 }

@@ -33,12 +33,12 @@ export class EpochNegotiation {
     return this.#epoch;
   }
 
-  /** True: a quorum has acknowledged the epoch. */
+  /** True means that a quorum has acknowledged the epoch. */
   get elected(): boolean {
     return this.#complete(this.#electing);
   }
 
-  /** True: a quorum has the leader's history. */
+  /** True means that a quorum has the leader's history. */
   get established(): boolean {
     return this.#complete(this.#synced);
   }

@@ -141,7 +141,7 @@ export class FastLeaderElection {
 
   /**
    * Call it when the timer has expired without a useful notification. `delivered`: a send queue is empty, so other servers were reached but
-   * did not answer. False: they were not reached.
+   * did not answer. False means that they were not reached.
    */
   onTimeout(delivered: boolean): ElectionEffect[] {
     if (this.#phase === "finalizing") {

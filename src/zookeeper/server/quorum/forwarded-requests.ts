@@ -44,7 +44,7 @@ export class ForwardedRequests {
     this.#count++;
   }
 
-  /** Returns the request that this transaction answers. Null: it belongs to another server, or nobody waits. */
+  /** Returns the request that this transaction answers. Returns null if it belongs to another server, or nobody waits. */
   take(proposal: Proposal): ServerRequest | null {
     const { clientId, cxid, zxid } = proposal.header;
     const queue = this.#bySession.get(clientId);

@@ -37,16 +37,16 @@ const diffBytesAllowed = 4 * 1024 * 1024;
 export class LearnerHandler {
   sid = -1;
   observer = false;
-  /** True: the learner gets every proposal and commit from now on. */
+  /** True means that the learner gets every proposal and commit from now on. */
   forwarding = false;
-  /** True: the learner has got UPTODATE. */
+  /** True means that the learner has got UPTODATE. */
   synced = false;
   counters = new LearnerCounters();
   readonly establishedMs: number;
   readonly connection: QuorumConnection;
   readonly #master: Leader;
   readonly #database: Database;
-  /** Packets that wait until the image or a long DIFF is sent. Null: packets leave at once. */
+  /** Packets that wait until the image or a long DIFF is sent. Null means that packets leave at once. */
   #backlog: Uint8Array[] | null = null;
 
   constructor(connection: QuorumConnection, master: Leader) {

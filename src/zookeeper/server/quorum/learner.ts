@@ -40,7 +40,7 @@ const connectAttempts = 5;
 const connectRetryMs = 100;
 const snapshotSignature = "BenWasHere";
 
-/** Rejects with `QuorumConnectionEnded` when the leader cannot be reached in time. Null: `signal` was aborted. */
+/** Rejects with `QuorumConnectionEnded` when the leader cannot be reached in time. Returns null if `signal` was aborted. */
 export async function connectToLeader(
   options: LearnerOptions,
   leaderSid: number,
@@ -122,7 +122,7 @@ async function discover(options: LearnerOptions, connection: QuorumConnection): 
 }
 
 class Synchronisation {
-  /** True: the database has changed. */
+  /** True means that the database has changed. */
   touched = false;
   readonly #options: LearnerOptions;
   readonly #connection: QuorumConnection;

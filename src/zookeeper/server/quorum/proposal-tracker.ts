@@ -9,7 +9,7 @@ import type { QuorumVerifier } from "./quorum-verifier.ts";
 
 export interface OutstandingProposal {
   readonly proposal: Proposal;
-  /** The request of this server's own client. Null: another server has asked. */
+  /** The request of this server's own client. Null means that another server has asked. */
   readonly request: ServerRequest | null;
   readonly proposedMs: number;
   /** Called right after the commit: syncs that came while this was the last proposal. */
@@ -72,7 +72,7 @@ export class ProposalTracker {
     this.#ackedUpTo.delete(sid);
   }
 
-  /** Returns when `sid` got the oldest proposal that it has not acknowledged. Null: it has acknowledged all. */
+  /** Returns when `sid` got the oldest proposal that it has not acknowledged. Returns null if it has acknowledged all. */
   findOldestUnackedMs(sid: number): number | null {
     const acked = this.#ackedUpTo.get(sid) ?? -1;
     return this.#outstanding.find((entry) => entry.proposal.header.zxid > acked)?.proposedMs ?? null;

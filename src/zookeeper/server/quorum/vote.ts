@@ -23,7 +23,7 @@ export interface VoteWithState extends Vote {
 export interface ElectionStatus {
   readonly state: ServerState;
   readonly vote: Vote;
-  /** True: a quorum has the same vote. It becomes final unless a better one comes soon. */
+  /** True means that a quorum has the same vote. It becomes final unless a better one comes soon. */
   readonly isAboutToDecide: boolean;
 }
 

@@ -10,7 +10,7 @@ import { parseSubnet } from "../../../runtime/index.ts";
 /** The default of zookeeper.DigestAuthenticationProvider.digestAlg. */
 export const defaultDigestAlgorithm = "SHA1";
 
-/** Returns `user:base64(hash(user:password))`, the id in access lists. Null: the text has not the form `user:password`. */
+/** Returns `user:base64(hash(user:password))`, the id in access lists. Returns null if the text has not the form `user:password`. */
 export function computeDigestId(userAndPassword: string, algorithm = defaultDigestAlgorithm): string | null {
   const colon = userAndPassword.indexOf(":");
   if (colon < 0) return null;
@@ -19,12 +19,12 @@ export function computeDigestId(userAndPassword: string, algorithm = defaultDige
 }
 
 export interface AuthOptions {
-  /** zookeeper.DigestAuthenticationProvider.superDigest, as `user:hash`. Null: nobody is super. */
+  /** zookeeper.DigestAuthenticationProvider.superDigest, as `user:hash`. Null means that nobody is super. */
   readonly superDigest: string | null;
   readonly digestAlgorithm: string;
 }
 
-/** Returns the identities that an auth packet proves. Null: none. */
+/** Returns the identities that an auth packet proves. Null means that there is none. */
 export function authenticate(
   scheme: string,
   data: string,
@@ -61,7 +61,7 @@ function matches(entry: Acl, id: string): boolean {
 }
 
 /**
- * Returns the list to store: without duplicates, and with the caller's own ids in place of `auth`. Null: the list is invalid
+ * Returns the list to store: without duplicates, and with the caller's own ids in place of `auth`. Null means that the list is invalid
  * (`errorCode.invalidAcl`).
  */
 export function fixupAcl(acl: readonly Acl[] | null, ids: readonly Id[]): readonly Acl[] | null {

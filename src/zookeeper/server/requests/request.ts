@@ -16,10 +16,10 @@ export interface ServerRequest {
   readonly ids: readonly Id[];
   /**
    * The server of the session's client, compared by identity. `localOwner`: a client of this server. A learner's own object: a request that
-   * the learner has forwarded. Null: the server's own request (expiry), which is not checked.
+   * the learner has forwarded. Null means the server's own request (expiry), which is not checked.
    */
   readonly owner: object | null;
-  /** The connection that waits for the answer. Null: nobody waits (expiry), or a connection at another server. */
+  /** The connection that waits for the answer. Null means that nobody waits (expiry), or a connection at another server. */
   readonly client: RequestClient | null;
   /** `Runtime.clock.monotonicMs` at arrival, to measure the latency. */
   readonly receivedMs: number;
@@ -31,13 +31,13 @@ export const localOwner: object = Object.freeze({ server: "this one" });
 /** What the server keeps about the connection that has sent a request. Roles do not look into it. */
 export interface RequestClient {
   readonly sessionId: SessionId;
-  /** True: the connection waits for no answer any more. */
+  /** True means that the connection waits for no answer any more. */
   readonly closed: boolean;
 }
 
 /** A request in its connection's queue, from its arrival to its answer. Roles see only the `ServerRequest` part of it. */
 export interface PendingRequest extends ServerRequest {
-  /** True: the request waits for its turn. False: it is a write, and waits for its result. */
+  /** True means that the request waits for its turn. False means that it is a write, and waits for its result. */
   readonly isRead: boolean;
   result: ApplyResult | null;
   error: number | null;

@@ -8,7 +8,7 @@ import type { DataTree } from "./data-tree.ts";
 export interface ChangeRecord {
   readonly zxid: number;
   readonly path: string;
-  /** False: the change deletes the node. */
+  /** False means that the change deletes the node. */
   readonly exists: boolean;
   readonly owner: bigint;
   readonly version: number;
@@ -36,7 +36,7 @@ export class ChangeRecords {
     this.#tree = tree;
   }
 
-  /** Returns the newest open record, or else one of the present tree. Null: there is no such node. */
+  /** Returns the newest open record, or else one of the present tree. Returns null if there is no such node. */
   get(path: string, zxid: number): ChangeRecord | null {
     const outstanding = this.#newest.get(path);
     if (outstanding !== undefined) return outstanding.exists ? outstanding : null;

@@ -3,7 +3,7 @@ import { errorCode, type Stat } from "../../../platform/wire/zookeeper/index.ts"
 
 export class DataNode {
   /**
-   * The data, with one character for each byte. Thousands of small nodes would need five times the memory with Buffers. Null: no data,
+   * The data, with one character for each byte. Thousands of small nodes would need five times the memory with Buffers. Null means no data,
    * which clients can tell from empty data.
    */
   bytes: string | null;

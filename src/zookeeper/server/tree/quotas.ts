@@ -15,7 +15,7 @@ export interface QuotaTrack {
   byteHardLimit: number;
 }
 
-/** Returns the longest path with a quota that contains `path` or equals it. Null: there is none. */
+/** Returns the longest path with a quota that contains `path` or equals it. Returns null if there is none. */
 export function findQuotaPath(limited: ReadonlySet<string>, path: string): string | null {
   if (limited.size === 0) return null;
   let candidate = path;

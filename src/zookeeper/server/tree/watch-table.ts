@@ -10,8 +10,8 @@ import type { DataTree, TreeListener } from "./data-tree.ts";
 /** A connection that watches. */
 export interface Watcher {
   /**
-   * `acl`: that of the node. A client that may not read the node must not get the event. Null: always deliver. `zxid`: that of the change.
-   * It is absent for what a client has missed while it was away, as in ZooKeeper 3.9.
+   * `acl`: that of the node. A client that may not read the node must not get the event. Null means that the event is always delivered.
+   * `zxid`: that of the change. It is absent for what a client has missed while it was away, as in ZooKeeper 3.9.
    */
   deliver(type: number, path: string, acl: readonly Acl[] | null, zxid?: number): void;
 }

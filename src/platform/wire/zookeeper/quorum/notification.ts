@@ -42,7 +42,7 @@ export function encodeNotification(message: Omit<NotificationMessage, "version">
   return bytes;
 }
 
-/** `payload` comes without its length. Null: the message is too short or its lengths do not fit; ignore it, as ZooKeeper does. */
+/** `payload` comes without its length. Returns null if the message is too short or its lengths do not fit; ignore it, as ZooKeeper does. */
 export function decodeNotification(payload: Uint8Array): NotificationMessage | null {
   if (payload.length < 28) return null;
   const view = new DataView(payload.buffer, payload.byteOffset, payload.length);
