@@ -19,6 +19,17 @@ export const secondAnswers: AcksDescription = {
 /** The second bolt keeps the tree open, so the fail of the first one would still count. */
 export const lateFail: AcksDescription = { ...base, bolts: [createBolt("s0", [ack, fail]), createBolt("s0", [])] };
 
+/** A child has two anchors in one tree, and one of them is acked already. In Java that tree never completes. */
+export const lateAnchor: AcksDescription = {
+  ...base,
+  spouts: [{ rows: [row] }],
+  bolts: [
+    createBolt("s0", [emit, emit, ack]),
+    createBolt("b0", [{ ...emit, anchors: ["previous", "input"] }, ack]),
+    createBolt("b1", [ack]),
+  ],
+};
+
 function createBolt(from: string, ...scripts: Action[][]): BoltDescription {
   return { tasks: 1, inputs: [{ from, stream: "default", grouping: { type: "shuffle" } }], scripts };
 }

@@ -6,6 +6,8 @@ import type { StormSide } from "../oracle.ts";
 import { defineSuite, type Mismatch, type Suite } from "../suite.ts";
 import type { Bridge } from "./bridge.ts";
 
+type AcksMismatch = Mismatch<AcksDescription, AcksResult>;
+
 export const bridgeSuite = defineSuite<AcksDescription, AcksResult>({
   ...(acksSuite as Suite<AcksDescription, AcksResult>),
   name: "bridge",
@@ -14,7 +16,7 @@ export const bridgeSuite = defineSuite<AcksDescription, AcksResult>({
     const executions = result.executions.map((execution) => ({ ...execution, roots: 0 }));
     return observeAcks(description, { ...result, executions });
   },
-  allowed: { "subprocess-after-ack": isLateFail },
+  allowed: { "subprocess-after-ack": (mismatch) => isLateFail(mismatch) || isLateAnchor(mismatch) },
 });
 
 /** `bridge` must have acks-topology.ts. */
@@ -33,10 +35,22 @@ export function createBridgeSide(bridge: Bridge): StormSide {
 }
 
 /** storm-lab has failed a tree in which a tuple was used after its ack. On Storm that tree is still open. */
-function isLateFail({ name, storm, stormLab, outcomes }: Mismatch<AcksDescription, AcksResult>): boolean {
-  if (storm !== undefined || String(stormLab) !== "fail" || !("result" in outcomes.storm)) return false;
+function isLateFail(mismatch: AcksMismatch): boolean {
+  return (
+    mismatch.storm === undefined && String(mismatch.stormLab) === "fail" && hasHistory(mismatch, /ack.*(fail|emit)/)
+  );
+}
+
+/** On storm-lab, an anchor that was acked already keeps its tree open. Storm has not seen that anchor, and has acked the tree. */
+function isLateAnchor(mismatch: AcksMismatch): boolean {
+  return String(mismatch.storm) === "ack" && mismatch.stormLab === undefined && hasHistory(mismatch, /ack.*emit/);
+}
+
+/** Returns whether the mismatch is in the callbacks of a tree, in which a bolt has done this to a tuple. */
+function hasHistory({ name, outcomes }: AcksMismatch, pattern: RegExp): boolean {
+  if (!("result" in outcomes.storm)) return false;
   return outcomes.storm.result.executions.some(
     ({ rows, history }) =>
-      rows.split(" ").some((row) => name === `callbacks of ${row}`) && /ack.*(fail|emit)/.test(history.join()),
+      rows.split(" ").some((row) => name === `callbacks of ${row}`) && pattern.test(history.join()),
   );
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, it, type TestContext } from "node:test";
 import type { AcksDescription, AcksResult } from "../../differential/acks/description.ts";
 import { Bridge, bridgeRuns } from "../../differential/bridge/bridge.ts";
-import { lateFail, secondAnswers } from "../../differential/bridge/examples.ts";
+import { lateAnchor, lateFail, secondAnswers } from "../../differential/bridge/examples.ts";
 import { bridgeSuite, createBridgeSide } from "../../differential/bridge/suite.ts";
 import { compareOutcomes, formatMismatches, runOnStormLab } from "../../differential/compare.ts";
 import { differences } from "../../differential/differences/index.ts";
@@ -63,9 +63,11 @@ describe("TypeScript on Apache Storm", { skip: interopSkipped }, () => {
   });
 
   it("allows only differences that an example shows, and that the table has", async () => {
-    const [stormLab, storm] = await runBoth(lateFail);
     const allowed = Object.keys(bridgeSuite.allowed);
-    assert.deepEqual(compareOutcomes(bridgeSuite, lateFail, stormLab, [storm]), { unexplained: [], allowed });
+    for (const example of [lateFail, lateAnchor]) {
+      const [stormLab, storm] = await runBoth(example);
+      assert.deepEqual(compareOutcomes(bridgeSuite, example, stormLab, [storm]), { unexplained: [], allowed });
+    }
     assertEvery(allowed, (id) => differences.some((difference) => difference.id === id));
   });
 
