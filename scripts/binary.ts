@@ -78,7 +78,17 @@ async function buildExecutable(folder: string, arch: Architecture): Promise<stri
 /** Returns the files that the program reads by path. */
 function readPackageFiles(): [string, Uint8Array][] {
   const names = globSync(
-    ["labs/**/*", "dist/page.*", "dist/playground.html", "dist/types.json.gz", "package.json", "LICENSE", "NOTICE"],
+    [
+      "labs/**/*",
+      "src/**/*.java",
+      "dist/java/*.jar",
+      "dist/page.*",
+      "dist/playground.html",
+      "dist/types.json.gz",
+      "package.json",
+      "LICENSE",
+      "NOTICE",
+    ],
     {
       cwd: root,
     },

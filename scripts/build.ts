@@ -68,6 +68,8 @@ for (const [path, text] of declarations) {
   replace(file, Buffer.from(text));
 }
 written.add("types");
+// scripts/java-jars.ts writes this folder.
+written.add("java");
 const inside = listPackageFolders({ ...program.metafile.inputs, ...page.metafile.inputs, ...playground.inputs });
 replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
 written.add("LICENSES");

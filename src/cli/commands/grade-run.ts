@@ -127,13 +127,14 @@ function renderMark(context: CommandContext, status: Status): string {
 }
 
 async function installStormForJava(context: CommandContext, runtime: Runtime): Promise<void> {
-  const { installStorm, resolveStorm } = await import("../../storm/java/index.ts");
+  const { cacheClassesForChecks, installStorm, resolveStorm } = await import("../../storm/java/index.ts");
   const { apacheStormVersion } = await import("../../tools/index.ts");
   const { printBuildEvent } = await import("./java-output.ts");
   const labHome = getLabHome();
   const software = resolveStorm(labHome, process.env.STORM_HOME || apacheStormVersion);
   const javaContext = { runtime, labHome, onEvent: (event: BuildEvent) => printBuildEvent(context, event) };
   await installStorm(javaContext, software);
+  await cacheClassesForChecks(javaContext, software).catch((error: unknown) => warn(context, getErrorMessage(error)));
   const { installCompilerLibraries } = await import("../../storm/java/sources/index.ts");
   // Only a submission for an old Storm needs them, so a room without a network can still grade the others.
   await installCompilerLibraries(javaContext).catch((error: unknown) => warn(context, getErrorMessage(error)));

@@ -250,6 +250,7 @@ export type ErrorCode =
   | "SL-JAR-LINK"
   | "SL-JAR-NO-TUPLES"
   | "SL-JAVA-COMPILE"
+  | "SL-JAVA-SUPPORT"
   | "SL-JOIN"
   | "SL-JOIN-FIELD"
   | "SL-KAFKA-AWAY"

@@ -19,6 +19,7 @@ import {
   workerLibrary,
 } from "../../../tools/index.ts";
 import { launcherClass, writeExtension, writeLauncher, writeWorkerLogging } from "../jar-launcher/shared-files.ts";
+import type { Toolchain } from "../support/support-classes.ts";
 import { createClassArchive } from "./class-archive.ts";
 
 /** Writes a blob of the cluster into a file. */
@@ -27,8 +28,9 @@ type Download = (key: string, path: string) => Promise<void>;
 /** `base`: STORM_LAB_HOME. Clusters on one machine share what is there. */
 export function createNodeJava(runtime: Runtime, base: string, stormVersion = apacheStormVersion) {
   const storm = resolveSoftware(base, "apache-storm", stormVersion);
-  /** Several slots may need it at the same time. */
+  /** Several slots may need these at the same time. */
   let coming: Promise<void> | null = null;
+  let writing: ReturnType<typeof writeSupport> | null = null;
   const archiveOptions = createClassArchive(runtime, storm.home);
   const find = async (): Promise<Java | null> => {
     const java = await findLocalJava(runtime);
@@ -58,18 +60,11 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     await coming;
     const logging = formatLoggingFile(await writeWorkerLogging(runtime, storm.home));
     const options = [...listUtf8Options(), ...(java === null ? [] : await archiveOptions(java.home))];
-    const launcher = systemFeatures.hasSignals
-      ? {}
-      : { launcher: { folder: await writeLauncher(runtime, base), className: launcherClass } };
-    return {
-      java: java === null ? "java" : `${java.home}/bin/java`,
-      storm: storm.home,
-      library: workerLibrary,
-      logging,
-      extension: await writeExtension(runtime, storm.home),
-      options,
-      ...launcher,
-    };
+    const program = java === null ? "java" : `${java.home}/bin/java`;
+    writing ??= writeSupport({ runtime, labHome: base, java: program, stormHome: storm.home }).finally(() => {
+      writing = null;
+    });
+    return { java: program, storm: storm.home, library: workerLibrary, logging, options, ...(await writing) };
   };
   const untar = async (file: string, directory: string): Promise<void> => {
     const run = await runTool(runtime, "tar", ["-xof", file, "-C", directory]);
@@ -81,4 +76,12 @@ export function createNodeJava(runtime: Runtime, base: string, stormVersion = ap
     preparePath: (folder: string, path?: string) => addStormLabToPath(runtime, folder, path),
     untar,
   };
+}
+
+/** Writes the classes of storm-lab that a worker needs. */
+async function writeSupport(toolchain: Toolchain) {
+  const launcher = systemFeatures.hasSignals
+    ? {}
+    : { launcher: { folder: await writeLauncher(toolchain), className: launcherClass } };
+  return { extension: await writeExtension(toolchain), ...launcher };
 }

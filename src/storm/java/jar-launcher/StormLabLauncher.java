@@ -21,7 +21,7 @@ import org.apache.storm.utils.JCQueue;
 import org.apache.storm.utils.Time;
 
 /**
- * Runs the main method of the class that the first argument names. After a change of this file, run scripts/java-launcher.ts.
+ * Runs the main method of the class that the first argument names.
  *
  * Without arguments, it waits for the file in the property storm-lab.program.file, which names the jars, the class and its arguments.
  * If main throws, Java ends with exit code 1. By itself it would wait for ever for the threads of a LocalCluster.

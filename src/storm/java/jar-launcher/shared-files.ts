@@ -4,8 +4,8 @@ import { createHash } from "node:crypto";
 import { dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
 import { submitterLogging, workerLogging } from "../../../tools/index.ts";
-import { listExtensionFiles } from "../listening/extension-files.ts";
-import { launcherClassBase64 } from "./launcher-class.ts";
+import { loadExtensionFiles } from "../listening/extension-files.ts";
+import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 
 /** Returns the file's path. `storm`: the folder of Apache Storm. */
 export function writeWorkerLogging(runtime: Runtime, storm: string): Promise<string> {
@@ -21,22 +21,25 @@ export async function writeSubmitterLogging(runtime: Runtime, base: string): Pro
 /** The class that runs the program in a jar; see StormLabLauncher.java. It takes the program's class and arguments. */
 export const launcherClass = "StormLabLauncher";
 
-/** Returns the folder that must be on the class path. `base`: STORM_LAB_HOME. */
-export async function writeLauncher(runtime: Runtime, base: string): Promise<string> {
-  const folder = `${base}/launcher`;
+/** Returns the folder that must be on the class path. */
+export async function writeLauncher(toolchain: Toolchain): Promise<string> {
+  const { runtime, labHome } = toolchain;
+  const folder = `${labHome}/launcher`;
   await runtime.fs.makeDirectory(folder);
-  await keep(runtime, `${folder}/${launcherClass}.class`, Buffer.from(launcherClassBase64, "base64"));
+  for (const [path, bytes] of await loadSupportClasses(toolchain, "launcher"))
+    await keep(runtime, `${folder}/${path}`, bytes);
   return folder;
 }
 
 /**
- * Returns the folder that must be on a worker's class path. `storm`: the folder of Apache Storm. Each version of the extension has a folder
+ * Returns the folder that must be on a worker's class path. Each version of the extension has a folder
  * of its own, because a worker loads some classes late, and may run on while storm-lab is upgraded.
  */
-export async function writeExtension(runtime: Runtime, storm: string): Promise<string> {
-  const files = listExtensionFiles();
+export async function writeExtension(toolchain: Toolchain): Promise<string> {
+  const { runtime, stormHome } = toolchain;
+  const files = await loadExtensionFiles(toolchain);
   const hash = createHash("sha256").update(Buffer.concat([...files.values()]));
-  const folder = `${storm}/storm-lab-extension-${hash.digest("hex").slice(0, 8)}`;
+  const folder = `${stormHome}/storm-lab-extension-${hash.digest("hex").slice(0, 8)}`;
   for (const [path, bytes] of files) {
     await runtime.fs.makeDirectory(dirname(`${folder}/${path}`));
     await keep(runtime, `${folder}/${path}`, bytes);

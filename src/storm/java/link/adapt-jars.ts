@@ -1,6 +1,6 @@
 /** Works out what the copies of a program's jars need, to run on today's Storm: new names, the bridge, and no Storm of their own. */
 import { type CallRedirects, hasCall, type RewriteJob } from "../rewriter/rewrite-classes.ts";
-import { listBridgeRedirects, listOldStormRedirects, loadBridge } from "./bridge.ts";
+import { listBridgeRedirects, listOldStormRedirects } from "./bridge.ts";
 import { type ClassFile, parseClass } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import type { JarFile } from "./jar-file.ts";
@@ -55,9 +55,14 @@ export function readProgramJar(jar: JarFile, storm: readonly JarFile[]): Program
  * True if the program was built for Storm 0.x or 1.x: its jar says so, or it has names or calls that only those had. `builtFor`: the
  * version that the jar names, or null.
  */
-export function isForOldStorm({ classes }: ProgramJar, builtFor: string | null, storm: readonly JarFile[]): boolean {
+export function isForOldStorm(
+  { classes }: ProgramJar,
+  builtFor: string | null,
+  storm: readonly JarFile[],
+  bridge: readonly ClassFile[],
+): boolean {
   if (builtFor !== null) return /^[01]\./.test(builtFor);
-  const redirects = listBridgeRedirects(new ClassPath(storm, []));
+  const redirects = listBridgeRedirects(new ClassPath(storm, []), bridge);
   return classes.some((file) => needsRewrite(file, redirects));
 }
 
@@ -65,11 +70,15 @@ export function isForOldStorm({ classes }: ProgramJar, builtFor: string | null, 
 export async function adaptJars(
   programs: readonly ProgramJar[],
   storm: readonly JarFile[],
+  bridge: readonly ClassFile[],
   isOld: boolean,
   rewrite: (jobs: readonly RewriteJob[]) => Promise<ClassFile[][]>,
 ): Promise<AdaptedJar[]> {
   const classPath = new ClassPath(storm, []);
-  const redirects = new Map([...listBridgeRedirects(classPath), ...(isOld ? listOldStormRedirects(classPath) : [])]);
+  const redirects = new Map([
+    ...listBridgeRedirects(classPath, bridge),
+    ...(isOld ? listOldStormRedirects(classPath, bridge) : []),
+  ]);
   const ownNames = programs.flatMap(({ classes }) => classes.map(({ name }) => name));
   const replacements = listStorm0Replacements(ownNames.filter((name) => findNewName(name) !== null));
   const jobs = programs.map(({ classes }) => ({
@@ -81,7 +90,7 @@ export async function adaptJars(
   const hasState = programs.some(({ classes }) => classes.some(({ bytes }) => bytes.includes("Stateful")));
   const needsRegister = hasState && classPath.isInStorm(kryoService.replaceAll(".", "/"));
   return programs.map((program, index) =>
-    collectChanges(program, rewritten[index] ?? [], needsRegister && index === 0, classPath),
+    collectChanges(program, rewritten[index] ?? [], needsRegister && index === 0, classPath, bridge),
   );
 }
 
@@ -95,8 +104,9 @@ function collectChanges(
   rewritten: readonly ClassFile[],
   needsRegister: boolean,
   storm: ClassPath,
+  bridge: readonly ClassFile[],
 ): AdaptedJar {
-  const added = rewritten.length > 0 || needsRegister ? [...rewritten, ...loadBridge()] : [];
+  const added = rewritten.length > 0 || needsRegister ? [...rewritten, ...bridge] : [];
   const changes = new Map<string, Buffer | null>(added.map(({ name, bytes }) => [`${name}.class`, bytes]));
   const services = `META-INF/services/${kryoService}`;
   if (needsRegister) changes.set(services, Buffer.from(`${jar.read(services) ?? ""}\nStormLabKryoRegister\n`));

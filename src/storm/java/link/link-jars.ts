@@ -10,8 +10,10 @@ import { apacheStormVersion } from "../../../tools/index.ts";
 import type { JavaContext, LinkEvent } from "../context.ts";
 import { findRewriter, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import { findStormJars, installStorm, resolveStorm } from "../storm-home.ts";
+import { loadSupportClasses } from "../support/support-classes.ts";
 import { type AdaptedJar, adaptJars, hasStorm, isForOldStorm, type ProgramJar, readProgramJar } from "./adapt-jars.ts";
 import { readBuiltFor } from "./built-for.ts";
+import { ClassFile } from "./class-file.ts";
 import { ClassPath } from "./class-path.ts";
 import { JarFile } from "./jar-file.ts";
 import { formatBundledStormWarning, formatLinkWarning, linkCheckVariable, linkError } from "./link-errors.ts";
@@ -26,7 +28,7 @@ export interface LinkOptions {
   /** Jars that the program uses as they are. Default: none. */
   readonly artifacts?: readonly string[];
   readonly mainClass: string;
-  /** The path of the program `java`. It runs only if a class must change. */
+  /** The path of the program `java`. */
   readonly java: string;
   /** The folder that contains Storm's `lib`. */
   readonly stormHome: string;
@@ -62,9 +64,11 @@ export async function linkJars(context: LinkContext, options: LinkOptions): Prom
   const programs = jars.map((jar) => readProgramJar(jar, storm));
   if (!jars.some(hasStorm) && programs.some(usesShaded)) await addShaded();
   const builtFor = await readBuiltFor(first);
-  const isOld = programs.slice(0, 1).some((program) => isForOldStorm(program, builtFor, storm));
-  const adapted = await adaptJars(programs, storm, isOld, async (jobs) =>
-    rewriteClasses(runtime, await requireRewriter(context, options), jobs),
+  const compiled = await loadSupportClasses({ ...context, ...options }, "bridge");
+  const bridge = [...compiled.values()].map((bytes) => new ClassFile(bytes));
+  const isOld = programs.slice(0, 1).some((program) => isForOldStorm(program, builtFor, storm, bridge));
+  const adapted = await adaptJars(programs, storm, bridge, isOld, async (jobs) =>
+    rewriteClasses(await requireRewriter(context, options), jobs),
   );
   const classPath = new ClassPath(storm, [...jars, ...artifacts]);
   const classes = adapted.flatMap((each) => each.classes);
@@ -96,11 +100,10 @@ function usesShaded({ classes }: ProgramJar): boolean {
 
 /** An old Storm 2 has no ASM that fits, so that of the default Storm serves. */
 async function requireRewriter(context: LinkContext, { java, stormHome }: LinkOptions): Promise<Rewriter> {
-  const { fs } = context.runtime;
-  const own = await findRewriter(fs, java, stormHome);
+  const own = await findRewriter({ ...context, java, stormHome });
   if (own !== null) return own;
   const { home } = await installStorm(context, resolveStorm(context.labHome, apacheStormVersion));
-  return must(await findRewriter(fs, java, home), "ASM among the jars of the default Storm");
+  return must(await findRewriter({ ...context, java, stormHome: home }), "ASM among the jars of the default Storm");
 }
 
 /** Libraries have many branches that a program never takes, and Storm calls many methods of its interfaces only in special cases. */

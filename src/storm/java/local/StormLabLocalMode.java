@@ -25,8 +25,7 @@ import org.apache.storm.utils.Time;
 import org.apache.storm.utils.Utils;
 
 /**
- * Storm's LocalCluster calls these methods in place of those of its nimbus and supervisors. See loopback-jar.ts. After a change of this
- * file, run scripts/java-launcher.ts.
+ * Storm's LocalCluster calls these methods in place of those of its nimbus and supervisors. See loopback-jar.ts.
  *
  * A submission returns when the spouts and bolts have started, so a program that sleeps for a second gives them that second.
  * Before a topology ends, its workers tell their counts, and storm-lab gets the time to read them.

@@ -1,8 +1,7 @@
 import java.net.InetSocketAddress;
 
 /**
- * Takes the place of `new InetSocketAddress(port)`, which means every address, in some of Storm's classes. See loopback-jar.ts. After a
- * change of this file, run scripts/java-launcher.ts.
+ * Takes the place of `new InetSocketAddress(port)`, which means every address, in some of Storm's classes. See loopback-jar.ts.
  */
 public final class StormLabLoopback extends InetSocketAddress {
     public StormLabLoopback(int port) {

@@ -1,10 +1,10 @@
 /** Makes the command of Apache Storm's local mode, with all that lets it start sooner. */
 import { buildJarProcess, listStormJars } from "../../../tools/index.ts";
 import type { Conf } from "../../topology/index.ts";
-import type { JavaContext } from "../context.ts";
 import { launcherClass, writeLauncher } from "../jar-launcher/shared-files.ts";
 import { listListenOptions } from "../listening/listen-options.ts";
 import { findRewriter } from "../rewriter/rewrite-classes.ts";
+import type { Toolchain } from "../support/support-classes.ts";
 import { openLocalArchive } from "./local-archive.ts";
 import { localAddress, writeLoopbackJar } from "./loopback-jar.ts";
 import { writeShortSleeps } from "./short-sleeps.ts";
@@ -39,13 +39,15 @@ const quickStart = ["-XX:TieredStopAtLevel=1", "-Dlog4j2.disableJmx=true"];
 
 /** `java`: the path of that program. `home`: the folder of Apache Storm. `conf`: the keys that the user has given. */
 export async function prepareLocalCommand(
-  { runtime, labHome }: Pick<JavaContext, "runtime" | "labHome">,
+  context: Pick<Toolchain, "runtime" | "labHome" | "onEvent">,
   java: string,
   home: string,
   conf: Conf = {},
 ): Promise<LocalCommand> {
-  const launcher = await writeLauncher(runtime, labHome);
-  const rewriter = await findRewriter(runtime.fs, java, home);
+  const { runtime, labHome } = context;
+  const toolchain = { ...context, java, stormHome: home };
+  const launcher = await writeLauncher(toolchain);
+  const rewriter = await findRewriter(toolchain);
   const shortSleeps = rewriter && (await writeShortSleeps(runtime, labHome, home, rewriter));
   const loopback = rewriter && (await writeLoopbackJar(runtime, labHome, home, rewriter));
   const replacements = [shortSleeps, loopback].filter((jar) => jar !== null);

@@ -4,15 +4,15 @@
  * The copy of LocalCluster also calls StormLabLocalMode.java in place of its nimbus and its supervisors.
  */
 import { createHash } from "node:crypto";
+import { must } from "../../../platform/base/index.ts";
 import { basename, dirname } from "../../../platform/base/paths.ts";
 import { type Runtime, replaceFile } from "../../../runtime/index.ts";
 import { ClassFile, parseClass, type Reference } from "../link/class-file.ts";
-import { extensionClassesBase64 } from "../listening/extension-classes.ts";
-import { listExtensionFiles } from "../listening/extension-files.ts";
+import { loadExtensionFiles } from "../listening/extension-files.ts";
 import { formatCall, type RewriteJob, type Rewriter, rewriteClasses } from "../rewriter/rewrite-classes.ts";
 import { findStormJars } from "../storm-home.ts";
-import { localModeClassBase64 } from "./local-mode-class.ts";
-import { loopbackClassBase64 } from "./loopback-class.ts";
+import { loadSupportClasses } from "../support/support-classes.ts";
+import { findSupportSources } from "../support/support-sources.ts";
 
 /** The address on which StormLabLoopback.java listens. */
 export const localAddress = "127.0.0.1";
@@ -40,20 +40,17 @@ export async function writeLoopbackJar(
   const { fs, random } = runtime;
   const jars = (await findStormJars(fs, home)).filter((path) => /^storm-(server|shaded-deps)-/.test(basename(path)));
   const stats = await Promise.all(jars.map((path) => fs.stat(path)));
-  const inputs = JSON.stringify([
-    changes,
-    loopbackClassBase64,
-    localModeClassBase64,
-    extensionClassesBase64,
-    jars,
-    stats,
-  ]);
+  const sources = await Promise.all([findSupportSources(fs, "extension"), findSupportSources(fs, "local-mode")]);
+  const inputs = JSON.stringify([changes, sources.map(({ id }) => id), jars, stats]);
   const file = `${labHome}/java/local/loopback-${createHash("sha256").update(inputs).digest("hex").slice(0, 8)}.jar`;
   if ((await fs.stat(file)) !== null) return file;
   const { readZipEntry, zipFiles } = await import("../../user-code/index.ts");
-  const files = listExtensionFiles().set(`${socketAddress.to}.class`, Buffer.from(loopbackClassBase64, "base64"));
-  const localMode = new ClassFile(Buffer.from(localModeClassBase64, "base64"));
-  files.set(`${localMode.name}.class`, localMode.bytes);
+  const [extension, own] = await Promise.all([
+    loadExtensionFiles(rewriter),
+    loadSupportClasses(rewriter, "local-mode"),
+  ]);
+  const files = new Map([...extension, ...own]);
+  const localMode = new ClassFile(must(own.get("StormLabLocalMode.class"), "the class for the local mode"));
   const redirects = new Map(daemons.flatMap((owner) => listRedirects(localMode, owner)));
   const jobs: RewriteJob[] = [];
   for (const jar of await Promise.all(jars.map((path) => fs.readFile(path))))
@@ -63,8 +60,7 @@ export async function writeLoopbackJar(
       if (original?.bytes.includes(from) === true && fitsLoopback(original))
         jobs.push({ classes: [original], replacements: [{ pattern: new RegExp(`^${from}$`), to }], redirects });
     }
-  for (const { name, bytes } of (await rewriteClasses(runtime, rewriter, jobs)).flat())
-    files.set(`${name}.class`, bytes);
+  for (const { name, bytes } of (await rewriteClasses(rewriter, jobs)).flat()) files.set(`${name}.class`, bytes);
   if (!files.has(toPath(zooKeeperClass))) return null;
   await fs.makeDirectory(dirname(file));
   await replaceFile(fs, file, await zipFiles(files), `.${random.uint32()}`);

@@ -60,7 +60,7 @@ export async function writeShortSleeps(
     const target = { owner: launcherClass, name: method, descriptor: "(J)V" };
     jobs.push({ classes: [original], redirects: new Map([[`${owner}.sleep:(J)V`, target]]) });
   }
-  const copies = (await rewriteClasses(runtime, rewriter, jobs)).flat();
+  const copies = (await rewriteClasses(rewriter, jobs)).flat();
   const classes = new Map(copies.map(({ name, bytes }) => [`${name}.class`, bytes]));
   await fs.makeDirectory(dirname(file));
   await replaceFile(fs, file, await zipFiles(classes), `.${random.uint32()}`);

@@ -6,5 +6,6 @@ export { accessFlags, ClassFile } from "../link/class-file.ts";
 export { openLocalArchive } from "../local/local-archive.ts";
 export { ErrorOutput, mainFailed, programFailedError } from "../program-failure.ts";
 export type { CallRedirects } from "../rewriter/rewrite-classes.ts";
+export { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 export { type PreparedProgram, prepareProgram } from "./prepare-program.ts";
 export { ProgramCode } from "./program-code.ts";

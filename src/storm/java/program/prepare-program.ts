@@ -7,12 +7,14 @@ import { type JarCommand, requireClass } from "../jar-errors.ts";
 import { type LinkedJars, linkJars } from "../link/link-jars.ts";
 import type { ProgramRun } from "../program-failure.ts";
 import { installStorm, resolveStorm } from "../storm-home.ts";
+import type { Toolchain } from "../support/support-classes.ts";
 
 export interface PreparedProgram {
   /** The path of the program `java`. */
   readonly java: string;
   /** The folder of Apache Storm. */
   readonly home: string;
+  readonly toolchain: Toolchain;
   /** The folder in which the program runs. */
   readonly workingFolder: string;
   /** The caller must dispose of them. */
@@ -39,5 +41,6 @@ export async function prepareProgram(
   const stormVersion = version ?? apacheStormVersion;
   const linked = await linkJars(context, { jars: [jar, ...jars], mainClass, java, stormHome: home, stormVersion });
   const run = { command, jar, mainClass, args: argv.slice(1), stormVersion };
-  return { java, home, workingFolder: workingFolder ?? ".", linked, run };
+  const toolchain = { ...context, java, stormHome: home };
+  return { java, home, toolchain, workingFolder: workingFolder ?? ".", linked, run };
 }

@@ -1,5 +1,5 @@
 /** The code that a program's `main` can reach: which calls it makes, and a copy of its jar in which some of them go elsewhere. */
-import type { FileSystem, Runtime } from "../../../runtime/index.ts";
+import type { FileSystem } from "../../../runtime/index.ts";
 import { signature } from "../link/adapt-jars.ts";
 import type { ClassFile } from "../link/class-file.ts";
 import { ClassPath } from "../link/class-path.ts";
@@ -45,11 +45,11 @@ export class ProgramCode {
   }
 
   /** Returns a copy of the program's first jar. Null: its own classes make none of these calls, or its Storm has no ASM. */
-  async redirect(runtime: Runtime, { java, home }: PreparedProgram, redirects: CallRedirects): Promise<Buffer | null> {
+  async redirect({ toolchain }: PreparedProgram, redirects: CallRedirects): Promise<Buffer | null> {
     const classes = this.#ownClasses.filter((file) => hasCall(file, redirects));
-    const rewriter = await findRewriter(runtime.fs, java, home);
+    const rewriter = await findRewriter(toolchain);
     if (this.#jar === undefined || classes.length === 0 || rewriter === null) return null;
-    const [rewritten = []] = await rewriteClasses(runtime, rewriter, [{ classes, redirects }]);
+    const [rewritten = []] = await rewriteClasses(rewriter, [{ classes, redirects }]);
     const changes = new Map<string, Buffer | null>(rewritten.map(({ name, bytes }) => [`${name}.class`, bytes]));
     for (const name of this.#jar.names) if (signature.test(name)) changes.set(name, null);
     return this.#jar.copy(changes);

@@ -20,7 +20,7 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Changes classes with ASM: it replaces names, and redirects calls. rewrite-classes.ts has the rules, and the form of both files that
- * the arguments name. After a change of this file, run scripts/java-launcher.ts.
+ * the arguments name.
  */
 public final class StormLabRewriter {
     /** Where a class file has its major version, and that of Java 17. */

@@ -5,12 +5,12 @@
 
 import { exitCodes, type StormLabError, verbatim } from "../../../platform/base/index.ts";
 import { basename, delimiter } from "../../../platform/base/paths.ts";
-import { createTemporaryFolder, type FileSystem, type Runtime } from "../../../runtime/index.ts";
+import { createTemporaryFolder } from "../../../runtime/index.ts";
 import { runTool } from "../../../tools/index.ts";
 import { jarError } from "../jar-errors.ts";
 import { ClassFile, type Reference } from "../link/class-file.ts";
 import { findStormJars } from "../storm-home.ts";
-import { rewriterClassesBase64 } from "./rewriter-classes.ts";
+import { loadSupportClasses, type Toolchain } from "../support/support-classes.ts";
 
 /**
  * The static method that takes the place of each call, by a key of `formatCall`. It takes the object of an instance method first. A
@@ -31,9 +31,7 @@ export interface RewriteJob {
   readonly redirects?: CallRedirects;
 }
 
-export interface Rewriter {
-  /** The path of the program `java`. */
-  readonly java: string;
+export interface Rewriter extends Toolchain {
   /** The path of ASM's jar. */
   readonly asm: string;
 }
@@ -41,24 +39,20 @@ export interface Rewriter {
 /** The tool ends before Java's better compiler and collector pay. */
 const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"];
 
-/** Returns null if this Storm has no ASM 9 or later, as before Storm 2.6. `home`: the folder of Apache Storm. */
-export async function findRewriter(fs: FileSystem, java: string, home: string): Promise<Rewriter | null> {
-  const asm = (await findStormJars(fs, home)).find((path) => /^asm-(9|\d\d)\.[\d.]*jar$/.test(basename(path)));
-  return asm === undefined ? null : { java, asm };
+/** Returns null if this Storm has no ASM 9 or later, as before Storm 2.6. */
+export async function findRewriter(toolchain: Toolchain): Promise<Rewriter | null> {
+  const jars = await findStormJars(toolchain.runtime.fs, toolchain.stormHome);
+  const asm = jars.find((path) => /^asm-(9|\d\d)\.[\d.]*jar$/.test(basename(path)));
+  return asm === undefined ? null : { ...toolchain, asm };
 }
 
 /** Returns the changed classes of each job, in their order. It starts Java once. Throws SL-JAR if ASM cannot read a class. */
-export async function rewriteClasses(
-  runtime: Runtime,
-  { java, asm }: Rewriter,
-  jobs: readonly RewriteJob[],
-): Promise<ClassFile[][]> {
+export async function rewriteClasses(rewriter: Rewriter, jobs: readonly RewriteJob[]): Promise<ClassFile[][]> {
+  const { runtime, java, asm } = rewriter;
   const { fs } = runtime;
   await using work = await createTemporaryFolder(runtime, "storm-lab-rewrite-");
-  for (const text of rewriterClassesBase64) {
-    const { name, bytes } = new ClassFile(Buffer.from(text, "base64"));
-    await fs.writeFile(`${work.path}/${name}.class`, bytes);
-  }
+  for (const [path, bytes] of await loadSupportClasses(rewriter, "rewriter"))
+    await fs.writeFile(`${work.path}/${path}`, bytes);
   const input = `${work.path}/input`;
   const output = `${work.path}/output`;
   await fs.writeFile(input, encodeList(jobs, encodeJob));

@@ -45,6 +45,7 @@ const plainOutput = [
   "-Duser.language=en",
   ...["file", "stderr", "sun.stderr"].map((name) => `-D${name}.encoding=UTF-8`),
 ];
+export const javacJvmOptions = [...quickStart, ...plainOutput];
 
 const noArchive = { flags: [] as string[], keep: async (_isComplete: boolean) => {} };
 
@@ -64,7 +65,7 @@ export async function compile(
   const archive = lombok === null ? await chooseArchive(runtime, labHome, java) : noArchive;
   const args = [
     ...(lombok === null ? [] : ["--add-modules=ALL-SYSTEM"]),
-    ...[...quickStart, ...archive.flags, ...plainOutput, "-m", "jdk.compiler/com.sun.tools.javac.Main"],
+    ...[...javacJvmOptions, ...archive.flags, "-m", "jdk.compiler/com.sun.tools.javac.Main"],
     ...(lombok === null ? ["-proc:none"] : ["-processorpath", lombok]),
     ...["-encoding", "UTF-8", "-g", "-nowarn", "-Xlint:none", "-Xmaxerrs", "1000"],
     ...(release < java.version ? ["--release", `${release}`] : []),

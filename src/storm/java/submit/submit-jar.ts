@@ -101,7 +101,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   await using proxy = await openNimbusProxy(context, options);
   const { args } = buildJarProcess({
     ...{ home: storm.home, library: workerLibrary, jar: linkedJar, jars: linkedJars, artifacts, config: proxy.config },
-    ...{ launcher: await writeLauncher(runtime, labHome), mainClass: launcherClass, args: argv },
+    ...{ launcher: await writeLauncher({ ...context, ...running }), mainClass: launcherClass, args: argv },
     overrides: [...proxy.overrides, `${runKey}=${run}`],
     flags: [quickStart, logging, ...listUtf8Options(options.inheritStdout), ...(options.jvmOptions ?? [])],
   });

@@ -89,7 +89,7 @@ async function createRunner(
   const outside = listOutside(code.calls, conf);
   const jars = [...program.linked.paths];
   // A sleep may protect a server from too many requests.
-  const shortened = outside.every((each) => each === fileWrites) ? await code.redirect(runtime, program, sleeps) : null;
+  const shortened = outside.every((each) => each === fileWrites) ? await code.redirect(program, sleeps) : null;
   if (shortened !== null) {
     jars[0] = `${folder}/short-sleeps.jar`;
     await runtime.fs.writeFile(jars[0], shortened);

@@ -1,11 +1,18 @@
 /** Starts the Java processes of a check. Each worker is a new process, so some start ahead, while the run before them still waits. */
-import { brotliDecompressSync } from "node:zlib";
+
+import { must } from "../../../platform/base/index.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import { ClassFile, openLocalArchive, type PreparedProgram } from "../../../storm/java/program/index.ts";
+import {
+  accessFlags,
+  ClassFile,
+  loadSupportClasses,
+  openLocalArchive,
+  type PreparedProgram,
+  type Toolchain,
+} from "../../../storm/java/program/index.ts";
 import { unpackCode, zipFiles } from "../../../storm/user-code/index.ts";
 import { addStormLabToPath, formatLoggingFile, listStormJars, listUtf8Options } from "../../../tools/index.ts";
-import { agentClassesBase64 } from "./agent-classes.ts";
 import { JavaProcess } from "./java-process.ts";
 
 export interface PoolOptions {
@@ -54,7 +61,7 @@ export class WorkerPool implements AsyncDisposable {
     await runtime.fs.makeDirectory(`${folder}/tmp`);
     await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
     const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
-    return new WorkerPool(options, await writeAgent(runtime, folder), env);
+    return new WorkerPool(options, await writeAgent(options.program.toolchain, folder), env);
   }
 
   constructor(options: PoolOptions, agent: AgentJars, env: Readonly<Record<string, string>>) {
@@ -146,13 +153,13 @@ interface AgentJars {
   readonly worker: string;
 }
 
-async function writeAgent({ fs }: Runtime, folder: string): Promise<AgentJars> {
-  const packed = brotliDecompressSync(Buffer.from(agentClassesBase64, "base64"));
-  const classes = new Map<string, Buffer>();
-  for (let at = 0; at < packed.length; at += 4 + packed.readUInt32BE(at)) {
-    const { name, bytes } = new ClassFile(packed.subarray(at + 4, at + 4 + packed.readUInt32BE(at)));
-    classes.set(`${name}.class`, bytes);
-  }
+async function writeAgent(toolchain: Toolchain, folder: string): Promise<AgentJars> {
+  const { fs } = toolchain.runtime;
+  const classes = await loadSupportClasses(toolchain, "check-agent");
+  // LocalCluster.java says why only its source is abstract.
+  const localCluster = must(classes.get("org/apache/storm/LocalCluster.class"), "the agent's LocalCluster");
+  const { flags, constantsEnd } = new ClassFile(localCluster);
+  localCluster.writeUInt16BE(flags & ~accessFlags.abstract, constantsEnd);
   const write = async (file: string, prefix: string) => {
     await fs.writeFile(file, await zipFiles(new Map([...classes].filter(([path]) => path.startsWith(prefix)))));
     return file;

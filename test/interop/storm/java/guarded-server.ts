@@ -2,9 +2,11 @@
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fetchStormJars } from "../../../../scripts/interop/apache-storm-jars.ts";
-import { listExtensionFiles } from "../../../../src/storm/java/index.ts";
+import { createRealRuntime } from "../../../../src/runtime/index.ts";
+import { loadExtensionFiles } from "../../../../src/storm/java/index.ts";
 import { listListenOptions } from "../../../../src/storm/java/worker/index.ts";
 import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../../kit/index.ts";
+import { linkStorm } from "../../shared-storm.ts";
 
 export const serverAddress = { v4: "198.18.0.1", v6: "fd00::1" } as const;
 export const ports = [6710, 6711] as const;
@@ -13,6 +15,7 @@ const network = `ip link set lo up && ip addr add 198.18.0.1/15 dev lo
 for address in fd00::1 fd00::2 fd00::3 fd00:0:0:1::2; do ip addr add $address/128 dev lo nodad; done
 exec "$@"`;
 
+const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 const logging = `<configuration>
   <appenders><Console name="OUT"><PatternLayout pattern="%p %msg%n"/></Console></appenders>
   <loggers><root level="warn"><appender-ref ref="OUT"/></root></loggers>
@@ -27,7 +30,9 @@ export async function startGuardedServer({ hasVariable = true } = {}) {
     await writeFile(folder.join(`${name}.new`), text);
     await rename(folder.join(`${name}.new`), folder.join(name));
   };
-  for (const [path, bytes] of listExtensionFiles()) await replace(`extension/${path}`, bytes);
+  const labHome = folder.join("home");
+  const toolchain = { runtime, labHome, java: "java", stormHome: await linkStorm(labHome) };
+  for (const [path, bytes] of await loadExtensionFiles(toolchain)) await replace(`extension/${path}`, bytes);
   await replace("log4j2.xml", logging);
   await replace("hosts", "");
   const java = [

@@ -18,6 +18,7 @@ import {
   timeouts,
 } from "../../../kit/index.ts";
 import { interopSkipped } from "../../interop.ts";
+import { shareSupportJars } from "../../shared-storm.ts";
 import { buildJar, compileJava } from "../../word-count-jar.ts";
 
 /** Builds a jar from `source` of this folder, and runs it on that version of Storm. `argv`: the main class and its arguments. */
@@ -26,6 +27,7 @@ async function startLocal(folder: TemporaryDirectory, version: string, source: s
   await symlink(await fetchStormJars(version), folder.join("storm/lib"));
   const classes = await compileJava(folder.join("classes"), [join(import.meta.dirname, source)]);
   const jar = await buildJar(folder.join("app.jar"), classes, ["."]);
+  await shareSupportJars(folder.join("home"));
   const env = { STORM_LAB_HOME: folder.join("home"), STORM_HOME: folder.join("storm") };
   return startStormLab(["local", jar, ...argv], { cwd: folder.path, env });
 }

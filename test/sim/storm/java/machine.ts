@@ -1,6 +1,9 @@
 /** A simulated machine with Java 17, Apache Storm 2.8.3 and a jar. The test gives `java` as a function. */
-import type { Runtime } from "../../../../src/runtime/index.ts";
+
+import { dirname } from "../../../../src/platform/base/paths.ts";
+import { getPackageFolder, type Runtime } from "../../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../../src/runtime/simulated/index.ts";
+import { supportFolders } from "../../../../src/storm/java/index.ts";
 import { zipFiles } from "../../../../src/storm/user-code/index.ts";
 
 /** Resolves with the exit code. `runtime.log.info` prints a line to standard error. */
@@ -8,18 +11,27 @@ export type Java = (runtime: Runtime, args: readonly string[]) => Promise<number
 
 export const jarOptions = { jar: "/app.jar", argv: ["a.Main", "first"], stormHome: "/storm" };
 
+export const launcherSource = `${getPackageFolder()}/${supportFolders.launcher}/StormLabLauncher.java`;
+
+/** Writes the text of the launcher's source as its class. */
+export const copyingJavac: Java = async ({ fs }, args) => {
+  await fs.writeFile(`${args[args.indexOf("-d") + 1]}/StormLabLauncher.class`, await fs.readFile(args.at(-1) ?? ""));
+  return 0;
+};
+
 export interface Machine {
   readonly world: SimulatedWorld;
   readonly runtime: Runtime;
-  /** The arguments of each `java` that was started. */
+  /** The arguments of each `java` that was started, except the compiler. */
   readonly started: readonly (readonly string[])[];
 }
 
 /** `compiledFor` is the Java version of the jar's class. */
-export async function createMachine(java: Java, compiledFor = 17): Promise<Machine> {
+export async function createMachine(java: Java, compiledFor = 17, javac = copyingJavac): Promise<Machine> {
   const world = new SimulatedWorld({ seed: 1 });
   const started: (readonly string[])[] = [];
   world.registerProgram("/jdk/bin/java", (runtime, args) => {
+    if (args.includes("com.sun.tools.javac.Main")) return javac(runtime, args);
     started.push(args);
     return java(runtime, args);
   });
@@ -37,6 +49,8 @@ export async function createMachine(java: Java, compiledFor = 17): Promise<Machi
     await runtime.fs.makeDirectory("/storm/lib");
     await runtime.fs.writeFile("/storm/lib/storm-client-2.8.3.jar", new Uint8Array());
     await runtime.fs.writeFile(jarOptions.jar, jar);
+    await runtime.fs.makeDirectory(dirname(launcherSource));
+    await runtime.fs.writeFile(launcherSource, Buffer.from("first"));
   };
   await world.finish(install(), { what: "the files" });
   return { world, runtime, started };

@@ -26,7 +26,7 @@ import org.apache.storm.utils.ReflectionUtils;
 import org.apache.storm.utils.Utils;
 
 /**
- * The calls of Storm 1 that Storm 2 lacks. After a change of this file, run scripts/java-launcher.ts.
+ * The calls of Storm 1 that Storm 2 lacks.
  *
  * The class ForX stands in for Storm's class X. Each method has the name and the types that it had in Storm 1.1.1.
  * An instance method takes its object as a further first parameter. bridge.ts finds the methods by these rules.

@@ -4,7 +4,7 @@ import org.apache.storm.spout.CheckPointState;
 
 /**
  * Storm 2.8.3 does not register the action in its own checkpoint tuples, so a stateful bolt fails as soon as they cross workers. Storm
- * finds this class as a service in the jar. After a change of this file, run scripts/java-launcher.ts.
+ * finds this class as a service in the jar.
  */
 public final class StormLabKryoRegister implements SerializationRegister {
     @Override

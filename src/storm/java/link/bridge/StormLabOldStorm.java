@@ -21,7 +21,7 @@ import org.apache.storm.tuple.Tuple;
 import org.apache.storm.tuple.TupleImpl;
 
 /**
- * Gives code for Storm 0.x and 1.x the behaviour that it had there. After a change of this file, run scripts/java-launcher.ts.
+ * Gives code for Storm 0.x and 1.x the behaviour that it had there.
  *
  * The classes ForX follow the rules of StormLabBridge.java. But Storm 2 still has these calls, so only old code is redirected to them.
  * Source: the same program on Storm 0.10.2, 1.1.1 and 2.8.3; see test/interop/client/old-behaviour.test.ts.

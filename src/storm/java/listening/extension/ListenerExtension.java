@@ -11,7 +11,7 @@ import org.apache.storm.shade.io.netty.channel.ServerChannel;
 
 /**
  * Decides who reaches a worker's port. Storm's copy of Netty calls this for each listening socket, before it binds. Nothing is added to
- * the connections, so tuples take the same path as without it. After a change in this folder, run scripts/java-launcher.ts.
+ * the connections, so tuples take the same path as without it.
  */
 public final class ListenerExtension extends ChannelInitializerExtension {
     @Override

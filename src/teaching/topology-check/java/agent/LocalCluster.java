@@ -8,7 +8,7 @@ import stormlab.check.Capture;
 
 /**
  * Takes the place of Storm's class while the user's main runs, and starts no cluster. The program ends at its first submission, so it needs
- * no other method. scripts/java-launcher.ts removes `abstract` from the compiled class.
+ * no other method. worker-pool.ts removes `abstract` from the compiled class.
  */
 public abstract class LocalCluster implements ILocalCluster, Nimbus.Iface {
     public LocalCluster() {}

@@ -1,0 +1,26 @@
+/**
+ * Compiles storm-lab's own Java sources into dist/java, for machines that have only a JRE. `npm run release` runs it. It needs a JDK and
+ * Maven, so it is no part of the build.
+ */
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "../src/platform/base/paths.ts";
+import { createRealRuntime, getPackageFolder } from "../src/runtime/index.ts";
+import { compileSupportJar, findSupportSources, type SupportJar, supportFolders } from "../src/storm/java/index.ts";
+import { findLocalJava, javaMin } from "../src/tools/index.ts";
+import { fetchStormJars } from "./interop/apache-storm-jars.ts";
+
+const runtime = createRealRuntime({ name: "java-jars", self: { command: [] } });
+const java = await findLocalJava(runtime);
+if (typeof java === "string") throw new Error(`the jars need JDK ${javaMin} or later`);
+const storm = await fetchStormJars();
+const classPath = readdirSync(storm)
+  .filter((name) => name.endsWith(".jar"))
+  .map((name) => join(storm, name));
+const output = join(getPackageFolder(), "dist", "java");
+rmSync(output, { recursive: true, force: true });
+mkdirSync(output, { recursive: true });
+for (const jar of Object.keys(supportFolders) as SupportJar[]) {
+  const { paths, releasedJar } = await findSupportSources(runtime.fs, jar);
+  writeFileSync(releasedJar, await compileSupportJar(runtime, `${java.home}/bin/java`, paths, classPath));
+  process.stdout.write(`${releasedJar}\n`);
+}
