@@ -18,7 +18,7 @@ const startMs = performance.now();
 process.stdout.write(`${name}: ${soak.what}, ${soak.measure}\n`);
 const { status } = spawnSync(
   process.execPath,
-  [join(root, "scripts/test.ts"), "--kinds", soak.kind, "--notes", "--patience", "180", soak.tests],
+  [join(root, "scripts/test.ts"), "--kinds", soak.kind, "--notes", "--extra-minutes", "180", soak.tests],
   { stdio: "inherit", env: { ...process.env, ...soak.env } },
 );
 process.stdout.write(`${name}: ${soak.measure}, took ${((performance.now() - startMs) / 60_000).toFixed(1)} minutes\n`);

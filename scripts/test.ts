@@ -10,7 +10,7 @@
  *   npm test -- --kinds unit,sim               some kinds only
  *   npm test -- --kinds sim --seed 7           one seed of the simulations
  *   npm test -- --kinds scenarios --rewrite    golden texts get what came; look at the difference before you commit it
- *   npm test -- --patience 60 …                minutes that a test may take longer than usual
+ *   npm test -- --extra-minutes 60 …           minutes that a test may take longer than usual
  *   npm test -- --notes …                      with what tests say of themselves
  *   npm test -- --results FILE …               adds each file's counts and duration to FILE, and leaves out the files that it names
  *
@@ -39,7 +39,7 @@ const { values, positionals } = parseArgs({
     kinds: { type: "string" },
     seed: { type: "string" },
     minutes: { type: "string" },
-    patience: { type: "string" },
+    "extra-minutes": { type: "string" },
     results: { type: "string" },
     rewrite: { type: "boolean", default: false },
     long: { type: "boolean", default: false },
@@ -91,7 +91,7 @@ if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop"].includes(kin
 
 startReaper();
 const tally = new Tally({ write, root, files: files.length, forbidSkips: values["forbid-skips"], notes: values.notes });
-const timeoutMs = timeouts.test + (Number(values.minutes ?? 0) + Number(values.patience ?? 0)) * 60_000;
+const timeoutMs = timeouts.test + (Number(values.minutes ?? 0) + Number(values["extra-minutes"] ?? 0)) * 60_000;
 await runInParallel(groupFiles(files), runFiles, ([file = ""]) => startsJavaClusters(file));
 if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm run long\n`);
 process.exitCode = tally.finish() ? 0 : 1;
