@@ -10,9 +10,17 @@ import type { Log } from "../runtime.ts";
 /**
  * Returns the allow list of the cluster that a storm.yaml or zoo.cfg belongs to, so that a daemon is closed however it was started. These
  * lie in `nodeN/conf` and `zk-cluster/800N/conf` of the cluster's folder. Returns undefined if the file is no part of such a cluster.
+ * The list itself may have been deleted. The daemon then refuses all other machines.
  */
 export function findAllowList(configFile: string): string | undefined {
-  return ["../../..", "../../../.."].map((up) => getAllowListPath(resolve(configFile, up))).find(existsSync);
+  const folder = ["../../..", "../../../.."].map((up) => resolve(configFile, up)).find(isClusterFolder);
+  return folder === undefined ? undefined : getAllowListPath(folder);
+}
+
+function isClusterFolder(folder: string): boolean {
+  return (
+    existsSync(getAllowListPath(folder)) || ["format", "start-all.sh"].every((name) => existsSync(`${folder}/${name}`))
+  );
 }
 
 /** Each connection reads the file, so a change counts at once. While it cannot be read, the last list counts, or an empty one. */
