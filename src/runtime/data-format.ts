@@ -3,7 +3,7 @@ import { defineError, exitCodes } from "../platform/base/index.ts";
 
 export const dataFormats = {
   clusterFolder: 1,
-  stateDatabase: 1,
+  state: 1,
   savepoint: 1,
   topologyArchive: 2,
   labProgress: 1,

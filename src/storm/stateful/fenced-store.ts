@@ -3,14 +3,10 @@
  * epoch is still its own. So the task that opened the state last is its only writer. Source of the idea: the producer epochs of Kafka.
  */
 import { defineError, exitCodes } from "../../platform/base/index.ts";
-import { dataFormats } from "../../runtime/index.ts";
 import type { StateStore } from "./state-store.ts";
 
 /** Two tasks that open a state at the same time try so often. */
 const attemptsMax = 10;
-
-/** Holds the format number of all states in a database. A task writes it together with its epoch. */
-export const formatKey = "__storm-lab/format";
 
 export interface Fence {
   /** The state's name, for the error. */
@@ -31,8 +27,7 @@ export async function fenceStore(store: StateStore, { name, epochKey, expected, 
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const [before] = await store.get([epochKey]);
     const own = new Map(claimed).set(epochKey, String(Number(before ?? 0) + 1));
-    const changes = new Map(own).set(formatKey, String(dataFormats.stateDatabase));
-    const isClaimed = await store.writeIf(new Map<string, string | undefined>(expected).set(epochKey, before), changes);
+    const isClaimed = await store.writeIf(new Map<string, string | undefined>(expected).set(epochKey, before), own);
     if (isClaimed) return createFencedStore(store, name, new Map([...(expected ?? []), ...own]));
   }
   throw fencedError(name);

@@ -5,7 +5,7 @@ export { KeyTable, skipKey, unpackKey } from "./changelog/key-table.ts";
 export { type Head, listRecordKeys, readHeads, readRecords, toHeadKey } from "./changelog/stored-log.ts";
 export { Changes, ValueTable } from "./changelog/value-table.ts";
 export { ChangelogState } from "./changelog-state.ts";
-export { fencedError, fenceStore, formatKey } from "./fenced-store.ts";
+export { fencedError, fenceStore } from "./fenced-store.ts";
 export { claimState, listOwnStates } from "./identity/claim.ts";
 export { JoinBolt } from "./joins/join-bolt.ts";
 export type { KeyValueState, StateKey } from "./key-value-state.ts";

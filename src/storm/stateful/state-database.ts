@@ -1,15 +1,14 @@
 /** Opens the database of a state. ZooKeeper knows where each SQLite file lies, so no task goes on with an empty or an old one unnoticed. */
-import { defineError, exitCodes, redactSecrets } from "../../platform/base/index.ts";
-import { type Database, parseDatabaseAddress, type Runtime, requireDataFormat } from "../../runtime/index.ts";
+import { defineError, exitCodes } from "../../platform/base/index.ts";
+import { type Database, parseDatabaseAddress } from "../../runtime/index.ts";
 import { getSqliteFilePath, isSameMachine, requireStateHost, type SystemContext } from "../topology/index.ts";
-import { formatKey } from "./fenced-store.ts";
 import { replaceSqliteAddress, resolveHome, toSqliteFileKey } from "./identity/state-address.ts";
 
 /**
  * Opens `sqlite:/folder/file.db` or `redis://host:port/0` for a task.
  * If the conf has `storm-lab.state.database`, that database takes the place of each SQLite file.
  *
- * Throws SL-DATA-FORMAT and the errors of `Databases.open`. On a cluster it throws SL-DATA-ELSEWHERE if the file is on another host, and
+ * Throws the errors of `Databases.open`. On a cluster it throws SL-DATA-ELSEWHERE if the file is on another host, and
  * SL-STATEFUL-FILE-GONE if the file has vanished under a running topology. After a new submit, the second is only reported.
  */
 export async function openStateDatabase(context: SystemContext, given: string): Promise<Database> {
@@ -17,7 +16,7 @@ export async function openStateDatabase(context: SystemContext, given: string): 
   const chosen = replaceSqliteAddress(given, context.conf);
   const address = resolveHome(runtime, chosen);
   const parsed = parseDatabaseAddress(address);
-  if (parsed.kind !== "sqlite" || host === null) return openInKnownFormat(runtime, address);
+  if (parsed.kind !== "sqlite" || host === null) return runtime.databases.open(address);
   const { transactional } = context;
   const node = getSqliteFilePath(toSqliteFileKey(chosen, context.topologyName) ?? parsed.path);
   await transactional.replace(`${node}/host`, null, host);
@@ -28,7 +27,7 @@ export async function openStateDatabase(context: SystemContext, given: string): 
     if (lastTopologyId === topologyId) throw fileGoneError(parsed.path, host);
     context.reportError(fileGoneError(parsed.path, host));
   }
-  const database = await openInKnownFormat(runtime, address);
+  const database = await runtime.databases.open(address);
   try {
     // The file exists now, so other tasks may expect it.
     if (!isSameMachine(dataHost, host)) await transactional.set(`${node}/host`, host);
@@ -38,18 +37,6 @@ export async function openStateDatabase(context: SystemContext, given: string): 
     throw error;
   }
   return database;
-}
-
-async function openInKnownFormat({ databases }: Runtime, address: string): Promise<Database> {
-  const database = await databases.open(address);
-  try {
-    const [format] = await database.get([formatKey]);
-    if (format !== undefined) requireDataFormat("stateDatabase", format, redactSecrets(address));
-    return database;
-  } catch (error) {
-    await database.close();
-    throw error;
-  }
 }
 
 const fileGoneError = defineError({

@@ -3,8 +3,6 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { loadCluster } from "../../../provision/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
-import { fenceStore, openStateDatabase } from "../../../src/storm/stateful/index.ts";
-import type { SystemContext } from "../../../src/storm/topology/index.ts";
 import { ProgressFile } from "../../../src/teaching/lab-engine/index.ts";
 import { createContext } from "../provision/migrate/fixtures.ts";
 
@@ -14,16 +12,6 @@ function simulate(run: (context: ReturnType<typeof createContext>) => Promise<vo
   const world = new SimulatedWorld({ seed: 1 });
   return world.finish(run(createContext(world)), { what: "the test" });
 }
-
-it("a state's database gets its format from the first writer, and is refused with another", () =>
-  simulate(async ({ runtime }) => {
-    const open = () => openStateDatabase({ runtime, host: null, conf: {} } as SystemContext, "sqlite:/state.db");
-    await fenceStore(await open(), { name: "counts", epochKey: "counts/epoch" });
-    const database = await open();
-    assert.deepEqual(await database.get(["__storm-lab/format"]), ["1"]);
-    await database.write(new Map([["__storm-lab/format", "99"]]));
-    await assert.rejects(open(), refusal);
-  }));
 
 it("a cluster's folder of another format is refused before its files are read", () =>
   simulate(async (context) => {

@@ -1,4 +1,5 @@
 /** A task compares the two copies of its state's identity before it uses the state, and then writes both anew. */
+import { dataFormats } from "../../../runtime/index.ts";
 import { hidePassword, resolveStatePath, type SystemContext } from "../../topology/index.ts";
 import type { StateStore } from "../state-store.ts";
 import { compareIdentities, listPositions, parseIdentity, type StateIdentity } from "./compare.ts";
@@ -68,6 +69,7 @@ async function readStored(store: StateStore | null, { identityKey }: StateSpec):
 
 function createIdentity(context: SystemContext, state: StateSpec, generation: number): StateIdentity {
   return {
+    format: dataFormats.state,
     name: state.name,
     topologyId: context.topologyId,
     previousId: null,

@@ -2,10 +2,13 @@
  * A state has an identity, of which there are two copies: one in ZooKeeper beside the positions of its sources, and one in its database.
  * The state and the positions belong together only if the two copies agree. This code is pure.
  */
+import { requireDataFormat } from "../../../runtime/index.ts";
 import type { StateForm } from "../../topology/index.ts";
 import type { StateSpec } from "./state-spec.ts";
 
 export interface StateIdentity {
+  /** The format number of all that the state stores. */
+  readonly format: number;
   readonly name: string;
   /** The topology that has opened the state last. */
   readonly topologyId: string;
@@ -67,9 +70,12 @@ export function listPositions({ sources }: Pick<StateSpec, "sources">): string[]
   return sources.flatMap(({ path }) => path ?? []);
 }
 
-/** Returns null if there is no text. */
+/** Returns null if there is no text. Throws SL-DATA-FORMAT. */
 export function parseIdentity(text: string | null | undefined): StateIdentity | null {
-  return text ? (JSON.parse(text) as StateIdentity) : null;
+  if (!text) return null;
+  const identity = JSON.parse(text) as StateIdentity;
+  requireDataFormat("state", identity.format, `"${identity.name}"`);
+  return identity;
 }
 
 /** A source may be added, or removed. Both at once look like a new name, under which the source would read everything again. */

@@ -47,7 +47,7 @@ export async function probeState(
       if ("value" in found) return { stored: parseIdentity(found.value) };
       return { stored: undefined, databaseError: unusableDatabaseError(state, host, fromErrorData(found.error)) };
     } catch (error) {
-      if (!isStormLabError(error)) throw error;
+      if (!isStormLabError(error) || error.code === "SL-DATA-FORMAT") throw error;
       return { stored: undefined, hostError: error };
     }
   };

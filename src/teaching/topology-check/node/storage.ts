@@ -13,7 +13,7 @@ import {
   type ResultValue,
   toResultValue,
 } from "../../../storm/results/values.ts";
-import { ChangelogState, formatKey, MemoryStore, serializeValue } from "../../../storm/stateful/index.ts";
+import { ChangelogState, MemoryStore, serializeValue } from "../../../storm/stateful/index.ts";
 import { encodeKey, MemoryTransactionalState, type TransactionalState } from "../../../storm/topology/index.ts";
 import { nameState } from "../runner.ts";
 
@@ -83,7 +83,7 @@ export class Storage {
     for (const [address, entries] of this.#entries) {
       const states = new Map<string, ResultObject>();
       for (const [key, { text, component }] of [...entries, ...(await listChangelogRows(entries))]) {
-        if (key === formatKey || bookkeepingKey.test(key)) continue;
+        if (bookkeepingKey.test(key)) continue;
         const [, task = "", name = key] = /^(.*#\d+)\/value\/(.*)$/s.exec(key) ?? [];
         const state = states.get(`${component} ${task}`) ?? copyObject({});
         if (!states.has(`${component} ${task}`)) add(nameWrite(address, "write", component), state);

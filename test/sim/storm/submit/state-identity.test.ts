@@ -209,6 +209,14 @@ describe("a Trident state in a database", () => {
     await cluster.assertRefused(describeCount("changelog", "sqlite:/a.db"), {}, /saved as rows/);
   });
 
+  it("is refused by the command and by its tasks if it has an unknown format", async () => {
+    const cluster = await startWith(rows);
+    await cluster.getDatabase("sqlite:/a.db").write(new Map([["counts/identity", '{"format":99,"name":"counts"}']]));
+    const refusal = { code: "SL-DATA-FORMAT", message: /"counts" has format 99/ };
+    await assert.rejects(cluster.decide(rows), refusal);
+    await assert.rejects(cluster.run(rows), refusal);
+  });
+
   it("refuses a local run if it belongs to a cluster", async () => {
     await assert.rejects((await startWith(rows)).run(rows, {}, null), /belongs to a topology on a cluster/);
   });

@@ -96,7 +96,7 @@ describe("a Trident state in changelogs", () => {
       const prefix = (layouts[0] as string).replace("partitions", "");
       assert.deepEqual(
         store.keys.filter((key) => !key.startsWith(prefix)),
-        ["counts/changelog/layout", "__storm-lab/format"],
+        ["counts/changelog/layout"],
       );
     }
   });

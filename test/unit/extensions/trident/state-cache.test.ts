@@ -28,7 +28,6 @@ async function openState() {
   const asked: number[] = [];
   const state = await openOn({
     get: async (keys: readonly string[]) => {
-      if (keys.includes("__storm-lab/format")) return [undefined];
       const numbers = keys.map((key) => Number(/\d+/.exec(key)?.[0]));
       asked.push(...numbers);
       return numbers.map(String);

@@ -111,7 +111,9 @@ it("a fresh local run empties the state of a local run, but not that of a cluste
   const key = "words/count#0/value/a";
   const writeIdentity = (isLocal: boolean) =>
     store.write(
-      new Map([["words/__identity/count", JSON.stringify({ name: "count", database: "sqlite:/a.db", isLocal })]]),
+      new Map([
+        ["words/__identity/count", JSON.stringify({ format: 1, name: "count", database: "sqlite:/a.db", isLocal })],
+      ]),
     );
   await store.write(new Map([[key, "1"]]));
   await writeIdentity(false);
