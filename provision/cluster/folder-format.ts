@@ -9,5 +9,5 @@ export function buildFormatFile(folder: string): DesiredFile {
 /** Throws SL-DATA-FORMAT. A folder that `up` has not filled yet has no number, and is accepted. */
 export async function requireFolderFormat({ fs }: Runtime, folder: string): Promise<void> {
   const format = await readTextIfExists(fs, buildFormatFile(folder).path);
-  if (format !== null) requireDataFormat("clusterFolder", format, folder);
+  if (format?.trim()) requireDataFormat("clusterFolder", format, folder);
 }

@@ -1,9 +1,9 @@
 /** `storm-lab ps` and `storm-lab clusters` list what runs on this machine. */
 
-import { escapeControls } from "../../../platform/base/index.ts";
+import { escapeControls, isStormLabError } from "../../../platform/base/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
-import { formatTextTable, getCommandTranslator, printResult } from "../texts.ts";
+import { formatTextTable, getCommandTranslator, printResult, warn } from "../texts.ts";
 import type { ClusterInput } from "./provision-context.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
@@ -59,7 +59,12 @@ async function runClusters(context: CommandContext): Promise<void> {
   const provisionContext = openProvisionContext(context, "clusters", { isReadOnly: true });
   const rows = [];
   for (const name of await listClusterNames(provisionContext)) {
-    const layout = await loadCluster(provisionContext, name);
+    const layout = await loadCluster(provisionContext, name).catch((error: unknown) => {
+      if (!isStormLabError(error, "SL-DATA-FORMAT")) throw error;
+      warn(context, escapeControls(error.messages.what[context.globals.language]));
+      return null;
+    });
+    if (layout === null) continue;
     const computer = await findOtherComputer(provisionContext, layout);
     const processes = computer === null ? await createSite(provisionContext, layout).list() : [];
     const running = processes.filter(({ pid }) => pid !== null).length;
