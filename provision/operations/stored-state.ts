@@ -49,7 +49,7 @@ export async function queryTransactional<T>(
   const { TransactionalZnodes } = await import("../../src/storm/cluster-state/index.ts");
   const state = new TransactionalZnodes(runtime, {
     ...getTransactionalSettings(conf),
-    connectionTimeoutMs: stretchTimeout(runtime.timers, stretchTimeout(runtime.timers, queryTimeoutMs)),
+    connectionTimeoutMs: stretchTimeout(runtime.timers, queryTimeoutMs),
     skipsSlowServers: true,
   });
   const answer = await withTimeout<T | null>(

@@ -2,7 +2,7 @@
 
 import { defineError, exitCodes, pluralize, suggest } from "../../src/platform/base/index.ts";
 import type { Text } from "../../src/platform/i18n/index.ts";
-import { type Runtime, waitFor } from "../../src/runtime/index.ts";
+import { type Runtime, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
@@ -59,7 +59,7 @@ export async function verifyCluster(
     }
     return false;
   });
-  if (missing !== null) throw startTimeoutError(missing, layout, waitMs, isUnchanged);
+  if (missing !== null) throw startTimeoutError(missing, layout, stretchTimeout(runtime.timers, waitMs), isUnchanged);
 }
 
 /** Throws SL-DOCTOR-CODE-LOST. */

@@ -1,5 +1,5 @@
 /** Creates, starts, watches and stops a ZooKeeper ensemble on this machine, outside of any cluster. */
-import { pause, type Runtime, waitFor } from "../../src/runtime/index.ts";
+import { pause, type Runtime, stretchTimeout, waitFor } from "../../src/runtime/index.ts";
 import { noEnsembleError, noQuorumError, requireSame, startFailed } from "./errors.ts";
 import { writeEnsemble } from "./files.ts";
 import type { EnsembleLayout, EnsembleServer } from "./layout.ts";
@@ -122,7 +122,7 @@ async function awaitQuorum(
     // Less than a majority runs, so waiting cannot help. The user must start the other servers.
     return running <= layout.servers.length / 2;
   });
-  if (!isSettled && !signal.aborted) throw noQuorumError(states, quorumTimeoutMs);
+  if (!isSettled && !signal.aborted) throw noQuorumError(states, stretchTimeout(runtime.timers, quorumTimeoutMs));
 }
 
 /** Reports every change of a role until the signal aborts, or until the last server has ended. */

@@ -113,7 +113,7 @@ export class ProcessesTopology {
       ),
     );
     const silent = answers.flatMap((answer, worker) => (answer === null ? [worker + 1] : []));
-    if (silent.length > 0) onError(workersTimeoutError(silent, limitMs));
+    if (silent.length > 0) onError(workersTimeoutError(silent, stretchTimeout(runtime.timers, limitMs)));
     const reports = answers.filter((answer) => answer !== null);
     return mergeReports(reports, runtime.clock.monotonicMs() - this.#startedMs);
   }
