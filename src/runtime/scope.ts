@@ -1,5 +1,6 @@
 /** A scope owns resources, timers and background tasks, and ends them together. Trio's nurseries and Go's errgroup are the models. */
-import type { Runtime, Timer, Timers } from "./runtime.ts";
+import { getErrorMessage } from "../platform/base/index.ts";
+import type { Log, Timer, Timers } from "./runtime.ts";
 
 /** What the start of a daemon returns. */
 export interface RunningDaemon {
@@ -30,18 +31,29 @@ export class Scope implements AsyncDisposable {
   readonly #closeErrors: unknown[] = [];
   /** Aborted when the scope begins to close. */
   readonly signal: AbortSignal = this.#abort.signal;
-  /** Settles when the scope has closed. It rejects with the first error of a task, or else of a resource. */
-  readonly ended: Promise<void> = this.#closed.promise.then(() =>
+  #isWatched = false;
+  readonly #ended: Promise<void> = this.#closed.promise.then(() =>
     throwFirst([...this.#taskErrors, ...this.#closeErrors]),
   );
 
   /** The scope closes by itself when `parent` is aborted. */
-  constructor({ timers }: Pick<Runtime, "timers">, parent?: AbortSignal) {
+  constructor({ timers, log }: { readonly timers: Timers; readonly log?: Log }, parent?: AbortSignal) {
     this.#timers = timers;
-    // The owner may await `ended` long after the failure.
-    this.ended.catch(() => {});
+    this.#ended.catch((error: unknown) => {
+      if (!this.#isWatched && this.#taskErrors.length > 0)
+        log?.error(`A background task has failed: ${getErrorMessage(error)}`, { error });
+    });
     if (parent?.aborted === true) this.#beginClose();
     else parent?.addEventListener("abort", () => this.#beginClose(), { signal: this.signal });
+  }
+
+  /**
+   * Settles when the scope has closed. It rejects with the first error of a task, or else of a resource. If nobody has asked for it by
+   * then, a task's error goes to the log.
+   */
+  get ended(): Promise<void> {
+    this.#isWatched = true;
+    return this.#ended;
   }
 
   /** Returns `resource`, and closes it with the scope. If it comes too late, it is closed at once, and the signal's reason is thrown. */

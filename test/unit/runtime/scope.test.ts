@@ -1,7 +1,7 @@
 /** A scope ends all that it owns, whatever fails and whenever it is closed. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { pause, Scope } from "../../../src/runtime/index.ts";
+import { type Log, pause, Scope } from "../../../src/runtime/index.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 
 function createScope(parent?: AbortSignal) {
@@ -21,6 +21,18 @@ describe("a scope", () => {
     scope.use({ [Symbol.asyncDispose]: () => Promise.reject(new Error("first")) });
     for (const end of [scope.close(), scope.close(), scope.ended]) await assert.rejects(end, /first/);
     assert.deepEqual(events, ["b", "a"]);
+  });
+
+  it("logs the error of a task only if nobody waits for its end", async () => {
+    const { world, timers, events, record } = createScope();
+    const log = { error: record } as unknown as Log;
+    const watched = new Scope({ timers, log });
+    const ended = assert.rejects(watched.ended, /seen/);
+    watched.after(1, () => assert.fail("seen"));
+    new Scope({ timers, log }).after(1, () => assert.fail("unseen"));
+    await world.run({ forMs: 10 });
+    await ended;
+    assert.deepEqual(events, ["A background task has failed: unseen"]);
   });
 
   it("cancels its timers, and starts nothing once it is closed", async () => {
