@@ -1,4 +1,5 @@
 /** One slot of a supervisor: it compares what should run with what runs, and takes the steps in between. */
+
 import { assertNever, getErrorMessage } from "../../platform/base/index.ts";
 import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
 import { type Clock, type Runtime, type Scope, toShortageError } from "../../runtime/index.ts";
@@ -14,6 +15,7 @@ import {
   type SlotTimes,
   type SlotWorker,
 } from "./slot-state.ts";
+import { formatLaunchError } from "./start-error.ts";
 import { readTopologyConf } from "./topology-conf.ts";
 import type { WorkerFiles } from "./worker-files.ts";
 import type { WorkerLauncher } from "./worker-launcher.ts";
@@ -305,6 +307,10 @@ export class Slot {
     } catch (error) {
       this.#context.onError(error);
       this.#recordFailure(assignment.topology_id);
+      this.#context.reportError(assignment.topology_id, this.port, {
+        componentId: "__system",
+        error: formatLaunchError(error),
+      });
       runtime.log.error(`SLOT ${this.port}: could not launch a worker: ${getErrorMessage(error)}`, { error });
     }
   }

@@ -1,5 +1,5 @@
-/** Finds out why a Java worker has ended before its components started. Storm's worker writes that only into its log. */
-import { splitLines } from "../../platform/base/index.ts";
+/** Explains why a worker has not started. A Java worker that ends before its components start writes that only into its log. */
+import { getErrorMessage, isStormLabError, splitLines } from "../../platform/base/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
 import { formatJavaException, readJavaException } from "../java/java-exception.ts";
 
@@ -45,4 +45,12 @@ export async function readFrom(fs: FileSystem, path: string, position: number): 
   } finally {
     await file.close();
   }
+}
+
+/** Returns the topology's error for a worker whose process could not be started. */
+export function formatLaunchError(error: unknown): string {
+  const reason = isStormLabError(error)
+    ? `${error.message}; ${error.why}; ${error.messages.hint.en}`
+    : getErrorMessage(error);
+  return `The supervisor could not launch a worker: ${reason}`;
 }

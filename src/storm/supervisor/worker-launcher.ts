@@ -3,7 +3,14 @@
 import { must, writeJson } from "../../platform/base/index.ts";
 import { resolve } from "../../platform/base/paths.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
-import { Channel, type Child, type Runtime, type SpawnOptions, systemFeatures } from "../../runtime/index.ts";
+import {
+  Channel,
+  type Child,
+  type Runtime,
+  type SpawnOptions,
+  stretchTimeout,
+  systemFeatures,
+} from "../../runtime/index.ts";
 import { type ClusterState, createUuid, getArtifactsPath, type LocalState } from "../cluster-state/index.ts";
 import { devSessionKey, listMappedBlobs, readMemoryLimitMb, type StormConf, toHeapOption } from "../conf/index.ts";
 import {
@@ -165,7 +172,7 @@ export class WorkerLauncher {
     const java = must(this.#options.java, "Java on this node");
     const conf = {
       ...buildJavaWorkerConf(worker),
-      [shutdownKey]: worker.conf.getNumber(shutdownKey) + javaShutdownSecs,
+      [shutdownKey]: stretchTimeout(this.#runtime.timers, worker.conf.getNumber(shutdownKey)) + javaShutdownSecs,
     };
     await fs.writeFile(`${home}/storm.yaml`, Buffer.from(writeJson(conf)));
     // Java writes its gc.log into this folder.

@@ -291,6 +291,7 @@ describe("a Java worker", () => {
     const node = await startNode({ ...javaNode, options: { java: { ...java, fetchPrograms } } });
     await node.run(7500);
     assert.equal(node.countLogs(/error SLOT 6700: could not launch a worker/), 5);
+    assert.match((await node.listErrors()).join(), /could not launch a worker: .*removed/);
     assert.deepEqual(await node.list("/storm-local/workers"), []);
   });
 });
