@@ -7,8 +7,8 @@ import { lowerChunkLimits, runSeed } from "../../extensions/trident/run-seed.ts"
 import { planKills, runCounted } from "./run-counted.ts";
 
 const smoke = 10;
-/** The seeds must find a planted bug within this number. */
-const bugSeedsMax = 20;
+/** About four seeds in a hundred find the planted bug. Which ones changes with each further call of the database. */
+const bugSeedsMax = 150;
 
 describe("Trident with chunks counts each tuple once", () => {
   let restoreLimits = () => {};
