@@ -63,6 +63,7 @@ it("a bolt's state and a Trident state find their keys again in real databases",
     host: null,
     getComponentTasks: () => [1],
     thisTaskIndex: 0,
+    addFailureCleanup: () => {},
   } as unknown as TopologyContext;
   for (const address of [`redis://127.0.0.1:${redis.port}/0`, `sqlite:${folder.join("keys.db")}`]) {
     for (const txid of [1, 2]) {

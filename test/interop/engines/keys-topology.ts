@@ -109,6 +109,8 @@ class CountBolt extends BaseStatefulBolt<KeyValueState<string, number>> {
   }
 
   override preCommit(): void {
+    // A checkpoint that a kill has interrupted is committed before `initState`.
+    if (this.state === undefined) return;
     appendFileSync(`${this.folder}/count.txt`, `${this.state.get("lines", 0)}\n`);
   }
 }

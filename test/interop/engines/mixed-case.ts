@@ -6,7 +6,7 @@ import { zipSync } from "fflate";
 import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { NimbusClient } from "../../../src/storm/client/index.ts";
 import { readStormConf } from "../../../src/storm/conf/index.ts";
-import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { eventually, repositoryRoot, timeoutFactor, timeouts } from "../../kit/index.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
 import type { Engine } from "./engine.ts";
 
@@ -26,7 +26,7 @@ export async function checkMixedTopology(engine: Engine): Promise<void> {
   await storeBlob(engine, "create", "notes.zip", zipText("old"));
   await forget(engine);
   const output = await engine.run(["submit", ...(await buildJars(engine)), "Mixed", name, engine.getPath("facts")]);
-  await waitForFacts(engine, "hook started, with 10 s to end");
+  await waitForFacts(engine, `hook started, with ${Math.round(3 * timeoutFactor) + 7} s to end`);
   await waitForFacts(engine, "got THREE", "got LANGUAGES", "acked", "packed by Kryo", "blobs old, old");
   // Nimbus and the worker number the tasks, each by itself.
   const consumers = output.match(/__metrics_\S+\[\d+/g) ?? [];
