@@ -160,6 +160,8 @@ describe("the allow list of a cluster on hosts", { skip: hostsSkipped }, () => {
   });
 
   it("looks a name up again when an unknown address connects", async () => {
+    await run("allow", "teacher", "--service", "ui");
+    assert.equal((await getPage()).status, 403);
     await writeFile(join(must(lab.hosts[0], "node1").disk, "../etc/hosts"), `${lab.ownAddress} teacher\n`, {
       flag: "a",
     });
