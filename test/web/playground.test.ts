@@ -130,8 +130,11 @@ describe("the playground", { skip: webSkipped }, () => {
     await page.locator("[data-name=zk1]", { hasText: "votes for zk3" }).waitFor();
     await takeScreenshot(page, "playground-election");
     await page.getByRole("link", { name: "Acks" }).click();
-    for (const way of ["spout acker", "spout split", "split acker", "split count"])
+    for (const [index, way] of ["spout acker", "spout split", "split acker", "split count"].entries()) {
       await page.locator(`[data-way='${way}']`).click();
+      // A click on the old picture would replace this one.
+      await page.getByRole("heading", { name: `step ${index + 1}` }).waitFor();
+    }
     await page.locator("[data-name=count]", { hasText: "hello 1" }).waitFor();
     await page.locator("[data-name=acker]", { hasText: "= b ^ c" }).waitFor();
     assert.equal(await page.locator(".tuple-tree .box").count(), 3);
