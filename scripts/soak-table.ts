@@ -104,10 +104,10 @@ export const soaks: Readonly<Record<string, Soak>> = {
     env: { STORM_LAB_SEEDS: "1000" },
   },
   "check-java": {
-    what: "storm-lab check on each Java topology of the corpus, with real workers and real kills",
+    what: "storm-lab check on each Java topology of the corpus, in warm and in new processes, with the same verdicts",
     kind: "interop",
     tests: "interop/check/java-corpus",
-    measure: "all of test/corpus/java",
+    measure: "all of test/corpus/java, or the files that match STORM_LAB_CORPUS",
     env: { STORM_LAB_WHOLE_CORPUS: "1" },
   },
   hostile: {

@@ -1,4 +1,5 @@
 /** The course of a check, on any runner, as docs/check.md specifies it: the reference, the parallel runs, and the runs with faults. */
+import type { Text } from "../../platform/i18n/index.ts";
 import type { Baseline } from "./analysis/diagnosis.ts";
 import { listCompared } from "./analysis/view.ts";
 import * as texts from "./reasons.ts";
@@ -32,6 +33,8 @@ export interface CheckProgress {
   /** The runs with faults that are done, and how many are planned. */
   readonly done: number;
   readonly total: number;
+  /** Only on real workers: the sentence of the first mistake that breaks the expected guarantee. No later run takes it back. */
+  readonly finding?: Text | undefined;
 }
 
 export interface CheckContext {

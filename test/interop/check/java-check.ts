@@ -11,12 +11,12 @@ export const corpusFolder = join(repositoryRoot, "test", "corpus", "java");
 
 export type JavaCheck = Awaited<ReturnType<typeof createJavaCheck>>;
 
-export async function createJavaCheck() {
+export async function createJavaCheck(variables: Readonly<Record<string, string>> = {}) {
   const directory = await createTemporaryDirectory();
   const home = directory.join("home");
   const temporary = directory.join("tmp");
   await Promise.all([shareStorm(home), mkdir(temporary)]);
-  const env = { STORM_LAB_HOME: home, TMPDIR: temporary, NO_COLOR: "1" };
+  const env = { STORM_LAB_HOME: home, TMPDIR: temporary, NO_COLOR: "1", ...variables };
   const start = (...args: readonly string[]) => startStormLab(["check", ...args], { cwd: corpusFolder, env });
   /** Returns processes and files. Each process of a check has the folder for temporary files in its arguments. */
   const listLeftovers = async () => {

@@ -1,11 +1,22 @@
-/** Checks topologies of test/corpus/java on real workers. `npm run soak -- check-java` sets STORM_LAB_WHOLE_CORPUS, and checks all. */
+/**
+ * Checks topologies of test/corpus/java on real workers. `npm run soak -- check-java` sets STORM_LAB_WHOLE_CORPUS, and checks all, both in
+ * warm and in new processes. STORM_LAB_CORPUS is a pattern that selects some of them.
+ */
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { after, before, describe, it } from "node:test";
+import type { CheckReport } from "../../../src/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { corpusFolder, createJavaCheck, type JavaCheck } from "./java-check.ts";
 
 const files = process.env.STORM_LAB_WHOLE_CORPUS === "1" ? readdirSync(corpusFolder) : [];
+const selected = new RegExp(process.env.STORM_LAB_CORPUS ?? "");
+
+function listVerdicts({ properties }: CheckReport) {
+  return properties.map(({ name, verdict, findings }) => {
+    return { name, verdict, causes: findings.map(({ cause, component }) => `${cause} in ${component}`).sort() };
+  });
+}
 
 describe("check on Java's workers", { skip: interopSkipped }, () => {
   let check: JavaCheck;
@@ -34,6 +45,10 @@ describe("check on Java's workers", { skip: interopSkipped }, () => {
     await check.assertNothingLeft();
   });
 
-  for (const file of files.filter((name) => name.endsWith(".java")))
-    it(`finds in ${file} what its first line expects`, async () => void (await check.assertExpectation(file)));
+  for (const file of files.filter((name) => name.endsWith(".java") && selected.test(name)))
+    it(`finds in ${file} what its first line expects, in warm and in new processes`, async () => {
+      await using inNewProcesses = await createJavaCheck({ STORM_LAB_NEW_PROCESSES: "1" });
+      const warm = await check.assertExpectation(file);
+      assert.deepEqual(listVerdicts(warm), listVerdicts(await inNewProcesses.assertExpectation(file)));
+    });
 });

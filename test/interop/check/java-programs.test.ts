@@ -56,6 +56,14 @@ describe("check of a Java program", { skip: interopSkipped }, () => {
     assert.equal(lost?.verdict, "holds");
   });
 
+  it("shows the first finding while it still runs", async () => {
+    await using run = check.start("untracked-orders.java");
+    await eventually(() => /Found so far: .*message id/s.exec(run.stderr) ?? undefined, timeouts.job, "a finding");
+    assert.equal(run.stdout, "");
+    run.signal("SIGINT");
+    await run.assertExit(130, timeouts.command);
+  });
+
   it("leaves nothing behind after Ctrl-C", async () => {
     await using run = check.start(programs, "NeverReturns");
     const findWorker = async () => (await check.listLeftovers()).find((each) => each.includes("CheckWorker"));

@@ -112,6 +112,27 @@ describe("a spout and a bolt on Java's workers", { skip: interopSkipped }, () =>
   });
 });
 
+describe("a kill in a warm process", { skip: interopSkipped }, () => {
+  const { run } = useRunner("Remembers");
+
+  it("empties static fields, and ends the process only if the user's code has started a thread", async () => {
+    const pauses = [2, 4];
+    const faults = pauses.map(
+      (pause) => ({ kind: "kill-at-rest", component: "remembers", taskIndex: 0, pause }) as const,
+    );
+    const record = await run({ placement: { remembers: [1] }, pauses, faults });
+    assert.deepEqual(
+      listEvents(record, "logs", "execute").map(({ values }) => values),
+      [1, 2, 1, 2, 1, 2, 3].map((count) => [{ count }, { count }]),
+    );
+    const processes = listPrints(record, "remembers");
+    assert.deepEqual(
+      processes.map((name) => processes.indexOf(name)),
+      [0, 0, 0, 0, 4, 4, 4],
+    );
+  });
+});
+
 describe("windows on Java's workers", { skip: interopSkipped }, () => {
   const { run, getTopology } = useRunner("Concat");
   const windows = {

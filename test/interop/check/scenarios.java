@@ -123,3 +123,37 @@ class StatefulConcat extends BaseStatefulWindowedBolt<KeyValueState<String, Long
         StormSubmitter.submitTopology("stateful-windows", conf, builder.createTopology());
     }
 }
+
+/** Counts its tuples in a static field, and emits the count in classes of its own. The number 3 makes it start a thread. */
+class Remembers extends BaseBasicBolt {
+    static int seen;
+
+    static class Registered {
+        int count = seen;
+    }
+
+    static class Unregistered implements java.io.Serializable {
+        int count = seen;
+    }
+
+    public void execute(Tuple tuple, BasicOutputCollector collector) {
+        seen++;
+        if (tuple.getLong(0) == 3) new Timer();
+        System.out.println(java.lang.management.ManagementFactory.getRuntimeMXBean().getName());
+        collector.emit(new Values(new Registered(), new Unregistered()));
+    }
+
+    public void declareOutputFields(OutputFieldsDeclarer declarer) {
+        declarer.declare(new Fields("registered", "unregistered"));
+    }
+
+    public static void main(String[] args) throws Exception {
+        TopologyBuilder builder = new TopologyBuilder();
+        builder.setSpout("numbers", new Numbers());
+        builder.setBolt("remembers", new Remembers()).shuffleGrouping("numbers");
+        builder.setBolt("logs", new Logs()).shuffleGrouping("remembers");
+        Config conf = new Config();
+        conf.registerSerialization(Registered.class);
+        StormSubmitter.submitTopology("remembers", conf, builder.createTopology());
+    }
+}

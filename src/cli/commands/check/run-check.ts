@@ -1,8 +1,9 @@
 /** Runs a check, shows its progress, and prints its report. */
 import { escapeControls, exitCodes, quoteTypedArg } from "../../../platform/base/index.ts";
 import { join, resolve } from "../../../platform/base/paths.ts";
-import { createTranslator } from "../../../platform/i18n/index.ts";
+import { createTranslator, wrapText } from "../../../platform/i18n/index.ts";
 import { getLabHome, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
+import { diagramColumns } from "../../../teaching/checker/index.ts";
 import {
   type CheckProgress,
   type CheckReport,
@@ -109,6 +110,7 @@ class ProgressLine {
   readonly #runtime: Runtime;
   readonly #t: CheckTranslator;
   #shownMs: number;
+  #hasShownFinding = false;
 
   constructor(context: CommandContext, runtime: Runtime, t: CheckTranslator) {
     this.#context = context;
@@ -118,10 +120,16 @@ class ProgressLine {
     if (context.stderr.interactive) this.show({ stage: "reference", done: 0, total: 0 });
   }
 
-  show({ stage, done, total }: CheckProgress): void {
+  show({ stage, done, total, finding }: CheckProgress): void {
     const { stderr, globals } = this.#context;
     const nowMs = this.#runtime.clock.monotonicMs();
     const text = this.#t(stage, { done, total });
+    if (finding !== undefined && !this.#hasShownFinding && globals.output === "text") {
+      this.#hasShownFinding = true;
+      this.clear();
+      const line = this.#t("firstFinding", { sentence: finding[this.#t.language] });
+      stderr.write(`${wrapText(line, diagramColumns).join("\n")}\n\n`);
+    }
     if (stderr.interactive) stderr.write(`\r${text}\u001b[K`);
     else if (globals.output === "text" && nowMs - this.#shownMs >= plainLineMs) {
       this.#shownMs = nowMs;

@@ -7,6 +7,7 @@ export const checkMessages = {
   reference: { en: "running it without faults", zh: "正在无故障运行" },
   parallel: { en: "running it in parallel", zh: "正在并行运行" },
   faults: { en: "running it with faults: {done} of {total}", zh: "正在带故障运行：{done}/{total}" },
+  firstFinding: { en: "Found so far: {sentence}", zh: "目前已发现：{sentence}" },
   simulator: {
     en: "{topology}: {runs|run} on the simulator, in {seconds} s",
     zh: "{topology}：在模拟器上运行了 {runs} 次，用时 {seconds} 秒",

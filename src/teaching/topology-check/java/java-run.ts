@@ -18,7 +18,7 @@ import type { JavaProcess } from "./java-process.ts";
 import type { Command, IdleCommand, Message, StartCommand, TaskStatus, WorkerStatus } from "./messages.ts";
 import { chooseNextStep } from "./next-step.ts";
 
-export interface JavaRunOptions {
+export interface JavaRunOptions extends Pick<StartCommand, "readsClock" | "reachesOutside"> {
   readonly runtime: Runtime;
   /** The topology's name. */
   readonly name: string;
@@ -33,6 +33,8 @@ export interface JavaRunOptions {
   readonly hasSteadySpouts: boolean;
   /** Returns a Java that waits for its `StartCommand`. */
   readonly takeProcess: () => Promise<JavaProcess>;
+  /** Kills the worker in this Java. No message of it comes after the call. */
+  readonly killWorker: (java: JavaProcess) => Promise<void>;
   /** Returns the error for a Java that has ended by itself, or for the exception of a task. */
   readonly explainFailure: (code: number | null, errors: string) => Error;
 }
@@ -46,7 +48,8 @@ interface Slot {
   status: WorkerStatus | null;
 }
 
-const probeMs = 20;
+/** The probes follow each other quickly for a while after a start, a command or an event of a spout. */
+const probeMs = { quick: 5, slow: 20, quickFor: 100 } as const;
 /** Java may need long on a busy machine. */
 const startMsMax = 180_000;
 /** The runner gives up when the workers have run for this time, besides the timeouts of their tuples. */
@@ -113,7 +116,7 @@ export class JavaRun {
     } finally {
       this.#isOver = true;
       await Promise.all(this.#restarts);
-      await Promise.all(this.#slots.flatMap((slot) => slot.java?.kill() ?? []));
+      await Promise.all(this.#slots.flatMap(({ java }) => (java === null ? [] : this.#options.killWorker(java))));
     }
   }
 
@@ -152,7 +155,8 @@ export class JavaRun {
         ...{ tasks, flow, messageTimeoutMs, hasSteadySpouts, sent: this.#sent, hasExpiredHeld: this.#hasExpiredHeld },
         isDisturbed: isDisturbed(this.#scenario),
         isSlow: this.#scenario.input === "slow",
-        waitedMs: nowMs - Math.max(this.#spoutActiveMs, this.#startedMs, this.#commandMs),
+        readsClock: this.#options.readsClock,
+        waitedMs: this.#getWaitedMs(),
         silentMs: nowMs - this.#spoutActiveMs,
         idleMs: nowMs - activeMs,
       });
@@ -221,7 +225,8 @@ export class JavaRun {
 
   /** Returns the answers of all workers to the last probe, and sends the next one. Returns null if some are missing. */
   async #probe(signal: AbortSignal): Promise<WorkerStatus[] | null> {
-    await pause(this.#options.runtime.timers, probeMs, signal);
+    const isQuick = this.#getWaitedMs() < probeMs.quickFor;
+    await pause(this.#options.runtime.timers, isQuick ? probeMs.quick : probeMs.slow, signal);
     signal.throwIfAborted();
     if (this.#failure !== null) throw this.#failure();
     const statuses = this.#slots.flatMap(({ status }) => status ?? []);
@@ -257,7 +262,7 @@ export class JavaRun {
     // A tick may fill a bolt again that has lost its memory.
     this.#sent = this.#sent.filter((command) => command === "stop");
     const restart = async () => {
-      await old?.kill();
+      if (old !== null) await this.#options.killWorker(old);
       if (this.#isOver) return;
       const java = await this.#options.takeProcess();
       slot.java = java;
@@ -276,6 +281,8 @@ export class JavaRun {
     return {
       ...{ name, ownClasses, calls, worker, placement, input, tuplesMax, omissions, recordedInput, limits },
       workers: this.#slots.length,
+      readsClock: this.#options.readsClock,
+      reachesOutside: this.#options.reachesOutside,
       faults: this.#faults,
       pauses: this.#pauses,
       isReference: seed === referenceSeed,
@@ -343,6 +350,10 @@ export class JavaRun {
 
   #fail(explain: () => unknown): void {
     if (!this.#isOver) this.#failure ??= explain;
+  }
+
+  #getWaitedMs(): number {
+    return this.#now() - Math.max(this.#spoutActiveMs, this.#startedMs, this.#commandMs);
   }
 
   #now(): number {

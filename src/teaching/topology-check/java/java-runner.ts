@@ -1,6 +1,12 @@
-/** Runs a topology in Java for a check: in Apache Storm's own workers, each in a process of its own. Decision 081 says how. */
+/** Runs a topology in Java for a check: in Apache Storm's own workers. Decisions 081 and 121 say how. */
 import { escapeControls } from "../../../platform/base/index.ts";
-import { createTemporaryFolder, stretchTimeout, waitForAbort, withTimeout } from "../../../runtime/index.ts";
+import {
+  createTemporaryFolder,
+  stretchTimeout,
+  systemFeatures,
+  waitForAbort,
+  withTimeout,
+} from "../../../runtime/index.ts";
 import {
   type BuildEvent,
   type CallRedirects,
@@ -14,12 +20,13 @@ import {
 } from "../../../storm/java/program/index.ts";
 import { assertCallsFit } from "../calls.ts";
 import { isInternalId, listUserComponents } from "../graph.ts";
-import type { DrpcCall, Runner } from "../runner.ts";
+import type { DrpcCall, Runner, Scenario } from "../runner.ts";
 import { noTopologyError, tridentError } from "./errors.ts";
 import { JavaRun } from "./java-run.ts";
 import type { CapturedTopology } from "./messages.ts";
 import { childProcesses, fileWrites, listOutside } from "./outside-calls.ts";
-import { type PoolOptions, WorkerPool } from "./worker-pool.ts";
+import { ProcessChoice, readsClock, usesProcessState } from "./warm-processes.ts";
+import { type PoolOptions, type ProcessKind, WorkerPool } from "./worker-pool.ts";
 
 export interface JavaRunnerOptions extends JarOptions {
   /** Ends the wait for the program's `main`. */
@@ -106,36 +113,47 @@ async function createRunner(
   const nodes = components.map(({ className, functionName, ...node }) => node);
   const topology = { name, components: nodes, isTransactional: false, outside };
   const flow = listUserComponents(topology).map(({ id }) => id);
+  const traits = {
+    reachesOutside: outside.length > 0,
+    readsClock: readsClock(code.calls) || outside.some((each) => each !== fileWrites),
+  };
+  const runIn = async (kind: ProcessKind, scenario: Scenario, signal: AbortSignal) => {
+    const key = spouts.map((id) => scenario.placement[id]?.length).join();
+    const run = new JavaRun(
+      {
+        ...{ runtime, name, spouts, flow, calls, ...traits },
+        ownClasses: code.ownClassNames,
+        hasSteadySpouts: isSteady.get(key) === true,
+        messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),
+        takeProcess: () => pool.take({ jars, jvmOptions, resources }, kind),
+        killWorker: (java) => (kind === "warm" && !signal.aborted ? pool.release(java) : java.kill()),
+        explainFailure: (exitCode, errors) => {
+          if (kind === "new") showOutput(context, errors);
+          return programFailedError(program.run, exitCode, errors);
+        },
+      },
+      scenario,
+    );
+    const record = await run.run(signal);
+    isSteady.set(key, isSteady.get(key) !== false && !run.hasPaused && outside.length === 0);
+    return record;
+  };
+  const choice = new ProcessChoice(chooseProcessKind(context, code, outside));
   return {
     engine: "java",
     topology,
-    run: async (scenario, signal) => {
-      const key = spouts.map((id) => scenario.placement[id]?.length).join();
-      const run = new JavaRun(
-        {
-          ...{
-            runtime,
-            name,
-            spouts,
-            flow,
-            calls,
-            ownClasses: code.ownClassNames,
-            hasSteadySpouts: isSteady.get(key) === true,
-          },
-          messageTimeoutMs: 1000 * Number(conf["topology.message.timeout.secs"] ?? messageTimeoutSecs),
-          takeProcess: () => pool.take({ jars, jvmOptions, resources }),
-          explainFailure: (exitCode, errors) => {
-            showOutput(context, errors);
-            return programFailedError(program.run, exitCode, errors);
-          },
-        },
-        scenario,
-      );
-      const record = await run.run(signal);
-      isSteady.set(key, isSteady.get(key) !== false && !run.hasPaused && outside.length === 0);
-      return record;
-    },
+    run: (scenario, signal) => choice.run(signal, (kind) => runIn(kind, scenario, signal)),
   };
+}
+
+function chooseProcessKind(
+  { runtime }: JavaContext<BuildEvent>,
+  code: ProgramCode,
+  outside: readonly string[],
+): ProcessKind {
+  if (runtime.processes.environment.STORM_LAB_NEW_PROCESSES === "1" || usesProcessState(code.calls)) return "new";
+  // A connection would outlive its worker. So does an open file, which only Windows then refuses to rename or remove.
+  return outside.every((each) => each === fileWrites && systemFeatures.hasPosixTools) ? "warm" : "new";
 }
 
 async function captureTopology(

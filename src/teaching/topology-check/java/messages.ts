@@ -19,6 +19,9 @@ export interface StartCommand
   /** What these classes log in a bolt counts as printed. */
   readonly ownClasses: readonly string[];
   readonly calls: readonly DrpcCall[];
+  /** False means that the code cannot notice how much time passes. */
+  readonly readsClock: boolean;
+  readonly reachesOutside: boolean;
 }
 
 /**
@@ -34,8 +37,9 @@ export interface StartCommand
  * - `close-windows COMPONENT`: the input of this bolt has ended.
  * - `stop`: the spouts emit nothing more.
  * - `close`: take the last snapshots, and call `cleanup` and `close`.
+ * - `kill`: a warm process ends its worker.
  */
-export type Command = IdleCommand | "probe" | "resume" | `replay ${number} ${string}` | "close";
+export type Command = IdleCommand | "probe" | "resume" | `replay ${number} ${string}` | "close" | "kill";
 
 /** The commands that follow from the states of the tasks alone. */
 export type IdleCommand =
@@ -56,6 +60,8 @@ export type Message =
   | { readonly type: "tuple"; readonly worker: number; readonly task: number; readonly base64: string }
   /** A tuple of Storm's own spout has failed. */
   | { readonly type: "checkpoint-fail" }
+  /** The answer to `kill`: nothing is left of the worker, and the process waits for the next `StartCommand`. */
+  | { readonly type: "killed" }
   /** `fault` is a position in the scenario's list. */
   | { readonly type: "struck"; readonly fault: number }
   /** The worker has stopped between two steps, and waits for its kill: for a fault, or since the user's code has thrown. */
@@ -106,6 +112,8 @@ export interface TaskStatus {
   readonly isAtPause?: boolean;
   /** True means that the spout has reached `topology.max.spout.pending`, so Storm does not ask it for more. */
   readonly isThrottled?: boolean;
+  /** True means that the spout has been asked a thousand times in vain since its last emit, ack or fail. */
+  readonly isExhausted?: boolean;
   /** Only for a windowed bolt: the tuples in its open windows. */
   readonly inWindows?: number;
   /** True means that Storm has not yet called the bolt's `initState`. */

@@ -14,6 +14,8 @@ export interface IdleRun {
   readonly isSlow: boolean;
   /** True means that an earlier run has shown that the spouts emit without a pause. */
   readonly hasSteadySpouts: boolean;
+  /** False means that the code cannot notice how much time passes. */
+  readonly readsClock: boolean;
   /** The time since the last event of a spout. */
   readonly silentMs: number;
   /** The time since the last event of a spout, start of a worker, or command. */
@@ -70,10 +72,17 @@ export function chooseNextStep(run: IdleRun): NextStep {
 }
 
 function getSilenceMs(run: IdleRun, spout: TaskStatus): number {
+  const hasEnded = spout.isExhausted || (spout.isLimited && !spout.awaitsReplay);
+  if (hasEnded && !dependsOnTime(run)) return 0;
   if (spout.awaitsReplay) return silenceMs.long;
   if (spout.isAtPause) return 0;
   const mayPause = !spout.isLimited && (spout.hasPaused || spout.hasThreads || !run.hasSteadySpouts);
   return mayPause ? silenceMs.long : silenceMs.short;
+}
+
+/** Returns false if waiting cannot change what an idle run does. */
+function dependsOnTime({ readsClock, tasks }: IdleRun): boolean {
+  return readsClock || tasks.some(({ hasThreads, hasTicks }) => hasThreads || hasTicks);
 }
 
 /** All pending tuples time out together. So a lost one waits for the end of the input while bolts hold others. */
@@ -82,7 +91,7 @@ function chooseAtPause(run: IdleRun, isPending: boolean): NextStep {
   if (advance !== null) return advance;
   const isHolding = run.tasks.some(({ isSpout, pending }) => !isSpout && pending > 0);
   if (isPending && !isHolding && run.isDisturbed) return "expire";
-  return run.isSlow && run.silentMs < slowPauseMs ? "wait" : "rest";
+  return run.isSlow && dependsOnTime(run) && run.silentMs < slowPauseMs ? "wait" : "rest";
 }
 
 /** Returns null if no window is left to close. The input of a throttled spout has not ended, so only time can help it. */

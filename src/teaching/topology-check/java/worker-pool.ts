@@ -1,8 +1,8 @@
-/** Starts the Java processes of a check. Each worker is a new process, so some start ahead, while the run before them still waits. */
+/** Starts the Java processes of a check, and keeps the warm ones. New ones start ahead, while the run before them still waits. */
 
 import { must } from "../../../platform/base/index.ts";
 import { delimiter } from "../../../platform/base/paths.ts";
-import type { Runtime } from "../../../runtime/index.ts";
+import { type Runtime, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import {
   accessFlags,
   ClassFile,
@@ -32,10 +32,15 @@ export interface WorkerCode {
   readonly resources: Uint8Array | null;
 }
 
+/** A `warm` process runs one worker after the other, each with its own copy of the user's classes. A `new` one ends with its worker. */
+export type ProcessKind = "warm" | "new";
+
 /** CheckWorker.java has the same id. */
 const topologyId = "check-1-0";
 /** Most runs need two workers, and a third one after a kill. */
 const standbyCount = 2;
+/** A warm process has this long to end its worker. */
+const killMsMax = 3000;
 /** A run ends before Java's better compiler pays. A killed Java would leave its file of counters. The heap is that of Storm's workers. */
 const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Dlog4j2.disableJmx=true"];
 const workerHeap = "-Xmx768m";
@@ -51,8 +56,10 @@ export class WorkerPool implements AsyncDisposable {
   readonly #options: PoolOptions;
   readonly #agent: AgentJars;
   readonly #env: Readonly<Record<string, string>>;
-  readonly #standbys: Promise<JavaProcess>[] = [];
+  readonly #standbys: Record<ProcessKind, Promise<JavaProcess>[]> = { warm: [], new: [] };
   readonly #running = new Map<JavaProcess, Promise<void>>();
+  /** True at first, and after a warm process has had to end. */
+  #needsWarmStandby = true;
   #started = 0;
   #finished = Promise.resolve();
 
@@ -85,23 +92,41 @@ export class WorkerPool implements AsyncDisposable {
     );
   }
 
-  /** Returns a worker that has run nothing yet. */
-  take(code: WorkerCode): Promise<JavaProcess> {
-    while (this.#standbys.length <= standbyCount) {
-      const standby = this.#startWorker(code);
+  /** Returns a Java that waits for its `StartCommand`. */
+  take(code: WorkerCode, kind: ProcessKind): Promise<JavaProcess> {
+    const standbys = this.#standbys[kind];
+    const ahead = kind === "new" ? standbyCount : Number(this.#needsWarmStandby);
+    this.#needsWarmStandby = false;
+    while (standbys.length <= ahead) {
+      const standby = this.#startWorker(code, kind);
       // The run that takes it gets the error.
       standby.catch(() => {});
-      this.#standbys.push(standby);
+      standbys.push(standby);
     }
-    return this.#standbys.shift() as Promise<JavaProcess>;
+    return standbys.shift() as Promise<JavaProcess>;
+  }
+
+  /** Kills the worker of a warm process. The process is kept only if it answers that nothing of the worker is left. */
+  async release(java: JavaProcess): Promise<void> {
+    const { timers } = this.#options.runtime;
+    const killed = Promise.withResolvers<boolean>();
+    java.onMessage = ({ type }) => type === "killed" && killed.resolve(true);
+    java.send("kill");
+    const answer = Promise.race([killed.promise, java.exited.then(() => false)]);
+    if (await withTimeout(timers, stretchTimeout(timers, killMsMax), answer, () => false))
+      this.#standbys.warm.unshift(Promise.resolve(java));
+    else {
+      this.#needsWarmStandby = true;
+      await java.kill();
+    }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.allSettled(this.#standbys.splice(0));
+    await Promise.allSettled(Object.values(this.#standbys).flatMap((standbys) => standbys.splice(0)));
     await Promise.all([...this.#running].map(([java, cleaned]) => java.kill().then(() => cleaned)));
   }
 
-  async #startWorker({ jars, jvmOptions, resources }: WorkerCode): Promise<JavaProcess> {
+  async #startWorker({ jars, jvmOptions, resources }: WorkerCode, kind: ProcessKind): Promise<JavaProcess> {
     const { runtime, labHome, folder, program } = this.#options;
     const own = `${folder}/worker-${this.#started++}`;
     const storm = listStormJars(program.home, "lib");
@@ -116,8 +141,8 @@ export class WorkerPool implements AsyncDisposable {
     };
     return this.#start(
       flags,
-      [...storm, this.#agent.worker, ...jars],
-      ["stormlab.check.CheckWorker", folder, own],
+      [...storm, this.#agent.worker, ...(kind === "new" ? jars : [])],
+      ["stormlab.check.CheckWorker", folder, own, ...(kind === "warm" ? jars : [])],
       finish,
     );
   }

@@ -41,7 +41,9 @@ export class CheckSession {
   async run(scenario: Scenario): Promise<RunSummary> {
     const { signal, onProgress } = this.#context;
     signal.throwIfAborted();
-    onProgress(this.progress);
+    // The simulator's whole report comes within seconds.
+    const first = this.engine === "simulator" ? undefined : this.findings.findFirst(this.expected);
+    onProgress({ ...this.progress, finding: first?.sentence });
     this.runs++;
     const record = await this.#runner.run(scenario, signal);
     return new RunSummary(this.nodes, scenario, { ...record, mayWriteUnseen: this.topology.outside.length > 0 });

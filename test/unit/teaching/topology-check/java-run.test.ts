@@ -10,7 +10,6 @@ function createWorker(commands: string[]): JavaProcess {
   const worker = {
     onMessage: (_: Message) => {},
     exited: new Promise(() => {}),
-    kill: async () => {},
     send: (line: string) => {
       const pending = Number(!commands.includes("expire"));
       const isClosed = commands.includes("close");
@@ -44,8 +43,11 @@ it("a status from before a timeout causes no second one, which would fail the re
         calls: [],
         messageTimeoutMs: 30_000,
         hasSteadySpouts: true,
+        readsClock: true,
+        reachesOutside: false,
       },
       takeProcess: async () => createWorker(commands),
+      killWorker: async () => {},
       explainFailure: () => new Error("no worker ends"),
     },
     {

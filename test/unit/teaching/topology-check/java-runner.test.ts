@@ -15,7 +15,7 @@ function choose(spout: Partial<TaskStatus>, bolt: Partial<TaskStatus>, run: Part
       { ...task, isSpout: true, ...spout },
       { ...task, ...bolt },
     ],
-    ...{ isDisturbed: true, isSlow: false, hasSteadySpouts: true, flow: ["bolt"] },
+    ...{ isDisturbed: true, isSlow: false, hasSteadySpouts: true, readsClock: true, flow: ["bolt"] },
     ...{ silentMs: 500, waitedMs: 500, idleMs: 500, messageTimeoutMs: 30_000 },
     ...{ sent: [], hasExpiredHeld: false, ...run },
   });
@@ -30,6 +30,14 @@ describe("a run whose Java workers are idle", () => {
       assert.equal(choose(spout, {}, { silentMs: 2000 }), "complete");
     }
     assert.equal(choose({}, {}, { hasSteadySpouts: false }), "wait");
+  });
+
+  it("waits for no spout that has been asked in vain, unless time can change something", () => {
+    const run = { readsClock: false, silentMs: 0 };
+    assert.equal(choose({ isExhausted: true }, {}, run), "complete");
+    assert.equal(choose({}, {}, run), "wait");
+    assert.equal(choose({ isExhausted: true, hasThreads: true }, {}, run), "wait");
+    assert.equal(choose({ isExhausted: true }, {}, { ...run, readsClock: true }), "wait");
   });
 
   it("lets a tuple time out at once that nobody can ack any more", () => {

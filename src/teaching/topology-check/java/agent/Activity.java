@@ -13,6 +13,8 @@ final class Activity {
     static final Set<Integer> REMOTE_TASKS = ConcurrentHashMap.newKeySet();
     /** The tuples for other workers that have not left this process yet. */
     static final AtomicLong UNSENT = new AtomicLong();
+    /** True: the worker of a warm process is killed. Each of its threads ends at its next step. */
+    static volatile boolean isKilled;
 
     /** An executor may have looked into its queue just before the last activity. Its next look comes after it. */
     private static final int IDLE_CALLS_MIN = 2;
@@ -25,6 +27,17 @@ final class Activity {
     private static long countBefore = -1;
     private static volatile int stepsInProgress;
     private static boolean isDying;
+
+    /** Call it when all threads of the killed worker have ended. */
+    static synchronized void reset() {
+        REMOTE_TASKS.clear();
+        UNSENT.set(0);
+        IDLE_CALLS.clear();
+        countBefore = -1;
+        stepsInProgress = 0;
+        isDying = false;
+        isKilled = false;
+    }
 
     static void count() {
         COUNT.incrementAndGet();
@@ -53,7 +66,7 @@ final class Activity {
 
     /** Never returns in a dying worker. Call `endStep` when Storm has done the step. */
     static synchronized void beginStep() {
-        while (isDying) await();
+        while (isDying || isKilled) await();
         stepsInProgress++;
         count();
     }
@@ -66,7 +79,7 @@ final class Activity {
 
     /** Stops all tasks before their next step, lets their tuples leave, and asks storm-lab for the kill. Never returns. */
     static synchronized void die(Object... cause) {
-        while (isDying) await();
+        while (isDying || isKilled) await();
         isDying = true;
         long deadline = System.nanoTime() + DRAIN_MS * 1_000_000;
         while ((stepsInProgress > 0 || UNSENT.get() > 0) && System.nanoTime() < deadline) await();
@@ -75,6 +88,7 @@ final class Activity {
     }
 
     private static void await() {
+        if (isKilled) throw WarmProcess.createKillError();
         try {
             Activity.class.wait(5);
         } catch (InterruptedException ignored) {

@@ -3,6 +3,7 @@ package stormlab.check;
 import java.io.File;
 import java.io.PrintStream;
 import java.lang.reflect.Proxy;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,8 +35,8 @@ import org.apache.storm.utils.SupervisorIfaceFactory;
 import org.apache.storm.utils.Utils;
 
 /**
- * Runs Storm's own worker for one run of a check. It starts ahead of its run, and waits for the command `start`.
- * Arguments: the folder that Capture has filled, and a folder of its own.
+ * Runs Storm's own worker for a check. It starts ahead of its run, and waits for the command `start`.
+ * Arguments: the folder that Capture has filled, a folder of its own, and for a warm process the user's jars.
  */
 public final class CheckWorker {
     static final String TOPOLOGY_ID = "check-1-0";
@@ -50,26 +51,45 @@ public final class CheckWorker {
     /** The topology's own topology.enable.message.timeouts. */
     static Object hasTimeouts;
     static WorkerState state;
+    private static Worker worker;
     /** The number of the scenario's pauses that are over. */
     private static volatile int pausesOver;
 
     public static void main(String[] args) {
         Channel.open();
         try {
+            List<String> jars = Arrays.asList(args).subList(2, args.length);
+            // Storm looks for its conf and its services in the user's jars, too.
+            WarmProcess.loadClasses(jars);
             Map<String, Object> conf = ConfigUtils.readStormConfig();
             StormTopology topology = Utils.deserialize(readFile(args[0], Capture.TOPOLOGY_FILE), StormTopology.class);
             conf.putAll(Utils.fromCompressedJsonConf(readFile(args[0], Capture.CONF_FILE)));
             configure(conf, topology, args[1]);
+            if (!jars.isEmpty()) WarmKryoFactory.install(conf);
             // This loads Kryo while the worker has nothing else to do.
             new KryoValuesSerializer(conf);
             scenario = Utils.parseJson(Channel.receive());
-            System.setOut(new PrintStream(new WatchedTask.Output(), true, "UTF-8"));
             LogAppender.install((List<?>) scenario.get("ownClasses"));
-            Relay relay = start(conf, topology);
-            for (;;) obey(Channel.receive(), relay);
+            for (;; scenario = Utils.parseJson(Channel.receive())) {
+                try (URLClassLoader loader = WarmProcess.loadClasses(jars)) {
+                    runUntilKilled(new HashMap<>(conf), topology.deepCopy());
+                }
+                Channel.send("killed");
+            }
         } catch (Throwable thrown) {
             Channel.exitWith(thrown);
         }
+    }
+
+    private static void runUntilKilled(Map<String, Object> conf, StormTopology topology) throws Exception {
+        isStopping = false;
+        pausesOver = 0;
+        System.setOut(new PrintStream(new WatchedTask.Output(), true, "UTF-8"));
+        Relay relay = start(conf, topology);
+        for (String line = Channel.receive(); !line.equals("kill"); line = Channel.receive()) obey(line, relay);
+        // Storm would call these hooks.
+        if (topology.get_worker_hooks_size() > 0) WarmProcess.halt();
+        WarmProcess.kill(worker);
     }
 
     private static byte[] readFile(String folder, String name) throws Exception {
@@ -153,7 +173,7 @@ public final class CheckWorker {
         Object supervisor = Proxy.newProxyInstance(CheckWorker.class.getClassLoader(), types, (proxy, method, args) -> assignment);
         SupervisorIfaceFactory factory = () -> (Supervisor.Iface) supervisor;
         Relay relay = new Relay();
-        Worker worker = new Worker(conf, relay, TOPOLOGY_ID, NODE, 0, index, "worker", () -> factory);
+        worker = new Worker(conf, relay, TOPOLOGY_ID, NODE, 0, index, "worker", () -> factory);
         worker.start();
         state = (WorkerState) Json.read(Worker.class.getDeclaredField("workerState"), worker);
         Channel.send("ready", "tasks", tasks);
@@ -164,6 +184,10 @@ public final class CheckWorker {
 
     static boolean isReference() {
         return (Boolean) scenario.get("isReference");
+    }
+
+    static boolean readsClock() {
+        return (Boolean) scenario.get("readsClock");
     }
 
     /** Returns one of the numbers of limits.ts. */

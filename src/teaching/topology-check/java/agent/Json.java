@@ -38,9 +38,15 @@ final class Json {
     /** Returns the fields that the user's classes declare for this object, static ones too. */
     static List<Field> listFields(Object object) {
         List<Field> fields = new ArrayList<>();
-        for (Class<?> type = object.getClass(); type.getClassLoader() == Json.class.getClassLoader(); type = type.getSuperclass())
+        for (Class<?> type = object.getClass(); isFromJar(type); type = type.getSuperclass())
             for (Field field : type.getDeclaredFields()) if (!field.isSynthetic()) fields.add(field);
         return fields;
+    }
+
+    /** False for Java's own classes. A warm process loads those of the user below its class path. */
+    static boolean isFromJar(Class<?> type) {
+        ClassLoader loader = type.getClassLoader();
+        return loader == Json.class.getClassLoader() || (loader != null && loader.getParent() == Json.class.getClassLoader());
     }
 
     static Field findField(Class<?> type, String name) {

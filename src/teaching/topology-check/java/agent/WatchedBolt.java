@@ -159,7 +159,9 @@ final class WatchedBolt extends WatchedTask implements IBolt {
     }
 
     @Override
-    public void cleanup() {}
+    public void cleanup() {
+        if (windows != null) windows.stopTimer();
+    }
 
     @Override
     boolean isSpout() {

@@ -35,6 +35,10 @@ final class WatchedSpout extends WatchedTask implements ISpout {
     /** Forced failures end when a spout has delayed a replay for a quarter of the silence in next-step.ts, or has slept for long. */
     private static final long DELAY_NS = 500_000_000L;
     private static final long SLEEP_NS = 5_000_000_000L;
+    /** A spout that reads no clock has ended after so many calls without a tuple. The long silence of next-step.ts has as many. */
+    private static final int SILENT_CALLS_MAX = 1000;
+    /** While it has pending tuples, so many of these calls come at the usual pace. */
+    private static final int PENDING_CALLS = 5;
 
     private final AtomicInteger pending = new AtomicInteger();
     /** The messages that wait for the end of open, of a pause, or of an input that is to be reversed. */
@@ -56,6 +60,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
     private boolean wasSilent;
     private boolean wasSilentSinceFail;
     private volatile int dropped;
+    private volatile int silentCalls;
     private volatile boolean awaitsReplay;
     private volatile boolean isReversing;
     private volatile boolean hasPaused;
@@ -104,7 +109,8 @@ final class WatchedSpout extends WatchedTask implements ISpout {
             spout.nextTuple();
             wasSilent = calls == callsBefore;
             wasSilentSinceFail |= wasSilent;
-            asks = !wasSilent && dropped > 0 && awaitsReplay && System.nanoTime() - startNs < SKIP_NS;
+            silentCalls = wasSilent ? Math.min(SILENT_CALLS_MAX, silentCalls + 1) : 0;
+            asks = (wasSilent ? isSilent() : dropped > 0 && awaitsReplay) && System.nanoTime() - startNs < SKIP_NS;
         }
     }
 
@@ -128,6 +134,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
         if (text != null) record(kind, event);
         if (messageId instanceof CopyId) return false;
         wasSilent = false;
+        silentCalls = 0;
         if (text != null && kind.equals("spout-fail")) messages.fail(text);
         awaitsReplay = messages.awaitsReplay();
         return true;
@@ -263,6 +270,13 @@ final class WatchedSpout extends WatchedTask implements ISpout {
     }
 
     @Override
+    boolean isSilent() {
+        // Tuples under way come first, since an ack begins the count anew.
+        boolean isDue = pending.get() == 0 || silentCalls > PENDING_CALLS;
+        return isDue && silentCalls > 0 && silentCalls < SILENT_CALLS_MAX && !isInternal() && !CheckWorker.readsClock();
+    }
+
+    @Override
     boolean isBlocked() {
         return isWorking && pending.get() == 0 && System.nanoTime() - activeNs > BLOCKED_NS;
     }
@@ -273,6 +287,7 @@ final class WatchedSpout extends WatchedTask implements ISpout {
         Emit next = held.peek();
         status.putAll(Json.object("isLimited", dropped > 0, "awaitsReplay", awaitsReplay, "hasPaused", hasPaused));
         status.put("isAtPause", next != null && !isReversing && next.index >= CheckWorker.getPause());
+        status.put("isExhausted", silentCalls == SILENT_CALLS_MAX);
         status.put("isThrottled", pendingMax > 0 && pending.get() >= pendingMax);
         return status;
     }

@@ -45,13 +45,14 @@ public abstract class WatchedTask implements Serializable {
     volatile boolean isWorking;
     /** True: open or prepare has returned. */
     volatile boolean isStarted;
+    volatile boolean isInUserCode;
+    volatile boolean hasThreads;
 
     /** The ComponentObject of the user, which Java cannot serialize by itself. */
     private final byte[] code;
     private final Queue<String> commands = new ConcurrentLinkedQueue<>();
     private final AtomicInteger steps = new AtomicInteger();
     private transient Thread executor;
-    private volatile boolean hasThreads;
     private volatile boolean isClosing;
     private volatile boolean isClosed;
 
@@ -62,7 +63,8 @@ public abstract class WatchedTask implements Serializable {
     /** The user's classes call this in place of Thread.sleep; see java-runner.ts. Only a pause in nextTuple or execute gets shorter. */
     public static void sleep(long ms) throws InterruptedException {
         WatchedTask task = CURRENT.get();
-        Thread.sleep(task != null && task.isWorking && task.executor == Thread.currentThread() ? Math.min(ms, 1) : ms);
+        if (task == null || !task.isWorking || task.executor != Thread.currentThread()) Thread.sleep(ms);
+        else if (!task.isSilent()) Thread.sleep(Math.min(ms, 1));
     }
 
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
@@ -105,6 +107,11 @@ public abstract class WatchedTask implements Serializable {
     void obey(String command) {}
 
     abstract void finish();
+
+    /** True: the task is a spout that is asked again at once, since it has had no tuple. */
+    boolean isSilent() {
+        return false;
+    }
 
     /** True: the task waits for input from outside, inside the user's code. */
     boolean isBlocked() {
@@ -156,7 +163,9 @@ public abstract class WatchedTask implements Serializable {
 
     /** An exception ends the worker, as in Storm. Storm only logs one of close or cleanup. */
     void guard(Runnable userCode) {
+        isInUserCode = true;
         try {
+            if (Activity.isKilled) throw WarmProcess.createKillError();
             userCode.run();
         } catch (Throwable thrown) {
             if (isClosing) return;
@@ -165,6 +174,7 @@ public abstract class WatchedTask implements Serializable {
             Activity.die("task", id, "trace", trace.toString());
         } finally {
             isWorking = false;
+            isInUserCode = false;
         }
     }
 

@@ -99,6 +99,10 @@ final class Windows implements TriggerPolicy<Tuple, Object> {
         return isStarted ? size : 0;
     }
 
+    void stopTimer() {
+        if (watermarks != null) watermarks.shutdown();
+    }
+
     void advanceWatermark() {
         if (isStarted && watermarks != null) watermarks.run();
     }

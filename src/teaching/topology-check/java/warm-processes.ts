@@ -1,0 +1,64 @@
+/** Decides which runs of a check get warm Java processes, and which waits it can skip. Decision 121 says why. This code is pure. */
+import type { ProgramCode } from "../../../storm/java/program/index.ts";
+import type { RunRecord } from "../runner.ts";
+import type { ProcessKind } from "./worker-pool.ts";
+
+/** A new class loader does not undo these calls, or they would not find the user's jars in it. */
+const processWideCalls = [
+  /^java\/lang\/(System\.(set|clearProperty|getProperties|load)|Runtime\.load|ClassLoader\.getSystem)/,
+  /^javax?\/.*\.(setDefault\w*|addProvider|addHandler|registerMBean):/,
+  /^java\/nio\/channels\/\w*FileChannel\.(lock|tryLock|map):/,
+  /^org\/apache\/(logging\/log4j\/core|storm\/utils\/(RegisteredGlobalState|ServiceRegistry))/,
+  /^org\/apache\/storm\/(task\/TopologyContext\.addTaskHook|.*State(Serializer|Encoder)\.)/,
+];
+
+const clockCalls = [
+  /^java\/lang\/(System\.(currentTimeMillis|nanoTime)|management\/)/,
+  /^java\/(time\/(Clock\.|.*\.now:)|util\/(Date\.<init>:\(\)|\w*Calendar\.))/,
+  /^org\/apache\/storm\/(utils\/(Time\.(?!sleep)|TimeCacheMap)|shade\/.*(Cache|RateLimiter|Stopwatch))/,
+  /^(com\/codahale|org\/apache\/commons\/lang3?\/time)\//,
+];
+
+/** Returns true if the program's own code uses something that all workers of a process would share. */
+export function usesProcessState({ own }: ProgramCode["calls"]): boolean {
+  return hasCall([...own], processWideCalls);
+}
+
+/** Returns true if the program or one of its libraries may notice how much time passes. */
+export function readsClock({ own, libraries }: ProgramCode["calls"]): boolean {
+  return hasCall([...own, ...libraries], clockCalls);
+}
+
+/** An exception in a warm process may come from its class loader, so new processes repeat that run. */
+export class ProcessChoice {
+  #kind: ProcessKind;
+  /** The exceptions that new processes have shown, too. */
+  readonly #confirmed = new Set<string>();
+
+  constructor(kind: ProcessKind) {
+    this.#kind = kind;
+  }
+
+  async run(signal: AbortSignal, runIn: (kind: ProcessKind) => Promise<RunRecord>): Promise<RunRecord> {
+    if (this.#kind === "new") return runIn("new");
+    const warm = await runIn("warm").catch(() => null);
+    signal.throwIfAborted();
+    if (warm !== null && this.#isConfirmed(warm)) return warm;
+    const record = await runIn("new");
+    for (const error of listErrors(record)) this.#confirmed.add(error);
+    if (warm === null || !this.#isConfirmed(warm)) this.#kind = "new";
+    return record;
+  }
+
+  #isConfirmed(record: RunRecord): boolean {
+    return listErrors(record).every((error) => this.#confirmed.has(error));
+  }
+}
+
+function listErrors({ events }: RunRecord): string[] {
+  return events.flatMap((event) => (event.kind === "error" ? [event.text] : []));
+}
+
+function hasCall(calls: readonly string[], patterns: readonly RegExp[]): boolean {
+  return patterns.some((pattern) => calls.some((call) => pattern.test(call)));
+}
