@@ -125,17 +125,25 @@ describe("homework", () => {
       rows.map((row) => row.split(",").slice(0, 3).join(" ")),
       [
         "a-right passed 10",
-        "b-visible-only failed 0",
+        "b-visible-only partial 6",
         "c-no-replay partial 4",
         "d-syntax error 0",
         "e-memory memory 0",
-        "f-damaged unreadable 0",
+        "f-damaged unreadable ",
       ],
     );
     assert.match(await read("grades/students/c-no-replay.html"), /<svg /);
     assert.match(await read("grades/students/d-syntax.html"), /SL-TOPOLOGY-PARSE topology\.ts/);
     await writeFile(folder.join("submissions/d-syntax.ts"), solution);
-    assert.match(await runAs("teacher", grade), /4 have their grade.*d-syntax +10\/10/s);
+    await writeFile(folder.join("class.csv"), "number,name\n07,Zoe\n08,A Right\n");
+    assert.match(
+      await runAs("teacher", [...grade, "--roster", "class.csv"]),
+      /4 have their grade.*d-syntax +10\/10.*1 +no-replay +c-no-replay/s,
+    );
+    assert.match(
+      await read("grades/grades.csv"),
+      /\n07,Zoe,missing,,.*\r\n08,A Right,passed,10,.*\r\n,b-visible-only,/,
+    );
     await appendFile(folder.join("orders/solution/topology.ts"), "}");
     assert.match(await runAs("teacher", grade, 8), /SL-GRADE-SOLUTION/);
   });

@@ -8,10 +8,12 @@ import { getLabHome, type Runtime } from "../../runtime/index.ts";
 import type { BuildEvent } from "../../storm/java/index.ts";
 import {
   describeIsolation,
+  type GradeResult,
   getPoints,
   getStatus,
   getSummary,
   gradeSubmissions,
+  groupByCause,
   type Status,
 } from "../../teaching/homework/grading/index.ts";
 import type { CommandContext } from "../command.ts";
@@ -33,8 +35,13 @@ const messages = {
     zh: "你改过 grades.csv，你的版本现在是 {file}",
   },
   review: {
-    en: "You decide the points of those with the status review. Their cells in the table are empty.",
-    zh: "状态为 review 的作业由你决定得分。表格里它们的格子是空的。",
+    en: "You decide the points of those with the status review or unreadable. Their cells in the table are empty.",
+    zh: "状态为 review 或 unreadable 的作业由你决定得分。表格里它们的格子是空的。",
+  },
+  causes: { en: "Why points are missing:", zh: "没有得满分的原因：" },
+  unlisted: {
+    en: "These fit no single line of the roster: {names}. Put the student's number and name into the name of each.",
+    zh: "这些作业无法对应到名单里的某一个人：{names}。请在文件名里写上正确的学号和姓名。",
   },
   unfinished: {
     en: "The same command goes on with the pending ones.",
@@ -54,13 +61,14 @@ export async function runGrade(
   const t = createTranslator(messages, language);
   const runtime = context.openRuntime({ name: "grade", level: "warn" });
   const { timeout: timeoutSecs, memory: memoryMb, sandbox, to } = options;
-  const { homework, grades, keptTable } = await gradeSubmissions(
+  const result = await gradeSubmissions(
     runtime,
     {
       ...{
         lab: await (await openLabCatalog(runtime)).resolve(args.lab),
         submissions: resolve(args.submissions),
         output: resolve(to),
+        roster: options.roster === undefined ? null : resolve(options.roster),
       },
       ...{ labHome: getLabHome(), version, sandbox, language, signal: context.interrupted },
       limits: {
@@ -98,22 +106,43 @@ export async function runGrade(
       },
     },
   );
+  printGrades(context, result, options);
+}
+
+function printGrades(
+  context: CommandContext,
+  { homework, grades, keptTable }: GradeResult,
+  { to, sandbox }: CommandInput<typeof gradeCommand>["options"],
+): void {
+  const t = createTranslator(messages, context.globals.language);
+  const causes = groupByCause(grades);
+  const causeLines = causes.map(
+    ({ cause, students }) =>
+      `${String(students.length).padStart(4)}  ${cause.padEnd(16)}  ${escapeControls(students.join(", "))}`,
+  );
+  const unlisted = grades
+    .filter(({ rosterEntry }) => rosterEntry === null)
+    .map(({ student }) => escapeControls(student));
+  const statuses = new Set(grades.map(getStatus));
   const files = { csv: join(to, "grades.csv"), html: join(to, "index.html"), students: join(to, "students") };
   const counts = [...Map.groupBy(grades, getStatus)].map(([status, { length }]) => `${length} ${status}`).join(", ");
   const lines = [
+    ...(causes.length === 0 ? [] : ["", t("causes"), ...causeLines]),
     ...["", counts, t("files", files)],
     ...(keptTable === null ? [] : [t("kept", { file: keptTable })]),
-    ...(grades.some((grade) => getStatus(grade) === "review") ? [t("review")] : []),
-    ...(grades.some(({ judgement }) => judgement === null) ? [t("unfinished")] : []),
+    ...(statuses.has("review") || statuses.has("unreadable") ? [t("review")] : []),
+    ...(unlisted.length === 0 ? [] : [t("unlisted", { names: unlisted.join(", ") })]),
+    ...(statuses.has("pending") ? [t("unfinished")] : []),
   ];
   const rows = grades.map((grade) => {
     const { total: points, max: maxPoints } = getPoints(homework, grade);
     const checks = (grade.judgement?.checks ?? []).map(({ run: _run, ...check }) => check);
-    return { student: grade.student, status: getStatus(grade), points, maxPoints, checks };
+    const { number, name } = grade.rosterEntry ?? {};
+    return { student: grade.student, number, name, status: getStatus(grade), points, maxPoints, checks };
   });
   printResult(
     context,
-    { v: 1, type: "grades", lab: homework.id, sandbox, ...files, grades: rows },
+    { v: 1, type: "grades", lab: homework.id, sandbox, ...files, grades: rows, causes },
     `${lines.join("\n")}\n`,
   );
 }
@@ -121,7 +150,7 @@ export async function runGrade(
 /** Only a submission without points is red. */
 function renderMark(context: CommandContext, status: Status): string {
   const { stdout, globals } = context;
-  if (status === "review") return stdout.style("yellow", globals.ascii ? "??" : "?");
+  if (status === "review" || status === "unreadable") return stdout.style("yellow", globals.ascii ? "??" : "?");
   if (status === "partial") return globals.ascii ? "+-" : "◐";
   return renderStatusMark(context, status === "passed");
 }

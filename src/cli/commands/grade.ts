@@ -20,6 +20,7 @@ export const gradeCommand = defineCommand({
   },
   examples: [
     ["grade my-lab submissions", { en: "writes the folder grades", zh: "结果写在文件夹 grades 里" }],
+    ["grade my-lab submissions --roster class.csv", { en: "with student numbers", zh: "带上学号" }],
     [
       "grade my-lab submissions --timeout 600",
       { en: "more time for those who have run out of it", zh: "给超时的作业更多时间" },
@@ -42,6 +43,13 @@ export const gradeCommand = defineCommand({
   ],
   options: [
     { flags: "--to <folder>", summary: { en: "where the grades go", zh: "成绩写到哪里" }, default: "grades" },
+    {
+      flags: "--roster <file>",
+      summary: {
+        en: "a class list as CSV, with numbers and names; the table then has one row for each",
+        zh: "CSV 格式的学生名单，有学号和姓名；成绩表里每人一行",
+      },
+    },
     {
       flags: "--timeout <seconds>",
       type: integer(1, 86_400),

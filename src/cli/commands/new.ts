@@ -35,23 +35,44 @@ export const newCommand = defineCommand({
         en: "for teachers: a small lab with text, starter, solution, inputs and checks",
         zh: "供老师使用：一个小实验，有文本、起始代码、答案、输入和检查",
       },
-      examples: [["new lab my-lab", { en: "in a new folder my-lab", zh: "放在新文件夹 my-lab 里" }]],
+      examples: [
+        ["new lab my-lab", { en: "in a new folder my-lab", zh: "放在新文件夹 my-lab 里" }],
+        ["new lab my-lab --in java", { en: "the same task in Java", zh: "同一道题的 Java 版" }],
+      ],
       args: [{ name: "<folder>", summary: { en: "a new folder", zh: "一个新文件夹" } }],
-      options: [{ flags: "--project", summary: { en: "begin with a copy of lab 20", zh: "以实验 20 的副本为起点" } }],
+      options: [
+        {
+          flags: "--in <language>",
+          choices: ["typescript", "java"],
+          default: "typescript",
+          summary: { en: "the language in which students answer", zh: "学生用哪种语言作答" },
+        },
+        { flags: "--project", summary: { en: "begin with a copy of lab 20", zh: "以实验 20 的副本为起点" } },
+      ],
       run: (context, { args, options }) =>
-        writeLab(context, args.folder, options.project ? "20-project" : "projects/lab"),
+        writeLab(context, args.folder, listLabTemplates(options.in, options.project)),
     }),
   ],
 });
 
-async function writeLab(context: CommandContext, folder: string, template: string): Promise<void> {
+/** Returns folders of `labs`. The lab in Java takes its inputs from the one in TypeScript. */
+function listLabTemplates(language: "java" | "typescript", isProject: boolean): string[] {
+  if (language === "typescript") return [isProject ? "20-project" : "projects/lab"];
+  if (!isProject) return ["projects/java-lab", "projects/lab"];
+  throw badOptionError("--in", language, {
+    en: "typescript, if --project is given",
+    zh: "typescript（使用 --project 时）",
+  });
+}
+
+async function writeLab(context: CommandContext, folder: string, templates: readonly string[]): Promise<void> {
   await requireNewFile(folder);
   const { createLab } = await import("../../teaching/homework/index.ts");
   const { getLabsRoot, openLabCatalog } = await import("./lab/open-catalog.ts");
   const { builtIn } = await openLabCatalog(context.openRuntime({ name: "new" }));
   const id = await createLab(
     realFileSystem,
-    join(getLabsRoot(), template),
+    templates.map((template) => join(getLabsRoot(), template)),
     folder,
     builtIn.map((lab) => lab.id),
   );

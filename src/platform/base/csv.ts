@@ -1,7 +1,20 @@
-/** Writes comma-separated values. Source: RFC 4180. */
+/** Writes and reads comma-separated values. Source: RFC 4180. */
 
 export function formatCsv(rows: readonly (readonly (string | number)[])[]): string {
   return rows.map((row) => `${row.map(formatCell).join(",")}\r\n`).join("");
+}
+
+/** Returns the cells of each line. Spreadsheets also write tabs or semicolons, so the most frequent of the three separates the cells. */
+export function parseCsv(text: string): string[][] {
+  const unquoted = text.replaceAll(/"[^"]*"/g, "");
+  const [separator] = ["\t", ";", ","].sort((a, b) => unquoted.split(b).length - unquoted.split(a).length);
+  const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^${separator}\r\n]*))(${separator}|\r?\n|\r)`, "g");
+  const rows: string[][] = [[]];
+  for (const [, quoted, plain = "", end] of (/[\r\n]$/.test(text) ? text : `${text}\n`).matchAll(cell)) {
+    rows.at(-1)?.push(quoted?.replaceAll('""', '"') ?? plain);
+    if (end !== separator) rows.push([]);
+  }
+  return rows.slice(0, -1);
 }
 
 /** A spreadsheet would run a text that begins like a formula. */

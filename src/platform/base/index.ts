@@ -22,7 +22,8 @@ export {
   wouldLoseStateError,
   wrongUsageError,
 } from "./cross-module-errors.ts";
-export { formatCsv } from "./csv.ts";
+export { formatCsv, parseCsv } from "./csv.ts";
+export { decodeText } from "./decode-text.ts";
 export { defineError, type ErrorFactory, type ErrorOccurrence } from "./define-error.ts";
 export type { ErrorCode } from "./error-code.ts";
 export { getErrorHeadline } from "./error-headline.ts";

@@ -3,6 +3,7 @@
  * This code is pure.
  */
 import { Header } from "tar/header";
+import { Pax } from "tar/pax";
 
 export interface TarEntry {
   /** A path that does not begin with a slash. */
@@ -58,18 +59,20 @@ export function encodeTarEntry({ path, isExecutable, bytes }: TarFile): Uint8Arr
  */
 export function readTar(archive: Uint8Array, skipsOthers = false): TarFile[] | null {
   const files: TarFile[] = [];
+  /** A long name stands in an entry of its own, before its file. */
+  let longPath: string | undefined;
   for (let at = 0; at + blockBytes <= archive.length; ) {
     const block = Buffer.from(archive.subarray(at, at + blockBytes));
     if (block.every((byte) => byte === 0)) return files;
     const header = decodeHeader(block);
-    if (header?.path === undefined || header.size === undefined) return null;
-    // A long name stands in an entry of its own, and the next file's name is cut.
-    if (header.type !== "File" && (!skipsOthers || header.type === "NextFileHasLongPath")) return null;
+    if (header?.path === undefined || header.size === undefined || header.size < 0) return null;
+    if (header.type !== "File" && !skipsOthers) return null;
     const { path, size, mode = 0 } = header;
     const end = at + blockBytes + size;
     if (end > archive.length) return null;
-    if (header.type === "File")
-      files.push({ path, isExecutable: (mode & 0o100) !== 0, bytes: archive.subarray(at + blockBytes, end) });
+    const bytes = archive.subarray(at + blockBytes, end);
+    if (header.type === "File") files.push({ path: longPath ?? path, isExecutable: (mode & 0o100) !== 0, bytes });
+    longPath = readLongPath(header, bytes);
     at = end + paddingBytes(size);
   }
   return null;
@@ -93,6 +96,11 @@ function encodeHeader({ path, mode, content }: TarEntry): Uint8Array {
   if (written.path?.replace(/\/$/, "") !== path || written.linkpath !== linkpath)
     throw new RangeError(`${path} is too long for the tar format`);
   return block;
+}
+
+function readLongPath({ type }: Header, bytes: Uint8Array): string | undefined {
+  if (type === "NextFileHasLongPath") return new TextDecoder().decode(bytes).split("\0", 1)[0];
+  return type === "ExtendedHeader" ? Pax.parse(new TextDecoder().decode(bytes)).path?.toString() : undefined;
 }
 
 /** Returns null for a damaged header. */

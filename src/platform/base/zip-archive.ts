@@ -2,7 +2,9 @@
  * The format of zip archives and jars: finds their files, reads them, and writes archives. Only this file knows the records. Source:
  * PKWARE's APPNOTE, 4.3 and 4.5.3.
  */
+
 import { constants, crc32, inflateRawSync } from "node:zlib";
+import { decodeText } from "./decode-text.ts";
 
 /** Each record begins with its signature, and has this length without names, extra fields and comments. */
 const records = {
@@ -95,7 +97,7 @@ export function parseZipDirectory(directory: Buffer, shift: number): ZipEntry[] 
       ? widen(narrow, directory.subarray(extraStart, commentStart))
       : narrow;
     entries.push({
-      name: directory.toString("utf8", nameStart, extraStart),
+      name: decodeName(directory, nameStart, extraStart),
       isEncrypted: (directory.readUInt16LE(at + 8) & flags.encrypted) !== 0,
       method: directory.readUInt16LE(at + 10),
       modified: directory.readUInt32LE(at + 12),
@@ -246,4 +248,10 @@ function isRecord(bytes: Buffer, at: number, kind: keyof typeof records): boolea
 
 function toBuffer({ buffer, byteOffset, byteLength }: Uint8Array): Buffer {
   return Buffer.from(buffer, byteOffset, byteLength);
+}
+
+/** Windows writes names in its own code page. */
+function decodeName(directory: Buffer, start: number, end: number): string {
+  const name = directory.toString("utf8", start, end);
+  return name.includes("\ufffd") ? decodeText(directory.subarray(start, end)) : name;
 }

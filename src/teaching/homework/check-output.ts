@@ -10,11 +10,14 @@ import { type ExceededLimit, type LimitedRun, type Limits, outputMbMax, processe
 export interface JudgedReport extends Pick<CheckReport, "notes"> {
   readonly outcome: Pick<CheckReport["outcome"], "published" | "tuples" | "fields" | "initial">;
   readonly properties: readonly (Omit<CheckReport["properties"][number], "findings"> & {
-    readonly findings: readonly (Pick<Finding, "sentence" | "seed"> & { readonly run: Run | null })[];
+    readonly findings: readonly (Pick<Finding, "sentence" | "seed"> & {
+      readonly cause: string;
+      readonly run: Run | null;
+    })[];
   })[];
 }
 
-/** Why there is no report. `files`: the submission could not be read. `error`: the topology does not load, or throws. */
+/** Why there is no report. `files`: the submission could not be read or started. `error`: the topology does not load, or throws. */
 export interface Failure {
   readonly kind: "files" | "error" | ExceededLimit;
   readonly sentence: Text;
@@ -22,6 +25,8 @@ export interface Failure {
   readonly output: readonly string[];
 }
 
+/** These errors say nothing about the student's code: its main class is not found, or this machine lacks a library or a Java. */
+const notStartedCodes = /^SL-(JAR|JAR-CLASS|JAR-JAVA|JAR-ARTIFACTS|JAVA-SUPPORT|MAVEN-FILE|APACHE-[A-Z]+)$/;
 const lineLengthMax = 600;
 /** A longer run is not drawn. */
 const rowsMax = 1000;
@@ -64,7 +69,7 @@ const reportSchema: z.ZodType<JudgedReport> = z.object({
       verdict: z.enum(["holds", "fails", "unknown"]),
       runs: z.number(),
       reason: text.nullable(),
-      findings: z.array(z.object({ sentence: text, seed: z.number(), run: run.nullable().catch(null) })),
+      findings: z.array(z.object({ cause: line, sentence: text, seed: z.number(), run: run.nullable().catch(null) })),
     }),
   ),
 });
@@ -82,7 +87,8 @@ export function parseCheckOutput({ exceeded, stdout, stderr }: LimitedRun, limit
   const what = shorten(`${error.code} ${error.message}`);
   const why = shorten(error.why);
   const rest = [...error.hints.map((hint) => hint.text), ...error.trace].map(shorten);
-  return { kind: "error", sentence: { en: `${what}: ${why}`, zh: `${what}：${why}` }, output: [what, why, ...rest] };
+  const kind = notStartedCodes.test(error.code) ? "files" : "error";
+  return { kind, sentence: { en: `${what}: ${why}`, zh: `${what}：${why}` }, output: [what, why, ...rest] };
 }
 
 /** Returns what happened and why, as one line. */

@@ -1,8 +1,10 @@
-/** Reads other people's files into memory, from a folder or a zip, within limits. No path and no link leads out of them. */
+/** Reads other people's files into memory, from a folder or an archive, within limits. No path and no link leads out of them. */
 
 import { createHash } from "node:crypto";
+import { gunzipSync } from "node:zlib";
 import { defineError, escapeControls, exitCodes, must, StormLabError } from "../../platform/base/index.ts";
 import { dirname, join, toSlashes } from "../../platform/base/paths.ts";
+import { readTar } from "../../platform/base/tar.ts";
 import { listZipEntries, readZipEntry } from "../../platform/base/zip-archive.ts";
 import type { Text } from "../../platform/i18n/index.ts";
 import type { FileSystem } from "../../runtime/index.ts";
@@ -48,22 +50,42 @@ export async function readLimitedFile(fs: FileSystem, path: string): Promise<Uin
   return fs.readFile(path);
 }
 
-/** `name` is for errors. Throws SL-LAB-FILES. */
-export function readZip(archive: Uint8Array, name: string): FileTree {
+/** `name` is for errors. Archives that share `count` share the limits. Throws SL-LAB-FILES. */
+export function readZip(archive: Uint8Array, name: string, count = createCounter(name)): FileTree {
   const files = new Map<string, Uint8Array>();
-  const count = createCounter(name);
   try {
     for (const entry of must(listZipEntries(archive), "the list of files")) {
-      // Windows PowerShell 5.1 writes backslashes.
-      const path = entry.name.replaceAll("\\", "/").replace(/^\.\//, "");
-      if (/^\/|[:\0]|(^|\/)\.\.(\/|$)/.test(path)) throw badPathError(name, path);
-      if (path === "" || path.endsWith("/") || ignored.test(path)) continue;
+      const path = toFilePath(name, entry.name);
+      if (path === null) continue;
       count(Math.max(entry.size, entry.packedSize));
       files.set(path, must(readZipEntry(archive, entry, entry.size), "a file of the size that it claims"));
     }
   } catch (error) {
     if (error instanceof StormLabError) throw error;
     throw filesError(name, { en: "it is not a zip, is damaged, or has a password", zh: "它不是 zip、已损坏或有密码" });
+  }
+  return files;
+}
+
+/** Works like `readZip`, for a tar archive with or without gzip. Links are left out. */
+export function readTarball(archive: Uint8Array, name: string, count: (size: number) => void): FileTree {
+  const files = new Map<string, Uint8Array>();
+  try {
+    const isCompressed = archive[0] === 0x1f && archive[1] === 0x8b;
+    const tar = isCompressed ? gunzipSync(archive, { maxOutputLength: bytesMax }) : archive;
+    count(tar.length);
+    for (const entry of must(readTar(tar, true), "the list of files")) {
+      const path = toFilePath(name, entry.path);
+      if (path === null) continue;
+      count(0);
+      files.set(path, entry.bytes);
+    }
+  } catch (error) {
+    if (error instanceof StormLabError) throw error;
+    throw filesError(name, {
+      en: `it is not a tar archive, is damaged, or has more than ${mbMax} MB`,
+      zh: `它不是 tar 包、已损坏或超过了 ${mbMax} MB`,
+    });
   }
   return files;
 }
@@ -105,7 +127,8 @@ export const filesError = defineError({
   }),
 });
 
-function createCounter(name: string): (size: number) => void {
+/** The result counts one file with its bytes. It throws SL-LAB-FILES when all files together pass a limit. */
+export function createCounter(name: string): (size: number) => void {
   let entries = 0;
   let bytes = 0;
   return (size) => {
@@ -116,6 +139,14 @@ function createCounter(name: string): (size: number) => void {
       zh: `它超过了 ${entriesMax} 个文件或 ${mbMax} MB`,
     });
   };
+}
+
+/** Returns null for a folder, and for a file that is ignored. */
+function toFilePath(archive: string, entry: string): string | null {
+  // Windows PowerShell 5.1 writes backslashes.
+  const path = entry.replaceAll("\\", "/").replace(/^\.\//, "");
+  if (/^\/|[:\0]|(^|\/)\.\.(\/|$)/.test(path)) throw badPathError(archive, path);
+  return path === "" || path.endsWith("/") || ignored.test(path) ? null : path;
 }
 
 function badPathError(name: string, path: string): StormLabError {

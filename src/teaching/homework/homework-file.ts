@@ -7,7 +7,7 @@ import { type FileSystem, readTextIfExists } from "../../runtime/index.ts";
 import { parseYaml } from "../../storm/conf/index.ts";
 import { type FileTree, readFolder } from "./file-tree.ts";
 
-/** From the weakest to the strongest. Each includes those before it. */
+/** From the weakest to the strongest. */
 const checkNames = ["result", "at-least-once", "exactly-once"] as const;
 export type CheckName = (typeof checkNames)[number];
 

@@ -24,7 +24,8 @@ import {
   type Judgement,
   judgeTopology,
 } from "./judge.ts";
-import { createInputChecker, findTopologyArgs, runSolution } from "./run-check.ts";
+import { createInputChecker, runSolution } from "./run-check.ts";
+import { findTopologyArgs } from "./topology-args.ts";
 
 /** These folders of a student hold no work of theirs: storm-lab or Maven has written them. */
 const generatedFolders = /^(solution|before-reset(-\d+)?|target|inputs|expected)$/;
@@ -140,7 +141,9 @@ function createCheck(
     if (isStormLabError(judged))
       return { met: false, expected, seen: describeErrorAndCause(judged), where: judged.hint };
     const { judgement, files } = judged;
-    const result = judgement.checks[index] as CheckResult;
+    // A step includes those before it, so that nobody finishes the lab with a wrong result.
+    const results = judgement.checks.slice(0, index + 1);
+    const result = results.find(({ cause }) => cause === "wrong-result") ?? (results[index] as CheckResult);
     const { name, verdict, input, run } = result;
     const program = findTopologyArgs(homework, files);
     const options = ["--result", homework.result, ...(name === "exactly-once" ? ["--expect", name] : [])];
@@ -149,7 +152,7 @@ function createCheck(
         ? context.folder
         : `storm-lab check ${[...options, ...program, `inputs/${input}`].map(quoteTypedArg).join(" ")}`;
     const diagram = run === null ? {} : { diagram: { en: draw(run, name, "en"), zh: draw(run, name, "zh") } };
-    const isUndecided = verdict === "unknown";
+    const isUndecided = verdict === "unknown" && judgement.failure === null;
     return { met: verdict === "holds", isUndecided, expected, seen: describeCheck(result), where, ...diagram };
   };
 }

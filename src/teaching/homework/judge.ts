@@ -16,7 +16,7 @@ import {
 import type { CheckName, Homework } from "./homework-file.ts";
 
 export interface Judgement {
-  /** Why the topology did not run to its end. Every check then fails. */
+  /** Why the topology did not run to its end on some input. */
   readonly failure: Failure | null;
   /** One for each check of the lab. */
   readonly checks: readonly CheckResult[];
@@ -26,6 +26,10 @@ export interface CheckResult {
   readonly name: CheckName;
   /** A check holds only if it holds on every input. */
   readonly verdict: CheckReport["verdict"];
+  /** The part of the inputs on which it holds, from 0 to 1. Null means that it is not known for some input. */
+  readonly share: number | null;
+  /** `wrong-result`, `no-result`, or a cause of `check`. Null means that there is no report that shows a mistake. */
+  readonly cause: string | null;
   /** The input that the sentence is about. Null means all of them. */
   readonly input: string | null;
   readonly sentence: Text;
@@ -46,70 +50,63 @@ const neededProperties: Readonly<Record<CheckName, readonly PropertyName[]>> = {
 /** What each check asks for. */
 export const checkTitles: Readonly<Record<CheckName, Text>> = {
   result: { en: "the right result, also in parallel", zh: "结果正确，并行时也一样" },
-  "at-least-once": { en: "the right result, and a fault loses nothing", zh: "结果正确，出故障也不丢数据" },
-  "exactly-once": {
-    en: "the right result, and after a fault nothing is lost or counts twice",
-    zh: "结果正确，出故障后不丢数据，也不重复计算",
-  },
+  "at-least-once": { en: "a fault loses nothing", zh: "出故障也不丢数据" },
+  "exactly-once": { en: "after a fault nothing is lost or counts twice", zh: "出故障后不丢数据，也不重复计算" },
 };
 
+/** Why a check does not hold on one input. */
+type Problem = Pick<CheckResult, "verdict" | "cause" | "sentence" | "run">;
+
+interface CheckedInput {
+  readonly input: string;
+  readonly right: ResultValue;
+  readonly report: JudgedReport | Failure;
+}
+
 /**
- * `expected` has the right result of each input. Further inputs are not tried once every check has failed. No check holds for a topology
- * whose result is always complete before its first tuple: no fault can harm such a result, so the teacher must decide.
+ * `expected` has the right result of each input. Each input is judged by itself. No check holds for a topology whose result is always
+ * complete before its first tuple: no fault can harm such a result, so the teacher must decide.
  */
 export async function judgeTopology(
   homework: Pick<Homework, "result" | "checks">,
   expected: ReadonlyMap<string, ResultValue>,
   checkInput: CheckInput,
 ): Promise<Judgement> {
-  const worst = new Map<CheckName, CheckResult>();
-  const runs = new Map<CheckName, number>();
-  /** An entry for each input whose right result is not empty. */
-  const completeAtStart: boolean[] = [];
-  for (const [input, right] of expected) {
-    const report = await checkInput(input);
-    if ("kind" in report) return toFailedJudgement(homework, report, input);
-    const actual = findResult(report.outcome, homework.result);
-    const difference =
-      actual === undefined
-        ? describeMissingResult(report.outcome, homework.result)
-        : describeDifference(homework.result, right, actual);
-    if (!isEmptyResult(right)) completeAtStart.push(isCompleteAtStart(report, homework.result, right));
-    for (const { name } of homework.checks) {
-      const problem =
-        difference === null
-          ? findProblem(report, name)
-          : ({ verdict: "fails", sentence: difference, run: null } as const);
-      const before = worst.get(name)?.verdict;
-      if (problem !== null && (before === undefined || (before === "unknown" && problem.verdict === "fails")))
-        worst.set(name, { name, input, ...problem });
-      const last = report.properties.find((property) => property.name === neededProperties[name].at(-1));
-      runs.set(name, (runs.get(name) ?? 0) + (last?.runs ?? 0));
-    }
-    if (homework.checks.every(({ name }) => worst.get(name)?.verdict === "fails")) break;
-  }
-  const isPrecomputed = completeAtStart.length > 0 && !completeAtStart.includes(false);
-  const toUnbroken = (name: CheckName): CheckResult => {
-    if (isPrecomputed)
-      return { name, verdict: "unknown", input: null, sentence: describePrecomputed(homework.result), run: null };
-    const count = runs.get(name) ?? 0;
-    const inputs = [...expected.keys()].join(", ");
-    const sentence = {
-      en: `It held in ${pluralize(count, "run")} on ${inputs}.`,
-      zh: `在 ${inputs} 上的 ${count} 次运行中都成立。`,
+  const inputs: CheckedInput[] = [];
+  for (const [input, right] of expected) inputs.push({ input, right, report: await checkInput(input) });
+  const withResult = inputs.filter(({ right }) => !isEmptyResult(right));
+  const isPrecomputed =
+    withResult.length > 0 && withResult.every(({ report }) => isCompleteAtStart(report, homework.result));
+  const doubt: Problem | null = isPrecomputed
+    ? { verdict: "unknown", cause: null, sentence: describePrecomputed(homework.result), run: null }
+    : null;
+  const checks = homework.checks.map(({ name }): CheckResult => {
+    const problems = inputs.flatMap((each) => {
+      const problem = judgeInput(homework, name, each) ?? doubt;
+      return problem === null ? [] : [{ ...problem, input: each.input }];
+    });
+    const undecided = problems.find(({ verdict }) => verdict === "unknown");
+    if (undecided !== undefined) return { name, share: null, ...undecided };
+    if (problems[0] !== undefined) return { name, share: 1 - problems.length / inputs.length, ...problems[0] };
+    return {
+      name,
+      verdict: "holds",
+      share: 1,
+      cause: null,
+      input: null,
+      sentence: describeRuns(name, inputs),
+      run: null,
     };
-    return { name, verdict: "holds", input: null, sentence, run: null };
-  };
-  return { failure: null, checks: homework.checks.map(({ name }) => worst.get(name) ?? toUnbroken(name)) };
+  });
+  const failures = inputs.flatMap(({ report }) => ("kind" in report ? [report] : []));
+  // A limit comes first, since the teacher can raise it.
+  return { failure: failures.find(({ kind }) => kind !== "error") ?? failures[0] ?? null, checks };
 }
 
-export function toFailedJudgement(
-  { checks }: Pick<Homework, "checks">,
-  failure: Failure,
-  input: string | null,
-): Judgement {
-  const { sentence } = failure;
-  return { failure, checks: checks.map(({ name }) => ({ name, verdict: "fails", input, sentence, run: null })) };
+/** Returns the judgement of files that cannot be read. It has no points, not even 0. */
+export function toUnreadableJudgement({ checks }: Pick<Homework, "checks">, sentence: Text): Judgement {
+  const failure: Failure = { kind: "files", sentence, output: [] };
+  return { failure, checks: checks.map(({ name }) => ({ name, share: null, input: null, ...toProblem(failure) })) };
 }
 
 /** Returns the sentence after the name of its input. */
@@ -117,9 +114,57 @@ export function describeCheck({ input, sentence }: CheckResult): Text {
   return input === null ? sentence : { en: `${input}: ${sentence.en}`, zh: `${input}：${sentence.zh}` };
 }
 
-function isCompleteAtStart({ outcome }: JudgedReport, name: string, right: ResultValue): boolean {
-  const initial = findInitialResult(outcome, name);
-  return initial !== undefined && describeDifference(name, right, initial) === null;
+/** A guarantee is judged against the student's own result, unless the lab has no other points for the right one. */
+function judgeInput(
+  { result, checks }: Pick<Homework, "result" | "checks">,
+  check: CheckName,
+  { right, report }: CheckedInput,
+): Problem | null {
+  if ("kind" in report) return toProblem(report);
+  const fail = (cause: string, sentence: Text): Problem => ({ verdict: "fails", cause, sentence, run: null });
+  const actual = findResult(report.outcome, result);
+  if (actual === undefined) return fail("no-result", describeMissingResult(report.outcome, result));
+  // A tuple that nobody acks comes again without end. That costs the guarantee, and not the result, too.
+  const excusesReplays = check === "result" && checks.length > 1 && hasEndedAtMissingAck(report);
+  const difference = excusesReplays
+    ? describeDifference(result, omitRepeats(right), omitRepeats(actual))
+    : describeDifference(result, right, actual);
+  // A topology that does nothing loses nothing.
+  if (difference !== null && isEmptyResult(actual)) return fail("no-result", difference);
+  if (difference !== null && (check === "result" || checks[0]?.name !== "result"))
+    return fail("wrong-result", difference);
+  return check === "result" && hasEndedAtMissingAck(report) ? null : findProblem(report, check);
+}
+
+function toProblem({ kind, sentence }: Failure): Problem {
+  return { verdict: kind === "files" ? "unknown" : "fails", cause: null, sentence, run: null };
+}
+
+/** `check` makes no parallel run if the first run does not end. */
+function hasEndedAtMissingAck({ properties }: JudgedReport): boolean {
+  return (
+    properties.some(({ name, runs }) => name === "same-in-parallel" && runs === 0) &&
+    properties.some(({ findings }) => findings.some(({ cause }) => cause === "missing-ack"))
+  );
+}
+
+function omitRepeats(result: ResultValue): ResultValue {
+  return Array.isArray(result) ? [...new Map(result.map((item) => [JSON.stringify(item), item])).values()] : result;
+}
+
+function isCompleteAtStart(report: JudgedReport | Failure, name: string): boolean {
+  if ("kind" in report) return false;
+  const initial = findInitialResult(report.outcome, name);
+  return initial !== undefined && describeDifference(name, findResult(report.outcome, name) ?? null, initial) === null;
+}
+
+function describeRuns(check: CheckName, inputs: readonly CheckedInput[]): Text {
+  const properties = inputs.flatMap(({ report }) => ("kind" in report ? [] : report.properties));
+  const decisive = properties.filter(({ name }) => name === neededProperties[check].at(-1));
+  // Without a parallel run, there is still the run that has given the result.
+  const count = decisive.reduce((sum, { runs }) => sum + Math.max(1, runs), 0);
+  const names = inputs.map(({ input }) => input).join(", ");
+  return { en: `It held in ${pluralize(count, "run")} on ${names}.`, zh: `在 ${names} 上的 ${count} 次运行中都成立。` };
 }
 
 function describePrecomputed(name: string): Text {
@@ -129,13 +174,18 @@ function describePrecomputed(name: string): Text {
   };
 }
 
-function findProblem({ properties }: JudgedReport, check: CheckName): Omit<CheckResult, "name" | "input"> | null {
+function findProblem({ properties }: JudgedReport, check: CheckName): Problem | null {
   const needed = neededProperties[check].map((name) => properties.find((property) => property.name === name));
   const unexplained = { en: "The check gives no reason.", zh: "检查没有给出原因。" };
   const failed = needed.find((property) => property?.verdict === "fails");
   const [finding] = failed?.findings ?? [];
   if (failed !== undefined)
-    return { verdict: "fails", sentence: finding?.sentence ?? unexplained, run: finding?.run ?? null };
+    return {
+      verdict: "fails",
+      cause: finding?.cause ?? "unknown",
+      sentence: finding?.sentence ?? unexplained,
+      run: finding?.run ?? null,
+    };
   const at = needed.findIndex((property) => property?.verdict !== "holds");
-  return at < 0 ? null : { verdict: "unknown", sentence: needed[at]?.reason ?? unexplained, run: null };
+  return at < 0 ? null : { verdict: "unknown", cause: null, sentence: needed[at]?.reason ?? unexplained, run: null };
 }

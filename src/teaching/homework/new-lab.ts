@@ -4,10 +4,10 @@ import type { FileSystem } from "../../runtime/index.ts";
 import { readFolder, writeFolder } from "./file-tree.ts";
 import { idPattern } from "./homework-file.ts";
 
-/** Returns the lab's id, which comes from the folder's name and is none of `takenIds`. */
+/** Returns the lab's id, which comes from the folder's name and is none of `takenIds`. Further templates give only their inputs. */
 export async function createLab(
   fs: FileSystem,
-  template: string,
+  [template = "", ...further]: readonly string[],
   folder: string,
   takenIds: readonly string[],
 ): Promise<string> {
@@ -20,6 +20,9 @@ export async function createLab(
   let id = base;
   for (let count = 2; takenIds.includes(id); count++) id = `${base}-${count}`;
   const files = new Map(await readFolder(fs, template));
+  for (const other of further)
+    for (const [path, bytes] of await readFolder(fs, other, (each) => /^(inputs|hidden)\b/.test(each)))
+      files.set(path, bytes);
   const yaml = new TextDecoder().decode(files.get("lab.yaml"));
   files.set("lab.yaml", Buffer.from(yaml.replace(/^id: \S+/m, `id: ${id}`)));
   await writeFolder(fs, files, folder);

@@ -10,6 +10,7 @@ import { type FileTree, writeFolder } from "./file-tree.ts";
 import type { Homework } from "./homework-file.ts";
 import type { CheckInput } from "./judge.ts";
 import { type Limits, runLimited } from "./limited-run.ts";
+import { findTopologyArgs } from "./topology-args.ts";
 
 /** Returns the command that runs storm-lab with `args` in `folder/submission`. The input is in `folder/input`. */
 export type Launcher = (
@@ -47,16 +48,6 @@ const launchDirectly: Launcher = async (folder, args) => ({
   cwd: join(folder, "submission"),
 });
 
-/** Returns the words of `storm-lab check` that name the topology in these files. Returns null if they have none. */
-export function findTopologyArgs({ topology, mainClass }: Homework, files: FileTree): string[] | null {
-  if (topology !== null && files.has(topology)) return [topology];
-  if (mainClass === null) return null;
-  const paths = [...files.keys()];
-  if (paths.some((path) => path.endsWith(".java"))) return [".", mainClass];
-  const jars = paths.filter((path) => path.endsWith(".jar"));
-  return jars.length === 1 ? [`./${jars[0]}`, mainClass] : null;
-}
-
 /** Each call of the result starts from a new copy of `files`, and sees only its own input. */
 export function createInputChecker(
   runtime: Runtime,
@@ -68,7 +59,7 @@ export function createInputChecker(
   return async (input): Promise<JudgedReport | Failure> => {
     const program = findTopologyArgs(homework, files);
     if (program === null) return { kind: "files", sentence: describeMissingProgram(homework), output: [] };
-    const kind = program.length === 1 ? "typescript" : "java";
+    const kind = program[0] === homework.topology ? "typescript" : "java";
     const limits = { ...defaultLimits[kind], ...options.limits };
     const needsFaults = homework.checks.some(({ name }) => name !== "result");
     // Seed 0 has no faults.

@@ -14,7 +14,7 @@ import { repositoryRoot } from "../../kit/index.ts";
 const texts = labTable
   .filter(({ posixOnly }) => posixOnly === undefined)
   .map(getLabFolderName)
-  .concat(labFolders, "projects/lab")
+  .concat(labFolders, "projects/lab", "projects/java-lab")
   .map((name) => `${repositoryRoot}/labs/${name}`)
   .flatMap((folder) => readdirSync(folder).flatMap((name) => (name.endsWith(".md") ? [`${folder}/${name}`] : [])))
   .map((path) => readFileSync(path, "utf8"));

@@ -1,4 +1,5 @@
 /** Reads what a build must know of a Java source file, without a compiler. This code is pure. */
+import { decodeText } from "../../../platform/base/index.ts";
 import { basename } from "../../../platform/base/paths.ts";
 
 export interface SourceFile {
@@ -35,7 +36,7 @@ const mainStart = String.raw`(?<main>\bvoid\s+main\s*\(\s*(?:final\s+)?(?:java\.
 const structure = new RegExp(String.raw`[{};]|\bpublic\b|${typeStart}|${mainStart}`, "gu");
 
 export function parseSourceFile(path: string, bytes: Uint8Array): SourceFile {
-  const original = decodeSource(bytes);
+  const original = decodeText(bytes);
   const masked = original.replace(commentOrLiteral, (part) => part.replace(/[^\n]/g, " "));
   const { text, code } = removeUnusedImports(
     original.replace(webBlank, (blank, at: number) => (masked[at] === blank ? " " : blank)),
@@ -59,19 +60,6 @@ function removeUnusedImports(text: string, code: string): Pick<SourceFile, "text
       whole,
     );
   return { text: blank(text), code: blank(code) };
-}
-
-/** Editors of a Chinese Windows save GBK, which GB 18030 contains. Notepad also saves UTF-16. */
-function decodeSource(bytes: Uint8Array): string {
-  const encodings = bytes[0] === 0xff && bytes[1] === 0xfe ? ["utf-16le"] : ["utf-8", "gb18030"];
-  for (const encoding of encodings) {
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    } catch {
-      // The next encoding may fit.
-    }
-  }
-  return Buffer.from(bytes).toString("latin1");
 }
 
 function readTypes(code: string) {

@@ -4,7 +4,7 @@ import { type Catalogue, createTranslator, type Language, type Text } from "../.
 import { renderSvg } from "../../checker/index.ts";
 import type { Homework } from "../homework-file.ts";
 import { checkTitles, describeCheck } from "../judge.ts";
-import { type Grade, getPoints, getStatus, getSummary, type Status } from "./grade.ts";
+import { type Grade, getName, getPoints, getStatus, getSummary, groupByCause, type Status } from "./grade.ts";
 
 export interface PageContext {
   readonly homework: Pick<Homework, "checks">;
@@ -14,6 +14,10 @@ export interface PageContext {
 
 const messages = {
   student: { en: "student", zh: "学生" },
+  number: { en: "number", zh: "学号" },
+  cause: { en: "cause", zh: "原因" },
+  students: { en: "students", zh: "人数" },
+  missing: { en: "missing", zh: "未提交" },
   status: { en: "status", zh: "状态" },
   points: { en: "points", zh: "得分" },
   reason: { en: "reason", zh: "原因" },
@@ -39,7 +43,7 @@ const messages = {
 } as const satisfies Catalogue;
 
 const style = `body{font:16px/1.5 system-ui,sans-serif;color:#1f2937;margin:2em auto;max-width:70em;padding:0 1em}
-table{border-collapse:collapse}th,td{border-bottom:1px solid #d1d5db;padding:.3em .7em;text-align:left;vertical-align:top}
+table{border-collapse:collapse;margin:2em 0}th,td{border-bottom:1px solid #d1d5db;padding:.3em .7em;text-align:left;vertical-align:top}
 th,td:not(:last-child){white-space:nowrap}pre{background:#f3f4f6;padding:1em;white-space:pre-wrap}svg{max-width:100%;height:auto}
 .good{color:#166534}.bad{color:#b91c1c}.open{color:#92400e}.partial{color:#1d4ed8}`;
 
@@ -49,6 +53,8 @@ const statusClasses: Partial<Record<Status, string>> = {
   partial: "partial",
   review: "open",
   pending: "open",
+  unreadable: "open",
+  missing: "open",
 };
 
 /** The heads and statuses are the same in every language, for programs. The byte order mark lets Excel read Chinese names. */
@@ -56,9 +62,17 @@ export function renderCsv({ homework, language }: PageContext, grades: readonly 
   const rows = grades.map((grade) => {
     const { earned, total, max } = getPoints(homework, grade);
     const points = [total ?? "", max, ...earned.map((each) => each ?? "")];
-    return [grade.student, getStatus(grade), ...points, getSummary(grade)[language]];
+    return [...listNumberCell(grade), getName(grade), getStatus(grade), ...points, getSummary(grade)[language]];
   });
-  const head = ["student", "status", "points", "max_points", ...homework.checks.map(({ name }) => name), "reason"];
+  const head = [
+    ...(hasRoster(grades) ? ["number"] : []),
+    "student",
+    "status",
+    "points",
+    "max_points",
+    ...homework.checks.map(({ name }) => name),
+    "reason",
+  ];
   return `\ufeff${formatCsv([head, ...rows])}`;
 }
 
@@ -70,12 +84,14 @@ export function renderTablePage(context: PageContext, grades: readonly Grade[], 
     `<tr>${cells.map((cell) => `<${tag}>${cell}</${tag}>`).join("")}</tr>`;
   const rows = grades.map((grade) => {
     const { earned, total } = getPoints(homework, grade);
-    const name = escapeMarkup(grade.student);
+    const name = escapeMarkup(getName(grade));
+    const number = listNumberCell(grade).map(escapeMarkup);
     if (grade.judgement === null)
-      return renderRow("td", [name, renderStatus(grade, language), "", ...earned.map(() => ""), ""]);
+      return renderRow("td", [...number, name, renderStatus(grade, language), "", ...earned.map(() => ""), ""]);
     const link = `<a href="students/${encodeURIComponent(grade.student)}.html">${name}</a>`;
     const reason = escapeMarkup(getSummary(grade)[language]);
     return renderRow("td", [
+      ...number,
       link,
       renderStatus(grade, language),
       total ?? "?",
@@ -85,9 +101,23 @@ export function renderTablePage(context: PageContext, grades: readonly Grade[], 
   });
   const passed = grades.filter((grade) => getStatus(grade) === "passed").length;
   const { max } = getPoints(homework, { student: "", judgement: null });
-  const head = [t("student"), t("status"), t("points"), ...homework.checks.map(({ name }) => name), t("reason")];
+  const causes = groupByCause(grades).map(({ cause, students }) =>
+    renderRow("td", [escapeMarkup(cause), students.length, escapeMarkup(students.join(", "))]),
+  );
+  const count = grades.filter(({ isMissing }) => isMissing !== true).length;
+  const head = [
+    ...(hasRoster(grades) ? [t("number")] : []),
+    t("student"),
+    t("status"),
+    t("points"),
+    ...homework.checks.map(({ name }) => name),
+    t("reason"),
+  ];
   return renderPage(title, language, [
-    `<p>${t("count", { count: grades.length, passed, max })}</p>`,
+    `<p>${t("count", { count, passed, max })}</p>`,
+    ...(causes.length === 0
+      ? []
+      : ["<table>", renderRow("th", [t("cause"), t("students"), ""]), ...causes, "</table>"]),
     ...["<table>", renderRow("th", head), ...rows, "</table>"],
     `<p>${escapeMarkup(isolation[language])}</p>`,
   ]);
@@ -111,11 +141,19 @@ export function renderStudentPage({ homework, title, language }: PageContext, gr
     ];
   });
   const output = failure?.output ?? [];
-  return renderPage(`${title}: ${grade.student}`, language, [
+  return renderPage(`${title}: ${getName(grade)}`, language, [
     `<p><strong>${describePoints(total, max)}</strong>, ${renderStatus(grade, language)}</p>`,
     ...sections,
     ...(output.length === 0 ? [] : [`<p>${t("output")}</p>`, `<pre>${escapeMarkup(output.join("\n"))}</pre>`]),
   ]);
+}
+
+function hasRoster(grades: readonly Grade[]): boolean {
+  return grades.some(({ rosterEntry }) => rosterEntry !== undefined);
+}
+
+function listNumberCell({ rosterEntry }: Grade): string[] {
+  return rosterEntry === undefined ? [] : [rosterEntry?.number ?? ""];
 }
 
 function renderStatus(grade: Grade, language: Language): string {

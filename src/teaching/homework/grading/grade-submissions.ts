@@ -7,19 +7,23 @@ import { type Lab, readLabTexts } from "../../lab-engine/index.ts";
 import { describeErrorAndCause } from "../check-output.ts";
 import { type FileTree, hashFiles } from "../file-tree.ts";
 import { definitionError, type Homework, readHomework, readInputs, readSolution } from "../homework-file.ts";
-import { type Judgement, judgeTopology, toFailedJudgement } from "../judge.ts";
+import { type Judgement, judgeTopology, toUnreadableJudgement } from "../judge.ts";
 import type { Limits } from "../limited-run.ts";
 import { type CheckOptions, createInputChecker, runSolution, solutionError } from "../run-check.ts";
 import { gradeFolderError } from "./errors.ts";
 import type { Grade } from "./grade.ts";
 import { GradeFolder } from "./grade-folder.ts";
+import { applyRoster, type ListedSubmission, parseRoster, rosterError } from "./roster.ts";
 import { createPlainLauncher, describeIsolation, openSandbox } from "./sandbox.ts";
-import { listSubmissions, readSubmission, type Submission } from "./submissions.ts";
+import type { Submission } from "./submission-names.ts";
+import { listSubmissions, readSubmission } from "./submissions.ts";
 
 export interface GradeOptions {
   readonly lab: Lab;
   /** The absolute path of the folder with the submissions. */
   readonly submissions: string;
+  /** The absolute path of the class list. Null means that there is none. */
+  readonly roster: string | null;
   /** The absolute path of the folder for the grades. */
   readonly output: string;
   /** storm-lab's home and version. Another version grades everything again. */
@@ -51,7 +55,7 @@ export interface GradeResult {
   readonly keptTable: string | null;
 }
 
-/** Throws SL-LAB-DEFINITION, SL-GRADE-FOLDER, SL-GRADE-SANDBOX and SL-GRADE-SOLUTION. */
+/** Throws SL-LAB-DEFINITION, SL-GRADE-FOLDER, SL-GRADE-ROSTER, SL-GRADE-SANDBOX and SL-GRADE-SOLUTION. */
 export async function gradeSubmissions(
   runtime: Runtime,
   options: GradeOptions,
@@ -62,7 +66,8 @@ export async function gradeSubmissions(
   const homework = await requireHomework(runtime, lab);
   const inputs = await readInputs(fs, homework, "hidden");
   const solution = await readSolution(fs, homework);
-  const submissions = await requireSubmissions(runtime, options, homework);
+  const rows = await listRows(runtime, options, homework);
+  const submissions = rows.filter(({ parts }) => parts.length > 0);
   const takesJava = homework.mainClass !== null;
   if (takesJava) await callbacks.installStorm();
   const sandbox = { labHome, takesJava, secretFolders: [homework.folder, options.submissions, output] };
@@ -83,7 +88,15 @@ export async function gradeSubmissions(
     hashFiles(solution),
   ];
   const checkOptions = { launcher, limits, language, signal };
-  const context = { runtime, homework, inputs, folder, checkOptions, task: JSON.stringify(task) };
+  const context = {
+    runtime,
+    homework,
+    inputs,
+    folder,
+    submissions: options.submissions,
+    checkOptions,
+    task: JSON.stringify(task),
+  };
   const judgements = new Map<Submission, Judgement>();
   for (const submission of submissions) {
     const known = await gradeOne(context, submission, null);
@@ -108,7 +121,11 @@ export async function gradeSubmissions(
   } catch (error) {
     if (!signal.aborted) throw error;
   }
-  const grades = submissions.map((each) => ({ student: each.student, judgement: judgements.get(each) ?? null }));
+  const grades = rows.map((row) => ({
+    ...row,
+    isMissing: row.parts.length === 0,
+    judgement: judgements.get(row) ?? null,
+  }));
   const { title } = (await readLabTexts(runtime, "", lab))[language];
   const keptTable = await folder.write({ homework, title, language }, grades, describeIsolation(options.sandbox));
   return { homework, grades, keptTable };
@@ -119,6 +136,7 @@ interface GradeContext {
   readonly homework: Homework;
   readonly inputs: FileTree;
   readonly folder: GradeFolder;
+  readonly submissions: string;
   readonly checkOptions: CheckOptions;
   /** All that decides a judgement, besides the submission and the limits. */
   readonly task: string;
@@ -144,13 +162,13 @@ async function solveHidden(
 
 /** Without `expected` it only looks for a saved judgement, and returns null if there is none. */
 async function gradeOne(
-  { runtime, homework, inputs, folder, checkOptions, task }: GradeContext,
+  { runtime, homework, inputs, folder, submissions, checkOptions, task }: GradeContext,
   submission: Submission,
   expected: ReadonlyMap<string, ResultValue> | null,
 ): Promise<Judgement | null> {
   let files: FileTree;
   try {
-    files = await readSubmission(runtime.fs, homework, submission);
+    files = await readSubmission(runtime.fs, homework, submissions, submission);
   } catch (error) {
     return expected === null ? null : toUnreadable(homework, error);
   }
@@ -161,13 +179,14 @@ async function gradeOne(
   const checkInput = createInputChecker(runtime, homework, files, inputs, checkOptions);
   const judgement = await judgeTopology(homework, expected, checkInput).catch((error) => toUnreadable(homework, error));
   const kind = judgement.failure?.kind;
-  await folder.save(kind === "time" || kind === "memory" ? limitedKey : key, judgement);
+  // The teacher may install what is missing, and try again.
+  if (kind !== "files") await folder.save(kind === "time" || kind === "memory" ? limitedKey : key, judgement);
   return judgement;
 }
 
 /** A submission may have a file that cannot be read, or a name that cannot be written. A full disk is not its fault, and is thrown. */
 function toUnreadable(homework: Homework, error: unknown): Judgement {
-  const fail = (sentence: Text) => toFailedJudgement(homework, { kind: "files", sentence, output: [] }, null);
+  const fail = (sentence: Text) => toUnreadableJudgement(homework, sentence);
   if (isStormLabError(error, "SL-LAB-FILES")) return fail(describeErrorAndCause(error));
   if (!(error instanceof FsError) || toShortageError(error) !== null) throw error;
   const message = escapeControls(error.message);
@@ -183,13 +202,22 @@ async function requireHomework({ fs }: Runtime, { folder, id }: Lab): Promise<Ho
   });
 }
 
+async function listRows(runtime: Runtime, options: GradeOptions, homework: Homework): Promise<ListedSubmission[]> {
+  const { roster } = options;
+  const submissions = await requireSubmissions(runtime, options, homework);
+  if (roster === null) return submissions;
+  if ((await runtime.fs.stat(roster))?.kind !== "file")
+    throw rosterError(roster, { en: "there is no such file", zh: "没有这个文件" });
+  return applyRoster(parseRoster(roster, await runtime.fs.readFile(roster)), submissions);
+}
+
 async function requireSubmissions(
   { fs }: Runtime,
-  { submissions, output }: GradeOptions,
+  { submissions, output, roster }: GradeOptions,
   homework: Homework,
 ): Promise<Submission[]> {
   const isFolder = (await fs.stat(submissions))?.kind === "directory";
-  const found = isFolder ? await listSubmissions(fs, submissions, [output, homework.folder]) : [];
+  const found = isFolder ? await listSubmissions(fs, submissions, [output, homework.folder, roster ?? ""]) : [];
   if (found.length > 0) return found;
   throw gradeFolderError({
     what: { en: `there are no submissions in ${submissions}`, zh: `${submissions} 里没有作业` },

@@ -3,42 +3,65 @@ import type { Text } from "../../../platform/i18n/index.ts";
 import type { Failure } from "../check-output.ts";
 import type { Homework } from "../homework-file.ts";
 import { type CheckResult, describeCheck, type Judgement } from "../judge.ts";
+import type { RosterEntry } from "./roster.ts";
 
 export interface Grade {
+  /** The name of the submission, and of its page. */
   readonly student: string;
+  /** Null means that no line of the roster fits. It is absent without a roster. */
+  readonly rosterEntry?: RosterEntry | null;
+  /** True means that a student of the roster has no submission. */
+  readonly isMissing?: boolean;
   /** Null means that it is not graded yet. */
   readonly judgement: Judgement | null;
 }
 
-/** `partial`: some checks hold. `failed`: none does. `review`: a check cannot tell, so the teacher must decide. */
+/** `partial`: some checks hold, on some inputs. `failed`: none does. `review`: a check cannot tell, so the teacher must decide. */
 export type Status =
   | "passed"
   | "partial"
   | "failed"
   | "review"
   | "pending"
+  | "missing"
   | Exclude<Failure["kind"], "time" | "files">
   | "timeout"
   | "unreadable";
 
-export function getStatus({ judgement }: Grade): Status {
-  if (judgement === null) return "pending";
+export function getStatus({ judgement, isMissing }: Grade): Status {
+  if (judgement === null) return isMissing === true ? "missing" : "pending";
   const kind = judgement.failure?.kind;
-  if (kind === "time") return "timeout";
   if (kind === "files") return "unreadable";
-  if (kind !== undefined) return kind;
-  const verdicts = judgement.checks.map(({ verdict }) => verdict);
-  if (verdicts.includes("unknown")) return "review";
-  if (!verdicts.includes("fails")) return "passed";
-  return verdicts.includes("holds") ? "partial" : "failed";
+  const shares = judgement.checks.map(({ share }) => share);
+  if (shares.includes(null)) return "review";
+  if (kind !== undefined) return kind === "time" ? "timeout" : kind;
+  if (shares.every((share) => share === 1)) return "passed";
+  return shares.every((share) => share === 0) ? "failed" : "partial";
+}
+
+/** Returns the name that tables show. */
+export function getName({ student, rosterEntry }: Grade): string {
+  return rosterEntry?.name || student;
+}
+
+/** Returns those who lack points, under each of their causes. The most frequent comes first. A status stands in where no cause is known. */
+export function groupByCause(grades: readonly Grade[]): { readonly cause: string; readonly students: string[] }[] {
+  const pairs = grades.flatMap((grade) => {
+    const status = getStatus(grade);
+    const broken = grade.judgement?.checks.filter(({ verdict }) => verdict !== "holds");
+    return [...new Set(broken?.map(({ cause }) => cause ?? status) ?? [status])].map((cause) => ({ cause, grade }));
+  });
+  return [...Map.groupBy(pairs, ({ cause }) => cause)]
+    .map(([cause, group]) => ({ cause, students: group.map(({ grade }) => getName(grade)) }))
+    .sort((a, b) => b.students.length - a.students.length);
 }
 
 /** `earned` has the points of each check. Null means that they are not known, and then neither is `total`. */
 export function getPoints({ checks }: Pick<Homework, "checks">, { judgement }: Grade) {
   const earned = checks.map(({ points }, index) => {
-    const verdict = judgement?.checks[index]?.verdict ?? "unknown";
-    if (verdict === "unknown") return null;
-    return verdict === "holds" ? points : 0;
+    const share = judgement?.checks[index]?.share ?? null;
+    if (share === null) return null;
+    return share === 1 ? points : Number((points * share).toFixed(2));
   });
   // Without rounding, 0.1 and 0.2 points would not be 0.3.
   const add = (all: readonly (number | null)[]) =>

@@ -12,7 +12,13 @@ export function layOverStarter(
   starter: FileTree,
   submitted: FileTree,
 ): FileTree {
-  if (topology !== null && submitted.has(topology)) return new Map([...starter, ...submitted]);
+  const hasChanged = (extension: string) =>
+    listPaths(submitted, extension).some(
+      (path) => !starter.has(path) || readText(starter, path) !== readText(submitted, path),
+    );
+  // A student who answers in Java may hand in the starter's other files, too.
+  const isJava = mainClass !== null && hasChanged(".java") && !hasChanged(extname(topology ?? ""));
+  if (topology !== null && submitted.has(topology) && !isJava) return new Map([...starter, ...submitted]);
   if (mainClass !== null && listPaths(submitted, ".java").length > 0) return layJavaOver(starter, submitted, topology);
   if (topology === null) return submitted;
   const sources = listPaths(submitted, extname(topology));
@@ -23,11 +29,25 @@ export function layOverStarter(
   return new Map([...starter, [topology, submitted.get(only) as Uint8Array]]);
 }
 
-/** A class replaces the starter's class of the same name in any folder. The starter's topology file would run in place of the Java code. */
+/**
+ * A class replaces the starter's class of the same name in any folder, and a main class replaces the starter's under any name. The
+ * starter's topology file would run in place of the Java code.
+ */
 function layJavaOver(starter: FileTree, submitted: FileTree, topology: string | null): FileTree {
   const classFiles = new Set(listPaths(submitted, ".java").map((path) => basename(path)));
-  const kept = [...starter].filter(([path]) => path !== topology && !classFiles.has(basename(path)));
-  return new Map([...kept, ...submitted]);
+  const replaced = listMainFiles(submitted).length > 0 ? listMainFiles(starter) : [];
+  const kept = [...starter].filter(([path]) => !classFiles.has(basename(path)) && !replaced.includes(path));
+  return new Map([...kept, ...submitted].filter(([path]) => path !== topology));
+}
+
+function listMainFiles(files: FileTree): string[] {
+  return listPaths(files, ".java").filter((path) =>
+    [/\bvoid\s+main\b/, /\bsubmitTopology/].every((word) => word.test(readText(files, path))),
+  );
+}
+
+function readText(files: FileTree, path: string): string {
+  return new TextDecoder().decode(files.get(path));
 }
 
 /**

@@ -1,18 +1,25 @@
 /** Finds the submissions in a folder, and the topology in each, however a student has packed it. */
-import { escapeControls } from "../../../platform/base/index.ts";
-import { basename, dirname, join } from "../../../platform/base/paths.ts";
+import { escapeControls, type StormLabError } from "../../../platform/base/index.ts";
+import { extname, join } from "../../../platform/base/paths.ts";
 import type { FileSystem } from "../../../runtime/index.ts";
-import { type FileTree, filesError, readFolder, readLimitedFile, readZip, selectSubtree } from "../file-tree.ts";
+import {
+  createCounter,
+  type FileTree,
+  filesError,
+  readFolder,
+  readLimitedFile,
+  readTarball,
+  readZip,
+  selectSubtree,
+} from "../file-tree.ts";
 import type { Homework } from "../homework-file.ts";
 import { layOverStarter } from "./starter-overlay.ts";
+import { archiveExtension, groupSubmissions, type Submission, sourceExtension } from "./submission-names.ts";
 
-export interface Submission {
-  /** The name of its file or folder, without an extension unless two would be equal. It also names the student's page. */
-  readonly student: string;
-  readonly path: string;
-}
-
-const takenExtensions = /\.(zip|jar|java|[cm]?[jt]s)$/i;
+/** A course site packs the student's archive once more, and that may hold one of the code. */
+const archiveDepthMax = 3;
+/** What lies in such a folder below the topology is not the answer. */
+const copyFolder = /(^|\/)(solution|starter|before-reset(-\d+)?|target|old|backup|bak|旧版本?|备份)\//i;
 
 /** Every entry that is not hidden counts, so that no student is left out in silence. `excluded` are absolute paths. */
 export async function listSubmissions(
@@ -20,58 +27,113 @@ export async function listSubmissions(
   folder: string,
   excluded: readonly string[],
 ): Promise<Submission[]> {
-  const names = (await fs.list(folder)).filter(
+  const entries = (await fs.list(folder)).filter(
     (name) => !/^(\.|__MACOSX$|Thumbs\.db$|desktop\.ini$)/.test(name) && !excluded.includes(join(folder, name)),
   );
-  const shorten = (name: string) => name.replace(takenExtensions, "");
-  // Windows and macOS do not tell the names of two pages apart by their case.
-  const groups = Map.groupBy(names, (name) => shorten(name).toLowerCase());
-  return names
-    .map((name) => ({
-      student: groups.get(shorten(name).toLowerCase())?.length === 1 ? shorten(name) : name,
-      path: join(folder, name),
-    }))
-    .sort((a, b) => a.student.localeCompare(b.student, "zh", { numeric: true }));
+  return groupSubmissions(entries);
 }
 
-/** Returns the files of the folder that has the topology, laid over the starter. Throws SL-LAB-FILES. */
-export async function readSubmission(fs: FileSystem, homework: Homework, { path }: Submission): Promise<FileTree> {
-  const name = basename(path);
-  const isFolder = (await fs.stat(path))?.kind === "directory";
-  if (!isFolder && !takenExtensions.test(name))
-    throw filesError(name, {
-      en: "a submission must be a folder, a zip, a jar or a source file",
-      zh: "作业必须是文件夹、zip、jar 或源文件",
-    });
-  const given = isFolder ? await readFolder(fs, path) : new Map([[name, await readLimitedFile(fs, path)]]);
-  const files = unpackOnlyZip(given, homework);
-  const root = findRoot(name, files, homework);
-  const starter = await readFolder(fs, join(homework.folder, "starter"));
-  return layOverStarter(homework, starter, selectSubtree(files, root ?? ""));
+/** Returns the files of the folder that has the topology, laid over the starter. `folder` has all submissions. Throws SL-LAB-FILES. */
+export async function readSubmission(
+  fs: FileSystem,
+  homework: Homework,
+  folder: string,
+  submission: Submission,
+): Promise<FileTree> {
+  const files = await readParts(fs, folder, submission);
+  const answer = selectSubtree(files, findRoot(submission.student, files, homework));
+  requireOneTopology(submission.student, answer, homework);
+  return layOverStarter(homework, await readFolder(fs, join(homework.folder, "starter")), answer);
 }
 
-/** A course's web site often gives each student a folder, with the zip that they have sent. */
-function unpackOnlyZip(files: FileTree, { topology }: Homework): FileTree {
-  const zips = [...files].filter(([path]) => /\.zip$/i.test(path));
-  const hasCode = [...files.keys()].some(
-    (path) => /\.(java|jar)$/.test(path) || basename(path) === basename(topology ?? ""),
-  );
-  const [zip] = zips;
-  return zip === undefined || zips.length > 1 || hasCode ? files : readZip(zip[1], zip[0]);
-}
-
-/** Returns the path, with its last slash, of the topmost folder with the topology file or a pom.xml. Returns null if there is none. */
-function findRoot(name: string, files: FileTree, { topology, mainClass }: Homework): string | null {
-  for (const marker of [...(topology === null ? [] : [topology]), ...(mainClass === null ? [] : ["pom.xml"])]) {
-    const found = [...files.keys()].filter(
-      (path) => `/${path}`.endsWith(`/${marker}`) && !/(^|\/)node_modules\//.test(dirname(path)),
-    );
-    const getDepth = (path: string) => path.split("/").length;
-    const [first, second] = found.sort((a, b) => getDepth(a) - getDepth(b));
-    if (first === undefined) continue;
-    if (second === undefined || getDepth(second) > getDepth(first)) return first.slice(0, -marker.length);
-    const [one, other] = [first, second].map(escapeControls);
-    throw filesError(name, { en: `it has both ${one} and ${other}`, zh: `它同时有 ${one} 和 ${other}` });
+/** Each folder and each archive may be the answer, and so may all single files together. */
+async function readParts(fs: FileSystem, folder: string, { student, parts }: Submission): Promise<FileTree> {
+  const count = createCounter(student);
+  const single = new Map<string, Uint8Array>();
+  const trees = new Map<string, FileTree>();
+  for (const { entry, name } of parts) {
+    const path = join(folder, entry);
+    if ((await fs.stat(path))?.kind === "directory") trees.set(entry, unpackNested(await readFolder(fs, path), count));
+    else if (archiveExtension.test(name))
+      trees.set(entry, unpackNested(unpack(await readLimitedFile(fs, path), name, count), count));
+    else if (single.has(name)) throw twoVersionsError(student, name, entry);
+    else single.set(name, await readLimitedFile(fs, path));
   }
-  return null;
+  trees.set([...single.keys()].join(", "), single);
+  const [first, second] = [...trees].filter(([, files]) => hasCode(files));
+  if (first === undefined)
+    throw noCodeError(
+      student,
+      [...trees.values()].flatMap((files) => [...files.keys()]),
+    );
+  if (second !== undefined) throw twoVersionsError(student, first[0], second[0]);
+  return first[1];
+}
+
+/** Replaces each archive by a folder of the same name, until there is code. An archive beside the code is data, or a copy. */
+function unpackNested(files: FileTree, count: (size: number) => void, depth = 1): FileTree {
+  if (hasCode(files) || depth > archiveDepthMax) return files;
+  const unpacked = new Map([...files].filter(([path]) => !archiveExtension.test(path)));
+  for (const [path, archive] of [...files].filter(([each]) => !unpacked.has(each)))
+    for (const [inner, bytes] of unpackNested(unpack(archive, path, count), count, depth + 1))
+      unpacked.set(`${path}/${inner}`, bytes);
+  return unpacked;
+}
+
+function unpack(archive: Uint8Array, name: string, count: (size: number) => void): FileTree {
+  return /\.zip$/i.test(name) ? readZip(archive, name, count) : readTarball(archive, name, count);
+}
+
+function hasCode(files: FileTree): boolean {
+  return [...files.keys()].some((path) => sourceExtension.test(path) || path.endsWith(".jar"));
+}
+
+/** Returns the path, with its last slash, of the topmost folder with the topology file or a pom.xml. It is empty if there is none. */
+function findRoot(student: string, files: FileTree, { topology, mainClass }: Homework): string {
+  const getDepth = (path: string) => path.split("/").length;
+  for (const marker of [...(topology === null ? [] : [topology]), ...(mainClass === null ? [] : ["pom.xml"])]) {
+    const [first, ...others] = [...files.keys()]
+      .filter((path) => `/${path}`.endsWith(`/${marker}`) && !/(^|\/)node_modules\//.test(path))
+      .sort((a, b) => getDepth(a) - getDepth(b));
+    if (first === undefined) continue;
+    const root = first.slice(0, -marker.length);
+    // A pom.xml below another one belongs to a module.
+    const belongsToFirst = (path: string) =>
+      path.startsWith(root) && (marker === "pom.xml" || copyFolder.test(path.slice(root.length)));
+    const second = others.find((path) => !belongsToFirst(path));
+    if (second !== undefined) throw twoVersionsError(student, first, second);
+    return root;
+  }
+  return "";
+}
+
+/** Only the teacher can say whether topology.ts or topology-final.ts counts. */
+function requireOneTopology(student: string, files: FileTree, { topology }: Homework): void {
+  if (topology === null || !files.has(topology)) return;
+  const extension = extname(topology);
+  for (const [path, bytes] of files) {
+    const isSimilar =
+      path !== topology && path.startsWith(topology.slice(0, -extension.length)) && path.endsWith(extension);
+    if (isSimilar && Buffer.from(bytes).includes("createTopology") && !path.includes(".test."))
+      throw twoVersionsError(student, topology, path);
+  }
+}
+
+function twoVersionsError(student: string, ...paths: [string, string]): StormLabError {
+  const [one, other] = paths.map(escapeControls);
+  return filesError(student, {
+    en: `it has both ${one} and ${other}; remove the one that does not count`,
+    zh: `它同时有 ${one} 和 ${other}；请删掉不算数的那个`,
+  });
+}
+
+function noCodeError(student: string, paths: readonly string[]): StormLabError {
+  const packed = paths.find((path) => /\.(rar|7z|xz|bz2|gz)$/i.test(path) || archiveExtension.test(path));
+  if (packed === undefined)
+    return filesError(student, { en: "it has no source file and no jar", zh: "里面没有源文件，也没有 jar" });
+  const shown = escapeControls(packed);
+  return filesError(student, {
+    en: `storm-lab cannot unpack ${shown}; put a folder with its files in its place`,
+    zh: `storm-lab 无法解压 ${shown}；请用解压后的文件夹代替它`,
+  });
 }

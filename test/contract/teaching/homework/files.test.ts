@@ -2,7 +2,10 @@
 import assert from "node:assert/strict";
 import { symlink } from "node:fs/promises";
 import { after, describe, it } from "node:test";
+import { gzipSync } from "node:zlib";
+import { Pax } from "tar/pax";
 import type { StormLabError } from "../../../../src/platform/base/index.ts";
+import { encodeTarEntry, tarEnd } from "../../../../src/platform/base/tar.ts";
 import { zip } from "../../../../src/platform/base/zip.ts";
 import { createRealRuntime } from "../../../../src/runtime/index.ts";
 import { readFolder, readZip, writeFolder } from "../../../../src/teaching/homework/file-tree.ts";
@@ -37,9 +40,10 @@ const homework = (await readHomework(fs, await write(labFiles))) ?? assert.fail(
 
 describe("a folder of submissions", () => {
   async function read(files: Files): Promise<Record<string, string>> {
-    const entries = (await listSubmissions(fs, await write(files), [])).map(async (submission) => [
+    const folder = await write(files);
+    const entries = (await listSubmissions(fs, folder, [])).map(async (submission) => [
       submission.student,
-      await readSubmission(fs, homework, submission).then(
+      await readSubmission(fs, homework, folder, submission).then(
         (tree) => [...tree.keys()].join(" "),
         (error: StormLabError) => error.why,
       ),
@@ -87,6 +91,38 @@ describe("a folder of submissions", () => {
     assert.deepEqual(Object.values(found), Array(4).fill("spout.ts topology.ts"));
   });
 
+  it("unpacks what course sites export, and joins the files of one student", async () => {
+    const packed = zip(toTree({ "topology.ts": "" }));
+    const longName = new Pax({ path: `./${"work/".repeat(60)}topology.ts` }).encode();
+    const file = encodeTarEntry({ path: "cut", isExecutable: false, bytes: Buffer.from("code") });
+    const found = await read({
+      "anna.zip": zip(toTree({ "code.zip": packed, "pictures.zip": zip(toTree({ "a.png": "" })), "report.doc": "" })),
+      "ben.tar.gz": gzipSync(Buffer.concat([longName, file, tarEnd])),
+      "chen_501_9001_spout.ts": "",
+      "chen_LATE_501_9002_topology-1.ts": "",
+      "dora_7_assignsubmission_file_/a.zip": packed,
+      "dora_7_assignsubmission_onlinetext_/text.html": "",
+      "hw_2026_001_emil.zip": packed,
+      "hw_2026_002_fang.zip": packed,
+    });
+    const students = ["anna", "ben", "chen_501", "dora_7", "hw_2026_001_emil.zip", "hw_2026_002_fang.zip"];
+    assert.deepEqual(found, Object.fromEntries(students.map((student) => [student, "spout.ts topology.ts"])));
+  });
+
+  it("does not choose between two versions", async () => {
+    for (const other of ["final/topology.ts", "topology (2).ts"])
+      assert.match(
+        (await read({ "anna/topology.ts": "", [`anna/${other}`]: "createTopology" })).anna ?? "",
+        /^it has both/,
+      );
+  });
+
+  it("unpacks only a few archives in each other", async () => {
+    let packed = zip(toTree({ "topology.ts": "" }));
+    for (let depth = 0; depth < 4; depth++) packed = zip(toTree({ "a.zip": packed }));
+    assert.match((await read({ "anna.zip": packed })).anna ?? "", /cannot unpack/);
+  });
+
   it("leaves nobody out, and says why a submission cannot be read", async () => {
     const tooLarge = Buffer.from(zip(toTree({ "topology.ts": "" })));
     tooLarge.writeUInt32LE(2 ** 30, tooLarge.lastIndexOf("PK\x01\x02") + 24);
@@ -95,8 +131,8 @@ describe("a folder of submissions", () => {
       "chen.zip": zip(toTree({ "../topology.ts": "" })),
     });
     assert.deepEqual(found, {
-      "anna.rar": "a submission must be a folder, a zip, a jar or a source file",
-      Ben: "it has both a/topology.ts and b/topology.ts",
+      "anna.rar": "storm-lab cannot unpack anna.rar; put a folder with its files in its place",
+      Ben: "it has both a/topology.ts and b/topology.ts; remove the one that does not count",
       "ben.zip": "it is not a zip, is damaged, or has a password",
       chen: "its path ../topology.ts may lead out of its folder",
       dora: "it has more than 10000 files or 64 MB",

@@ -3,6 +3,7 @@ import { describe, it } from "node:test";
 import type { ResultValue } from "../../../../src/storm/results/values.ts";
 import { parseCheckOutput } from "../../../../src/teaching/homework/check-output.ts";
 import { describeDifference } from "../../../../src/teaching/homework/compare-results.ts";
+import { groupByCause } from "../../../../src/teaching/homework/grading/grade.ts";
 import {
   renderCsv,
   renderStudentPage,
@@ -18,7 +19,7 @@ const checks = [
 const context = { homework: { checks }, title: "Sums", language: "en" } as const;
 const limits = { timeoutSecs: 1, memoryMb: 1 };
 
-/** Returns what `check` prints. `verdicts` has a letter for each property: holds, fails or unknown. */
+/** Returns what `check` prints. `verdicts` has a letter for each property: holds, fails, unknown, or "-" for no runs. */
 function printReport(sum: ResultValue, verdicts: string, words = "words", initialSum: ResultValue = 0): string {
   const sentence = { en: words, zh: words };
   const run = {
@@ -27,8 +28,13 @@ function printReport(sum: ResultValue, verdicts: string, words = "words", initia
     broken: { promise: "", at: words, sentence },
   };
   const properties = ["same-in-parallel", "acked-or-failed", "nothing-lost", "nothing-twice"].map((name, index) => ({
-    ...{ name, runs: 10, reason: sentence, findings: [{ sentence, seed: 1, run }] },
-    verdict: { h: "holds", f: "fails", u: "unknown" }[verdicts.charAt(index)],
+    ...{
+      name,
+      runs: verdicts[index] === "-" ? 0 : 10,
+      reason: sentence,
+      findings: [{ cause: words, sentence, seed: 1, run }],
+    },
+    verdict: { h: "holds", f: "fails", u: "unknown", "-": "unknown" }[verdicts.charAt(index)],
   }));
   return JSON.stringify({
     topology: "t",
@@ -49,20 +55,52 @@ async function grade(outputs: readonly string[], student = "anna", right: Result
 const getRow = async (...outputs: string[]) => renderCsv(context, [await grade(outputs)]).split("\r\n")[1];
 
 describe("a grade", () => {
-  it("has the points of the checks that hold on every input", async () => {
+  it("has a share of a check's points for each input on which it holds", async () => {
     assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhh")), "anna,passed,7,7,1,2,4,");
-    assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhf")), "anna,partial,3,7,1,2,0,1: words");
+    assert.equal(await getRow(printReport(7, "hhhh"), printReport(7, "hhhf")), "anna,partial,5,7,1,2,2,1: words");
     assert.equal(await getRow(printReport(7, "hhfh")), "anna,partial,1,7,1,0,0,0: words");
     assert.equal(await getRow(printReport(7, "fhhh")), "anna,failed,0,7,0,0,0,0: words");
   });
 
-  it("gives nothing for a guarantee with a wrong result", async () => {
+  it("loses only the share of an input on which the code fails", async () => {
+    assert.match(
+      (await getRow("", printReport(7, "hhhh"), printReport(7, "hhhh"))) ?? "",
+      /^anna,error,4.67,7,0.67,1.33,2.67,/,
+    );
+  });
+
+  it("judges a guarantee against the student's own result", async () => {
+    assert.equal(await getRow(printReport(8, "hhhf")), 'anna,partial,2,7,0,2,0,"0: sum is 8, but 7 is right."');
+    assert.match((await getRow(printReport(8, "hhhh", "words", 8))) ?? "", /^anna,review,,7,0,,,/);
+  });
+
+  it("keeps the points for the result when an ack is forgotten", async () => {
+    const getTable = async (result: number[]) =>
+      renderCsv(context, [await grade([printReport(result, "-f--", "missing-ack")], "anna", [1, 2])]);
+    assert.match(await getTable([1, 2, 2]), /anna,partial,1,7,1,0,0,0: missing-ack/);
+    assert.match(await getTable([1, 3, 3]), /anna,failed,0,/);
+  });
+
+  it("is counted once under each of its causes", async () => {
+    const grades = [
+      await grade([printReport(8, "hhfh", "no-replay")], "anna"),
+      await grade([printReport(7, "hhfh", "no-replay")], "ben"),
+      await grade([printReport(7, "hhhh")], "chen"),
+      { student: "dora", isMissing: true, judgement: null },
+    ];
+    assert.deepEqual(
+      groupByCause(grades).map(({ cause, students }) => `${cause} ${students}`),
+      ["no-replay anna,ben", "wrong-result anna", "missing dora"],
+    );
+  });
+
+  it("gives nothing for a guarantee with an empty result", async () => {
     assert.equal(await getRow(printReport(0, "hhhh")), 'anna,failed,0,7,0,0,0,"0: sum is 0, but 7 is right."');
   });
 
-  it("leaves a check that cannot tell to the teacher, unless another input fails it", async () => {
+  it("leaves a check that cannot tell to the teacher", async () => {
     assert.equal(await getRow(printReport(7, "hhhu")), "anna,review,,7,1,2,,0: words");
-    assert.equal(await getRow(printReport(7, "hhhu"), printReport(7, "hhhf")), "anna,partial,3,7,1,2,0,1: words");
+    assert.equal(await getRow(printReport(7, "hhhu"), printReport(7, "hhhf")), "anna,review,,7,1,2,,0: words");
   });
 
   it("is left to the teacher if the result is always complete before the first tuple", async () => {

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { zip } from "../../../../src/platform/base/zip.ts";
 import { layOverStarter } from "../../../../src/teaching/homework/grading/starter-overlay.ts";
+import { findTopologyArgs } from "../../../../src/teaching/homework/topology-args.ts";
 
 const toTree = (paths: readonly string[], owner: string) => new Map(paths.map((path) => [path, Buffer.from(owner)]));
 const starter = toTree(["topology.ts", "bolt.ts", "src/Main.java", "src/Bolt.java"], "starter");
@@ -27,6 +29,18 @@ describe("a submission over the starter", () => {
   it("runs in Java if it is in Java, and has no class twice", () => {
     assert.deepEqual(lay("Bolt.java"), { "bolt.ts": "starter", "src/Main.java": "starter", "Bolt.java": "student" });
     assert.deepEqual(lay("zoe.jar"), { "zoe.jar": "student" });
+  });
+
+  it("runs the student's main class, in any package and under any name", () => {
+    const homework = { topology: "topology.ts", mainClass: "lab.Main" };
+    const toMain = (path: string, name: string) => toTree([path], `package ${name}; void main() { submitTopology(); }`);
+    const given = new Map([...toMain("lab/Main.java", "lab"), ...toTree(["topology.ts"], "starter")]);
+    const find = (files: ReadonlyMap<string, Uint8Array>) =>
+      findTopologyArgs(homework, layOverStarter(homework, given, files));
+    assert.deepEqual(find(new Map([...given, ...toTree(["Bolt.java"], "student")])), [".", "lab.Main"]);
+    assert.deepEqual(find(toMain("zoe/Main.java", "zoe")), [".", "Main"]);
+    assert.deepEqual(find(toMain("zoe/App.java", "zoe")), ["."]);
+    assert.deepEqual(find(new Map([["a.jar", zip(toTree(["zoe/Main.class"], ""))]])), ["./a.jar", "zoe.Main"]);
   });
 
   it("is never the starter alone", () => {

@@ -1,0 +1,49 @@
+/** Finds out which entries of a folder belong to one student, by the names that course sites give them. This code is pure. */
+
+export interface Submission {
+  /** The name of its file or folder, without an extension unless two would be equal. It also names the student's page. */
+  readonly student: string;
+  readonly parts: readonly SubmissionPart[];
+}
+
+export interface SubmissionPart {
+  /** The name of a file or folder in the folder of submissions. */
+  readonly entry: string;
+  /** The name that the student had given it. */
+  readonly name: string;
+}
+
+export const archiveExtension = /\.(zip|tar|tar\.gz|tgz)$/i;
+export const sourceExtension = /\.(java|[cm]?[jt]s)$/i;
+
+/** The student, perhaps a mark for late work, the student's id, the file's id, and the file. */
+const canvasName = /^([^_]+)_(?:late_)?(\d{3,})_\d{3,}_(.+\.\w+)$/i;
+/** The student and an id, the kind of the upload, and the file unless this is a folder. */
+const moodleName = /^(.+_\d+)_assignsubmission_[a-z]+_?(.*)$/;
+
+/** Each entry is a part of exactly one submission. */
+export function groupSubmissions(entries: readonly string[]): Submission[] {
+  const parsed = entries.map((entry) => ({ entry, ...parseEntry(entry) }));
+  // Windows and macOS do not tell the names of two pages apart by their case.
+  const groups = [...Map.groupBy(parsed, ({ student }) => student.toLowerCase()).values()];
+  return groups
+    .flatMap((parts): Submission[] => {
+      // A teacher's own names, such as course_year_number_name.zip, may look like those of Canvas.
+      const projects = parts.filter(({ name }) => archiveExtension.test(name) || name.endsWith(".jar"));
+      const isOneStudent =
+        parts.length === 1 || (parts.every(({ entry, name }) => entry !== name) && projects.length <= 1);
+      if (isOneStudent) return [{ student: parts[0]?.student ?? "", parts }];
+      return parts.map((part) => ({ student: part.entry, parts: [part] }));
+    })
+    .sort((a, b) => a.student.localeCompare(b.student, "zh", { numeric: true }));
+}
+
+function parseEntry(entry: string): { readonly student: string; readonly name: string } {
+  const [, participant, upload = ""] = moodleName.exec(entry) ?? [];
+  if (participant !== undefined) return { student: participant, name: upload };
+  const [, user, id, file] = canvasName.exec(entry) ?? [];
+  // Canvas adds a number to the name of a file that a student uploads again.
+  if (file !== undefined) return { student: `${user}_${id}`, name: file.replace(/-\d+(?=\.\w+$)/, "") };
+  const extension = [archiveExtension, sourceExtension].find((each) => each.test(entry)) ?? /\.jar$/i;
+  return { student: entry.replace(extension, ""), name: entry };
+}

@@ -1,0 +1,47 @@
+/** Finds the program in a student's files. A main class may have a package or a name of the student's own. This code is pure. */
+import { basename } from "../../platform/base/paths.ts";
+import { listZipEntries } from "../../platform/base/zip-archive.ts";
+import type { FileTree } from "./file-tree.ts";
+import type { Homework } from "./homework-file.ts";
+
+/** Returns the words of `storm-lab check` that name the topology in these files. Returns null if they have none. */
+export function findTopologyArgs(
+  { topology, mainClass }: Pick<Homework, "topology" | "mainClass">,
+  files: FileTree,
+): string[] | null {
+  if (topology !== null && files.has(topology)) return [topology];
+  if (mainClass === null) return null;
+  if ([...files.keys()].some((path) => path.endsWith(".java"))) return [".", ...findSourceClass(mainClass, files)];
+  const [jar, another] = [...files].filter(([path]) => path.endsWith(".jar"));
+  return jar === undefined || another !== undefined ? null : [`./${jar[0]}`, findJarClass(mainClass, jar[1])];
+}
+
+/** `check` finds a class by its simple name. Without any name, it takes the only class with a topology. */
+function findSourceClass(mainClass: string, files: FileTree): string[] {
+  const name = getSimpleName(mainClass);
+  const sources = [...files].filter(([path]) => basename(path) === `${name.split("$")[0]}.java`);
+  if (sources.length === 0) return [];
+  const packages = sources.map(([, bytes]) => /^package\s+([\w.]+)/m.exec(new TextDecoder().decode(bytes))?.[1]);
+  return [packages.some((each) => `${each}.${name}` === mainClass) ? mainClass : name];
+}
+
+function findJarClass(mainClass: string, jar: Uint8Array): string {
+  const similar = listFiles(jar).filter(
+    (path) => /^\w/.test(path) && basename(path) === `${getSimpleName(mainClass)}.class`,
+  );
+  const [only, another] = similar.map((path) => path.replace(/\.class$/, "").replaceAll("/", "."));
+  return only === undefined || another !== undefined ? mainClass : only;
+}
+
+function listFiles(jar: Uint8Array): string[] {
+  try {
+    return (listZipEntries(jar) ?? []).map(({ name }) => name);
+  } catch {
+    // `check` says what is wrong with the jar.
+    return [];
+  }
+}
+
+function getSimpleName(className: string): string {
+  return className.slice(className.lastIndexOf(".") + 1);
+}
