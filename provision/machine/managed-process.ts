@@ -5,7 +5,7 @@
 
 import { defineError, exitCodes, formatKillCommand, suggest } from "../../src/platform/base/index.ts";
 import { dirname } from "../../src/platform/base/paths.ts";
-import { type Runtime, readTextIfExists, replaceFile, waitFor } from "../../src/runtime/index.ts";
+import { type Runtime, readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 
 export interface ManagedProcess {
   /** An id such as `nimbus1` or `worker node2:6700`. */
@@ -13,6 +13,8 @@ export interface ManagedProcess {
   readonly pid: number;
   readonly identity: string;
   readonly pidFile: string;
+  /** The folder of one of storm-lab's workers. Other processes have none. */
+  readonly workerHome?: string;
 }
 
 /** A daemon does this first when it gets `--pid-file`. Throws SL-DAEMON-RUNS when another one runs, which would never be found again. */
@@ -65,37 +67,11 @@ export async function readPidFile(runtime: Runtime, id: string, pidFile: string)
   return { id, pid, identity, pidFile };
 }
 
-/** Sends SIGTERM, and SIGKILL after `timeoutMs`. Resolves when the process has ended and its file is removed. */
-export async function endProcess(runtime: Runtime, target: ManagedProcess, timeoutMs = stopTimeoutMs): Promise<void> {
-  const { processes } = runtime;
-  const hasEnded = () => processes.getIdentity(target.pid) !== target.identity;
-  for (const signal of ["SIGTERM", "SIGKILL"] as const) {
-    if (hasEnded()) break;
-    processes.signal(target.pid, signal);
-    // A stopped process gets SIGTERM only after it continues.
-    processes.signal(target.pid, "SIGCONT");
-    const wait = {
-      what: `the end of process ${target.pid}`,
-      intervalMs: stopPollMs,
-      timeoutMs: signal === "SIGTERM" ? timeoutMs : Infinity,
-    };
-    await waitFor(runtime, wait, hasEnded);
-  }
-  // A restarted daemon may have written its own id meanwhile.
-  const text = (await readTextIfExists(runtime.fs, getIdentityFilePath(target.pidFile))) ?? "";
-  if (text.startsWith(`${target.pid} `)) await removeFiles(runtime, target.pidFile);
-  else if (text === "") await runtime.fs.remove(target.pidFile);
-}
-
 export async function removeFiles(runtime: Runtime, pidFile: string): Promise<void> {
   await runtime.fs.remove(pidFile);
   await runtime.fs.remove(getIdentityFilePath(pidFile));
 }
 
-function getIdentityFilePath(pidFile: string): string {
+export function getIdentityFilePath(pidFile: string): string {
   return `${pidFile}.identity`;
 }
-
-/** A daemon closes its files and connections within a second; on a busy machine it may take longer. */
-const stopTimeoutMs = 10_000;
-const stopPollMs = 20;

@@ -7,7 +7,8 @@ import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Runtime, replaceFile } from "../../src/runtime/index.ts";
 import { getSoftware, makeExecutable, makeFolderPrivate, makePrivate } from "../../src/tools/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
-import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
+import { endProcess } from "../machine/end-process.ts";
+import type { ManagedProcess } from "../machine/managed-process.ts";
 import { type Action, describeAction, type Plan, type PlanStep } from "../plan/actions.ts";
 import { waitForWorkers } from "./workers.ts";
 

@@ -40,7 +40,7 @@ export async function findWorkers(runtime: Runtime, nodeFolder: string, node: st
       const pidFile = `${home}/pids/${name}`;
       const identity = ((await readTextIfExists(runtime.fs, pidFile)) ?? "").trim();
       if (identity === "" || runtime.processes.getIdentity(pid) !== identity) continue;
-      found.push({ id: `worker ${node}:${port}`, pid, identity, pidFile, port, topologyId, isJava });
+      found.push({ id: `worker ${node}:${port}`, pid, identity, pidFile, workerHome: home, port, topologyId, isJava });
     }
   }
   return found;

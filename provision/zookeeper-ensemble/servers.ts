@@ -4,8 +4,9 @@ import { exitCodes, type StormLabError } from "../../src/platform/base/index.ts"
 import type { Text } from "../../src/platform/i18n/index.ts";
 import { type NetError, type Runtime, stretchTimeout } from "../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord, zkPortBusyError } from "../../src/zookeeper/index.ts";
+import { endProcess } from "../machine/end-process.ts";
 import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
-import { endProcess, type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
+import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
 import { clusterFolder, type EnsembleLayout, type EnsembleServer, getServerPaths, parseServerId } from "./layout.ts";
 
 export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "looking" | "stopped";

@@ -18,12 +18,12 @@ export {
   NodePaths,
   parseStormDistName,
   savingFile,
-  savingTimeoutMs,
   stormDistFiles,
 } from "./node-paths.ts";
 export { problemKey, readProblem } from "./node-problem.ts";
 export { listSystems, systemKey } from "./node-system.ts";
 export type { PersistentNode } from "./persistent-nodes.ts";
+export { readSavingMs, savingTimeoutMs } from "./saving-results.ts";
 export { stormVersion } from "./storm-version.ts";
 export { deriveTopologyLogin } from "./topology-login.ts";
 export { TransactionalZnodes } from "./transactional-znodes.ts";

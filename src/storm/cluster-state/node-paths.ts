@@ -105,8 +105,6 @@ export const hangFile = "hangs.jsonl";
  * worker saves them. Afterwards it holds the milliseconds that this took.
  */
 export const savingFile = "saving-results";
-/** Published values come from user code, which may never return. */
-export const savingTimeoutMs = 60_000;
 
 /** The supervisor reports this as the component's error. */
 export interface HangReport {

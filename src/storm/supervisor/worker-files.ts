@@ -5,7 +5,7 @@
 
 import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
 import { listFolderIfExists, type Runtime, readTextIfExists, stretchTimeout } from "../../runtime/index.ts";
-import { type HangReport, hangFile, LocalState, savingFile, savingTimeoutMs } from "../cluster-state/index.ts";
+import { type HangReport, hangFile, LocalState, readSavingMs } from "../cluster-state/index.ts";
 
 export interface WorkerPid {
   readonly pid: number;
@@ -105,8 +105,7 @@ export class WorkerFiles {
   async readExtraShutdownMs(workerId: string): Promise<number> {
     const { timers } = this.#runtime;
     if (await this.isJava(workerId)) return stretchTimeout(timers, javaShutdownSecs * 1000);
-    const savedMs = await this.#readText(`${this.getHome(workerId)}/${savingFile}`);
-    return savedMs === "" ? stretchTimeout(timers, savingTimeoutMs) : Number(savedMs);
+    return readSavingMs(this.#runtime, this.getHome(workerId));
   }
 
   remove(workerId: string): Promise<void> {

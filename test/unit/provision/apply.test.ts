@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Daemon } from "../../../provision/cluster/layout.ts";
-import { endProcess, readPidFile, writePidFile } from "../../../provision/machine/managed-process.ts";
+import { endProcess } from "../../../provision/machine/end-process.ts";
+import { readPidFile, writePidFile } from "../../../provision/machine/managed-process.ts";
 import type { Action, PlanStep } from "../../../provision/plan/actions.ts";
 import { applyPlan } from "../../../provision/processes/apply.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";

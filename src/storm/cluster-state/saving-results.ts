@@ -1,0 +1,15 @@
+/** A worker that ends with large results gets the time to save them, whoever ends it. */
+import { type Runtime, readTextIfExists, stretchTimeout } from "../../runtime/index.ts";
+import { savingFile } from "./node-paths.ts";
+
+/** Published values come from user code, which may never return. */
+export const savingTimeoutMs = 60_000;
+
+/**
+ * Returns the milliseconds to add to the shutdown timeout of the worker whose folder is `home`: `savingTimeoutMs` while it saves, then the
+ * time that this took, and 0 if it has not begun.
+ */
+export async function readSavingMs({ fs, timers }: Runtime, home: string): Promise<number> {
+  const text = await readTextIfExists(fs, `${home}/${savingFile}`);
+  return text === "" ? stretchTimeout(timers, savingTimeoutMs) : Number(text);
+}
