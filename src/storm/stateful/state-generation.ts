@@ -1,5 +1,5 @@
 /** Chooses the generation of a topology's states in a store, and removes the older ones (docs/decisions/077). */
-import { getStateGeneration, type SystemContext } from "../topology/index.ts";
+import { getStateGeneration, isLocalRun, type SystemContext } from "../topology/index.ts";
 import { requireNoClusterState } from "./identity/claim.ts";
 import type { StateStore } from "./state-store.ts";
 
@@ -19,7 +19,7 @@ export async function findGeneration(store: StateStore, task: Task): Promise<{ g
 
 /** Returns the beginning of the names of the task's generation. Throws SL-STATE-MISMATCH. */
 export async function enterGeneration(store: StateStore, task: Task): Promise<string> {
-  if (isLocal(task)) await requireNoClusterState(store, task.topologyName);
+  if (isLocalRun(task)) await requireNoClusterState(store, task.topologyName);
   const root = `${task.topologyName}/`;
   const { generation, newest } = await findGeneration(store, task);
   if (generation > newest) {
@@ -40,10 +40,6 @@ function toNewestKey({ topologyName }: Task): string {
 
 /** On a cluster, a topology's id ends with the second of its submit. Nothing replaces a local run while it starts. */
 function getSubmitTimeMs(task: Task): number {
-  if (isLocal(task)) return Number.POSITIVE_INFINITY;
+  if (isLocalRun(task)) return Number.POSITIVE_INFINITY;
   return Number(/\d+$/.exec(task.topologyId)?.[0] ?? 0) * 1000;
-}
-
-function isLocal({ host, defersTaskIds }: Task): boolean {
-  return host === null && !defersTaskIds;
 }

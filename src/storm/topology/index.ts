@@ -99,7 +99,7 @@ export {
   subprocessKeys,
   toSubprocessDescription,
 } from "./subprocess-streams.ts";
-export { type SystemContext, type TupleHolder, toSystemContext } from "./system-context.ts";
+export { isLocalRun, type SystemContext, type TupleHolder, toSystemContext } from "./system-context.ts";
 export { countTasks, partitionFixed } from "./tasks.ts";
 export {
   type ComponentSpec,

@@ -59,3 +59,8 @@ export function toSystemContext(context: TopologyContext): SystemContext {
   must((context as Partial<SystemContext>).runtime, "a runtime in the context of a component of storm-lab's own");
   return context as SystemContext;
 }
+
+/** Returns true if the task runs on no cluster. Its streams begin anew in each run then, since no ZooKeeper keeps their positions. */
+export function isLocalRun({ host, defersTaskIds }: Pick<SystemContext, "host" | "defersTaskIds">): boolean {
+  return host === null && !defersTaskIds;
+}

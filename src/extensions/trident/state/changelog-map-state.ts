@@ -1,9 +1,8 @@
 /** Keeps a state in the worker's memory, and its changes in a database. Decision 091 has the reasons. */
 import { defineError, exitCodes } from "../../../platform/base/index.ts";
 import { openStateDatabase } from "../../../storm/stateful/index.ts";
-import { type Conf, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
+import { type Conf, isLocalRun, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
 import { openPartition } from "./changelog-partitions.ts";
-import { isLocalRun } from "./commit-errors.ts";
 import type { MapState, StateFactory } from "./state.ts";
 import { claimTridentState } from "./state-identity.ts";
 import { getStateUse } from "./state-use.ts";

@@ -1,6 +1,6 @@
 /** The errors of a commit that all of storm-lab's own states share. */
 import { defineError, exitCodes, getErrorMessage, isStormLabError, pluralize } from "../../../platform/base/index.ts";
-import { ReportedFailedException, type SystemContext } from "../../../storm/topology/index.ts";
+import { ReportedFailedException } from "../../../storm/topology/index.ts";
 
 /** A write that failed fails its batch, whose replay replaces it. A fenced task can never write again, so its worker must end. */
 export function toWriteFailure(name: string, error: unknown): Error {
@@ -14,11 +14,6 @@ export function stateAheadError(name: string, newest: number, txid: number): Rep
     `the state "${name}" has transaction ${newest}, and refuses the older transaction ${txid}. If the stream started from the beginning, ` +
       "use a new state with another name",
   );
-}
-
-/** Returns true if the stream begins with its first batch in each run, since no ZooKeeper keeps its progress. */
-export function isLocalRun({ host, defersTaskIds }: SystemContext): boolean {
-  return host === null && !defersTaskIds;
 }
 
 /** No replay can cure this, so the run ends. */
