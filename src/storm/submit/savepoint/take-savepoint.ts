@@ -3,7 +3,7 @@
 import { getErrorMessage, verbatim } from "../../../platform/base/index.ts";
 import { dirname } from "../../../platform/base/paths.ts";
 import { isJavaTopology, type StormTopology } from "../../../platform/wire/thrift/index.ts";
-import { FsError } from "../../../runtime/index.ts";
+import { FsError, stretchTimeout, waitFor } from "../../../runtime/index.ts";
 import { downloadBlob } from "../../client/index.ts";
 import {
   type Section,
@@ -34,7 +34,7 @@ const stalledMs = 60_000;
 /** The request is renewed so often while the file is written. */
 const renewalMs = 1000;
 /** The default time to come to rest is this, and two message timeouts. */
-const timeoutSecsMin = 30;
+const timeoutMsMin = 30_000;
 
 export interface SavepointOptions {
   /** The topology's name. */
@@ -119,7 +119,7 @@ async function requireNewFile({ runtime: { fs } }: SavepointContext, path: strin
 }
 
 async function fetchRunning(
-  { client: { calls } }: SavepointContext,
+  { client: { calls }, runtime }: SavepointContext,
   { name, timeoutSecs }: SavepointOptions,
 ): Promise<Running> {
   const { id, executors, status } = await calls.getTopologyInfoByName({ name });
@@ -137,7 +137,8 @@ async function fetchRunning(
   const silent = parts.map((part) => part.id).filter((part) => ![...components.values()].includes(part));
   if (silent.length > 0) throw noRestError(name, 0, silent, []);
   const conf = JSON.parse(await calls.getTopologyConf({ id })) as Conf;
-  const defaultSecs = timeoutSecsMin + 2 * Number(conf["topology.message.timeout.secs"] ?? 30);
+  const defaultSecs =
+    stretchTimeout(runtime.timers, timeoutMsMin) / 1000 + 2 * Number(conf["topology.message.timeout.secs"] ?? 30);
   return { id, name, components, timeoutSecs: timeoutSecs ?? defaultSecs, isInactive: status === "INACTIVE" };
 }
 
@@ -145,15 +146,22 @@ async function fetchRunning(
 async function waitForRest(context: SavepointContext, request: Request, running: Running): Promise<Reports> {
   const { clock } = context.runtime;
   const tasks = [...running.components.keys()];
-  const endMs = clock.monotonicMs() + running.timeoutSecs * 1000;
   let first: Reports = new Map();
   let firstAtMs = 0;
   /** The first round that has begun `restMs` after `first`. */
   let dueRound = Number.POSITIVE_INFINITY;
   let busy: readonly number[] = [];
-  for (;;) {
+  let silent: readonly number[] = [];
+  let late: readonly number[] = [];
+  const wait = {
+    what: "the topology to come to rest",
+    intervalMs: 0,
+    timeoutMs: running.timeoutSecs * 1000,
+    isExact: true,
+  };
+  const atRest = await waitFor(context.runtime, wait, async () => {
     const reports = await request.poll("pausing");
-    const silent = tasks.filter((task) => !reports.has(task));
+    silent = tasks.filter((task) => !reports.has(task));
     const changed = tasks.filter((task) => !isStill(reports.get(task), first.get(task)));
     if (changed.length > 0) {
       busy = changed;
@@ -161,20 +169,15 @@ async function waitForRest(context: SavepointContext, request: Request, running:
       firstAtMs = clock.monotonicMs();
       dueRound = Number.POSITIVE_INFINITY;
     } else if (clock.monotonicMs() - firstAtMs >= restMs) dueRound = Math.min(dueRound, request.round + 1);
-    const late = tasks.filter((task) => (reports.get(task)?.round ?? 0) < dueRound);
+    late = tasks.filter((task) => (reports.get(task)?.round ?? 0) < dueRound);
     if (late.length === 0) return reports;
     context.onProgress({ step: "pausing", components: listComponents(running, changed) });
-    if (clock.monotonicMs() < endMs) continue;
-    const absent = Number.isFinite(dueRound) ? late : silent;
-    if (running.isInactive && silent.length > 0)
-      throw unopenedTasksError(running.name, listComponents(running, silent));
-    throw noRestError(
-      running.name,
-      running.timeoutSecs,
-      listComponents(running, absent),
-      listComponents(running, busy),
-    );
-  }
+    return null;
+  });
+  if (atRest !== undefined) return atRest;
+  const absent = Number.isFinite(dueRound) ? late : silent;
+  if (running.isInactive && silent.length > 0) throw unopenedTasksError(running.name, listComponents(running, silent));
+  throw noRestError(running.name, running.timeoutSecs, listComponents(running, absent), listComponents(running, busy));
 }
 
 /** Returns reports that all tasks have given after the last one had saved its sections. */
@@ -184,26 +187,25 @@ async function waitForSections(
   running: Running,
   atRest: Reports,
 ): Promise<Reports> {
-  const { clock } = context.runtime;
-  let entries = -1;
-  let progressAtMs = 0;
+  let entries = 0;
   let dueRound = Number.POSITIVE_INFINITY;
-  for (;;) {
+  const wait = { what: "the tasks to save", intervalMs: 0, timeoutMs: stalledMs, progress: () => entries };
+  const saved = await waitFor(context.runtime, wait, async () => {
     const reports = await request.poll("writing");
     requireStill(running, reports, atRest);
     const all = [...reports.values()];
     if (all.every(({ round }) => round >= dueRound)) return reports;
     if (all.every(({ sections }) => sections !== undefined)) dueRound = Math.min(dueRound, request.round + 1);
-    const saved = all.reduce((sum, report) => sum + report.entries, 0);
-    if (saved !== entries) progressAtMs = clock.monotonicMs();
-    entries = saved;
+    entries = all.reduce((sum, report) => sum + report.entries, 0);
     context.onProgress({ step: "saving", entries });
-    if (clock.monotonicMs() - progressAtMs < stalledMs) continue;
-    throw savepointFailedError(running.name, {
-      en: `its tasks have saved nothing for ${stalledMs / 1000} s`,
-      zh: `它的 task 已经 ${stalledMs / 1000} 秒没有保存任何内容`,
-    });
-  }
+    return null;
+  });
+  if (saved !== undefined) return saved;
+  const secs = stretchTimeout(context.runtime.timers, stalledMs) / 1000;
+  throw savepointFailedError(running.name, {
+    en: `its tasks have saved nothing for ${secs} s`,
+    zh: `它的 task 已经 ${secs} 秒没有保存任何内容`,
+  });
 }
 
 function isStill(report: TaskReport | undefined, before: TaskReport | undefined): boolean {
