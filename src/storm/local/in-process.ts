@@ -1,6 +1,6 @@
 /** Runs a topology whose workers are all in this process, for LocalCluster and for `storm-lab local` with one worker. */
 import { must, type StormLabError } from "../../platform/base/index.ts";
-import type { Runtime, Timer } from "../../runtime/index.ts";
+import { type Runtime, Scope, type Timer } from "../../runtime/index.ts";
 import { type ComponentFailure, planTopology, type TaskScope } from "../executor/index.ts";
 import { type Conf, mergeConf, type StormTopology, type TaskHook } from "../topology/index.ts";
 import { InprocessHub } from "../transport/index.ts";
@@ -47,10 +47,10 @@ export class InProcessTopology {
   lateFailure: StormLabError | null = null;
   readonly #options: InProcessOptions;
   readonly #workers: Worker[];
-  readonly #poll: Timer;
+  /** It is open until the run has completed, failed or stopped. */
+  readonly #scope: Scope;
   readonly #startedMs: number;
   #failure: StormLabError | null = null;
-  #over = false;
   readonly #settle: { reject: (error: StormLabError) => void };
 
   /** Makes the components; nothing runs before `open`. */
@@ -89,7 +89,9 @@ export class InProcessTopology {
         }),
     );
     const completion = new Completion(options);
-    this.#poll = runtime.timers.every(completionPollMs, () => {
+    this.#scope = new Scope(runtime);
+    this.#scope.ended.catch(reject);
+    this.#scope.every(completionPollMs, () => {
       const ending = completion.check(this.#workers.map((worker) => worker.localProgress));
       if (ending === null) return;
       if (ending !== "over") {
@@ -99,8 +101,7 @@ export class InProcessTopology {
         }
         return;
       }
-      this.#poll.cancel();
-      this.#over = true;
+      void this.#scope.close();
       resolve();
     });
   }
@@ -174,8 +175,7 @@ export class InProcessTopology {
   }
 
   async stop(): Promise<void> {
-    this.#poll.cancel();
-    this.#over = true;
+    void this.#scope.close();
     for (const worker of this.#workers) await worker.stop();
   }
 
@@ -192,10 +192,9 @@ export class InProcessTopology {
   }
 
   #end(error: StormLabError): void {
-    this.#poll.cancel();
     this.#failure ??= error;
-    if (this.#over) this.lateFailure ??= error;
-    this.#over = true;
+    if (this.#scope.signal.aborted) this.lateFailure ??= error;
+    void this.#scope.close();
     this.#settle.reject(error);
   }
 }

@@ -1,7 +1,7 @@
 /** Watches a worker's memory: it warns at 80 % of a limit, and tells when the worker must end. Both name the largest state. */
 
 import { defineError, exitCodes, getErrorMessage, verbatim } from "../../platform/base/index.ts";
-import type { MemoryUsage, Runtime, Timer } from "../../runtime/index.ts";
+import { type MemoryUsage, type Runtime, Scope, type Timer } from "../../runtime/index.ts";
 import type { LargestState, MemoryProblem } from "../conf/index.ts";
 import type { StateSize } from "../executor/index.ts";
 
@@ -44,9 +44,10 @@ const megabyte = 1024 * 1024;
 /** A check reads one number while the process is far from all limits. The simulated world has no memory to watch. */
 export function watchMemory(options: MemoryWatchOptions): Timer {
   const { runtime, limitMb, worker } = options;
-  const { clock, threads, timers, log } = runtime;
+  const { clock, threads, log } = runtime;
   if (threads.readMemory() === null) return { cancel: () => {} };
-  let isOver = false;
+  const scope = new Scope(runtime);
+  const cancel = () => void scope.close();
   let isChecking = false;
   let checkDueMs = 0;
   let warningDueMs = 0;
@@ -65,7 +66,7 @@ export function watchMemory(options: MemoryWatchOptions): Timer {
     checkDueMs = Math.min(startMs + (reading.atMs - startMs) / timeShareMax, predictThresholdMs(last, reading));
     last = reading;
     const { full, low } = judge(memory);
-    if (isOver) return;
+    if (scope.signal.aborted) return;
     if (full !== null) {
       cancel();
       options.onFull(full);
@@ -74,19 +75,12 @@ export function watchMemory(options: MemoryWatchOptions): Timer {
       options.onWarning(low);
     }
   };
-  const timer = timers.every(checkMs, () => {
+  scope.every(checkMs, async () => {
     if (isChecking || clock.monotonicMs() < checkDueMs || !isNearLimit(options)) return;
     isChecking = true;
-    void check()
-      .catch((error: unknown) => log.debug(`The memory was not checked: ${getErrorMessage(error)}`))
-      .then(() => {
-        isChecking = false;
-      });
+    await check().catch((error: unknown) => log.debug(`The memory was not checked: ${getErrorMessage(error)}`));
+    isChecking = false;
   });
-  const cancel = (): void => {
-    isOver = true;
-    timer.cancel();
-  };
   return { cancel };
 }
 

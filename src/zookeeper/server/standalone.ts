@@ -4,7 +4,7 @@
  */
 
 import { JuteReader, opCode, type Proposal, type SessionId } from "../../platform/wire/zookeeper/index.ts";
-import type { Runtime, Timer } from "../../runtime/index.ts";
+import { type Runtime, Scope } from "../../runtime/index.ts";
 import type { Database } from "./disk/database.ts";
 import { type ReaperOptions, reapNodes } from "./requests/node-reaper.ts";
 import type { Preparer } from "./requests/preparer.ts";
@@ -33,28 +33,29 @@ export class StandaloneRole implements Role {
   readonly mode = "standalone";
   readonly #runtime: Runtime;
   readonly #parts: StandaloneParts;
-  readonly #reaper: Timer;
+  readonly #scope: Scope;
   #waiting: PendingWrite[] = [];
   #flushing = false;
   #zxid: number;
   #nextSessionId: SessionId;
-  #expiry: Timer | null = null;
-  #closed = false;
   outstandingCount = 0;
 
   constructor(runtime: Runtime, parts: StandaloneParts) {
     this.#runtime = runtime;
     this.#parts = parts;
+    this.#scope = new Scope(runtime);
+    this.#scope.ended.catch((error: unknown) => parts.host.fail(error));
     this.#zxid = parts.database.lastLoggedZxid;
     this.#nextSessionId = computeFirstSessionId(standaloneServerId, runtime.clock.nowMs());
     const nowMs = runtime.clock.monotonicMs();
     for (const [id, timeoutMs] of parts.database.sessions) parts.sessions.track(id, timeoutMs, nowMs);
-    this.#reaper = reapNodes(runtime, parts.database.tree, parts.reaper, (request) => this.submit(request));
+    const reaper = reapNodes(runtime, parts.database.tree, parts.reaper, (request) => this.submit(request));
+    this.#scope.defer(() => reaper.cancel());
     this.#armExpiry();
   }
 
   submit(request: ServerRequest): void {
-    if (this.#closed) return;
+    if (this.#scope.signal.aborted) return;
     const { sessions, preparer, database } = this.#parts;
     this.outstandingCount++;
     if (request.type === opCode.sync) {
@@ -99,15 +100,13 @@ export class StandaloneRole implements Role {
   }
 
   close(): void {
-    this.#closed = true;
-    this.#expiry?.cancel();
-    this.#reaper.cancel();
+    void this.#scope.close();
   }
 
   /** Makes one fsync after the other while anything waits. Never rejects: an error of the disk ends the server. */
   async #flush(): Promise<void> {
     try {
-      while (this.#waiting.length > 0 && !this.#closed) {
+      while (this.#waiting.length > 0 && !this.#scope.signal.aborted) {
         const batch = this.#waiting;
         this.#waiting = [];
         await this.#parts.database.sync();
@@ -120,7 +119,7 @@ export class StandaloneRole implements Role {
   }
 
   #finish({ proposal, request }: PendingWrite): void {
-    if (this.#closed) return;
+    if (this.#scope.signal.aborted) return;
     const { host, preparer, sessions } = this.#parts;
     this.outstandingCount--;
     if (proposal === null) {
@@ -134,10 +133,10 @@ export class StandaloneRole implements Role {
 
   #armExpiry(): void {
     const waitMs = this.#parts.sessions.waitMs(this.#runtime.clock.monotonicMs());
-    this.#expiry = this.#runtime.timers.after(waitMs, () => {
+    this.#scope.after(waitMs, () => {
       for (const sessionId of this.#parts.sessions.pollExpired(this.#runtime.clock.monotonicMs()))
         this.#expire(sessionId);
-      if (!this.#closed) this.#armExpiry();
+      this.#armExpiry();
     });
   }
 

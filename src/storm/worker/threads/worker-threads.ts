@@ -5,7 +5,7 @@
 
 import { findMin, getErrorMessage, pluralize, type StormLabError } from "../../../platform/base/index.ts";
 import type { Text } from "../../../platform/i18n/index.ts";
-import { stretchTimeout, type Timer, withTimeout } from "../../../runtime/index.ts";
+import { Scope, stretchTimeout, withTimeout } from "../../../runtime/index.ts";
 import {
   BoltExecutor,
   type Executor,
@@ -45,6 +45,7 @@ export class WorkerThreads {
   /** Null means that no further thread runs executors. */
   pool: ThreadPool | null = null;
   readonly #options: WorkerThreadsOptions;
+  readonly #scope: Scope;
   readonly #configuredThreads: number | null;
   /** The executors of each bolt that is on trial. All but the first are withheld. */
   #tried: BoltExecutor[][] = [];
@@ -54,15 +55,18 @@ export class WorkerThreads {
   #loading: ThreadPool | null = null;
   #opened = Promise.resolve(false);
   #endpoint: Endpoint | null = null;
-  #limit: Timer | null = null;
   /** The first call of a task that would not work in a further thread. Packages may make such calls, too. */
   #mainThreadCall: string | null = null;
   #unwatch: (() => void) | null = null;
   #isDeciding = false;
-  #isOver = false;
 
   constructor(options: WorkerThreadsOptions) {
     this.#options = options;
+    this.#scope = new Scope(options.runtime);
+    this.#scope.defer(() => {
+      this.#loading?.kill();
+      this.#unwatch?.();
+    });
     this.#configuredThreads = options.plan.conf["storm-lab.worker.threads"] as number | null;
   }
 
@@ -78,7 +82,7 @@ export class WorkerThreads {
     }
     const dealt = assignToThreads<Executor>(runner.executors, 0, Math.min(this.#configuredThreads, threadsMax));
     if (dealt.length === 0) return null;
-    const released = this.#spread(dealt).then(() => !this.#isOver);
+    const released = this.#spread(dealt).then(() => !this.#scope.signal.aborted);
     return { released, done: released.then(() => this.#opened) };
   }
 
@@ -111,21 +115,14 @@ export class WorkerThreads {
   }
 
   abandon(): void {
-    this.#end();
+    void this.#scope.close();
     this.pool?.notifyAll.abandon();
   }
 
   /** Returns null if there is nothing to wait for. */
   stop(): Promise<void> | null {
-    this.#end();
+    void this.#scope.close();
     return this.pool?.stop().then(() => this.#endpoint?.close(0)) ?? null;
-  }
-
-  #end(): void {
-    this.#isOver = true;
-    this.#limit?.cancel();
-    this.#loading?.kill();
-    this.#unwatch?.();
   }
 
   #withhold(): void {
@@ -159,7 +156,7 @@ export class WorkerThreads {
       rest,
     }));
     let slices = 0;
-    this.#limit = runtime.timers.every(profileSliceMs, () => {
+    const limit = this.#scope.every(profileSliceMs, () => {
       if (++slices === profileSlices) for (const { trial } of trials) trial.end();
     });
     const judged = trials.map(async ({ trial, rest }) => {
@@ -171,11 +168,11 @@ export class WorkerThreads {
       return [];
     });
     const computing = (await Promise.all(judged)).filter((executors) => executors.length > 0);
-    this.#limit.cancel();
+    limit.cancel();
     const movable = [...computing.flat(), ...this.#declared];
     const dealt = assignToThreads(movable, computing.length, Math.min(threads.cores, threadsMax));
     await this.#admit(movable.filter((executor) => !dealt.flat().includes(executor)));
-    if (dealt.length > 0 && !this.#isOver) await this.#spread(dealt);
+    if (dealt.length > 0 && !this.#scope.signal.aborted) await this.#spread(dealt);
     this.#unwatch?.();
     if (this.pool === null) await this.#admit(dealt.flat());
     this.#isDeciding = false;
@@ -225,7 +222,7 @@ export class WorkerThreads {
       pool.load(),
       () => false,
     );
-    if (this.#isOver || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool)) {
+    if (this.#scope.signal.aborted || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool)) {
       pool.kill();
       return endpoint.close(0);
     }
