@@ -9,9 +9,9 @@ export interface TallyOptions {
   readonly root: string;
   /** How many files there are to run. */
   readonly files: number;
-  /** True: a skipped test counts as failed. Use it where everything is installed. */
+  /** True means that a skipped test counts as failed. Use it where everything is installed. */
   readonly forbidSkips: boolean;
-  /** True: shows the tests' own messages, for instance what they have measured. */
+  /** True means that it shows the tests' own messages, for instance what they have measured. */
   readonly notes: boolean;
 }
 

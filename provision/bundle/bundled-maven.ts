@@ -41,7 +41,7 @@ export async function listMavenFiles(
   return paths.sort().map((path) => [`${mavenInBundle}${path}`, join(repository, path)]);
 }
 
-/** Adds the files that this user's Maven lacks to its repository, and returns that folder. Null: the bundle has no such files. */
+/** Adds the files that this user's Maven lacks to its repository, and returns that folder. Null means that the bundle has no such files. */
 export async function installMavenFiles(
   { runtime }: ProvisionContext,
   { fs, userHome, packageFolder }: Installation,

@@ -92,7 +92,7 @@ export const bundleNotNeededError = defineError({
   }),
 });
 
-/** `output`: the first line of the program that has failed. Null: it is not installed. */
+/** `output`: the first line of the program that has failed. Null means that it is not installed. */
 export function nodeUnavailableError(system: string, output: string | null): StormLabError {
   return bundleLacksError({
     what: { en: `the Node for ${system} could not be fetched`, zh: `无法下载 ${system} 的 Node` },

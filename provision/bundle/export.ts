@@ -60,7 +60,7 @@ export interface ExportOptions {
   readonly system?: string | undefined;
   /** A cluster.yaml. The bundle includes Apache's programs that this cluster runs. */
   readonly clusterFile?: string | undefined;
-  /** True: the bundle includes Storm's jars and Maven's plugins. Default: false. */
+  /** True means that the bundle includes Storm's jars and Maven's plugins. Default: false. */
   readonly java?: boolean;
   /** Called before the files for Java are downloaded, which takes minutes. */
   readonly onJavaDownload?: () => void;

@@ -31,7 +31,7 @@ export interface ImportResult {
   readonly files: number;
   /** The folders of Apache's programs that the bundle has carried. */
   readonly software: readonly string[];
-  /** Maven's local repository. Null: the bundle has no files for Maven. */
+  /** Maven's local repository. Null means that the bundle has no files for Maven. */
   readonly maven: string | null;
 }
 

@@ -6,7 +6,7 @@ export interface Installation {
   readonly packageFolder: string;
   /** Node's name for this platform and processor, such as `linux-x64`. */
   readonly system: string;
-  /** The executable, if storm-lab runs as a single file. Null: it is an npm package. */
+  /** The executable, if storm-lab runs as a single file. Null means that it is an npm package. */
   readonly singleFile: string | null;
   /** The user's home folder, where Maven keeps its repository by default. */
   readonly userHome: string;

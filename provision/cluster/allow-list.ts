@@ -35,9 +35,9 @@ export function isAllowSource(text: string): boolean {
 export interface AllowChange {
   /** Host names, addresses, ranges, or `all`. */
   readonly sources: readonly string[];
-  /** Empty: every port. */
+  /** Empty means every port. */
   readonly services: readonly ServiceName[];
-  /** True: the sources lose these services. False: they get them, and keep what they have. */
+  /** True means that the sources lose these services. False means that they get them, and keep what they have. */
   readonly isRemoval: boolean;
 }
 

@@ -38,7 +38,7 @@ export interface ClusterSpec {
     readonly memory?: string | undefined;
     /** The number of processors; 0.5 is half of one. */
     readonly cpus?: number | undefined;
-    /** An image that the engine has. Absent: storm-lab makes one from this machine's files. */
+    /** An image that the engine has. Absent means that storm-lab makes one from this machine's files. */
     readonly image?: string | undefined;
     /** Folders of this machine that every node sees, each as `SOURCE:TARGET` or `SOURCE:TARGET:ro`. */
     readonly mounts?: readonly string[] | undefined;

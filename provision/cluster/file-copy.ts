@@ -6,9 +6,9 @@
 /** The text of a cluster file and its place. */
 export interface ClusterFile {
   readonly text: string;
-  /** The file that the owner keeps and changes. Null: there is only the one in the cluster's folder. */
+  /** The file that the owner keeps and changes. Null means that there is only the one in the cluster's folder. */
   readonly source: string | null;
-  /** True: the text must also be written to `source`. */
+  /** True means that the text must also be written to `source`. */
   readonly isEdited?: boolean;
 }
 

@@ -28,7 +28,7 @@ export interface PlannedPort {
   readonly port: number;
   /** Describes the port's use, for the error when it is taken. */
   readonly use: Text;
-  /** True: only the cluster's own nodes connect there. */
+  /** True means that only the cluster's own nodes connect there. */
   readonly isInner?: true;
 }
 
@@ -61,7 +61,7 @@ export interface Node {
   readonly nimbusPort: number;
   readonly supervisorPort: number;
   readonly nimbusMetricsPort: number;
-  /** Null: so many nodes share one address that the block has no port left. */
+  /** Null means that so many nodes share one address that the block has no port left. */
   readonly supervisorMetricsPort: number | null;
   readonly slotPorts: readonly number[];
 }
@@ -82,7 +82,7 @@ export interface ClusterLayout {
   /** The storm.yaml for `submit`, `list` and other commands. */
   readonly clientYaml: string;
   readonly ports: Ports;
-  /** The `user:password` of the daemons and clients for ZooKeeper. Null: unknown here. */
+  /** The `user:password` of the daemons and clients for ZooKeeper. Null means unknown here. */
   readonly secret: string | null;
 }
 
@@ -236,7 +236,10 @@ function resolvePorts(requested: ClusterSpec["ports"]): Ports {
       };
 }
 
-/** `address`: the node's address, if it is known. True: a loopback address of its own. False: it shares 127.0.0.1 with the others. */
+/**
+ * `address`: the node's address, if it is known. True means a loopback address of its own. False means that it shares 127.0.0.1 with the
+ * others.
+ */
 function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: number, address: string | boolean): Node {
   const name = `node${number}`;
   // Apache Storm's daemons listen on all addresses of their machine.

@@ -27,7 +27,7 @@ export async function withMounts({ fs }: Runtime, layout: ClusterLayout, file: s
   return { ...layout, spec: { ...spec, containers: { ...spec.containers, mounts } } };
 }
 
-/** True: one folder is the other, or is inside of it. */
+/** True means that one folder is the other, or is inside of it. */
 function overlaps(one: string, other: string): boolean {
   const isInside = (path: string, folder: string) =>
     `${path}/`.startsWith(folder.endsWith("/") ? folder : `${folder}/`);

@@ -29,7 +29,7 @@ export function listUncheckedDaemons(layout: ClusterLayout): Daemon[] {
   );
 }
 
-/** Returns the line that names the ports of `listUncheckedDaemons`. Null: there are none. */
+/** Returns the line that names the ports of `listUncheckedDaemons`. Null means that there are none. */
 export function describeUncheckedPorts(layout: ClusterLayout): Text | null {
   const unchecked = listUncheckedDaemons(layout).flatMap(({ ports }) => ports);
   if (unchecked.length === 0) return null;

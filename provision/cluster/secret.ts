@@ -20,7 +20,7 @@ export function withSecret(layout: ClusterLayout, clientYaml: string | null, ran
   return { ...layout, secret, ensemble: { ...layout.ensemble, superDigest: computeDigestId(secret) } };
 }
 
-/** Returns the `user:password` in a storm.yaml that `up` has written. Null: it has none. */
+/** Returns the `user:password` in a storm.yaml that `up` has written. Null means that it has none. */
 export function readSecret(yaml: string | null): string | null {
   return /^storm\.zookeeper\.auth\.payload: "([^"\\]+)"$/m.exec(yaml ?? "")?.[1] ?? null;
 }

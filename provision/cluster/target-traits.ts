@@ -7,15 +7,21 @@
 export type Target = "processes" | "containers" | "ssh";
 
 export interface TargetTraits {
-  /** True: all nodes share one machine, so their ports must differ. Their folders are in the cluster's folder, and `home` has no effect. */
+  /**
+   * True means that all nodes share one machine, so their ports must differ. Their folders are in the cluster's folder, and `home` has no
+   * effect.
+   */
   readonly sharesMachine: boolean;
-  /** True: the nodes are the machines that `hosts` lists, in that order. Other machines can reach their ports. */
+  /** True means that the nodes are the machines that `hosts` lists, in that order. Other machines can reach their ports. */
   readonly usesHostList: boolean;
-  /** True: storm-lab makes the nodes' machines. They have everything that they need, and are removed as a whole, even when they are off. */
+  /**
+   * True means that storm-lab makes the nodes' machines. They have everything that they need, and are removed as a whole, even when they
+   * are off.
+   */
   readonly createsMachines: boolean;
-  /** True: people on other machines may use and change the cluster, so its hosts know its state better than this machine does. */
+  /** True means that people on other machines may use and change the cluster, so its hosts know its state better than this machine does. */
   readonly isShared: boolean;
-  /** True: a Prometheus server can run as a daemon of the cluster. */
+  /** True means that a Prometheus server can run as a daemon of the cluster. */
   readonly canRunPrometheus: boolean;
 }
 

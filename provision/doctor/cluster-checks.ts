@@ -16,7 +16,7 @@ export interface ClusterFacts {
   readonly faults: number;
   readonly servers: readonly ServerFacts[];
   readonly yamls: readonly YamlFacts[];
-  /** Null: it could not be asked. */
+  /** Null means that it could not be asked. */
   readonly services: ServiceFacts | null;
   /** The slots whose workers have ended recently. */
   readonly exits: readonly WorkerExits[];
@@ -27,10 +27,10 @@ export interface ClusterFacts {
 export interface ProcessFacts extends Pick<ProcessRow, "id" | "role" | "state" | "pid"> {
   /** The node's own name. */
   readonly host: string;
-  /** The error at the end of its log. Null: there is none. */
+  /** The error at the end of its log. Null means that there is none. */
   readonly lastError: string | null;
   readonly logFile: string;
-  /** Absent: it listens at no old address. */
+  /** Absent means that it listens at no old address. */
   readonly staleListener?: StaleListener | undefined;
 }
 
@@ -38,7 +38,7 @@ export interface WorkerExits {
   readonly topologyId: string;
   readonly slot: string;
   readonly count: number;
-  /** True: the worker has lived much longer since than between its exits. Default: false. */
+  /** True means that the worker has lived much longer since than between its exits. Default: false. */
   readonly isOver?: boolean;
   readonly lastError: string;
   readonly logFile: string;

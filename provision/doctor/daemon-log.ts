@@ -13,7 +13,7 @@ const lastLines = 10;
 /** Error lines of storm-lab's daemons, Apache Storm's, ZooKeeper's, and Java itself. */
 const errorLine = /(?:^[✗x] |\[ERROR\] | - ERROR +\[[^\]]*\] - |^Error: |^# (?=There is insufficient memory))(.*)/;
 
-/** Returns the error at the end of the log. Null: there is none. */
+/** Returns the error at the end of the log. Null means that there is none. */
 export function findFinalError(log: string): string | null {
   const lines = splitLines(log)
     .filter((line) => !javaFrame.test(line) && line !== "")
@@ -53,7 +53,9 @@ export function parseWorkerExits(log: string): WorkerExit[] {
 /** A worker that is still broken has failed again by then. */
 const quietMinMs = 60_000;
 
-/** True: the time since the last exit is more than twice that between the last two, and more than a minute. `exits`: oldest first. */
+/**
+ * True means that the time since the last exit is more than twice that between the last two, and more than a minute. `exits`: oldest first.
+ */
 export function haveExitsStopped(exits: readonly Pick<WorkerExit, "atMs">[], nowMs: number): boolean {
   const lastMs = exits.at(-1)?.atMs ?? nowMs;
   const beforeMs = exits.at(-2)?.atMs ?? lastMs;
@@ -72,7 +74,7 @@ const refusedLine =
 export interface RefusedConnection {
   readonly address: string;
   readonly port: number;
-  /** Absent: the port is one between the cluster's own processes. */
+  /** Absent means that the port is one between the cluster's own processes. */
   readonly service: ServiceName | undefined;
   readonly atMs: number;
 }

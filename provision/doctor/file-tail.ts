@@ -3,7 +3,7 @@ import type { Runtime } from "../../src/runtime/index.ts";
 
 const tailBytesMax = 256 * 1024;
 
-/** Null: the file does not exist, or cannot be read. */
+/** Null means that the file does not exist, or cannot be read. */
 export async function readTail({ fs }: Runtime, path: string, bytesMax = tailBytesMax): Promise<string | null> {
   const size = (await fs.stat(path))?.size ?? null;
   if (size === null) return null;

@@ -18,11 +18,11 @@ export interface Finding {
   readonly values: Readonly<Record<string, TextValue>>;
   /** The file, the process or the answer that shows the problem. */
   readonly where: string;
-  /** A command, or advice in both languages. Null: the code's hint says what a person has to do. */
+  /** A command, or advice in both languages. Null means that the code's hint says what a person has to do. */
   readonly fix: string | Text | null;
   /** What `--fix` may do by itself. It never ends a running process, and never deletes what somebody has written. */
   readonly safe: SafeFix | null;
-  /** The machines that it is about, such as `node2`. Null: this machine, or none. */
+  /** The machines that it is about, such as `node2`. Null means this machine, or none. */
   readonly on: string | null;
 }
 
@@ -70,7 +70,7 @@ export function warning<Code extends DoctorCode>(...parts: FindingArgs<Code>): F
   return { ...error(...parts), severity: "warning" };
 }
 
-/** What went wrong, and what to try. Null: the error has no hint. */
+/** What went wrong, and what to try. Null means that the error has no hint. */
 export interface Problem {
   readonly what: string | Text;
   readonly hint: string | Text | null;

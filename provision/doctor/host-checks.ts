@@ -23,7 +23,9 @@ export interface HostFindings {
 
 const megabyte = 1_000_000;
 
-/** `processor` is the one that the program was built for, as `uname -m` prints it. Null: there is no program for the hosts yet. */
+/**
+ * `processor` is the one that the program was built for, as `uname -m` prints it. Null means that there is no program for the hosts yet.
+ */
 export function checkHosts(inspections: readonly HostInspection[], processor: string | null): HostFindings {
   const lost = inspections.flatMap(({ host, found }) => (isStormLabError(found) ? [{ host, error: found }] : []));
   const isLost = (name: string) => inspections.some(({ node, found }) => node === name && isStormLabError(found));

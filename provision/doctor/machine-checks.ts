@@ -8,10 +8,10 @@ import { error, type Finding, warning } from "./finding.ts";
 export interface MachineFacts extends JavaFacts {
   readonly nodeVersion: string;
   readonly platform: string;
-  /** Null: the system has another C library, or does not tell its version. */
+  /** Null means that the system has another C library, or does not tell its version. */
   readonly glibc: string | null;
   readonly availableBytes: number;
-  /** Null: the system does not tell it. */
+  /** Null means that the system does not tell it. */
   readonly openFilesMax: number | null;
   readonly disk: { readonly path: string; readonly freeBytes: number };
   readonly temp: { readonly path: string; readonly problem: string | null };
@@ -28,9 +28,9 @@ export interface TakenPort {
   readonly host: string;
   readonly port: number;
   readonly use: Text;
-  /** Null: it cannot be found out. */
+  /** Null means that it cannot be found out. */
   readonly holder: { readonly pid: number; readonly command: string } | null;
-  /** True: it answers like the admin server of a ZooKeeper. */
+  /** True means that it answers like the admin server of a ZooKeeper. */
   readonly isAdminServer: boolean;
 }
 

@@ -2,11 +2,11 @@
 import type { MachineFacts } from "./machine-checks.ts";
 
 export interface Machine {
-  /** Resolves a name as the system does, with its hosts file first. Null: the name does not resolve. */
+  /** Resolves a name as the system does, with its hosts file first. Null means that the name does not resolve. */
   resolveAddress(name: string): Promise<string | null>;
-  /** True: a network interface of this machine has the address. */
+  /** True means that a network interface of this machine has the address. */
   hasAddress(address: string): boolean;
-  /** The free space for this user on the folder's disk. Null: it cannot be found out. */
+  /** The free space for this user on the folder's disk. Null means that it cannot be found out. */
   readFreeBytes(folder: string): Promise<number | null>;
 }
 
@@ -21,7 +21,7 @@ export interface LocalMachine extends Machine {
       "nodeVersion" | "platform" | "glibc" | "availableBytes" | "openFilesMax" | "disk" | "temp" | "hostName"
     >
   >;
-  /** True: ZooKeeper's AdminServer answers there. */
+  /** True means that ZooKeeper's AdminServer answers there. */
   isAdminServer(host: string, port: number): Promise<boolean>;
   /** Returns the processes that this user can see, each with its command line. */
   listProcesses(): readonly { readonly pid: number; readonly command: string }[];

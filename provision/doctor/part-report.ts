@@ -20,7 +20,7 @@ import { readYaml } from "./storm/yaml-facts.ts";
 export interface PartReport {
   readonly findings: readonly Finding[];
   readonly facts: ClusterFacts;
-  /** Configurations and the ends of logs. Empty: they were not asked for. */
+  /** Configurations and the ends of logs. Empty means that they were not asked for. */
   readonly files: readonly NamedText[];
 }
 
@@ -31,7 +31,7 @@ export interface ExaminedParts {
   readonly files: readonly NamedText[];
 }
 
-/** Runs on the machine itself. See `masked` for `homes`. Null: no files are wanted. */
+/** Runs on the machine itself. See `masked` for `homes`. Null means that no files are wanted. */
 export async function examinePart(
   context: ProvisionContext,
   machine: Machine,

@@ -21,7 +21,7 @@ export async function findAbandonedParts(context: ProvisionContext, layout: Clus
   return parts.filter((_, index) => others[index] === null || !own.includes(others[index] ?? null));
 }
 
-/** Returns the same id by whatever name the host is reached. Null: the folder is missing, or the host cannot be asked. */
+/** Returns the same id by whatever name the host is reached. Null means that the folder is missing, or the host cannot be asked. */
 async function fetchFolderId(context: ProvisionContext, part: ClusterPart): Promise<string | null> {
   const script = 'cat /proc/sys/kernel/random/boot_id && stat -c "%d %i" "$1"';
   try {

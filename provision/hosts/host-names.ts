@@ -13,7 +13,7 @@ export interface MissingNames {
   readonly host: Host;
   /** The lines for the host's /etc/hosts. */
   readonly lines: readonly string[];
-  /** True: the logged-in user may write them. */
+  /** True means that the logged-in user may write them. */
   readonly mayWrite: boolean;
 }
 

@@ -29,7 +29,7 @@ interface Route {
   readonly number: number;
   /** The host's name in its own cluster. */
   readonly name: string;
-  /** True: there is no way there without SSH. */
+  /** True means that there is no way there without SSH. */
   readonly isBehindJump: boolean;
 }
 

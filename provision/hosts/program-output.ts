@@ -12,9 +12,9 @@ const keptChars = 16 * 1024 * 1024;
 
 export class ProgramOutput {
   readonly #began = Promise.withResolvers<string | null>();
-  /** The program's process group. Null: it ended before it began. */
+  /** The program's process group. Null means that it ended before it began. */
   readonly group = this.#began.promise;
-  /** Null: the program's own output has begun. */
+  /** Null means that the program's own output has begun. */
   #preamble: Buffer | null = Buffer.alloc(0);
   readonly #stdout: Collector;
   readonly #stderr = new Collector();

@@ -33,10 +33,10 @@ import { listInstalledSoftware, planSoftwareHere, SoftwarePacks } from "./softwa
 
 interface PlannedPart extends HostPart {
   readonly summary: Text;
-  /** True: daemons of another version run there. */
+  /** True means that daemons of another version run there. */
   readonly isUpgrade: boolean;
   readonly hasStoppedDaemons: boolean;
-  /** True: the host has nothing of the cluster yet. */
+  /** True means that the host has nothing of the cluster yet. */
   readonly isNew: boolean;
 }
 

@@ -54,7 +54,7 @@ const pidFilePollMs = 10;
 /** A daemon may be frozen before it writes the file. Then the caller goes on, and finds that the daemon does not serve. */
 const pidFileWaitMs = 60_000;
 
-/** Returns why nobody can listen there now. Null: the port is free. */
+/** Returns why nobody can listen there now. Null means that the port is free. */
 export async function probePort({ net }: Runtime, host: string, port: number): Promise<NetError | null> {
   try {
     const listener = await net.listen({ host, port }, (socket) => socket.destroy());

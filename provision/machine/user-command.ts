@@ -27,7 +27,7 @@ export interface UserCommandPlan {
   readonly home: string | undefined;
   /** The script `storm-lab`. */
   readonly file: string;
-  /** The line that puts the script's folder on the PATH, and the file that gets it. Null: the folder is on the PATH already. */
+  /** The line that puts the script's folder on the PATH, and the file that gets it. Null means that the folder is on the PATH already. */
   readonly startup: { readonly file: string; readonly line: string } | null;
 }
 

@@ -14,7 +14,7 @@ import { type RunningTopology, readBlobContent } from "./running.ts";
 
 const lacks = new Set(["SL-TOPOLOGY-FOREIGN", "SL-ENGINE-LACKS", "SL-CONF-REFUSED", "SL-CONF-VALUE", "SL-JAR-JAVA"]);
 
-/** Returns why the other engine cannot run the topology. Null: it can. */
+/** Returns why the other engine cannot run the topology. Null means that it can. */
 export async function findIncompatibility(
   migration: Migration,
   running: RunningTopology,

@@ -32,15 +32,15 @@ export interface MigrateOptions {
   readonly zookeeper?: "storm-lab" | "apache" | undefined;
   /** How long pending tuples may take to finish, in seconds. Default: each topology's message timeout. */
   readonly waitSecs?: number | undefined;
-  /** False: no savepoints are taken, so states and positions stay where they are. Default: true. */
+  /** False means that no savepoints are taken, so states and positions stay where they are. Default: true. */
   readonly savepoints?: boolean | undefined;
   /** The address of a Redis that takes the place of the SQLite files of states. Default: they stay. */
   readonly state?: string | undefined;
-  /** True: the checks run and the plan is returned, but nothing is changed. Default: false. */
+  /** True means that the checks run and the plan is returned, but nothing is changed. Default: false. */
   readonly dryRun?: boolean;
-  /** True: `confirm` is not called. Default: false. */
+  /** True means that `confirm` is not called. Default: false. */
   readonly yes?: boolean;
-  /** True: a topology that gets no savepoint may lose its state in memory. Default: false. */
+  /** True means that a topology that gets no savepoint may lose its state in memory. Default: false. */
   readonly acceptStateLoss?: boolean;
 }
 
@@ -142,7 +142,7 @@ function withEngines(text: string, engine: Engine, zookeeper: string): string {
   return editClusterFile(editClusterFile(text, ["engine"], engine), ["zookeeper", "engine"], zookeeper);
 }
 
-/** Null: nimbus does not run. */
+/** Null means that nimbus does not run. */
 async function runningNow({ operations }: Migration): Promise<RunningTopology[] | null> {
   const rows = await operations.site.list();
   if (!rows.some(({ role, state }) => role === "nimbus" && state === "running")) return null;
@@ -150,7 +150,7 @@ async function runningNow({ operations }: Migration): Promise<RunningTopology[] 
   return await fetchRunningTopologies(cluster);
 }
 
-/** Returns the new text of the person's own file, from which the cluster was made. Null: there is none. */
+/** Returns the new text of the person's own file, from which the cluster was made. Null means that there is none. */
 async function updateUserFile({ context, name, to, desiredLayout }: Migration): Promise<UserClusterFile | null> {
   const { text, source } = await readEditableFile(context, name);
   return source === null ? null : { path: source, text: withEngines(text, to, desiredLayout.spec.zookeeper.engine) };

@@ -13,7 +13,7 @@ export interface SavedTopology {
   readonly conf: Conf;
   readonly topology: StormTopology;
   readonly credentials?: Readonly<Record<string, string>>;
-  /** The states in SQLite move into this database if the migration to this engine goes on. Absent: they stay. */
+  /** The states in SQLite move into this database if the migration to this engine goes on. Absent means that they stay. */
   readonly stateMove?: { readonly engine: string; readonly database: string };
   /** The code archive, which Storm calls a jar. */
   readonly archive: Uint8Array<ArrayBuffer>;
@@ -41,7 +41,7 @@ export class MigrationStore {
     return this.#runtime.fs.makeDirectory(this.folder);
   }
 
-  /** True: a migration has begun, and has not ended. */
+  /** True means that a migration has begun, and has not ended. */
   async isOpen(): Promise<boolean> {
     return (await this.#runtime.fs.stat(this.folder)) !== null;
   }

@@ -62,13 +62,13 @@ export interface Migration {
   readonly formerFile: ClusterFile;
   readonly clusterFile: ClusterFile;
   readonly kept: MigrationStore;
-  /** Undefined: each topology's own message timeout. */
+  /** Undefined means each topology's own message timeout. */
   readonly waitSecs: number | undefined;
-  /** False: states and positions stay where they are. */
+  /** False means that states and positions stay where they are. */
   readonly takesSavepoints: boolean;
-  /** True: a topology may lose its state in memory. */
+  /** True means that a topology may lose its state in memory. */
   readonly acceptsStateLoss: boolean;
-  /** The database that takes the place of the SQLite files of states. Undefined: they stay. */
+  /** The database that takes the place of the SQLite files of states. Undefined means that they stay. */
   readonly stateDatabase: string | undefined;
 }
 

@@ -84,7 +84,7 @@ export async function keepBlobs(kept: MigrationStore, client: NimbusClient): Pro
   for (const key of keys.filter(isPeoplesBlob)) await kept.keepBlob(key, await readBlobContent(client, key));
 }
 
-/** True: the blob belongs to no topology, no savepoint, and no storm-lab program that was sent along. */
+/** True means that the blob belongs to no topology, no savepoint, and no storm-lab program that was sent along. */
 export function isPeoplesBlob(key: string): boolean {
   return !topologyBlob.test(key) && !isProgramKey(key) && !isSavepointBlob(key);
 }

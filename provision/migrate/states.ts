@@ -9,7 +9,7 @@ import type { ClusterConnection, Migration } from "./migration.ts";
 import type { SavedTopology } from "./migration-store.ts";
 import { getSubmitStatus, type RunningTopology } from "./running.ts";
 
-/** True: the topology moves with a savepoint. An inactive one does not, since a restore would activate it. */
+/** True means that the topology moves with a savepoint. An inactive one does not, since a restore would activate it. */
 export function usesSavepoint(
   { takesSavepoints }: Pick<Migration, "takesSavepoints">,
   { base, topology }: RunningTopology,

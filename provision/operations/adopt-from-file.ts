@@ -14,7 +14,8 @@ import { withClusterLock } from "./lock.ts";
 
 /**
  * Looks for the cluster of a file on its hosts, unless this machine knows it. `path` is the value of `--file`. Without it, ./cluster.yaml
- * counts if it describes the `named` cluster, or if this machine has no cluster. Returns the cluster's name. Null: no file counts.
+ * counts if it describes the `named` cluster, or if this machine has no cluster. Returns the cluster's name. Null means that no file
+ * counts.
  */
 export async function adoptFromFile(
   provisionContext: ProvisionContext,

@@ -17,11 +17,11 @@ import { createSite } from "./create-site.ts";
 export interface BusyPort extends PlannedPort {
   /** The daemon that needs the port, such as `zookeeper1`. */
   readonly daemon: string;
-  /** The program that uses it: a daemon of another cluster, or any other program. Null: unknown. */
+  /** The program that uses it: a daemon of another cluster, or any other program. Null means unknown. */
   readonly holder: { readonly cluster: string; readonly daemon: string } | PortHolder | null;
 }
 
-/** Returns the first taken port. Null: all are free now. */
+/** Returns the first taken port. Null means that all are free now. */
 export async function findBusyPort(context: ProvisionContext, spec: ClusterSpec): Promise<BusyPort | null> {
   const { runtime } = context;
   const layout = layoutCluster(spec, getClusterFolder(context, spec.name), await hasLoopbackAliases(runtime));

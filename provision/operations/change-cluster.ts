@@ -18,9 +18,11 @@ const defaultScheduler = "org.apache.storm.scheduler.DefaultScheduler";
 
 /** Which cluster is wanted. The optional values override its file, are checked like the file's own, and are written into it. */
 export interface ClusterRequest {
-  /** Null: the name in the file, or that of the only cluster. */
+  /** Null means the name in the file, or that of the only cluster. */
   readonly name: string | null;
-  /** The path of the cluster's file. Null: ./cluster.yaml if no name is given, else the existing cluster's file, else the default. */
+  /**
+   * The path of the cluster's file. Null means that ./cluster.yaml if no name is given, else the existing cluster's file, else the default.
+   */
   readonly file: string | null;
   readonly pace?: string | undefined;
   /** `free`: any free block of ports. */
@@ -95,7 +97,7 @@ const counts = {
 export interface ScaleChange {
   readonly role: keyof typeof counts;
   readonly count: number;
-  /** True: `count` is added to the number in the file, and may be negative. False: it replaces that number. */
+  /** True means that `count` is added to the number in the file, and may be negative. False means that it replaces that number. */
   readonly isRelative: boolean;
 }
 

@@ -55,7 +55,7 @@ export async function withSource(
   return { ...plan, actions: [{ kind: "file", path: source, text, before }, ...plan.actions] };
 }
 
-/** Returns the absolute path of cluster.yaml in the working directory. Null: there is none. */
+/** Returns the absolute path of cluster.yaml in the working directory. Null means that there is none. */
 export async function findLocalClusterFile({ runtime }: ProvisionContext): Promise<string | null> {
   const path = resolve("cluster.yaml");
   return (await runtime.fs.stat(path).catch(() => null)) === null ? null : path;

@@ -20,21 +20,21 @@ import { requireSupportedSystem } from "./system-support.ts";
 import { prepareUp } from "./up.ts";
 
 export interface UpOptions {
-  /** True: only the plan is returned, and nothing is changed. Default: false. */
+  /** True means that only the plan is returned, and nothing is changed. Default: false. */
   readonly dryRun?: boolean;
-  /** True: `confirmStops` is not called. Default: false. */
+  /** True means that `confirmStops` is not called. Default: false. */
   readonly yes?: boolean;
-  /** True: a running topology may lose its state. Default: it may not, and the error refers to `up`, which has the option. */
+  /** True means that a running topology may lose its state. Default: it may not, and the error refers to `up`, which has the option. */
   readonly acceptStateLoss?: boolean | undefined;
-  /** True: the caller has ended all topologies, so the cluster is not asked what the plan would lose. Default: false. */
+  /** True means that the caller has ended all topologies, so the cluster is not asked what the plan would lose. Default: false. */
   readonly isEmpty?: boolean;
-  /** True: after a failure, processes and files stay as they are. Default: the steps are undone where the site can do that. */
+  /** True means that after a failure, processes and files stay as they are. Default: the steps are undone where the site can do that. */
   readonly retain?: boolean;
-  /** True: daemons and workers restart with this version of the program, node by node. Default: false. */
+  /** True means that daemons and workers restart with this version of the program, node by node. Default: false. */
   readonly upgrade?: boolean;
-  /** True: a restart is never critical, even if others may use the cluster. Default: false. */
+  /** True means that a restart is never critical, even if others may use the cluster. Default: false. */
   readonly mayRestart?: boolean;
-  /** True: if the plan is empty, the cluster is not verified and no progress is reported. Default: false. */
+  /** True means that if the plan is empty, the cluster is not verified and no progress is reported. Default: false. */
   readonly skipIfUnchanged?: boolean;
   /** The cluster's file as hints name it. Default: cluster.yaml. */
   readonly fileName?: string;

@@ -11,7 +11,7 @@ import type { ProcessRow } from "../site/site.ts";
 import type { ServerRole } from "../zookeeper-ensemble/servers.ts";
 
 export interface StatusPart {
-  /** Null: that is not known. */
+  /** Null means that that is not known. */
   readonly well: boolean | null;
   readonly text: Text;
   /** Commands that help, each with its use. Default: none. */
@@ -21,11 +21,11 @@ export interface StatusPart {
 /** What this machine has seen of the daemons. */
 export interface DaemonFacts {
   readonly rows: readonly ProcessRow[];
-  /** The role of each ZooKeeper server, in the order of the layout. Null: it does not answer. */
+  /** The role of each ZooKeeper server, in the order of the layout. Null means that it does not answer. */
   readonly roles: readonly (ServerRole | null)[];
-  /** Null: no nimbus has given one. */
+  /** Null means that no nimbus has given one. */
   readonly summary: ClusterSummary | null;
-  /** True: a nimbus has answered that it knows no leader. */
+  /** True means that a nimbus has answered that it knows no leader. */
   readonly isLeaderless: boolean;
   /** `host:port` of those that do not answer. */
   readonly silentDrpc: readonly string[];

@@ -12,15 +12,15 @@ import { withDownLosses } from "./plan-losses.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
 
 export interface DownOptions {
-  /** True: only the processes end, and `up` can start them again. Default: false. */
+  /** True means that only the processes end, and `up` can start them again. Default: false. */
   readonly keepData?: boolean;
-  /** True: unreachable hosts are no error; what they have stays there. Default: false. */
+  /** True means that unreachable hosts are no error; what they have stays there. Default: false. */
   readonly forget?: boolean;
-  /** True: only the plan is returned, and nothing is changed. Default: false. */
+  /** True means that only the plan is returned, and nothing is changed. Default: false. */
   readonly dryRun?: boolean;
-  /** True: `confirmRemoval` is not called. Default: false. */
+  /** True means that `confirmRemoval` is not called. Default: false. */
   readonly yes?: boolean;
-  /** True: a running topology may lose its state. Default: false. */
+  /** True means that a running topology may lose its state. Default: false. */
   readonly acceptStateLoss?: boolean;
 }
 
@@ -68,7 +68,7 @@ export async function down(
 
 /**
  * Returns a function that deletes what the cluster has stored in a ZooKeeper that is not its own, and warns if that does not answer. The
- * address is read now, while the cluster's files still exist. Null: there is nothing to delete.
+ * address is read now, while the cluster's files still exist. Null means that there is nothing to delete.
  */
 async function prepareRootRemoval(
   context: ProvisionContext,

@@ -13,7 +13,7 @@ import { createSite } from "./create-site.ts";
 
 export interface AddedFault {
   readonly fault: NetworkFault;
-  /** True: the fault concerns every program on the machines, not only the cluster's own. */
+  /** True means that the fault concerns every program on the machines, not only the cluster's own. */
   readonly isForAll: boolean;
 }
 

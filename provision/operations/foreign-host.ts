@@ -9,7 +9,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 export interface OccupiedHost {
   /** The name or address in the file. */
   readonly host: string;
-  /** The password of that cluster. Null: its storm.yaml has none. */
+  /** The password of that cluster. Null means that its storm.yaml has none. */
   readonly secret: string | null;
   /** The other hosts of that cluster, as its own file names them. */
   readonly peers: readonly string[];

@@ -15,7 +15,7 @@ export interface InitRequest {
   readonly name: string;
   /** The text of a valid cluster.yaml. */
   readonly text: string;
-  /** The file that gets the text. Null: the text is written only to the cluster's own folder. */
+  /** The file that gets the text. Null means that the text is written only to the cluster's own folder. */
   readonly path: string | null;
 }
 

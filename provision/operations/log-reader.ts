@@ -6,7 +6,7 @@ import { type FileHandle, type FileSystem, FsError } from "../../src/runtime/ind
 
 /** A line with a time, and the lines without a time that follow it. */
 export interface LogEntry {
-  /** The time of the first line. Null: the log does not tell it. */
+  /** The time of the first line. Null means that the log does not tell it. */
   readonly timeMs: number | null;
   readonly level: string | null;
   readonly text: string;
@@ -109,7 +109,9 @@ interface OpenFile extends AsyncDisposable {
   readonly size: number;
 }
 
-/** Null: there is no such file. If the log is rotated while it is opened, it is opened again, so that `inode` belongs to `handle`. */
+/**
+ * Null means that there is no such file. If the log is rotated while it is opened, it is opened again, so that `inode` belongs to `handle`.
+ */
 async function openFile(fs: FileSystem, path: string): Promise<OpenFile | null> {
   for (let before = await fs.stat(path); before !== null; ) {
     const handle = await fs.open(path, "read").catch((error: unknown) => {

@@ -8,7 +8,10 @@ import type { Runtime } from "../../src/runtime/index.ts";
 import { readStormConf } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 
-/** Returns the `host:port` of another cluster's nimbus. Null: the cluster's own answers there, or none does, or the cluster has no id. */
+/**
+ * Returns the `host:port` of another cluster's nimbus. Null means that the cluster's own answers there, or none does, or the cluster has no
+ * id.
+ */
 export async function findOtherNimbus(
   runtime: Runtime,
   { clientYaml, nodes, spec, ports }: ClusterLayout,
@@ -46,7 +49,7 @@ const clusterOtherError = defineError({
   exitCode: exitCodes.noCluster,
 });
 
-/** `cluster`: the one that the command means. Null: only a storm.yaml names it. */
+/** `cluster`: the one that the command means. Null means that only a storm.yaml names it. */
 export function otherClusterError(address: string, cluster: string | null): StormLabError {
   return clusterOtherError({
     what: describeOtherCluster(address),

@@ -53,7 +53,7 @@ export async function recordLostFiles(
   });
 }
 
-/** Null: ZooKeeper has told nothing, and no state is in danger. */
+/** Null means that ZooKeeper has told nothing, and no state is in danger. */
 async function fetchLosses(
   context: ProvisionContext,
   change: ClusterChange,
@@ -86,7 +86,7 @@ function hasStops(plan: Plan): boolean {
   return listSteps(plan).some(({ action }) => action.kind === "stop");
 }
 
-/** The cluster's file may be edited already, but a cluster on hosts records what they got last. Null: nothing can be read. */
+/** The cluster's file may be edited already, but a cluster on hosts records what they got last. Null means that nothing can be read. */
 function loadDeployedLayout(context: ProvisionContext, name: string): Promise<ClusterLayout | null> {
   const load = async () => {
     const last = (await readFormerSpecs(context, name)).at(-1);

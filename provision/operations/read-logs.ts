@@ -29,7 +29,7 @@ export interface LogQuery {
   readonly grep?: string | undefined;
   /** The lowest level that is wanted, such as `warn`. Default: every level. */
   readonly level?: string | undefined;
-  /** True: new entries are reported until `signal` aborts, or until the cluster's folder is deleted. */
+  /** True means that new entries are reported until `signal` aborts, or until the cluster's folder is deleted. */
   readonly follow: boolean;
   readonly signal: AbortSignal;
 }
@@ -66,7 +66,7 @@ export async function readLogs(
   }
 }
 
-/** True: the query names a young topology. A single host does not wait, since the workers may all be elsewhere. */
+/** True means that the query names a young topology. A single host does not wait, since the workers may all be elsewhere. */
 async function isStarting(
   { runtime }: ProvisionContext,
   layout: ClusterLayout,
@@ -87,7 +87,7 @@ interface LogLine {
   readonly text: string;
 }
 
-/** Null: the cluster has no hosts, so its logs are on this machine. */
+/** Null means that the cluster has no hosts, so its logs are on this machine. */
 async function readOnHosts(
   site: Site,
   { spec }: ClusterLayout,

@@ -135,7 +135,7 @@ function engineChangedError({ name, engine }: ClusterSpec, before: Deployment): 
   );
 }
 
-/** Returns the engine whose state the nodes hold, whatever the cluster's file says. Null: there is no such cluster yet. */
+/** Returns the engine whose state the nodes hold, whatever the cluster's file says. Null means that there is no such cluster yet. */
 export async function readDeployedEngine(
   context: ProvisionContext,
   name: string,

@@ -80,7 +80,7 @@ export async function fetchWorkerLosses(
   return running === null ? [...losses.values()] : running.flatMap(({ id }) => losses.get(id) ?? []);
 }
 
-/** Null: it has failed, or takes too long. */
+/** Null means that it has failed, or takes too long. */
 function waitForAnswer<T>({ timers }: Runtime, answer: Promise<T>): Promise<T | null> {
   return withTimeout<T | null>(timers, stretchTimeout(timers, answerTimeoutMs), answer, () => null).catch(() => null);
 }
@@ -100,7 +100,7 @@ async function fetchTopology(calls: NimbusCalls, { id, name }: TopologySummary):
   return { id, name, slots, ...listKeptComponents(topology, JSON.parse(conf) as Conf) };
 }
 
-/** Null: ZooKeeper does not answer. */
+/** Null means that ZooKeeper does not answer. */
 async function fetchPlacements(runtime: Runtime, { clientYaml }: ClusterLayout): Promise<Placement[] | null> {
   const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
   const { conf } = await readStormConf(runtime, { file: clientYaml, candidates: [], overrides: [] });

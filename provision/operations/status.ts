@@ -33,7 +33,7 @@ import { findSlotWorker, listInnerHosts } from "./slot-workers.ts";
 
 export interface ClusterStatus {
   readonly name: string;
-  /** True: all parts are well. */
+  /** True means that all parts are well. */
   readonly well: boolean;
   readonly parts: readonly StatusPart[];
   readonly topologies: readonly TopologyStatus[];
@@ -69,7 +69,7 @@ export interface ComponentError {
   readonly secondsAgo: number;
   /** The first line of the error. */
   readonly text: string;
-  /** Absent: the error is not about a worker's memory. */
+  /** Absent means that the error is not about a worker's memory. */
   readonly memory?: MemoryReport;
   /** The topology has recovered: all its executors have run for a while, and the error has not come again. */
   readonly isOver?: true;

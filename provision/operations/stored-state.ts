@@ -40,7 +40,7 @@ export async function withClusterState(
 
 const queryTimeoutMs = 3000;
 
-/** Runs `query` on what the topologies keep in ZooKeeper. Null: it has failed, or has not ended within 3 s. */
+/** Runs `query` on what the topologies keep in ZooKeeper. Null means that it has failed, or has not ended within 3 s. */
 export async function queryTransactional<T>(
   runtime: Runtime,
   conf: StormConf,

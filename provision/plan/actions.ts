@@ -53,13 +53,13 @@ export interface Plan {
   /** A sentence such as `create the cluster classroom` or `nothing to do`. */
   readonly summary: Text;
   readonly actions: readonly Action[];
-  /** What the actions lose or leave behind. Null: ZooKeeper could not be asked, and no state is in danger. Default: nothing. */
+  /** What the actions lose or leave behind. Null means that ZooKeeper could not be asked, and no state is in danger. Default: nothing. */
   readonly losses?: readonly Loss[] | null;
 }
 
 /** One line of a plan. */
 export interface PlannedStep {
-  /** Null: this machine does it. */
+  /** Null means that this machine does it. */
   readonly node: string | null;
   /** What people call the machine of that node. */
   readonly host: string | null;
@@ -105,7 +105,7 @@ export interface PlanStep {
   readonly text: Text;
   /** How much of the present step is done. */
   readonly percent?: number;
-  /** True: it only writes folders and files. */
+  /** True means that it only writes folders and files. */
   readonly files: boolean;
 }
 

@@ -18,7 +18,7 @@ export function deferNewServers(plan: Plan, layout: ClusterLayout): Plan {
   return { ...plan, actions: [...first, ...later, { kind: "verify", what: verifyText(layout) }] };
 }
 
-/** Null: the plan changes no zoo.cfg. */
+/** Null means that the plan changes no zoo.cfg. */
 function countFormerServers(plan: Plan): number | null {
   for (const { action } of listSteps(plan)) {
     if (action.kind === "file" && action.path.endsWith("/zoo.cfg") && action.before !== null)

@@ -28,7 +28,7 @@ export interface FileLoss {
   readonly kind: "file";
   /** `left`: the cluster goes on, and no worker can reach the file any more. `kept`: the file outlives the cluster. */
   readonly outcome: "deleted" | "left" | "kept";
-  /** Null: no running topology uses the file. */
+  /** Null means that no running topology uses the file. */
   readonly topology: string | null;
   /** The file's name in ZooKeeper. */
   readonly key: string;
@@ -36,7 +36,7 @@ export interface FileLoss {
   readonly host: string;
 }
 
-/** True: a running topology loses a state, or may lose one. */
+/** True means that a running topology loses a state, or may lose one. */
 export function needsConsent(loss: Loss): boolean {
   return (
     loss.kind === "memory" ||

@@ -16,14 +16,14 @@ import type { FileLoss, Loss } from "./loss.ts";
 export interface StateFacts {
   /** Killed ones are left out. */
   readonly topologies: readonly TopologyStates[];
-  /** Null: ZooKeeper does not answer. */
+  /** Null means that ZooKeeper does not answer. */
   readonly files: readonly SqliteFileRecord[] | null;
 }
 
 export interface TopologyStates extends KeptComponents {
   readonly id: string;
   readonly name: string;
-  /** True: its components could not be read, so their lists are empty. Default: false. */
+  /** True means that its components could not be read, so their lists are empty. Default: false. */
   readonly isUnknown?: boolean;
   /** Where its workers run. */
   readonly slots: readonly { readonly host: string; readonly port: number }[];
@@ -38,7 +38,7 @@ interface KeptComponents {
 export interface ClusterChange {
   readonly plan: Plan;
   readonly before: ClusterLayout;
-  /** Null: the cluster is removed. A cluster that only stops keeps its layout. */
+  /** Null means that the cluster is removed. A cluster that only stops keeps its layout. */
   readonly after: ClusterLayout | null;
 }
 
@@ -93,7 +93,7 @@ function findTopologyLosses(states: TopologyStates, change: ClusterChange): Loss
   return losses;
 }
 
-/** True: the cluster is removed, or goes on with another ensemble. */
+/** True means that the cluster is removed, or goes on with another ensemble. */
 function leavesZooKeeper({ before, after }: ClusterChange): boolean {
   if (after === null) return true;
   const former = before.spec.zookeeper.existing;
@@ -115,7 +115,7 @@ function stopsWorker({ id, slots }: TopologyStates, change: ClusterChange): bool
   return isStopped || slots.some((slot) => hasHost(change.before, slot.host) && !isKept(slot));
 }
 
-/** Null: the change does not concern the file. */
+/** Null means that the change does not concern the file. */
 function findFileOutcome(file: SqliteFileRecord, change: ClusterChange): FileLoss["outcome"] | null {
   if (file.isLost) return null;
   const { plan, before, after } = change;
@@ -137,13 +137,13 @@ function findFileOutcome(file: SqliteFileRecord, change: ClusterChange): FileLos
   return isLeft(file.host, change) ? "left" : null;
 }
 
-/** True: the cluster goes on, and has no supervisor on this machine any more. */
+/** True means that the cluster goes on, and has no supervisor on this machine any more. */
 function isLeft(host: string, { before, after }: ClusterChange): boolean {
   const hasSupervisor = (layout: ClusterLayout) => listSupervisorNodes(layout).some(({ address }) => address === host);
   return after !== null && !getTraits(before.spec).sharesMachine && hasSupervisor(before) && !hasSupervisor(after);
 }
 
-/** True: the path is in a folder of this machine that the containers have mounted. */
+/** True means that the path is in a folder of this machine that the containers have mounted. */
 function isMounted(path: string, { spec }: ClusterLayout): boolean {
   const targets = (spec.containers.mounts ?? []).map((mount) =>
     mount

@@ -21,14 +21,14 @@ export interface ObservedProcesses {
 
 /** The present state. */
 export interface Observed extends ObservedProcesses {
-  /** The content of the wanted files, by path. Null: the file or folder is missing. */
+  /** The content of the wanted files, by path. Null means that the file or folder is missing. */
   readonly files: ReadonlyMap<string, string | null>;
   readonly folders: ReadonlySet<string>;
   /** The home folders of Apache's programs that are installed. */
   readonly software: ReadonlySet<string>;
   /** The folders of nodes that are no longer wanted. */
   readonly spareNodes: readonly string[];
-  /** False: other users have rights on the cluster's folder. Default: true. */
+  /** False means that other users have rights on the cluster's folder. Default: true. */
   readonly isPrivate?: boolean | undefined;
   /** The ids of daemons that stay bound to an old address of their machine. Default: none. */
   readonly atOldAddress?: readonly string[] | undefined;

@@ -20,9 +20,9 @@ export interface ApplyOptions {
   readonly verify?: () => Promise<void>;
   /** Called before each action. Throws when the user wants to stop. */
   readonly checkpoint?: (next: Action) => void | Promise<void>;
-  /** True: finished actions stay after a failure, so that the user can look at them. */
+  /** True means that finished actions stay after a failure, so that the user can look at them. */
   readonly retain?: boolean;
-  /** True: they stay after this error, even without `retain`. */
+  /** True means that they stay after this error, even without `retain`. */
   readonly retainAfter?: (error: unknown) => boolean;
 }
 
@@ -122,7 +122,7 @@ function describeRemoval(path: string): Text {
   return { en: `removed ${path}`, zh: `已删除 ${path}` };
 }
 
-/** Returns the highest missing folder of the path. Null: all exist. */
+/** Returns the highest missing folder of the path. Null means that all exist. */
 async function findFirstMissingFolder(runtime: Runtime, path: string): Promise<string | null> {
   let missing: string | null = null;
   for (let at = path; at !== "" && at !== "."; at = at.slice(0, Math.max(0, at.lastIndexOf("/")))) {

@@ -21,7 +21,7 @@ export function fetchTopologyInfo(runtime: Runtime, layout: ClusterLayout, id: s
 
 type Ask<T> = (calls: Calls<typeof Nimbus.methods>) => Promise<T>;
 
-/** Returns the answer of the first nimbus that gives one. Null: none does. */
+/** Returns the answer of the first nimbus that gives one. Null means that none does. */
 export async function callAnyNimbus<T>(runtime: Runtime, layout: ClusterLayout, ask: Ask<T>): Promise<T | null> {
   for (const node of listNodesWithRole(layout, "nimbus")) {
     try {
@@ -33,7 +33,7 @@ export async function callAnyNimbus<T>(runtime: Runtime, layout: ClusterLayout, 
   return null;
 }
 
-/** Returns the answer of each nimbus. Null: that one gives none. */
+/** Returns the answer of each nimbus. Null means that that one gives none. */
 export function callEachNimbus<T>(runtime: Runtime, layout: ClusterLayout, ask: Ask<T>): Promise<(T | null)[]> {
   const nodes = listNodesWithRole(layout, "nimbus");
   return Promise.all(nodes.map((node) => callNimbus(runtime, node, ask).catch(() => null)));

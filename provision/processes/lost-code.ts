@@ -40,7 +40,7 @@ const zooKeeperTimeoutMs = 3000;
 /** With one of these keys, the blobs are not where storm-lab puts them. */
 const blobStoreKeys = ["blobstore.dir", "nimbus.blobstore.class", "storm.local.dir"];
 
-/** `clientYaml`: a storm.yaml for this machine. Empty: nothing is lost, or ZooKeeper or the host of a nimbus does not answer. */
+/** `clientYaml`: a storm.yaml for this machine. Empty means that nothing is lost, or ZooKeeper or the host of a nimbus does not answer. */
 export async function findLostCode(
   runtime: Runtime,
   layout: ClusterLayout,

@@ -24,7 +24,9 @@ export async function releaseComputer({ runtime }: ProvisionContext, layout: Clu
     await runtime.fs.remove(getComputerFilePath(layout));
 }
 
-/** Returns the name of the computer that has started the daemons and has not stopped them. Null: it is this one, or there is none. */
+/**
+ * Returns the name of the computer that has started the daemons and has not stopped them. Null means that it is this one, or there is none.
+ */
 export async function findOtherComputer(
   { runtime, hostName }: ProvisionContext,
   layout: ClusterLayout,

@@ -26,7 +26,9 @@ export interface VerifyOptions {
   readonly started?: readonly LaunchedDaemon[];
   /** Throws when the user wants to stop. */
   readonly checkpoint?: () => void;
-  /** True: the command has changed nothing, so every ZooKeeper server of the cluster must serve. Default: a majority is enough. */
+  /**
+   * True means that the command has changed nothing, so every ZooKeeper server of the cluster must serve. Default: a majority is enough.
+   */
   readonly isUnchanged?: boolean;
 }
 
@@ -69,13 +71,13 @@ async function refuseLostCode(runtime: Runtime, layout: ClusterLayout): Promise<
   if (lost.length > 0) throw lostCodeError(layout.spec.name, lost);
 }
 
-/** A cluster on hosts is verified on node1. Null: another host has a nimbus, too. */
+/** A cluster on hosts is verified on node1. Null means that another host has a nimbus, too. */
 function findNimbusDisks(runtime: Runtime, { spec }: ClusterLayout): Disks | null {
   if (!getTraits(spec).sharesMachine && spec.nimbus.count > 1) return null;
   return { openFiles: () => Promise.resolve(createLocalFiles(runtime)) };
 }
 
-/** Says what is still missing. Null: nothing. */
+/** Says what is still missing. Null means nothing. */
 async function findUnmetCondition(
   runtime: Runtime,
   layout: ClusterLayout,

@@ -11,7 +11,7 @@ import type { ManagedProcess } from "../machine/managed-process.ts";
 export interface WorkerProcess extends ManagedProcess {
   readonly port: number;
   readonly topologyId: string;
-  /** True: Apache Storm's worker runs there. False: Node. */
+  /** True means that Apache Storm's worker runs there. False means Node. */
   readonly isJava: boolean;
 }
 

@@ -15,14 +15,14 @@ export interface Host extends AsyncDisposable {
   readonly address: string;
   /** STORM_LAB_HOME on the host. It contains the clusters, and the program as `bin/storm-lab`. */
   readonly home: string;
-  /** True: the connection has ended. Open a new one to go on. */
+  /** True means that the connection has ended. Open a new one to go on. */
   readonly isLost: boolean;
   /**
    * Runs a program with exactly these arguments; no shell splits them. Resolves when it has ended, whatever its exit code. Rejects when the
    * host is lost. Aborting `signal` ends the program and rejects, too.
    */
   run(argv: readonly string[], options?: RunOptions): Promise<RunResult>;
-  /** Gives a person a shell there until it ends. Returns its exit code. Null: a signal has ended it, or the host was lost. */
+  /** Gives a person a shell there until it ends. Returns its exit code. Null means that a signal has ended it, or the host was lost. */
   openShell(terminal: UserTerminal): Promise<number | null>;
   /** Makes `remote` equal to `local`, whole or not at all. An interrupted transfer is continued. Does nothing when the checksums agree. */
   upload(local: string, remote: string, options?: UploadOptions): Promise<void>;
@@ -57,7 +57,7 @@ export interface RunOptions {
 }
 
 export interface RunResult {
-  /** Null: a signal has ended the program. */
+  /** Null means that a signal has ended the program. */
   readonly code: number | null;
   /** Only the end of a very long output is kept; `onLine` gets everything. */
   readonly stdout: string;
@@ -83,9 +83,9 @@ export interface MissingMachine {
   readonly node: string;
   /** A text such as `make its container`. */
   readonly what: Text;
-  /** True: nothing is stored for that node. */
+  /** True means that nothing is stored for that node. */
   readonly isNew: boolean;
-  /** True: the machine runs, and must end first, with its daemons. */
+  /** True means that the machine runs, and must end first, with its daemons. */
   readonly isReplaced: boolean;
 }
 
@@ -97,10 +97,10 @@ export interface Hosts {
   resolveAddress(spec: ClusterSpec, number: number): Promise<string>;
   /**
    * Connects to a daemon through SSH, from one of the cluster's hosts, so that its owner needs no place on the allow list. Knows the
-   * addresses that `resolveAddress` has returned. Null: this machine must connect directly.
+   * addresses that `resolveAddress` has returned. Null means that this machine must connect directly.
    */
   connect(options: ConnectOptions): Promise<Socket | null>;
-  /** Logs in to a cluster on hosts, so that `connect` need not ask or wait for a login. False: the cluster is called directly. */
+  /** Logs in to a cluster on hosts, so that `connect` need not ask or wait for a login. False means that the cluster is called directly. */
   enter(spec: ClusterSpec): Promise<boolean>;
   /** Returns what `make` would do; empty for machines that are simply there. */
   findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]>;

@@ -20,13 +20,16 @@ export interface ProvisionContext {
   readonly hostName: string;
   /** The command that starts storm-lab, for scripts. */
   readonly program: readonly string[];
-  /** The storm-lab executable, for hosts that have nothing of storm-lab. Null: there is none. */
+  /** The storm-lab executable, for hosts that have nothing of storm-lab. Null means that there is none. */
   readonly executable: string | null;
-  /** Builds the executable unless it is up to date, and returns its path. Absent: it cannot be built here, or the user has named one. */
+  /**
+   * Builds the executable unless it is up to date, and returns its path. Absent means that it cannot be built here, or the user has named
+   * one.
+   */
   readonly buildExecutable?: (() => Promise<string>) | undefined;
   /** The machines of clusters that run elsewhere. */
   readonly hosts: Hosts;
-  /** Returns the program that listens on a port of this machine. Null: unknown. */
+  /** Returns the program that listens on a port of this machine. Null means unknown. */
   readonly portHolder: (host: string, port: number) => Promise<PortHolder | null>;
 }
 

@@ -15,13 +15,13 @@ export interface Site {
   readonly software: readonly ApacheSoftware[];
   /** The Java that the nodes run. `local`: this machine's. `image`: a copy of that. `host`: each host's own, which it may lack. */
   readonly javaSource: "local" | "image" | "host";
-  /** True: the nodes read Apache's programs where this machine has downloaded them. */
+  /** True means that the nodes read Apache's programs where this machine has downloaded them. */
   readonly sharesDownloads: boolean;
-  /** True: `up` copies storm-lab to the nodes, so they may have another version than this process. */
+  /** True means that `up` copies storm-lab to the nodes, so they may have another version than this process. */
   readonly installsProgram: boolean;
-  /** True: firewalls can partition the nodes, whatever programs run there. */
+  /** True means that firewalls can partition the nodes, whatever programs run there. */
   readonly hasFirewalls: boolean;
-  /** The cluster's layout if this process can read its nodes' files, pid files and ports itself. Null: only the nodes can. */
+  /** The cluster's layout if this process can read its nodes' files, pid files and ports itself. Null means that only the nodes can. */
   readonly localLayout: ClusterLayout | null;
   /** Plans what brings the cluster to the state in its file, and changes nothing. `clusterFile`: the file's text. */
   planUp(clusterFile: string, options?: PlanUpOptions): Promise<PreparedUp>;
@@ -56,11 +56,14 @@ export interface Site {
   changeEngine(engine: ClusterSpec["engine"]): Promise<void>;
   /** Gives access to the files on a node's machine. Rejects when that cannot be reached. */
   openFiles(node: Node): Promise<NodeFiles>;
-  /** Lets a person work on a node. `line`: a command; null: a shell. Returns the exit code. Null: it was ended by a signal, or lost. */
+  /**
+   * Lets a person work on a node. `line`: a command; null: a shell. Returns the exit code. Null means that it was ended by a signal, or
+   * lost.
+   */
   runOnNode(node: Node, line: string | null, options: WorkOptions): Promise<number | null>;
   /**
-   * Runs a storm-lab command on every host, which acts on the host's own node. Null: all nodes are here, so the command is for this
-   * process. Rejects when no host can be reached.
+   * Runs a storm-lab command on every host, which acts on the host's own node. Null means that all nodes are here, so the command is for
+   * this process. Rejects when no host can be reached.
    */
   runOnHosts(argv: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<HostsRunResult | null>;
 }
@@ -74,7 +77,7 @@ export interface NodeFiles {
 }
 
 export interface PlanUpOptions {
-  /** True: the daemons and workers of this machine restart with this program. On hosts that happens anyway when it is needed. */
+  /** True means that the daemons and workers of this machine restart with this program. On hosts that happens anyway when it is needed. */
   readonly upgrade?: boolean;
   /** The nodes that cannot be reached, and get no part of the plan. Default: none. */
   readonly lostNodes?: readonly string[];
@@ -90,13 +93,13 @@ export interface PreparedUp {
 export interface ApplyUpOptions {
   readonly onStep: (step: PlanStep) => void;
   readonly interrupted: AbortSignal;
-  /** True: after a failure everything stays as it is. On hosts it always does. */
+  /** True means that after a failure everything stays as it is. On hosts it always does. */
   readonly retain: boolean;
 }
 
 export interface ApplyDownOptions {
   readonly onStep: (step: PlanStep) => void;
-  /** True: unreachable hosts are no error; what they have stays there. */
+  /** True means that unreachable hosts are no error; what they have stays there. */
   readonly forget?: boolean;
 }
 
@@ -109,7 +112,7 @@ export interface ProcessRow {
   readonly state: "running" | "paused" | "stopped" | "lost";
   /** It is stopped, and nobody has asked it to end in order. */
   readonly hasDied?: true;
-  /** Null: the process is stopped. */
+  /** Null means that the process is stopped. */
   readonly pid: number | null;
   readonly ports: readonly number[];
   /** Only for workers. */

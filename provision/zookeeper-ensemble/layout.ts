@@ -8,12 +8,12 @@ import { listenHost } from "../../src/runtime/index.ts";
 export interface EnsembleLayout {
   readonly dir: string;
   readonly tickTimeMs: number;
-  /** Server N serves metrics on this port plus N. Null: no server does. */
+  /** Server N serves metrics on this port plus N. Null means that no server does. */
   readonly metricsBase: number | null;
-  /** The home folder of Apache ZooKeeper, when the servers run it. Null: they run storm-lab. */
+  /** The home folder of Apache ZooKeeper, when the servers run it. Null means that they run storm-lab. */
   readonly apacheHome: string | null;
   readonly servers: readonly EnsembleServer[];
-  /** The `user:hash` that may change every node. Null: nobody may. */
+  /** The `user:hash` that may change every node. Null means that nobody may. */
   readonly superDigest: string | null;
 }
 
@@ -47,7 +47,9 @@ const machinePorts = { clientPort: 2181, quorumPort: 2888, electionPort: 3888 } 
 const portsPerBlock = 10;
 
 export interface EnsembleOptions {
-  /** With P, clients use the ports from P+1, the quorum those from P+11, and the election those from P+21. Null: the tutorial's ports. */
+  /**
+   * With P, clients use the ports from P+1, the quorum those from P+11, and the election those from P+21. Null means the tutorial's ports.
+   */
   readonly portBase: number | null;
   readonly tickTimeMs: number;
   /** Default: null. */
@@ -56,7 +58,7 @@ export interface EnsembleOptions {
   readonly apacheHome?: string | null;
   /** The machine of each server; absent: all are on this one. */
   readonly hosts?: readonly string[];
-  /** True: all servers have the same port for clients, since Apache Storm knows only one. Each server then needs its own host. */
+  /** True means that all servers have the same port for clients, since Apache Storm knows only one. Each server then needs its own host. */
   readonly isOnePort?: boolean;
 }
 
@@ -77,7 +79,7 @@ export function layoutEnsemble(dir: string, count: number, options: EnsembleOpti
   return { dir, tickTimeMs, metricsBase, apacheHome, servers, superDigest: null };
 }
 
-/** Null: the server serves no metrics. */
+/** Null means that the server serves no metrics. */
 export function getMetricsPort({ metricsBase }: EnsembleLayout, { id }: EnsembleServer): number | null {
   return metricsBase === null ? null : metricsBase + id;
 }
@@ -101,7 +103,7 @@ export function getServerPaths(
   };
 }
 
-/** Returns the id of the server with this folder. Null: the folder belongs to no server. */
+/** Returns the id of the server with this folder. Null means that the folder belongs to no server. */
 export function parseServerId(name: string): number | null {
   return /^800[1-9]$/.test(name) ? Number(name.slice(-1)) : null;
 }

@@ -21,7 +21,7 @@ const frontPollMs = 500;
 export interface EnsembleOptions {
   /** The command that starts storm-lab, for the scripts. */
   readonly program: readonly string[];
-  /** True: the servers outlive this process, and the function returns once they serve. */
+  /** True means that the servers outlive this process, and the function returns once they serve. */
   readonly background: boolean;
   /** In the foreground, it stops the servers that were started here. */
   readonly signal: AbortSignal;

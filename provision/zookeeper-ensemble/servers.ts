@@ -22,7 +22,7 @@ export interface ServerStatus {
   readonly dataDir: string;
 }
 
-/** Reads the ensemble in `dir` from the present zoo.cfg of each server. Null: there is none. */
+/** Reads the ensemble in `dir` from the present zoo.cfg of each server. Null means that there is none. */
 export async function readEnsemble(runtime: Runtime, dir: string): Promise<EnsembleLayout | null> {
   const names = await runtime.fs.list(`${dir}/${clusterFolder}`).catch(() => []);
   const ids = names.map(parseServerId).filter((id) => id !== null);
@@ -107,7 +107,7 @@ export async function fetchServerRole(runtime: Runtime, server: ServerAddress): 
   return (await askServerRole(runtime, server)) ?? "looking";
 }
 
-/** Null: the server does not answer, or refuses this machine. */
+/** Null means that the server does not answer, or refuses this machine. */
 export async function askServerRole(
   runtime: Runtime,
   { host, clientPort: port }: ServerAddress,

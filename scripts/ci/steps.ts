@@ -7,7 +7,9 @@ import { appendResults, readResults } from "../test-results.ts";
 export interface Step {
   readonly title: string;
   readonly command: readonly [program: string, ...args: string[]];
-  /** True: the command is the test runner, which takes `--results FILE`. False: its last line is `N passed, N failed`. */
+  /**
+   * True means that the command is the test runner, which takes `--results FILE`. False means that its last line is `N passed, N failed`.
+   */
   readonly runsTestFiles: boolean;
 }
 

@@ -12,7 +12,7 @@ export interface ChunkScript {
   readonly text: string;
   /** The chunks that it needs before it runs. */
   readonly importedChunks: readonly string[];
-  /** True: it awaits at its top level, so only `import()` can load it. */
+  /** True means that it awaits at its top level, so only `import()` can load it. */
   readonly isAsync: boolean;
   readonly exportedNames: readonly string[];
   /** The packages of its `export *`. */

@@ -7,7 +7,7 @@ export interface ReleaseSources {
   /** The result of `describeCommit`. */
   readonly commit: string;
   readonly changelog: string;
-  /** True: the folder of this version exists already. */
+  /** True means that the folder of this version exists already. */
   readonly isBuilt: boolean;
 }
 

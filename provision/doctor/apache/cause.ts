@@ -12,7 +12,7 @@ export type Effect = "fails" | "no-clients" | "depends" | "mistake";
 export interface Cause {
   readonly id: CauseId;
   readonly effect: Effect;
-  /** Counted from 1. Null: no single line is the cause. */
+  /** Counted from 1. Null means that no single line is the cause. */
   readonly line: number | null;
   /** The values for the texts of the id. */
   readonly values: Readonly<Record<string, string | number>>;

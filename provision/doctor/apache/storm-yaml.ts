@@ -14,7 +14,7 @@ import { stormValueRules } from "./storm-value-rules.ts";
 
 export interface JudgedStormYaml {
   readonly causes: readonly Cause[];
-  /** Null: Storm cannot start with the file. */
+  /** Null means that Storm cannot start with the file. */
   readonly values: Readonly<Record<string, unknown>> | null;
 }
 

@@ -6,7 +6,7 @@ const locationLine = /", line \d+|:\d+(?::\d+)?\)?$|:\d+:in /;
 /** The last line that Node prints. */
 const versionLine = /^Node\.js v/;
 
-/** Null: the text has no error. */
+/** Null means that the text has no error. */
 export function findError(text: string): { readonly message: string; readonly location: string | null } | null {
   const lines = text.split("\n").filter((line) => line.trim() !== "" && !versionLine.test(line));
   const message = lines.findLast((line) => errorLine.test(line)) ?? lines.at(-1);

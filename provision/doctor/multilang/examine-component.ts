@@ -21,7 +21,7 @@ export async function examineComponent(runtime: Runtime, component: ComponentToE
 
 interface Examination {
   readonly examined: ExaminedComponent;
-  /** True: it has answered in this role, or has ended before it could. */
+  /** True means that it has answered in this role, or has ended before it could. */
   readonly isRole: boolean;
 }
 

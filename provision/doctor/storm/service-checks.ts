@@ -10,7 +10,7 @@ import type { TopologyFacts } from "./topology-facts.ts";
 export interface ClusterAccess {
   /** `--cluster classroom`, or `--config storm.yaml`. */
   readonly option: string;
-  /** True: storm-lab runs the daemons, so its commands can start them. */
+  /** True means that storm-lab runs the daemons, so its commands can start them. */
   readonly isOurs: boolean;
 }
 
@@ -66,7 +66,7 @@ function checkLeader({ leader, seeds }: ServiceFacts, reach: ClusterAccess): Fin
   return problem === null ? [] : [error("SL-DOCTOR-NIMBUS-NAME", { host, port, seed, problem }, seed)];
 }
 
-/** Null: the topology does not wait for the host of a state. */
+/** Null means that the topology does not wait for the host of a state. */
 function checkStateFiles(topology: TopologyFacts, facts: ServiceFacts, reach: ClusterAccess): Finding[] | null {
   const { name, workers, status } = topology;
   const hosts = (facts.supervisors ?? []).map(({ host }) => host);
@@ -81,7 +81,7 @@ function checkStateFiles(topology: TopologyFacts, facts: ServiceFacts, reach: Cl
   });
 }
 
-/** Free slots on other hosts do not help a topology that must run on one host. Null: that is not its trouble. */
+/** Free slots on other hosts do not help a topology that must run on one host. Null means that that is not its trouble. */
 function checkOnlyHost(
   topology: TopologyFacts,
   supervisors: ServiceFacts["supervisors"],

@@ -22,10 +22,10 @@ export interface ServiceFacts {
   readonly memory: ZooKeeperFacts;
   /** Znodes among Storm's that are not Storm's. */
   readonly unreadable: readonly UnreadableNode[];
-  /** Null: no seed knows a leader. */
+  /** Null means that no seed knows a leader. */
   readonly leader: LeaderFacts | null;
   readonly seeds: string;
-  /** Null: the leader does not answer. */
+  /** Null means that the leader does not answer. */
   readonly supervisors:
     | readonly {
         readonly host: string;
@@ -59,7 +59,7 @@ export interface LeaderFacts {
   readonly port: number;
   /** The seed that has named the leader. */
   readonly seed: string;
-  /** Why the leader cannot be reached from here. Null: it can. */
+  /** Why the leader cannot be reached from here. Null means that it can. */
   readonly problem: string | null;
 }
 
@@ -150,7 +150,7 @@ async function gatherNimbusFacts(runtime: Runtime, conf: StormConf): Promise<Nim
   return { leader: null, supervisors: null, topologies: [] };
 }
 
-/** Null: nimbus does not answer, or knows no leader. */
+/** Null means that nimbus does not answer, or knows no leader. */
 async function queryNimbus<T>(
   runtime: Runtime,
   host: string,
@@ -182,7 +182,7 @@ async function fetchCluster(
   };
 }
 
-/** Returns the code of the error. Null: the port answers. */
+/** Returns the code of the error. Null means that the port answers. */
 export async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
   try {
     (await runtime.net.connect({ host, port, timeoutMs: responseTimeoutMs })).destroy();

@@ -16,7 +16,7 @@ export interface TopologyFacts {
   readonly messageSecs: number;
   /** The only host that may run its workers. */
   readonly host?: string;
-  /** True: at least one executor has reported its numbers. */
+  /** True means that at least one executor has reported its numbers. */
   readonly hasStarted: boolean;
   readonly errors: readonly ComponentError[];
   /** The keys of `topology.blobstore.map` that nimbus does not have. Default: none. */

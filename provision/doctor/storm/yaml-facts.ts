@@ -25,10 +25,10 @@ export interface YamlFacts {
     readonly key: string;
     readonly host: string;
     readonly address: string | null;
-    /** True: the file does not have the key. */
+    /** True means that the file does not have the key. */
     readonly isDefault?: boolean;
   }[];
-  /** The id of the supervisor whose folder the file names. Null: no supervisor has run there. */
+  /** The id of the supervisor whose folder the file names. Null means that no supervisor has run there. */
   readonly supervisorId: string | null;
   readonly callSecs: number;
   readonly messageSecs: number;
@@ -36,7 +36,7 @@ export interface YamlFacts {
 
 export interface LoadedYaml {
   readonly facts: YamlFacts;
-  /** Null: the file cannot be used. */
+  /** Null means that the file cannot be used. */
   readonly conf: StormConf | null;
 }
 

@@ -8,9 +8,9 @@ export interface PeerFacts {
   readonly host: string;
   readonly electionPort: number;
   readonly configFile: string;
-  /** Null: the name does not resolve. */
+  /** Null means that the name does not resolve. */
   readonly address: string | null;
-  /** Why the election port does not answer. Null: it does. */
+  /** Why the election port does not answer. Null means that it does. */
   readonly problem: string | null;
 }
 

@@ -8,12 +8,12 @@ import { type Problem, toProblem } from "../finding.ts";
 
 export interface ServerFacts {
   readonly configFile: string;
-  /** Null: the file cannot be used, and `problem` says why. */
+  /** Null means that the file cannot be used, and `problem` says why. */
   readonly config: ConfigFacts | null;
   readonly problem: ConfigProblem | null;
-  /** The number that its place among the others suggests. Null: nothing suggests one. */
+  /** The number that its place among the others suggests. Null means that nothing suggests one. */
   readonly ownId: number | null;
-  /** Null: there is none. */
+  /** Null means that there is none. */
   readonly myid: string | null;
   /** The size of the snapshots and logs. */
   readonly dataBytes: number;
@@ -52,7 +52,7 @@ export interface ServerResponse {
    * the server runs but does not serve. `mute`: the server may not answer. Otherwise it is the server's mode.
    */
   readonly state: "absent" | "silent" | "closed" | "looking" | "mute" | ServingMode;
-  /** The counters of `mntr`. Null: the server does not tell them. */
+  /** The counters of `mntr`. Null means that the server does not tell them. */
   readonly counters: ReadonlyMap<string, number> | null;
 }
 

@@ -28,9 +28,9 @@ export interface DesiredContainer {
   readonly home: string;
   readonly limits: ContainerLimits;
   readonly needsJava: boolean;
-  /** Absent: any Java will do. */
+  /** Absent means that any Java will do. */
   readonly javaVersion?: number | undefined;
-  /** The user's image. Absent: storm-lab makes one. */
+  /** The user's image. Absent means that storm-lab makes one. */
   readonly userImage?: ImageFacts | undefined;
   /** Folders of this machine, each as `SOURCE:TARGET` or `SOURCE:TARGET:ro`, with absolute paths. Default: none. */
   readonly mounts?: readonly string[] | undefined;

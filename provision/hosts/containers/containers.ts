@@ -40,7 +40,7 @@ export interface ContainersOptions extends EngineAccess {
   readonly nodes: readonly ContainerNode[];
   /** The limits of each node. Default: none. */
   readonly limits?: ContainerLimits;
-  /** True: the containers get this machine's Java. Default: false. */
+  /** True means that the containers get this machine's Java. Default: false. */
   readonly needsJava?: boolean;
   /** They get this one instead of the usual one. */
   readonly newerJava?: Java | undefined;
@@ -151,7 +151,7 @@ export async function findMissingContainers(options: ContainersOptions): Promise
   return found.flat();
 }
 
-/** Null: there is nothing to do. */
+/** Null means that there is nothing to do. */
 function describePendingAction(desired: DesiredContainer, container: ContainerFacts | null): Text | null {
   if (container === null) return { en: "make its container", zh: "创建它的容器" };
   const changes = listConfigDifferences(desired, container);
@@ -271,7 +271,7 @@ const pollIntervalMs = 50;
 export interface RemoveContainersOptions extends EngineAccess {
   /** Removes only the container and the volume of this node. */
   readonly node?: string;
-  /** True: volumes stay for later containers of the same names, and daemons end in good order first. Default false. */
+  /** True means that volumes stay for later containers of the same names, and daemons end in good order first. Default false. */
   readonly keepData?: boolean;
 }
 

@@ -6,8 +6,8 @@ import type { DockerContext } from "./engine-address.ts";
 import { unknownContextError } from "./errors.ts";
 
 /**
- * DOCKER_HOST overrides DOCKER_CONTEXT, and that overrides `currentContext` in config.json. Null: no context counts, or the default one.
- * Throws SL-CONTAINER-ENGINE if the context does not exist.
+ * DOCKER_HOST overrides DOCKER_CONTEXT, and that overrides `currentContext` in config.json. Null means that no context counts, or the
+ * default one. Throws SL-CONTAINER-ENGINE if the context does not exist.
  */
 export async function readDockerContext({
   runtime,

@@ -34,7 +34,7 @@ export interface Execution {
   close(): void;
   /** Resolves when the program has closed its output, or the connection to the engine is lost. */
   readonly outputEnded: Promise<void>;
-  /** Null: the program still runs, or the engine does not know it. */
+  /** Null means that the program still runs, or the engine does not know it. */
   exitCode(): Promise<number | null>;
 }
 
@@ -137,7 +137,7 @@ export class Engine {
     return Components.some(({ Name }) => Name.startsWith("Podman")) ? "podman" : "docker";
   }
 
-  /** Null: the engine has no such image. */
+  /** Null means that the engine has no such image. */
   async inspectImage(name: string): Promise<ImageFacts | null> {
     const facts = await this.#request(this.#docker.getImage(name).inspect(), [404]);
     if (facts === undefined) return null;
@@ -178,7 +178,7 @@ export class Engine {
     return facts.filter((each) => each !== null);
   }
 
-  /** Finds a container by its id or name. Null: there is none. */
+  /** Finds a container by its id or name. Null means that there is none. */
   async inspectContainer(id: string): Promise<ContainerFacts | null> {
     return (await this.#request(this.#docker.getContainer(id).inspect(), [404])) ?? null;
   }
@@ -263,8 +263,8 @@ export class Engine {
   }
 
   /**
-   * Connects a person's terminal to a program in a container until the program ends. Returns its exit code. Null: the engine does not know
-   * it.
+   * Connects a person's terminal to a program in a container until the program ends. Returns its exit code. Null means that the engine does
+   * not know it.
    */
   async join(id: string, argv: string[], env: string[], terminal: UserTerminal): Promise<number | null> {
     const attached = { AttachStdin: true, AttachStdout: true, AttachStderr: true, Tty: true };

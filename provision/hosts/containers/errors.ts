@@ -28,7 +28,7 @@ const containerEngineError = defineError({
   exitCode: exitCodes.preflight,
 });
 
-/** `context`: the name of the Docker context that has chosen the address. Null: there is none. */
+/** `context`: the name of the Docker context that has chosen the address. Null means that there is none. */
 export function noEngineError(
   tried: readonly Attempt[],
   context: string | null,

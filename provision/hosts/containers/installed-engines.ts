@@ -4,7 +4,7 @@ import type { EngineAccess } from "./engine.ts";
 export interface InstalledEngines {
   readonly hasDocker: boolean;
   readonly hasPodman: boolean;
-  /** True: the user is root, whose Podman has the system's socket. */
+  /** True means that the user is root, whose Podman has the system's socket. */
   readonly isRoot: boolean;
 }
 

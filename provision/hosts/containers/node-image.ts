@@ -34,7 +34,7 @@ const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2
 /** Libraries in jars need these parts of the C library, for instance RocksDB's, which nimbus loads. */
 const jarLibraries = ["libdl.so.2", "libm.so.6", "libpthread.so.0", "librt.so.1", "libutil.so.1"];
 
-/** `javaHome`: this machine's Java, for nodes that need it. Null: they do not. */
+/** `javaHome`: this machine's Java, for nodes that need it. Null means that they do not. */
 export async function buildNodeImage(
   runtime: Runtime,
   { path: program, checksum }: ProgramFile,

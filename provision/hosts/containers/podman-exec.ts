@@ -6,7 +6,7 @@ import { must } from "../../../src/platform/base/index.ts";
 import { runTool } from "../../../src/tools/index.ts";
 import type { EngineAccess, Execution, OutputHandlers } from "./engine.ts";
 
-/** False: the command is missing, or has other containers than the engine, for example those of another user. */
+/** False means that the command is missing, or has other containers than the engine, for example those of another user. */
 export async function isKnownToPodman(access: EngineAccess, container: string): Promise<boolean> {
   const args = ["container", "exists", container];
   return (await runTool(access.runtime, "podman", args, () => {}, getPathVariable(access)))?.code === 0;

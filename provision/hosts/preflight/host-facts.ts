@@ -35,21 +35,21 @@ export interface HostFacts extends JavaFacts {
   readonly processor: string;
   /** The system, such as `Debian GNU/Linux 12 (bookworm)`; empty: unknown. */
   readonly system: string;
-  /** The version, such as `2.36`. Null: the host has another C library. */
+  /** The version, such as `2.36`. Null means that the host has another C library. */
   readonly glibc: string | null;
   readonly hasCppLibrary: boolean;
   readonly availableBytes: number | null;
   readonly freeBytes: number | null;
   readonly openFilesMax: number | null;
-  /** Why programs cannot be installed and run in its home folder. Null: they can. */
+  /** Why programs cannot be installed and run in its home folder. Null means that they can. */
   readonly homeProblem: string | null;
-  /** The address of the host's own name, as seen on the host. Null: none. */
+  /** The address of the host's own name, as seen on the host. Null means none. */
   readonly ownAddress: string | null;
-  /** True: that address belongs to another machine, such as a router. */
+  /** True means that that address belongs to another machine, such as a router. */
   readonly isForeign: boolean;
   /** Ports that the host's daemons need but that other programs use. */
   readonly takenPorts: readonly (PlannedPort & { readonly holder: PortHolder | null })[];
-  /** True: daemons of this cluster run there. */
+  /** True means that daemons of this cluster run there. */
   readonly runsOurs: boolean;
   /** Names of other nodes' machines that the host cannot resolve. */
   readonly unknownNames: readonly string[];

@@ -26,13 +26,13 @@ export interface UnknownHostKey {
   readonly fingerprint: string;
 }
 
-/** True: it is the right machine, and its key is stored. */
+/** True means that it is the right machine, and its key is stored. */
 export type AcceptHostKey = (key: UnknownHostKey) => Promise<boolean>;
 
 export interface HostKeyCheck {
   /** The algorithms to offer, with the known kinds of keys first. */
   readonly algorithms: ServerHostKeyAlgorithm[];
-  /** Null: it is the right machine. */
+  /** Null means that it is the right machine. */
   check(blob: Uint8Array): Promise<StormLabError | null>;
 }
 

@@ -12,7 +12,7 @@ import { openSshHost, type SshHostOptions } from "./ssh-host.ts";
 import { resolveTarget } from "./target.ts";
 
 export interface KeySetup {
-  /** False: no password was needed before. */
+  /** False means that no password was needed before. */
   readonly isNew: boolean;
   /** The line in authorized_keys. */
   readonly publicKey: string;

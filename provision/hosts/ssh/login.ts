@@ -15,11 +15,11 @@ export interface Secret {
   readonly attempt: number;
 }
 
-/** Null: the person has none. */
+/** Null means that the person has none. */
 export type AskSecret = (secret: Secret) => Promise<string | null>;
 
 export interface Login {
-  /** `accepted`: the methods that the host accepts. Null: not asked yet. False: there is nothing more to try. */
+  /** `accepted`: the methods that the host accepts. Null means not asked yet. False means that there is nothing more to try. */
   next(accepted: readonly string[] | null): Promise<LoginTry | false>;
   createRefusedError(): StormLabError;
 }
