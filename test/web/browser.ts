@@ -70,8 +70,9 @@ export async function assertAccessible(page: Page): Promise<void> {
   // The browser's debugger runs this code, so the page's Content-Security-Policy does not apply.
   await page.evaluate(axe);
   const found = await page.evaluate(async () => {
-    const run = (globalThis as unknown as { axe: { run(): Promise<AxeResults> } }).axe.run;
-    const { violations } = await run();
+    const run = (globalThis as unknown as { axe: { run(options: object): Promise<AxeResults> } }).axe.run;
+    // All rules run. Otherwise axe would also describe each element that passes.
+    const { violations } = await run({ resultTypes: ["violations"] });
     return violations.map(({ id, impact, nodes }) => ({
       id,
       impact,

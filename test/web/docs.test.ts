@@ -126,12 +126,14 @@ async function readLinks(page: Page, url: string, source: string): Promise<{ ids
   const html = await response.text();
   assert.equal(response.status, 200, `${source}: ${url}`);
   if (!response.headers.get("content-type")?.startsWith("text/html")) return { ids: [], links: [] };
-  return page.evaluate(`{
+  // Playwright passes one string much faster than many values.
+  const found = await page.evaluate<string>(`{
     const parsed = new DOMParser().parseFromString(${JSON.stringify(html)}, "text/html");
     const getTarget = (element) => element.getAttribute("href") ?? element.getAttribute("src");
-    ({
+    JSON.stringify({
       ids: [...parsed.querySelectorAll("[id]")].map(({ id }) => id),
       links: [...parsed.querySelectorAll("[href], [src]")].map((element) => new URL(getTarget(element), ${JSON.stringify(url)}).href),
     });
   }`);
+  return JSON.parse(found);
 }
