@@ -21,6 +21,7 @@ type NotYet = undefined | null | false;
 /**
  * Calls `check` until it returns something other than undefined, null or false, and returns that. Returns undefined after the timeout,
  * or when the signal is aborted: the caller knows which error helps then. It checks at least once. An error of `check` ends the wait.
+ * Unless the timeout is exact, the last check begins after it. So one slow check does not use it up.
  *
  * @example
  * const stat = await waitFor(runtime, { what: "the pid file", intervalMs: 10, timeoutMs: 5000 }, () => runtime.fs.stat(path));
@@ -42,7 +43,8 @@ export async function waitFor<T>(
     const progress = options.progress?.();
     if (progress !== lastProgress) progressMs = nowMs;
     lastProgress = progress;
-    if (nowMs - progressMs >= timeoutMs) {
+    const checkedMs = options.isExact === true ? nowMs : startMs + waitedMs;
+    if (checkedMs - progressMs >= timeoutMs) {
       log?.debug(`Gave up waiting for ${what} after ${Math.round(nowMs - startMs)} ms`);
       return undefined;
     }

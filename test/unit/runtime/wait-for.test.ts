@@ -1,6 +1,7 @@
 /** When a wait ends, and what stretches its timeout. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { pause } from "../../../src/runtime/index.ts";
 import { readTimeoutFactor } from "../../../src/runtime/real/environment.ts";
 import { SimulatedWorld } from "../../../src/runtime/simulated/index.ts";
 import { type WaitOptions, waitFor } from "../../../src/runtime/wait-for.ts";
@@ -34,6 +35,15 @@ describe("waitFor", () => {
   it("counts the timeout from the last progress", async () => {
     let checks = 0;
     assert.equal((await wait({ progress: () => Math.min(checks, 11) }, () => ++checks < 0)).secs, 13);
+  });
+
+  it("checks again after a check that outlasts the timeout, such as one that creates what it waits for", async () => {
+    const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+    const { runtime } = world.start({ host: "a" });
+    let checks = 0;
+    const check = () => pause(runtime.timers, 5000).then(() => ++checks === 2);
+    const waiting = waitFor(runtime, { what: "a container", intervalMs: 10, timeoutMs: 3000 }, check);
+    assert.equal(await world.finish(waiting, { what: "the wait" }), true);
   });
 
   it("stretches the timeout by the factor, unless it is exact", async () => {
