@@ -1,17 +1,11 @@
-/** Runs the compiler of a JDK, and reads its errors. */
+/** Compiles a user's sources, and reads the compiler's errors. */
 
-import { delimiter, dirname, join } from "../../../platform/base/paths.ts";
-import {
-  createTemporaryFolder,
-  listFiles,
-  type Runtime,
-  readBytesIfExists,
-  replaceFile,
-} from "../../../runtime/index.ts";
-import { type Java, runTool } from "../../../tools/index.ts";
+import { dirname, join } from "../../../platform/base/paths.ts";
+import { createTemporaryFolder, type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
+import type { Java } from "../../../tools/index.ts";
 import { identifyJava } from "../class-sharing.ts";
 import type { JavaContext } from "../context.ts";
-import { noCompilerError } from "../jvm.ts";
+import { runJavac } from "../run-javac.ts";
 import type { SourceFile } from "./source-file.ts";
 
 export interface CompileOptions {
@@ -39,14 +33,6 @@ export interface Compilation {
   readonly errors: readonly CompileError[];
 }
 
-/** javac ends before Java's better compiler and collector pay. */
-const quickStart = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
-const plainOutput = [
-  "-Duser.language=en",
-  ...["file", "stderr", "sun.stderr"].map((name) => `-D${name}.encoding=UTF-8`),
-];
-export const javacJvmOptions = [...quickStart, ...plainOutput];
-
 const noArchive = { flags: [] as string[], keep: async (_isComplete: boolean) => {} };
 
 /** Compiles copies in UTF-8, under the names that javac demands. Throws SL-APACHE-JAVA if this Java has no compiler. */
@@ -61,33 +47,23 @@ export async function compile(
     await fs.makeDirectory(dirname(copy));
     await fs.writeFile(copy, Buffer.from(sources[at]?.text ?? ""));
   }
-  const out = join(work.path, "classes");
   const archive = lombok === null ? await chooseArchive(runtime, labHome, java) : noArchive;
-  const args = [
-    ...(lombok === null ? [] : ["--add-modules=ALL-SYSTEM"]),
-    ...[...javacJvmOptions, ...archive.flags, "-m", "jdk.compiler/com.sun.tools.javac.Main"],
-    ...(lombok === null ? ["-proc:none"] : ["-processorpath", lombok]),
-    ...["-encoding", "UTF-8", "-g", "-nowarn", "-Xlint:none", "-Xmaxerrs", "1000"],
-    ...(release < java.version ? ["--release", `${release}`] : []),
-    ...[
-      "-cp",
-      [...classPath, ...(lombok === null ? [] : [lombok])].join(delimiter),
-      "-sourcepath",
-      "",
-      "-d",
-      out,
-      ...copies,
+  const { classes, lines } = await runJavac(runtime, java, {
+    sources: copies,
+    classPath: lombok === null ? classPath : [...classPath, lombok],
+    release: release < java.version ? release : null,
+    options: [
+      ...(lombok === null ? ["-proc:none"] : ["-processorpath", lombok]),
+      "-g",
+      "-Xlint:none",
+      "-Xmaxerrs",
+      "1000",
     ],
-  ];
-  const lines: string[] = [];
-  const run = await runTool(runtime, `${java.home}/bin/java`, args, (line) => lines.push(line));
-  await archive.keep(run?.code === 0);
-  if (run === null || run.output.includes("jdk.compiler not found")) throw await noCompilerError(runtime, java);
-  if (run.code !== 0)
-    return { classes: new Map(), errors: parseErrors(lines, (copy) => sources[copies.indexOf(copy)]) };
-  const classes = new Map<string, Uint8Array>();
-  for (const path of await listFiles(fs, out)) classes.set(path, await fs.readFile(join(out, path)));
-  return { classes, errors: [] };
+    jvmOptions: lombok === null ? archive.flags : ["--add-modules=ALL-SYSTEM"],
+  });
+  await archive.keep(classes !== null);
+  if (classes !== null) return { classes, errors: [] };
+  return { classes: new Map(), errors: parseErrors(lines, (copy) => sources[copies.indexOf(copy)]) };
 }
 
 /** The first compilation that succeeds leaves an archive of javac's classes, from which later ones start sooner. */
